@@ -4,3 +4,6 @@
 detector-picture-learned-timeout = timeout (φ = { $phi }): { $timeout }
 partitioning-picture-positions = Marked: the { $count } positions of { $server }
 bittorrent-picture-asked-for = asked for
+multipaxos-picture-applied-again = applied again
+multipaxos-picture-no-report = nothing
+multipaxos-picture-skipped = skipped, so still

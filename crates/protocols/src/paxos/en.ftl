@@ -271,6 +271,7 @@ paxos-picture-lost-promise = { $ballot }, forgotten
 paxos-picture-ballot-failed = ballot { $ballot } failed
 paxos-picture-has-refused = refused { $value }
 paxos-picture-may-have-chosen = { $proposer }’s doubt: did these choose { $value }?
+paxos-picture-unheard = not heard in time
 paxos-picture-late-answer = asked for { $wish }, answers { $value }
 paxos-picture-reported = reported { $value }
 paxos-picture-value-chosen = { $value } chosen

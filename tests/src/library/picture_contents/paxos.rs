@@ -120,6 +120,7 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
     let Some(picture) = picture_at("paxos", "adopted-value", 179_000) else { return };
     let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
     assert!(["red", "ballot 1", "reported blue"].iter().all(|it| card.contains(it)), "{card:?}");
+    assert!(texts(&picture, |it| it == Subject::Node(NodeId(3))).contains(&"not heard in time"));
     assert_eq!(areas(&picture), [[3, 4]]);
 }
 
@@ -127,6 +128,24 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
 fn two_values_of_one_ballot_are_chosen_side_by_side() {
     let Some(picture) = picture_at("paxos", "shared-ballot", 91_000) else { return };
     assert_eq!(counts(&picture, ["ballot 1", "blue chosen", "red chosen"]), [2, 1, 1]);
+}
+
+#[test]
+fn the_first_column_of_the_table_stays_while_others_are_added() {
+    let heading = |time_us| {
+        let picture = picture_at("paxos", "ignored-report", time_us)?;
+        let figure = picture.marks.iter().filter(|mark| mark.subject == Subject::Figure);
+        let place = figure.flat_map(|mark| &mark.shapes).find_map(|shape| match shape {
+            Shape::Text(at, text, ..) if text.replace('\u{a0}', " ") == "ballot 1" => {
+                Some(at.centre())
+            }
+            _ => None,
+        });
+        Some(place.expect("the table has ballot 1"))
+    };
+    for time_us in [186_000, 198_000, 210_000, 231_000] {
+        assert_eq!(heading(time_us), heading(101_000), "at {time_us}");
+    }
 }
 
 #[test]
@@ -176,10 +195,10 @@ fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
 }
 
 #[test]
-fn a_row_says_what_a_new_leader_has_found_for_each_slot() {
-    for (time_us, count) in [(256_000, [0, 0]), (276_000, [2, 1])] {
+fn a_log_says_what_a_new_leader_has_found_for_each_slot() {
+    for (time_us, count) in [(256_000, [0, 0]), (276_000, [1, 1])] {
         let Some(picture) = picture_at("multipaxos", "new-leader-holes", time_us) else { return };
-        assert_eq!(counts(&picture, ["reported", "nothing"]), count);
+        assert_eq!(counts(&picture, ["nothing reported", "z=3 reported"]), count);
     }
 }
 
@@ -291,7 +310,7 @@ fn logs_have_gaps_until_a_new_leader_fills_them() {
 fn a_log_says_what_became_of_a_repeated_request() {
     for (story, count) in [("asked-twice", [1, 0]), ("applied-twice", [0, 1])] {
         let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
-        assert_eq!(counts(&picture, ["skipped, so still", "applied again"]), count);
+        assert_eq!(counts(&picture, ["skipped: still x=2", "applied again: x=1"]), count);
     }
 }
 

@@ -68,12 +68,17 @@ fn grid(moment: &Moment<'_>, ballots: &Ballots) -> Grid {
     let reports = Reports::of(moment, ballots, last);
     let proposals = distinct(ballots.in_ballot(last).filter_map(Deed::proposal));
     let mut votes = votes(moment, ballots, last);
-    if proposals.len() > 1 {
+    if ballots.owners(last).len() > 1 {
         add_race(&mut votes, moment, ballots, last, &proposals);
     }
     let has_votes = votes.cells.iter().any(Option::is_some);
     let counts = if has_votes { Vec::new() } else { counts(moment, ballots, &reports) };
-    if counts.is_empty() {
+    // Reports that have left the coordinator free say nothing about the votes that follow.
+    let is_free = reports.latest().is_some_and(|vote| {
+        is_fast(vote.ballot)
+            && reports.possible_voters(vote).len() < moment.config.fast_quorum.enough as usize
+    });
+    if counts.is_empty() && !(has_votes && is_free) {
         grid.columns.extend(heard(moment, ballots, &reports));
     }
     grid.columns.extend(counts);

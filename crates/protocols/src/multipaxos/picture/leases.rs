@@ -12,7 +12,7 @@ use crate::shared::consensus::ballot_lanes::just_before;
 use crate::shared::declare::clock_picture::{clock_row, window_for_ends};
 use crate::shared::declare::lane_bars::overlaps;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, Density, Illustration, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Band, Bar, Cell, Illustration, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// The most time that is shown, in leases.
@@ -54,13 +54,13 @@ pub(super) fn picture(moment: &Moment<'_>, length: Span) -> Illustration {
         lanes.window = window_for_ends(&lanes.bars, since, moment.now);
     }
     let cards = cards::with_rows(moment, |server, node, _| {
-        let clock = clock_row(moment.clocks[server.index()], moment.now);
-        [cards::lease(moment, server), cards::variables(node), clock].into()
+        let clock = moment.clocks[server.index()];
+        let is_true = clock == moment.now;
+        let second = if is_true { cards::variables(node) } else { clock_row(clock, moment.now) };
+        [cards::lease(moment, server), second].into()
     });
-    let mut picture = of_lanes(moment, lanes, cards);
-    // The cards need the width for their clocks.
-    picture.density = picture.density.and(Some(Density::Dense));
-    picture
+    lanes.has_wide_cards = true;
+    of_lanes(moment, lanes, cards)
 }
 
 /// The first heartbeat after the first write, before which there is nothing to read.

@@ -7,7 +7,6 @@ use super::super::protocol_info::note;
 use super::super::{Disk, show};
 use super::{Moment, cards, notes, of_table};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
-use crate::shared::declare::board::captioned;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::{CommandId, KvStore};
 use alloc::vec::Vec;
@@ -24,24 +23,22 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let logs = || moment.nodes().map(|(_, node, disk)| of(node, disk));
     let last = logs().map(Log::last).max().unwrap_or(0);
     let slots = last.saturating_sub(SLOTS_MAX) + 1..=last;
-    let votes_in = |slot| logs().filter_map(move |log| log.vote(slot));
-    let votes: Vec<Vote> = slots.clone().flat_map(votes_in).collect();
-    let has_ballots = votes.windows(2).any(|two| two[0].ballot != two[1].ballot);
     let grid = Grid::new(Phrase::new("logs"), &moment.node_ids());
     let mut grid = grid.with_key("known-chosen", "not-chosen");
-    grid.rows.push((Phrase::new("remarks"), None));
     grid.slots = EMPTY_SLOTS;
-    for (slot, remark) in slots.clone().zip(remarks(moment, slots)) {
-        let entry = |(_, node, disk)| entry(moment, node, disk, slot, has_ballots);
-        let cells = moment.nodes().map(entry).chain([remark]).collect();
-        let mut column = Column::new(Phrase::new("slot").with("slot", slot), cells);
+    for slot in slots.clone() {
+        let cells = moment.nodes().map(|(_, node, disk)| entry(moment, node, disk, slot));
+        let mut column = Column::new(Phrase::new("slot").with("slot", slot), cells.collect());
         column.quorum = quorum(moment, slot).filter(|_| logs().all(|log| slot > log.chosen()));
         grid.columns.push(column);
     }
-    let request = votes.iter().rev().find_map(|vote| vote.command.command_id);
-    let cards = cards::with_rows(moment, |_, node, _| {
-        let last_applied = request.map(|request| last_applied(node, request.client));
-        [cards::variables(node), last_applied.unwrap_or_else(Row::blank)].into()
+    add_reports(&mut grid.columns, moment, &slots);
+    add_repeats(&mut grid.columns, moment, &slots);
+    let mut votes = slots.rev().flat_map(|slot| logs().filter_map(move |log| log.vote(slot)));
+    let request = votes.find_map(|vote| vote.command.command_id);
+    let cards = cards::with_rows(moment, |_, node, _| match request {
+        Some(request) => [last_applied(node, request.client)].into(),
+        None => [cards::variables(node)].into(),
     });
     of_table(moment, grid, cards)
 }
@@ -50,14 +47,8 @@ pub(super) fn of<'a>(node: Option<&'a Node>, disk: &'a Disk) -> &'a Log {
     node.map_or(&disk.log, |node| &node.log)
 }
 
-/// A cell that names its request, or else its ballot if the logs have several.
-fn entry(
-    moment: &Moment<'_>,
-    node: Option<&Node>,
-    disk: &Disk,
-    slot: u64,
-    has_ballots: bool,
-) -> Option<Cell> {
+/// A cell that names its request, or else its ballot if another log has another command there.
+fn entry(moment: &Moment<'_>, node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> {
     let log = of(node, disk);
     let Some(mut cell) = cell(node, disk, slot) else {
         // The server has heard that the leader knows what is chosen here.
@@ -65,6 +56,7 @@ fn entry(
         return is_missed.then(|| Cell::new(Phrase::new("missing"), Tint::Warning, false));
     };
     let Some(Vote { ballot, command, .. }) = log.vote(slot) else { return Some(cell) };
+    let mut rivals = moment.nodes().filter_map(|(_, node, disk)| of(node, disk).vote(slot));
     if let Some(CommandId { client, serial }) = command.command_id {
         let mut earlier =
             (slot.saturating_sub(SLOTS_MAX).max(1)..slot).filter_map(|it| log.vote(it));
@@ -72,45 +64,44 @@ fn entry(
         let request = Phrase::new(if is_retry { "retry" } else { "request" });
         cell.above = Some(request.with("client", client).with("serial", serial));
         cell.is_struck = is_retry && !moment.config.sabotage.apply_twice && slot <= log.chosen();
-    } else if has_ballots {
+    } else if rivals.any(|rival| rival.command != command) {
         cell.above = Some(ballot_phrase(ballot));
     }
     Some(cell)
 }
 
-/// For each slot what the latest leader has found in its promises, or else the variables after it.
-fn remarks(moment: &Moment<'_>, slots: RangeInclusive<u64>) -> Vec<Option<Cell>> {
+/// Says below each slot what the latest leader has found in its promises, until the logs go on.
+fn add_reports(columns: &mut [Column], moment: &Moment<'_>, slots: &RangeInclusive<u64>) {
     let elected = notes(moment, &[note::LEADS]).last().map(|leads| leads.time);
     let mut found = notes(moment, &[note::ADOPTS, note::FILLS, note::IGNORES]);
     found.retain(|found| Some(found.time) >= elected);
+    let found_for = |slot| found.iter().find(|found| found.number("slot") == Some(slot));
+    for (column, slot) in columns.iter_mut().zip(slots.clone()) {
+        if let Some(found) = found_for(*slots.end()).and(found_for(slot)) {
+            let words =
+                Phrase::new(if found.kind == note::FILLS { "no-report" } else { "reported" });
+            column.quorum = Some((Vec::new(), words.with("command", found.value("command"))));
+        }
+    }
+}
+
+/// Outlines a request that is chosen once more, and says what has become of the variables.
+fn add_repeats(columns: &mut [Column], moment: &Moment<'_>, slots: &RangeInclusive<u64>) {
     let longest = moment.nodes().map(|(.., disk)| disk).max_by_key(|disk| disk.log.chosen());
-    let longest = longest.filter(|disk| disk.log.collected() + 1 >= *slots.start());
-    let mut store = longest.map(|disk| KvStore::clone(&disk.store)).unwrap_or_default();
+    let Some(disk) = longest.filter(|it| it.log.collected() + 1 >= *slots.start()) else { return };
+    let mut store = KvStore::clone(&disk.store);
     let skips = !moment.config.sabotage.apply_twice;
-    let cell =
-        |above, text, tint| captioned(Cell::new(text, tint, false), Some(Phrase::new(above)));
-    let remark = |slot| {
-        let vote =
-            longest.and_then(|disk| disk.log.vote(slot).filter(|_| slot <= disk.log.chosen()));
-        let result = vote.map(|Vote { command, .. }| {
-            let (above, tint) = match store.is_duplicate(command) {
-                false => ("result", Tint::Plain),
-                true if skips => ("skipped", Tint::Good),
-                true => ("applied-again", Tint::Warning),
-            };
-            store.apply(command, skips);
-            cell(above, Phrase::of(store.label()), tint)
-        });
-        let report = found.iter().find(|found| found.number("slot") == Some(slot));
-        let report = report.map(|found| {
-            let command = found.value("command");
-            let is_free = found.kind == note::FILLS;
-            let text = if is_free { Phrase::new("no-report") } else { Phrase::of(command) };
-            cell("reported", text, kv_picture::hue_of(command))
-        });
-        report.or(result)
-    };
-    slots.map(remark).collect()
+    for (column, slot) in columns.iter_mut().zip(*slots.start()..=disk.log.chosen()) {
+        let Some(Vote { command, .. }) = disk.log.vote(slot) else { continue };
+        let is_repeat = store.is_duplicate(command);
+        store.apply(command, skips);
+        if is_repeat {
+            let words = Phrase::new(if skips { "skipped" } else { "applied-again" });
+            let rows = quorum(moment, slot).map(|(rows, _)| rows).unwrap_or_default();
+            column.quorum = Some((rows, words.with("values", store.label())));
+            column.quorum_tint = if skips { Tint::Good } else { Tint::Warning };
+        }
+    }
 }
 
 /// The servers whose disks have chosen the command of a slot, whether or not any of them knows it.

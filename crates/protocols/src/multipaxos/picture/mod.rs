@@ -26,7 +26,7 @@ use faultline_kernel::{Choice, NodeId};
 type Moment<'a> = Illustrated<'a, MultiPaxos>;
 
 /// A table's share of the stage, in percent.
-const TABLE_SHARE: u8 = 52;
+const TABLE_SHARE: u8 = 54;
 /// So few servers stand at the height of their rows in a table, and leave space to magnify it.
 const FEW_SERVERS: u32 = 3;
 /// With more servers, a picture needs all of any stage.

@@ -10,7 +10,7 @@ use crate::shared::consensus::ballot_picture::replies;
 use crate::shared::consensus::ballot_regions::QuorumRegions;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Illustration, Phrase, Region, Row, Structure, Tint,
+    Card, Content, Density, Illustration, Phrase, Region, Row, Structure, Tint,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -34,6 +34,12 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     } else {
         picture = of_cards(moment, cards_with_slots(moment));
         picture.regions = quorums.regions(moment);
+        // The promises for the only ballot are news until a server crashes or a command is chosen.
+        let has_news = !quorums.ballots.choices.is_empty() || !moment.past.crashes().is_empty();
+        if has_news && quorums.ballots.starts().count() == 1 {
+            picture.regions.retain(|region| region.tint != PROMISED);
+        }
+        picture.density = picture.density.and(Some(Density::Medium));
         for region in &mut picture.regions {
             region.name = region.name.clone().with("slot", slot);
         }

@@ -4,10 +4,11 @@ use super::super::protocol_info::note;
 use super::{Moment, arrivals, notes};
 use crate::shared::consensus::ballot_deeds::last_of;
 use crate::shared::consensus::ballot_lanes::just_before;
+use crate::shared::declare::clock_picture::window_for_ends;
 use crate::shared::declare::lane_bars::{end_at, latest, latest_states, switch};
 use crate::shared::kv::kv_picture::hue_of;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::illustration::{Bar, Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// How many of the latest ballots are in sight, and of how many proposals the messages.
@@ -29,12 +30,36 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>) {
         let witnesses = witnesses(moment, starts, start.time, moment.now);
         lanes.arrows.extend(witnesses.into_iter().map(|to| prepare.clone().with_peer(to)));
     }
-    // The promise that has made each present leader.
-    for bar in lanes.bars.iter().filter(|bar| bar.cell.filled && bar.until.is_none()) {
-        let words = Some(Phrase::new("promise"));
-        lanes.arrows.push(LaneArrow::received(bar.node, bar.from, words, Tint::Quiet));
-    }
+    add_last_promises(lanes, moment, starts);
+    plan_waits(lanes, moment);
     add_commands(lanes, moment, starts);
+}
+
+/// The promises of the witnesses to each present leader, until it has proposed a command.
+fn add_last_promises(lanes: &mut Lanes, moment: &Moment<'_>, starts: &[Noted]) {
+    let promises = notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]);
+    let proposed = notes(moment, &[note::PROPOSES]).last().map(|proposal| proposal.time);
+    let is_new = |bar: &&Bar| bar.cell.filled && bar.until.is_none() && Some(bar.from) >= proposed;
+    for bar in lanes.bars.iter().filter(is_new) {
+        let given = promises.iter().filter(|it| it.node_id("candidate") == Some(bar.node));
+        for witness in witnesses(moment, starts, bar.from, bar.from) {
+            let Some(promise) = given.clone().rfind(|it| it.node == witness) else { continue };
+            let words = Some(Phrase::new("promise"));
+            let arrow = LaneArrow::sent(witness, promise.time, words, bar.cell.tint);
+            lanes.arrows.push(arrow.with_peer(bar.node).stressed());
+        }
+    }
+}
+
+/// Lets a wait that goes on reach to its end.
+fn plan_waits(lanes: &mut Lanes, moment: &Moment<'_>) {
+    for noted in notes(moment, &[note::BACKS_OFF]) {
+        let is_its = |bar: &&mut Bar| bar.node == noted.node && bar.from == noted.time;
+        if let Some(bar) = lanes.bars.iter_mut().filter(is_its).find(|bar| bar.until.is_none()) {
+            bar.until = noted.span("wait").map(|wait| noted.time + wait);
+        }
+    }
+    lanes.window = lanes.since.and_then(|since| window_for_ends(&lanes.bars, since, moment.now));
 }
 
 /// The receivers whose messages are drawn: those without a recent ballot of their own, which show
@@ -70,7 +95,9 @@ fn add_bars(lanes: &mut Lanes, moment: &Moment<'_>) {
             note::FORGETS_PROMISE => Some(Cell::new(Phrase::new("forgets"), Tint::Warning, false)),
             note::IS_PREEMPTED | note::LOSES_LEASE => None,
             note::BACKS_OFF => noted.span("wait").filter(|wait| *wait > AT_ONCE).map(|wait| {
-                lanes.arrows.push(LaneArrow::received(node, time, None, Tint::Quiet));
+                let cause = moment.past.arrivals(node).into_iter().rfind(|it| it.time == time);
+                let tint = cause.map_or(Tint::Quiet, |cause| Tint::node(cause.from));
+                lanes.arrows.push(LaneArrow::received(node, time, None, tint));
                 Cell::new(Phrase::new("backs-off").with("wait", wait), Tint::Warning, false)
             }),
             _ => {

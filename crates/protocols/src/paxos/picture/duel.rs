@@ -3,7 +3,7 @@
 
 use super::super::protocol_info::note;
 use super::{Moment, between_proposers, cards, leadership, of_lanes};
-use crate::shared::consensus::ballot_deeds::{Act, Ballots, last_of};
+use crate::shared::consensus::ballot_deeds::{Act, Ballots, distinct, last_of};
 use crate::shared::consensus::ballot_lanes::{Wording, add_ballots, chosen_bands};
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
@@ -30,10 +30,13 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     lanes.title = Some(score(ballots));
     lanes.bands = chosen_bands(ballots);
     add_ballots(&mut lanes, ballots, moment.past, &WORDING);
+    // Once a duel of leaders repeats itself, it is shown as a whole, with only its proposals.
+    let refusals = ballots.deeds.iter().filter(|deed| matches!(deed.act, Act::Refuses(_)));
+    let is_whole = has_leader && distinct(refusals.map(|deed| deed.ballot)).len() > 1;
     for deed in last_of(&ballots.deeds, DEEDS_MAX) {
-        if deed.act == Act::Starts || deed.begins_phase_2() {
+        if deed.begins_phase_2() || deed.act == Act::Starts && !is_whole {
             let tint = deed.proposal().map_or(Tint::Plain, Tint::Of);
-            let value = deed.proposal().filter(|_| has_leader);
+            let value = deed.proposal().filter(|_| has_leader && !is_whole);
             let words = value.map(|value| Phrase::new(WORDING.phase_2).with("value", value));
             let request = LaneArrow::sent(deed.node, deed.time, words, tint);
             lanes.arrows.extend(witnesses.iter().map(|to| request.clone().with_peer(*to)));
@@ -47,11 +50,16 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     } else {
         add_waits(&mut lanes, moment);
     }
-    if let Some(first) = ballots.deeds.first() {
-        // The axis grows until it has a ballot and a half.
+    if is_whole {
+        lanes.bars.retain(|bar| bar.cell.filled || !witnesses.contains(&bar.node));
+        let crosses = lanes.events.iter_mut().filter(|event| event.is_refusal);
+        crosses.skip(1).for_each(|cross| cross.words = None);
+    } else if let Some(first) = ballots.deeds.first() {
+        // The axis grows until it has a ballot and a half. With random waits a few milliseconds
+        // decide, so it has little more than one.
         let retry = moment.config.retry;
-        let window =
-            moment.now.since(first.time).clamp(retry.min(WINDOW_MIN), Span(retry.0 * 3 / 2));
+        let most = retry.0 + retry.0 / if moment.config.backoff == Span::ZERO { 2 } else { 8 };
+        let window = moment.now.since(first.time).clamp(retry.min(WINDOW_MIN), Span(most));
         lanes.events.retain(|event| moment.now.since(event.time) <= window);
         lanes.window = Some(window);
     }

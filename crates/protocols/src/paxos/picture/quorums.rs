@@ -16,6 +16,8 @@ use faultline_kernel::{NodeId, NodeSpec};
 
 /// The most acceptors that stand in a zigzag. More of them stand in a column or a ring.
 const ZIGZAG_MAX: u32 = 7;
+/// So few leave space to magnify them.
+const FEW_ACCEPTORS: u32 = 4;
 /// The row of the upper acceptors, and how far the others stand below them.
 const ZIGZAG_TOP: u32 = 5;
 const ZIGZAG_DEPTH: u32 = 3;
@@ -28,13 +30,18 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         phase_2: config.phase2_quorum,
         promised_tint: Tint::Good,
     };
-    picture.tally = Some((quorums.sizes(), Tint::Plain));
+    let majority = config.roles.acceptors / 2 + 1;
+    let are_majorities = [quorums.phase_1.enough, quorums.phase_2.enough] == [majority; 2];
+    picture.tally = (!are_majorities).then(|| (quorums.sizes(), Tint::Plain));
     picture.regions = quorums.regions(moment);
-    picture.regions.extend(doubt(moment, ballots));
-    // The area around a chosen value says enough of its votes.
+    // Arrows say whose votes an area has if rivals have raced for a majority.
+    let first_choice = ballots.choices.first().map(|choice| choice.time);
+    let has_raced = ballots.starts().count() > 1
+        && ballots.starts().all(|start| Some(start.time) < first_choice);
     let mut traces = sources(ballots);
-    traces
-        .retain(|trace| ballots.choices.iter().all(|choice| Tint::Of(choice.value) != trace.tint));
+    if !(has_raced && are_majorities) {
+        traces.retain(|trace| ballots.choices.iter().all(|it| Tint::Of(it.value) != trace.tint));
+    }
     picture.traces = Some(traces);
     picture.cards = cards::in_graph(moment);
     for (card, (member, node, disk)) in picture.cards.iter_mut().zip(moment.nodes()) {
@@ -47,8 +54,10 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
             }
         }
     }
+    add_doubt(&mut picture, moment, ballots);
     if config.roles.acceptors <= ZIGZAG_MAX {
-        picture.density = Some(Density::Dense);
+        let is_small = config.roles.acceptors <= FEW_ACCEPTORS;
+        picture.density = Some(if is_small { Density::Medium } else { Density::Dense });
         if !config.roles.shared {
             let places = moment.members.iter().map(|member| place(moment, member));
             picture.structure = Structure::Places(places.collect());
@@ -72,7 +81,7 @@ fn place(moment: &Moment<'_>, member: &NodeSpec) -> [u8; 2] {
     place.map(|number| u8::try_from(number).unwrap_or(u8::MAX))
 }
 
-/// What a proposer wants, what it must propose instead, and how far it has come.
+/// What a proposer wants, and its promises, or the report that binds it, or what it has learned.
 fn proposer_rows(
     moment: &Moment<'_>,
     ballots: &Ballots,
@@ -84,17 +93,17 @@ fn proposer_rows(
     let report = start.and_then(|start| {
         highest_report(ballots, start.ballot, &ballots.phase_1(moment, start.ballot).counted)
     });
-    let heard = report.map_or(Row::memory("reports", Content::Nothing), |vote| {
-        let words = Phrase::new("reported").with("value", vote.value);
-        Row::new(ballot_phrase(vote.ballot), Content::Words(words, Tint::Of(vote.value)))
-    });
     let prepares = proposer.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
-    let progress = match node.and_then(show::vote_count).filter(|_| prepares) {
-        Some(promises) => Row::memory("promises", replies(&promises)),
-        None => Row::memory("learned", value(node.and_then(|it| it.chosen).map(|it| it.value))),
+    let progress = match (node.and_then(show::vote_count).filter(|_| prepares), report) {
+        (Some(promises), _) => Row::memory("promises", replies(&promises)),
+        (None, Some(vote)) => {
+            let words = Phrase::new("reported").with("value", vote.value);
+            Row::new(ballot_phrase(vote.ballot), Content::Words(words, Tint::Of(vote.value)))
+        }
+        _ => Row::memory("learned", value(node.and_then(|it| it.chosen).map(|it| it.value))),
     };
     let wish = proposer.and_then(|proposer| proposer.client_value);
-    [Row::memory("wants", value(wish)), heard, progress].into()
+    [Row::memory("wants", value(wish)), progress].into()
 }
 
 /// The vote from the highest ballot among those that these acceptors have reported.
@@ -105,19 +114,26 @@ fn highest_report(ballots: &Ballots, ballot: Ballot, counted: &[NodeId]) -> Opti
 
 /// Why the latest proposer has adopted a value that is not chosen: the acceptors that have reported
 /// it and those that it has not heard would be a quorum.
-fn doubt(moment: &Moment<'_>, ballots: &Ballots) -> Option<Region> {
-    let start = ballots.starts().next_back().filter(|_| ballots.choices.is_empty())?;
+fn add_doubt(picture: &mut Illustration, moment: &Moment<'_>, ballots: &Ballots) {
+    let start = ballots.starts().next_back().filter(|_| ballots.choices.is_empty());
+    let Some(start) = start else { return };
     let phase_1 = ballots.phase_1(moment, start.ballot);
-    let vote = highest_report(ballots, start.ballot, &phase_1.counted)?;
+    let Some(vote) = highest_report(ballots, start.ballot, &phase_1.counted) else { return };
     let mut possible = ballots.acceptors.clone();
     possible.retain(|acceptor| {
         let report = ballots.promise(start.ballot, *acceptor).and_then(Deed::report);
         !phase_1.counted.contains(acceptor) || report == Some(vote)
     });
+    if !phase_1.has_succeeded || possible.len() < moment.config.phase2_quorum.enough as usize {
+        return;
+    }
+    let is_unheard = |id: &&NodeId| !phase_1.counted.contains(id) && moment.memory(**id).is_some();
+    for acceptor in possible.iter().filter(is_unheard) {
+        picture.cards[acceptor.index()].status = Some(Phrase::new("unheard"));
+    }
     let name = Phrase::new("may-have-chosen").with("proposer", start.node);
-    let is_quorum = possible.len() >= moment.config.phase2_quorum.enough as usize;
     let region = Region::new(name.with("value", vote.value), possible, Tint::Warning);
-    (phase_1.has_succeeded && is_quorum).then(|| region.tight())
+    picture.regions.push(region.tight());
 }
 
 /// An acceptor says that it has just refused a value, or that it has lost a promise.

@@ -11,8 +11,8 @@ use faultline_kernel::{NodeId, NodeSpec};
 
 /// With more acceptors, the picture needs all of any stage.
 const MAGNIFIED_ACCEPTORS_MAX: u32 = 5;
-/// The table's share of the stage, in percent.
-const TABLE_SHARE: u8 = 42;
+/// The table's share of the stage, in percent. With less, three columns could not be equally wide.
+const TABLE_SHARE: u8 = 45;
 
 pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
