@@ -45,7 +45,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.cards =
         moment.nodes().map(|(it, node, disk)| card(config, it.id, node, disk)).collect();
     picture.discs = nodes > CARDS_MAX;
-    picture.density = (nodes <= MAGNIFIED_CARDS_MAX || picture.discs).then_some(Density::Medium);
+    picture.density = match picture.discs {
+        true => Some(Density::Dense),
+        false => (nodes <= MAGNIFIED_CARDS_MAX).then_some(Density::Medium),
+    };
     picture.structure = Structure::Ring;
     picture.hue_field = Some("copy value");
     picture.has_much_traffic = true;

@@ -8,13 +8,15 @@ use crate::shared::declare::service_lanes::{arrivals, band};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustration, Lanes, Phrase, Region, Tint,
+    Figure, FigurePlace, Illustration, Lanes, Phrase, Region, Structure, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
 /// Among how many of the latest requests one that is still open counts as the last. An older one
 /// may never be answered.
 const OPEN_MAX: usize = 3;
+/// Three nodes stand in a row around the first, so that two quorums overlap side by side.
+const ROW: [[u8; 2]; 3] = [[1, 0], [2, 0], [0, 0]];
 
 pub(super) fn show(moment: &Moment<'_>, requests: &[ClientRequest], picture: &mut Illustration) {
     let read = last(requests.iter().filter(|request| request.is_read()));
@@ -22,6 +24,9 @@ pub(super) fn show(moment: &Moment<'_>, requests: &[ClientRequest], picture: &mu
     picture.tally = Some((sizes(moment.config, write, read), Tint::Plain));
     picture.figure = Some(Figure::Lanes(answers(moment, requests, read)));
     picture.figure_place = FigurePlace::Below(28);
+    if moment.members.len() == ROW.len() {
+        picture.structure = Structure::Places(ROW.into());
+    }
 
     // A read has to meet only the writes of its variable that came before it.
     let read = read.filter(|read| write.is_none_or(|write| write.asked <= read.asked));
