@@ -137,6 +137,7 @@ mutex-picture-wants-grant = wants a grant
 mutex-picture-needs-from = needs { $nodes }
 mutex-picture-some-agree = { $count } of { $all } agree
 mutex-picture-agrees-to = agrees to { $node }
+mutex-picture-had-turn = had turn { $number }
 mutex-picture-would-wait = would wait too
 mutex-picture-not-first = not first: waits
 mutex-picture-clock = clock { $clock }

@@ -271,6 +271,7 @@ pbft-picture-waits = { $command } waits { $duration }
 pbft-picture-stories-differ = stories differ
 pbft-picture-executed-early = executed early
 pbft-picture-timeout = timeout
+pbft-picture-unheeded = { $node } stays
 pbft-picture-expired = expired
 pbft-picture-unanswered = no answer: { $duration }
 pbft-picture-heard = { $node } heard these { $count }

@@ -98,6 +98,9 @@ fn table(moment: &Moment<'_>, me: NodeId) -> Grid {
     }
     if let Some(order) = decided {
         let column = majorities(moment, me, &grid, order);
+        // The reports recede behind what he has made of them.
+        let reports = grid.columns.iter_mut().flat_map(|column| &mut column.cells);
+        reports.flatten().for_each(|report| report.filled = false);
         grid.columns.push(column);
     }
     grid

@@ -88,8 +88,10 @@ fn receipt(
         Order::Vector => matters,
         Order::Hybrid => {
             event.words = Some(Phrase::new("own-wall").with("wall", wall));
-            let has_counted = event.stamp.last().is_some_and(|counter| counter.filled);
-            matters && has_counted
+            // A receipt does not explain a post whose counter has begun anew.
+            let has_counted =
+                |it: &Stamped| it.cells(Order::Hybrid).last().is_some_and(|counter| counter.filled);
+            matters && has_counted(receipt) && next.is_none_or(has_counted)
         }
         Order::WallClock => {
             event.words = Some(Phrase::new("arrives"));

@@ -46,6 +46,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Bookings => {
             let mut picture = of_lanes(moment, states::bookings(moment));
             picture.tally = Some((states::found(moment), Tint::Plain));
+            picture.density = Some(Density::Medium);
             picture
         }
         View::Disks => disks::picture(moment),

@@ -12,6 +12,9 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span};
 
+/// How long before the decision the bookings begin.
+const LEAD: Span = Span::millis(20);
+
 /// The notes with which the place of a company enters a state.
 pub(super) const CHANGES: &[u8] = &[
     note::VOTES_YES,
@@ -57,7 +60,7 @@ fn state(change: u8) -> Cell {
     }
 }
 
-/// The states since the last vote, and the time in which only some companies have booked.
+/// The states since the last vote or commit, and the time in which only some companies have booked.
 pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     let mut lanes = lanes(moment);
     lanes.messages = LaneMessages::Only(&["commit"]);
@@ -65,6 +68,7 @@ pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     lanes.since = moment.notes(&[note::VOTES_YES]).last().map(|vote| vote.time);
     let (decisions, bookings): (Vec<Noted>, Vec<Noted>) =
         latest(moment.notes(&[note::COMMITS])).iter().partition(|noted| noted.node == COORDINATOR);
+    lanes.since = lanes.since.max(decisions.last().map(|decision| decision.time - LEAD));
     for decision in decisions {
         let words = Some(Phrase::new("says-commit"));
         lanes.arrows.push(LaneArrow::sent(decision.node, decision.time, words, Tint::Good));

@@ -60,7 +60,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             }
         }
     };
-    let density = if figure.is_some() { Density::Medium } else { Density::Sparse };
+    let density = match figure {
+        Some((Figure::Grid(_), _)) => Density::Dense,
+        Some(_) => Density::Medium,
+        None => Density::Sparse,
+    };
     picture.density = (config.servers <= MAGNIFIED_SERVERS_MAX).then_some(density);
     if let Some((figure, place)) = figure {
         picture.figure = Some(figure);

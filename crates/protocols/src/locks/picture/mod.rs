@@ -13,7 +13,7 @@ use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Density, Figure, FigurePlace, Illustrated, Illustration, LaneEvent, LaneMessages, Lanes, Noted,
-    Tint,
+    Phrase, Tint,
 };
 use faultline_kernel::{Choice, NodeId, Span, Time};
 
@@ -57,12 +57,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Writes => writes(moment, &notes),
         View::Leases => {
             picture.cards[LOCK_SERVICE.index()].rows = cards::service_rows(moment);
+            // What a holder does with the store is not in this view.
+            for card in picture.cards.iter_mut().skip(STORE.index() + 1).filter(|it| it.is_filled) {
+                card.status = Some(Phrase::new("holds-lock"));
+            }
             leases(moment, &notes)
         }
         View::Clocks => clocks(moment, &notes),
     };
-    let has_tall_card = picture.cards.iter().any(|card| card.rows.len() > 1);
-    let is_dense = has_tall_card || lanes.nodes.len() > FEW_LANES;
+    let is_dense = lanes.nodes.len() > FEW_LANES;
     picture.density = Some(if is_dense { Density::Dense } else { Density::Medium });
     picture.has_quiet_clients = true;
     picture.hue_field = Some("token");
@@ -136,7 +139,11 @@ fn leases(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
     service_lane::add(&mut lanes, moment, notes, Wording::Tokens);
     service_lane::add_requests(&mut lanes, notes, Time::ZERO);
     service_lane::plan_expiry(&mut lanes, moment, notes);
-    keep_to_scale(&mut lanes, moment, notes);
+    // A restart of the lock service cuts a lease into parts that need space for their words.
+    if notes.iter().all(|noted| noted.kind != note::WAITS_AFTER_RESTART) {
+        keep_to_scale(&mut lanes, moment, notes);
+    }
+    lanes.has_wide_cards = true;
     lanes
 }
 

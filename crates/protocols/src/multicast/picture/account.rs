@@ -68,6 +68,8 @@ fn bars(lanes: &Lanes, journal: &Journal<'_>, server: NodeId, waits: &[Bar]) -> 
             last.tint = Tint::Warning;
         } else if all().all(|other| other.balance == disk.balance) {
             last.tint = Tint::Good;
+            // The balances on the way matter only if the last ones differ.
+            bars.retain(|bar| bar.cell.tint != Tint::Plain);
         }
     }
     Some(bars)

@@ -63,10 +63,12 @@ pub(super) fn ring_and_lanes(moment: &Moment<'_>) -> Illustration {
     let last_leave = lanes.bars.iter().filter(|bar| bar.cell.filled).filter_map(|bar| bar.until);
     if let Some(time) = last_leave.max().filter(|_| requests(moment).next().is_none()) {
         lanes.bands.push(Band::new(time, Phrase::new("nobody-wants"), TOKEN));
+        lanes.since = lanes.bars.iter().map(|bar| bar.from).min();
     }
     let mut picture = ring(moment);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Right(LANES_SHARE);
+    picture.density = density(moment, Density::Dense);
     picture
 }
 

@@ -29,7 +29,8 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     picture.has_much_traffic = true;
     picture.tally = Some((cost(moment), Tint::Plain));
     picture.traces = Some(traces(moment));
-    picture.density = (config.nodes <= SEVERAL).then_some(Density::Sparse);
+    let density = if config.nodes <= FEW { Density::Sparse } else { Density::Medium };
+    picture.density = (config.nodes <= SEVERAL).then_some(density);
     if config.algorithm == Algorithm::Maekawa && config.nodes > FEW {
         picture.regions = quorums(moment);
     }
@@ -105,7 +106,8 @@ fn stuck_requests<'a>(moment: &Moment<'a>) -> Vec<&'a OwnRequest> {
     requests(moment).filter(is_stuck).collect()
 }
 
-/// Marks a server that is stuck. An idle one says whom it lets in, or that it would be stuck too.
+/// Marks a server that is stuck. An idle one says whom it lets in, that it would be stuck too, or
+/// when it was inside.
 fn describe_blockage(card: &mut Card, moment: &Moment<'_>, node: NodeId, stuck: &[&OwnRequest]) {
     let is_stuck = |node: NodeId| stuck.iter().any(|request| request.at.node == node);
     let is_closed = |permitter: NodeId| {
@@ -125,7 +127,18 @@ fn describe_blockage(card: &mut Card, moment: &Moment<'_>, node: NodeId, stuck: 
     {
         card.status = Some(Phrase::new("would-wait"));
         card.tint = Some(Tint::Warning);
+    } else if is_idle && let Some(turn) = last_turn(moment, node) {
+        card.status = Some(Phrase::new("had-turn").with("number", turn));
+        card.tint = Some(tint(node));
     }
+}
+
+/// The number of a server's last turn, while the turns are few and no server is down.
+fn last_turn(moment: &Moment<'_>, node: NodeId) -> Option<u64> {
+    let turns = moment.notes(&[note::ENTERS]);
+    let place = turns.iter().rposition(|turn| turn.node == node)?;
+    let are_up = moment.nodes().all(|(_, memory, _)| memory.is_some());
+    (are_up && turns.len() <= FEW as usize).then_some(place as u64 + 1)
 }
 
 /// The quorum of the server inside, or else those of the open requests, or of the latest ones.

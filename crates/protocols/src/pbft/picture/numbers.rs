@@ -33,6 +33,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let column = if rank == 0 || 2 * rank == count { 2 } else { 4 * (2 * rank / count) };
         [column, 2 + 3 * rank.min(count - rank)]
     });
+    let stalled = stalled(moment);
     for (me, replica) in correct(moment) {
         let card = &mut picture.cards[me.index()];
         if let Some(told) = story(config, replica) {
@@ -42,6 +43,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let timer = match moment.memory(me) {
             None => Content::Blank,
             _ if replica.changing => Content::Words(Phrase::new("expired"), Tint::Warning),
+            _ if config.sabotage.keep_primary && !stalled.is_empty() => {
+                let words = Phrase::new("unheeded").with("node", config.primary(replica.view));
+                Content::Words(words, Tint::Warning)
+            }
             _ if replica.loses_patience => Content::Timer,
             _ => Content::Nothing,
         };
@@ -54,7 +59,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
             card.rows.push(cards::replies(moment, me));
         }
     }
-    let mut traces = [stories(moment), differences(moment), stalled(moment)].concat();
+    let mut traces = [stories(moment), differences(moment), stalled].concat();
     let change = last_change(moment);
     traces.extend(change.iter().flat_map(|change| handover(moment, change)));
     picture.traces = Some(traces);
