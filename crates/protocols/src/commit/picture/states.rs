@@ -13,7 +13,7 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, Span};
 
 /// How long before the decision the bookings begin.
-const LEAD: Span = Span::millis(20);
+const LEAD: Span = Span::millis(8);
 
 /// The notes with which the place of a company enters a state.
 pub(super) const CHANGES: &[u8] = &[

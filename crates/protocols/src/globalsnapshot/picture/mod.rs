@@ -37,18 +37,18 @@ pub(super) enum View {
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let count = Count::last(moment);
-    let (mut lanes, density) = match moment.view() {
-        View::Markers => (markers::course(moment, &count), Density::Sparse),
-        View::Balances => (balances::of_all(moment, &count), Density::Sparse),
-        View::Channel => (markers::channel(moment, &count), Density::Medium),
-        View::Pair => (balances::of_pair(moment, &count), Density::Sparse),
+    let mut lanes = match moment.view() {
+        View::Markers => markers::course(moment, &count),
+        View::Balances => balances::of_all(moment, &count),
+        View::Channel => markers::channel(moment, &count),
+        View::Pair => balances::of_pair(moment, &count),
     };
     set_others_aside(&mut lanes);
     let mut picture = Illustration::default();
     picture.has_quiet_clients = true;
     picture.cards = moment.members.iter().map(|member| card(member.id, &count)).collect();
     picture.tally = Some(count.sum(moment));
-    picture.density = (lanes.nodes.len() <= MAGNIFIED_MAX).then_some(density);
+    picture.density = (lanes.nodes.len() <= MAGNIFIED_MAX).then_some(Density::Sparse);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
