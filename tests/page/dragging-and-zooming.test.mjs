@@ -11,8 +11,6 @@ before(async () => { browser = await launch(); });
 after(() => browser?.close());
 
 const FRAGMENT = `${scenarioFragment("leader-cut-off")}&t=200000`;
-/** A run whose scenario gives its nodes no places. */
-const WITHOUT_PLACES = `${scenarioFragment("first-leader")}&t=200000`;
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { fragment: FRAGMENT, ...options });
 
@@ -49,7 +47,7 @@ async function touch(page, ...fingers) {
 }
 
 test("a dragged node stays where it was put, also in the link, until it is put back", async (t) => {
-  const user = await open(t, { fragment: WITHOUT_PLACES });
+  const user = await open(t);
   const [home, events] = [await drawn(user, "n1"), await user.events()];
   const there = shifted(home, 40, 150);
   await user.stroke(home, there);
@@ -126,8 +124,7 @@ test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) 
 });
 
 test("a finger drags a node, and two fingers zoom", async (t) => {
-  const viewport = { width: 390, height: 844 };
-  const user = await open(t, { fragment: WITHOUT_PLACES, viewport, hasTouch: true });
+  const user = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   const home = await drawn(user, "n1");
   await touch(user.page, [home, shifted(home, 0, 80)]);
   const there = await drawn(user, "n1");

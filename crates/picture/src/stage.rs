@@ -42,6 +42,7 @@ pub struct Parts<'a> {
 /// What the first picture of the page does not need.
 pub struct LaterParts {
     draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect, bool) -> f32,
+    fit_pattern: places::FitPattern,
     rubber_band: regions::RubberBand,
     draw_traces: DrawLines,
     name_traces: DrawLines,
@@ -53,6 +54,7 @@ type DrawLines = fn(&mut Canvas, &ShownRun<'_>, &Arrangement, &[Flight]);
 /// All of it.
 pub static LATER_PARTS: LaterParts = LaterParts {
     draw_premise: premise::draw,
+    fit_pattern: places::fit_pattern,
     rubber_band: rubber_band::around,
     draw_traces: traces::draw,
     name_traces: traces::name,
@@ -110,7 +112,8 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     let first_node =
         canvas.picture.marks.iter().position(|it| matches!(it.subject, Subject::Node(_)));
     if first_node.is_none() {
-        places::move_nodes(&run.direction, &mut nodes, &contents, size);
+        let fit_pattern = parts.later.map(|it| it.fit_pattern);
+        places::move_nodes(&run.direction, &mut nodes, &contents, size, fit_pattern);
     }
     let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {

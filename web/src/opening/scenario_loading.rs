@@ -4,7 +4,7 @@
 use crate::actions::course_place::COURSES_LINK;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
+use crate::base::lab::{NodeId, Scenario, link, load_protocol, missing_protocol, protocol_title};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::page_url;
@@ -180,9 +180,12 @@ impl Source {
             return LoadOutcome::Unavailable;
         }
         let scenario = self.read();
-        // The first load has the figure of the usual picture only, and no premise.
+        // The first load has the figure of the usual picture only, no premise, and no code for a
+        // pattern of places, in which the first node has one too.
         if let Ok(scenario) = &scenario
-            && (!scenario.staging.focus().is_empty() || scenario.has_premise())
+            && (!scenario.staging.focus().is_empty()
+                || scenario.has_premise()
+                || scenario.staging.place(NodeId(0)).is_some())
             && !load_protocol(&scenario.protocol).await
         {
             return LoadOutcome::Unavailable;

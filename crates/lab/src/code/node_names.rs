@@ -13,7 +13,7 @@ use serde_json::Value;
 const PARTS: [&str; 6] = ["network", "inputs", "branches", "steps", "expect", "subject"];
 const NODE_KEYS: [&str; 8] = ["node", "from", "to", "about", "of", "groups", "up", "subject"];
 /// The tables whose keys are nodes.
-const TABLES: [&str; 3] = ["disks", "names", "places"];
+const TABLES: [&str; 4] = ["disks", "names", "places", "moved_from"];
 
 pub(super) fn respell(scenario: &mut Value, wanted: Spelling) -> Result<(), Error> {
     let [nodes, clients] = ["nodes", "clients"].map(|knob| scenario["config"][knob].as_u64());

@@ -8,8 +8,17 @@ use crate::sources::library;
 use crate::{Scenario, ScheduledInput};
 
 /// The keys of a scenario that say how its story is told and shown.
-const TELLING_KEYS: [&str; 10] = [
-    "title", "known_as", "summary", "view", "focus", "subject", "premise", "names", "places",
+const TELLING_KEYS: [&str; 11] = [
+    "title",
+    "known_as",
+    "summary",
+    "view",
+    "focus",
+    "subject",
+    "premise",
+    "names",
+    "places",
+    "moved_from",
     "steps",
 ];
 

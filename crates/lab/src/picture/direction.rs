@@ -90,6 +90,7 @@ impl<'a> Direction<'a> {
         layout::Direction {
             view,
             has_premise: scenario.has_premise(),
+            pattern: scenario.staging.pattern(nodes).unwrap_or_default(),
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
             steps: scenario.steps.iter().enumerate().map(plain_step).collect(),
             is_told,

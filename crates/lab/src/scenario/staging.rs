@@ -24,8 +24,8 @@ const SUBJECT_MAX: usize = 8;
 const PREMISE_MAX: usize = 4;
 const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
 
-/// How a scenario is presented. Its files have the keys of this in the steps, in the tables `names`
-/// and `places`, and as `focus`, `subject`, `premise` and `known_as`.
+/// How a scenario is presented. Its files have the keys of this in the steps, in the tables
+/// `names`, `places` and `moved_from`, and as `focus`, `subject`, `premise` and `known_as`.
 ///
 /// What belongs to a step is kept under the step's time, so steps can be added and removed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -33,9 +33,12 @@ const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
 pub struct Staging {
     /// Only the steps that have anything.
     steps: Vec<(StepKey, StepStaging)>,
-    /// Both by the ids of nodes. As values they share the code of the other tables.
+    /// All three by the ids of nodes. As values they share the code of the other tables.
     pub(super) names: BTreeMap<String, Value>,
     pub(super) places: BTreeMap<String, Value>,
+    /// For a node that was moved when all had a place, the one that it had before: an empty list if
+    /// it had none.
+    pub(crate) moved_from: BTreeMap<String, Value>,
     pub(crate) focus: String,
     /// The nodes that the view is about, the most important first.
     pub(super) subject: Vec<NodeId>,
@@ -103,10 +106,38 @@ impl Staging {
         read(self.places.get(&node.to_string())?).ok()
     }
 
-    pub(crate) fn set_place(&mut self, node: NodeId, place: Option<[u16; 2]>) {
-        match place.map(|place| place.map(|part| Value::from(part.min(PLACE_MAX)))) {
-            Some(place) => self.places.insert(node.to_string(), Value::Array(place.into())),
+    /// The places of so many nodes before any was moved, if each had one. The layout fits these
+    /// into the stage as a whole.
+    pub(crate) fn pattern(&self, members: usize) -> Option<Vec<[u16; 2]>> {
+        let mut pattern = Vec::new();
+        for node in (0..).map(NodeId).take(members) {
+            pattern.push(self.first_place(node)?);
+        }
+        Some(pattern)
+    }
+
+    fn first_place(&self, node: NodeId) -> Option<[u16; 2]> {
+        match self.moved_from.get(&node.to_string()) {
+            Some(place) => read(place).ok(),
+            None => self.place(node),
+        }
+    }
+
+    /// Moves one of so many nodes. That neither makes a pattern nor changes one, because the other
+    /// nodes would move with it.
+    pub(crate) fn set_place(&mut self, node: NodeId, place: Option<[u16; 2]>, members: usize) {
+        let written = |place: Option<[u16; 2]>| {
+            let parts = place.map(|it| it.map(|part| Value::from(part.min(PLACE_MAX))));
+            Value::Array(parts.map_or(Vec::new(), Vec::from))
+        };
+        let first = self.first_place(node);
+        match place {
+            Some(_) => self.places.insert(node.to_string(), written(place)),
             None => self.places.remove(&node.to_string()),
+        };
+        match self.places.len() == members && place != first {
+            true => self.moved_from.insert(node.to_string(), written(first)),
+            false => self.moved_from.remove(&node.to_string()),
         };
     }
 
@@ -131,7 +162,7 @@ impl Staging {
     /// Removes the names and places of nodes that do not exist any more.
     pub(super) fn drop_missing_nodes(&mut self, members: usize) {
         self.subject.retain(|node| node.index() < members);
-        for table in [&mut self.names, &mut self.places] {
+        for table in [&mut self.names, &mut self.places, &mut self.moved_from] {
             // Not `retain`, which would put the rebalancing of trees into the page's first load.
             for (id, value) in std::mem::take(table) {
                 if NodeId::parse(&id).is_some_and(|node| node.index() < members) {
@@ -167,9 +198,15 @@ impl Staging {
             let checked = check_id(id, members).and_then(|()| check_name(id, name, &mut owners));
             checked.map_err(|error| error.within(&**id).within("names"))?;
         }
-        for (id, place) in &self.places {
-            let checked = check_id(id, members).and_then(|()| check_place(place));
-            checked.map_err(|error| error.within(&**id).within("places"))?;
+        let tables = [("places", &self.places, false), ("moved_from", &self.moved_from, true)];
+        for (key, table, may_be_empty) in tables {
+            for (id, place) in table {
+                let mut checked = check_id(id, members);
+                if !(may_be_empty && place.as_array().is_some_and(Vec::is_empty)) {
+                    checked = checked.and_then(|()| check_place(place));
+                }
+                checked.map_err(|error| error.within(&**id).within(key))?;
+            }
         }
         Ok(())
     }

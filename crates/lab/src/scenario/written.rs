@@ -62,6 +62,8 @@ pub(super) struct WrittenScenario {
     names: BTreeMap<String, Value>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     places: BTreeMap<String, Value>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    moved_from: BTreeMap<String, Value>,
     #[serde(default, skip_serializing_if = "counts_events")]
     counting: Counting,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -185,6 +187,7 @@ impl From<WrittenScenario> for Scenario {
     fn from(written: WrittenScenario) -> Self {
         let mut staging = Staging::default();
         (staging.names, staging.places) = (written.names, written.places);
+        staging.moved_from = written.moved_from;
         (staging.focus, staging.premise) = (written.focus, written.premise);
         (staging.subject, staging.known_as) = (written.subject, written.known_as);
         staging.focus.make_ascii_lowercase();
@@ -200,6 +203,7 @@ impl From<Scenario> for WrittenScenario {
     fn from(mut scenario: Scenario) -> Self {
         let (names, places) =
             (take(&mut scenario.staging.names), take(&mut scenario.staging.places));
+        let moved_from = take(&mut scenario.staging.moved_from);
         let focus = take(&mut scenario.staging.focus);
         let subject = take(&mut scenario.staging.subject);
         let premise = take(&mut scenario.staging.premise);
@@ -208,7 +212,7 @@ impl From<Scenario> for WrittenScenario {
             WrittenStep::join(step.clone(), scenario.staging_of(place).cloned().unwrap_or_default())
         };
         let steps = scenario.steps.iter().enumerate().map(step).collect();
-        converted!(scenario, steps, names, places, focus, subject, premise, known_as)
+        converted!(scenario, steps, names, places, moved_from, focus, subject, premise, known_as)
     }
 }
 

@@ -101,8 +101,9 @@ impl Session {
     /// with `None` back where the layout has it. The run stays as it is; links and files keep the
     /// place. A node that does not exist is ignored.
     pub fn place_node(&mut self, node: NodeId, place: Option<[u16; 2]>) {
-        if node.index() < self.nodes() {
-            self.scenario.staging.set_place(node, place);
+        let members = self.nodes();
+        if node.index() < members {
+            self.scenario.staging.set_place(node, place, members);
             self.revision += 1;
         }
     }
@@ -117,9 +118,8 @@ impl Session {
     /// `None` where the layout has it.
     #[must_use]
     pub fn home_place(&self, node: NodeId) -> Option<[u16; 2]> {
-        let mut all = (0..).map(NodeId).take(self.nodes());
-        let is_pattern = all.all(|it| self.opened_staging.place(it).is_some());
-        self.opened_staging.place(node).filter(|_| is_pattern && !self.scenario.steps.is_empty())
+        let pattern = self.opened_staging.pattern(self.nodes())?;
+        pattern.get(node.index()).copied().filter(|_| !self.scenario.steps.is_empty())
     }
 
     /// What the nodes are called in pictures and sentences, in the order of their ids.

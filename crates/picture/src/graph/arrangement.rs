@@ -18,7 +18,7 @@ pub(crate) enum Detail {
 }
 
 /// From the best to the smallest, each with the gap that it needs where messages pass.
-const DETAILS: [(Detail, f32); 19] = [
+pub(super) const DETAILS: [(Detail, f32); 20] = [
     (Detail::Card(208.0, usize::MAX), 130.0),
     (Detail::Card(176.0, usize::MAX), 90.0),
     (Detail::Card(152.0, usize::MAX), 62.0),
@@ -30,6 +30,7 @@ const DETAILS: [(Detail, f32); 19] = [
     (Detail::Card(96.0, 0), 22.0),
     (Detail::Card(64.0, 0), 14.0),
     (Detail::Card(cards::NAME_ONLY, 0), 14.0),
+    (Detail::Disc(26.0), 48.0),
     (Detail::Disc(22.0), 26.0),
     (Detail::Disc(18.0), 12.0),
     (Detail::Disc(15.0), 4.0),
@@ -49,8 +50,10 @@ const TIER_GAP: f32 = 72.0;
 /// than discs.
 const SPREAD_GAP: f32 = 10.0;
 const PATTERN_GAP: f32 = 26.0;
-/// How much wider than high a ring may be, or higher than wide.
+/// How much wider than high a ring may be, or higher than wide, and how much wider one of a few
+/// nodes.
 const ASPECT_MAX: f32 = 1.7;
+const FLAT_ASPECT_MAX: f32 = 4.8;
 
 /// The nodes on the stage.
 pub(crate) struct Arrangement {
@@ -107,7 +110,8 @@ impl Arrangement {
         }
         let mut outlines = Vec::new();
         for node in &run.scene.nodes {
-            let in_story = run.direction.place(node.id).filter(|_| run.direction.has_story());
+            let in_story = run.direction.pattern.get(node.id.index());
+            let in_story = in_story.filter(|_| run.direction.has_story());
             let [x, y] = match (in_story, &run.illustration.structure) {
                 (Some(place), _) => place.map(f32::from),
                 (None, Structure::Places(places)) => {
@@ -130,9 +134,14 @@ impl Arrangement {
     /// Stretches a pattern of cards over the whole area if they touch, with the largest cards that
     /// then stand apart. `false` if none with a row do.
     pub(crate) fn spread(&mut self, contents: &[NodeContents]) -> bool {
-        let best = DETAILS.iter().position(|it| it.0 == self.detail).unwrap_or(0);
+        let best = self.rank();
         are_apart(&self.outlines, SPREAD_GAP)
             || self.stretch(contents, &DETAILS[best..=best.max(6)], SPREAD_GAP)
+    }
+
+    /// The place of its detail in `DETAILS`.
+    pub(super) fn rank(&self) -> usize {
+        DETAILS.iter().position(|it| it.0 == self.detail).unwrap_or(0)
     }
 
     fn stretch(&mut self, contents: &[NodeContents], details: &[(Detail, f32)], gap: f32) -> bool {
@@ -166,7 +175,7 @@ impl Arrangement {
     }
 }
 
-fn are_apart(all: &[Rect], gap: f32) -> bool {
+pub(super) fn are_apart(all: &[Rect], gap: f32) -> bool {
     (0..all.len()).all(|one| all[..one].iter().all(|it| it.gap_to(all[one]) >= gap))
 }
 
@@ -233,7 +242,7 @@ fn in_ring(order: &[usize], area: Rect, sizes: &[Point]) -> Vec<Rect> {
     let free = area.size() - largest(sizes.iter().copied());
     let free = Point::new(free.x.max(0.0), free.y.max(0.0));
     // Few nodes may use all of a flat stage; many would touch at the ends of a flat ring.
-    let aspect = if order.len() <= 6 { 2.0 * ASPECT_MAX } else { ASPECT_MAX };
+    let aspect = if order.len() <= 6 { FLAT_ASPECT_MAX } else { ASPECT_MAX };
     let span = Point::new(free.x.min(free.y * aspect), free.y.min(free.x * ASPECT_MAX));
     let directions = directions(order.len(), span);
     let lowest = directions.iter().map(|it| it.y).fold(-1.0, f32::max);

@@ -1,44 +1,92 @@
 //! Moves nodes to the places that a scenario or the reader has given them.
 
-use super::arrangement::{Arrangement, Detail, padding};
+use super::arrangement::{Arrangement, DETAILS, Detail, are_apart, padding};
+use super::cards;
 use super::node_contents::NodeContents;
 use crate::base::canvas::MARGIN;
 use crate::base::geometry::{Point, Rect};
 use crate::input::direction::{Direction, PLACE_MAX};
-use faultline_kernel::NodeId;
 
 /// A narrower or lower stage may have no free place for the words of a step.
 pub(crate) const SPACIOUS: Point = Point::new(760.0, 440.0);
 /// The radii that the discs of a pattern may have, each with the gap that they must keep, and how
 /// many they are at most.
-const PATTERN_RADII: [(f32, f32); 4] = [(22.0, 10.0), (18.0, 10.0), (15.0, -2.0), (12.0, 0.0)];
+const PATTERN_RADII: [(f32, f32); 5] =
+    [(26.0, 36.0), (22.0, 10.0), (18.0, 10.0), (15.0, -2.0), (12.0, 0.0)];
 const PATTERN_MAX: usize = 20;
+/// The place in `DETAILS` of the card that a pattern gets if it has the space.
+const USUAL_CARD: usize = 2;
 
-/// Moves the nodes that have a place of their own on a stage of this size. If all have one,
-/// they keep their pattern where a figure or a small stage leaves them less space, and discs
-/// are as large as the pattern allows. Where the cards of a story's pattern have no space on a
-/// small stage, they stay where they were.
+/// The code of [`fit_pattern`], which the first load of the page does not have.
+pub(crate) type FitPattern = fn(&Direction<'_>, &mut Arrangement, &[NodeContents], Point);
+
+/// Moves the nodes that have a place of their own on a stage of this size. A pattern is fitted in
+/// as a whole, and any other place is taken as it is.
 pub(crate) fn move_nodes(
     direction: &Direction<'_>,
     nodes: &mut Arrangement,
     contents: &[NodeContents],
     size: Point,
+    fit_pattern: Option<FitPattern>,
 ) {
-    let before = nodes.outlines.clone();
-    let is_pattern = place_nodes(direction, nodes, size);
-    let is_card = matches!(nodes.detail, Detail::Card(..));
-    let is_small = size.x < SPACIOUS.x && direction.has_story();
-    if is_pattern && is_card && is_small && !nodes.spread(contents) {
-        nodes.outlines = before;
+    let mut fitted: &[[u16; 2]] = &[];
+    if let Some(fit_pattern) = fit_pattern.filter(|_| !direction.pattern.is_empty()) {
+        fit_pattern(direction, nodes, contents, size);
+        fitted = &direction.pattern;
     }
-    let is_few = nodes.outlines.len() <= PATTERN_MAX;
-    if !(is_pattern && is_few && !is_card) {
-        return;
+    for (node, (outline, place)) in nodes.outlines.iter_mut().zip(&direction.places).enumerate() {
+        if let Some(place) = place.filter(|it| fitted.get(node) != Some(it)) {
+            *outline = Rect::around(on_stage(place, size), outline.size()).moved_into(nodes.area);
+        }
+    }
+}
+
+fn on_stage(place: [u16; 2], size: Point) -> Point {
+    let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
+    Point::new(x * size.x, y * size.y)
+}
+
+/// Puts the nodes into their pattern, in a size that suits it.
+pub(crate) fn fit_pattern(
+    direction: &Direction<'_>,
+    nodes: &mut Arrangement,
+    contents: &[NodeContents],
+    size: Point,
+) {
+    let pattern: Vec<Point> = direction.pattern.iter().map(|it| on_stage(*it, size)).collect();
+    match nodes.detail {
+        Detail::Disc(_) => fit_discs(&pattern, nodes, contents),
+        Detail::Card(..) if size.x < SPACIOUS.x && direction.has_story() => {
+            // Where the cards have no space in the pattern, they stay where they were.
+            let before = nodes.outlines.clone();
+            fit(&pattern, nodes, contents, nodes.detail);
+            if !nodes.spread(contents) {
+                nodes.outlines = before;
+            }
+        }
+        Detail::Card(..) => fit_cards(&pattern, nodes, contents),
+    }
+}
+
+/// Cards come as near to their usual size as the pattern asks for or allows.
+fn fit_cards(pattern: &[Point], nodes: &mut Arrangement, contents: &[NodeContents]) {
+    let (first, rank) = (nodes.detail, nodes.rank());
+    for (detail, gap) in &DETAILS[rank.min(USUAL_CARD)..=rank.max(USUAL_CARD)] {
+        fit(pattern, nodes, contents, *detail);
+        if are_apart(&nodes.outlines, gap * 0.7) {
+            return;
+        }
+    }
+    fit(pattern, nodes, contents, first);
+}
+
+/// A few discs are as large as the pattern allows.
+fn fit_discs(pattern: &[Point], nodes: &mut Arrangement, contents: &[NodeContents]) {
+    if pattern.len() > PATTERN_MAX {
+        return fit(pattern, nodes, contents, nodes.detail);
     }
     for (radius, gap) in PATTERN_RADII {
-        nodes.detail = Detail::Disc(radius);
-        nodes.outlines.fill(Rect::at(Point::default(), Point::new(radius, radius) * 2.0));
-        place_nodes(direction, nodes, size);
+        fit(pattern, nodes, contents, Detail::Disc(radius));
         let is_apart = |(place, one): (usize, &Rect)| {
             let distance = |other: &Rect| (one.centre() - other.centre()).length();
             nodes.outlines[..place].iter().all(|it| distance(it) >= 2.0 * radius + gap)
@@ -49,27 +97,17 @@ pub(crate) fn move_nodes(
     }
 }
 
-/// Returns whether all nodes have a place.
-fn place_nodes(direction: &Direction<'_>, nodes: &mut Arrangement, size: Point) -> bool {
-    let centre = |node: NodeId| {
-        let place = direction.place(node)?;
-        let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
-        Some(Point::new(x * size.x, y * size.y))
-    };
-    let ids = || (0..).map(NodeId);
-    let around = |(node, it): (NodeId, &Rect)| Some(Rect::around(centre(node)?, it.size()));
-    let mut wanted = ids().zip(&nodes.outlines).map(around);
-    let whole = wanted.next().flatten();
-    let whole = whole.and_then(|first| wanted.try_fold(first, |all, it| Some(all.joined(it?))));
-    let margin = if whole.is_some() { padding(nodes.area) } else { 0.0 };
-    let area = nodes.area.grown(-margin);
-    for (node, outline) in ids().zip(&mut nodes.outlines) {
-        if let Some(rect) = around((node, outline)) {
-            let rect = whole.map_or(rect, |whole| squeezed(rect, whole, area));
-            *outline = rect.moved_into(area);
-        }
+/// Puts the nodes at the points of a pattern, which shrinks where their area is too small for it.
+fn fit(pattern: &[Point], nodes: &mut Arrangement, contents: &[NodeContents], detail: Detail) {
+    nodes.detail = detail;
+    for ((outline, centre), node) in nodes.outlines.iter_mut().zip(pattern).zip(contents) {
+        *outline = Rect::around(*centre, cards::size(node, detail));
     }
-    whole.is_some()
+    let whole = nodes.outlines.iter().copied().reduce(Rect::joined).unwrap_or_default();
+    let area = nodes.area.grown(-padding(nodes.area));
+    for outline in &mut nodes.outlines {
+        *outline = squeezed(*outline, whole, area).moved_into(area);
+    }
 }
 
 /// Where a part of a pattern stands if the whole must not reach beyond the right, the lower and the

@@ -1,7 +1,7 @@
 //! What a scenario adds to the picture of its run: its steps, and the places of nodes.
 
 use super::target::{Part, Target};
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::Time;
 use std::ops::Range;
 
 /// The place of a node is given in so many parts of the stage's width and height.
@@ -14,6 +14,8 @@ pub struct Direction<'a> {
     pub view: &'a str,
     /// Whether the picture keeps a line for the premise.
     pub has_premise: bool,
+    /// The places of all nodes before any was moved, or none if a node had no place.
+    pub pattern: Vec<[u16; 2]>,
     /// For each node, where its centre was put.
     pub places: Vec<Option<[u16; 2]>>,
     /// The steps of the story, in the order of their times.
@@ -88,9 +90,5 @@ impl<'a> Direction<'a> {
     /// The targets that name certain messages of their ways.
     pub(crate) fn worded_ways(&self) -> impl Iterator<Item = &Target<'a>> {
         self.targets().iter().filter(|it| matches!(it.part, Part::Way(_)) && it.place.is_some())
-    }
-
-    pub(crate) fn place(&self, node: NodeId) -> Option<[u16; 2]> {
-        *self.places.get(node.index())?
     }
 }

@@ -35,7 +35,7 @@ const OBJECTS: [Object; 15] = [
                branches:[branch] time:time-model slice:time rng:rng branch:number moment:moment \
                end:moment check:text counting:counting scene:text golden:time order:order \
                names:names places:places focus:text premise:premise program:text engine:positive \
-               known_as:text subject:subject",
+               known_as:text subject:subject moved_from:former-places",
         // `ScenarioFile` takes `order` away.
         read_keys: || keys_of::<Scenario>(&["order"]),
     },

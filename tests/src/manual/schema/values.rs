@@ -46,6 +46,7 @@ pub(super) fn definitions() -> Definitions {
         "request": {},
         "names": by_node(json!({ "type": "string", "minLength": 1, "maxLength": 24 })),
         "places": by_node(range("thousandths")),
+        "former-places": by_node(json!({ "anyOf": [range("thousandths"), { "const": [] }] })),
         "thousandths": { "type": "integer", "minimum": 0, "maximum": 1_000 },
         "premise": { "type": ["array", "string"], "items": { "type": "string" }, "maxItems": 4 },
         "subject": { "type": "array", "items": refer("node"), "maxItems": 8 },

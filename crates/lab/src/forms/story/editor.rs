@@ -242,6 +242,8 @@ impl Session {
             ..run
         };
         scenario.stage_steps(stagings);
+        // Where the author has put the nodes is the pattern of the story.
+        scenario.staging.moved_from.clear();
         scenario.check()?;
         Ok(scenario)
     }

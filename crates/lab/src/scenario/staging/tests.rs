@@ -6,6 +6,7 @@ fn written() -> Value {
         "format": 1, "protocol": "raft", "version": 3, "seed": 1,
         "names": { "n2": "Oslo" },
         "places": { "n3": [0, 1000] },
+        "moved_from": { "n3": [] },
         "steps": [
             { "at_us": 1000, "text": "One.", "point": { "on": ["n1"] } },
             { "at_us": 1000, "text": "Two." },
@@ -27,7 +28,7 @@ fn first_targets(scenario: &Scenario) -> Vec<&str> {
 fn points_names_and_places_are_written_where_they_were_read() {
     let scenario = staged();
     let value = serde_json::to_value(&scenario).expect("it can be written");
-    for key in ["steps", "names", "places"] {
+    for key in ["steps", "names", "places", "moved_from"] {
         assert_eq!(value[key], written()[key]);
     }
     assert_eq!(serde_json::from_value(value).ok().as_ref(), Some(&scenario));
@@ -83,6 +84,8 @@ fn what_is_wrong_is_named() {
         ("/names", json!({ "n1": 7 }), "names: n1: 7 is not a text"),
         ("/places", json!({ "n1": [0, 1001] }), "places: n1: both numbers must be from 0 to 1000"),
         ("/places", json!({ "n1": [0] }), "a list of 1 is not a list of 2"),
+        ("/moved_from", json!({ "n1": [0, 1001] }), "moved_from: n1: both numbers must be from"),
+        ("/moved_from", json!({ "n6": [] }), "moved_from: n6: there is no n6"),
     ] {
         let mut wrong = written();
         *wrong.pointer_mut(path).expect("the key is there") = value;

@@ -125,7 +125,7 @@ impl Speller {
             ("config", ..) => return self.knob(key, value),
             ("point", "on", None) => return Ok((key, targets(value))),
             ("", "premise", None) => return Ok((key, settings(value))),
-            ("names" | "places", ..) => return Ok((key, value.clone())),
+            ("names" | "places" | "moved_from", ..) => return Ok((key, value.clone())),
             ("disks", ..) => return Ok((key, disk(value)?)),
             // Without a unit these are the model of time, a moment, and a node.
             ("", "time", None) | ("branches", "at", None) => false,
