@@ -9,7 +9,7 @@ use crate::input::clients::{RequestState, SceneClient};
 use crate::input::scene::Condition;
 use crate::input::shown_run::{ShownRun, Violation};
 use crate::input::target::Part;
-use faultline_kernel::illustration::Figure;
+use faultline_kernel::illustration::{Figure, FigurePlace};
 use faultline_kernel::{NodeId, Span};
 
 /// The widths at which the text of a callout is wrapped, in the order in which they are tried.
@@ -30,6 +30,10 @@ const ROUTED_NODES_MAX: usize = 20;
 const PIECES_MAX: usize = 300;
 /// The width and height of each of several clients that wait.
 const WAITING_SIZE: f32 = 14.0;
+/// What it costs, in pixels of distance, if the arrow crosses something.
+const CROSSING_COST: f32 = 400.0;
+/// How near to a node a text is that counts as its name.
+const NAME_GAP: f32 = 10.0;
 
 /// A sign and a few lines in a box, with an arrow.
 struct Callout {
@@ -63,7 +67,7 @@ pub(crate) fn draw_violation(
         is_told: false,
         waiting: 0,
     };
-    callout.draw(canvas, nodes);
+    callout.draw(canvas, nodes, f32::MAX);
 }
 
 /// The clients that a step names. At each other node the client that has waited longest, or else
@@ -102,7 +106,7 @@ pub(crate) fn draw_clients(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arra
         })
     };
     for client in named() {
-        client_callout(run, client, 0).draw(canvas, nodes);
+        client_callout(run, client, 0).draw(canvas, nodes, f32::MAX);
     }
     let at_node = |node: NodeId| {
         if named().any(|client| client.node == node) {
@@ -113,8 +117,11 @@ pub(crate) fn draw_clients(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arra
         let latest = || recent.iter().find_map(|id| here().find(|client| client.id == *id));
         Some(client_callout(run, waiting().next().or_else(latest)?, waiting().count()))
     };
+    // A figure that fills the stage matters more than a client whose arrow would cross it.
+    let is_filled = run.illustration.figure_place == FigurePlace::Alone && lanes.is_none();
+    let limit = if is_filled { CROSSING_COST } else { f32::MAX };
     for callout in run.scene.nodes.iter().filter_map(|node| at_node(node.id)).take(CLIENTS_MAX) {
-        callout.draw(canvas, nodes);
+        callout.draw(canvas, nodes, limit);
     }
 }
 
@@ -166,8 +173,9 @@ impl Callout {
         wrapped(&self.heading, Font::SMALL_BOLD).chain(wrapped(&self.text, Font::SMALL)).collect()
     }
 
-    fn draw(&self, canvas: &mut Canvas, nodes: &Arrangement) {
-        let outline = nodes.outlines[self.node.index()];
+    /// Draws it if its best place costs less than `limit`.
+    fn draw(&self, canvas: &mut Canvas, nodes: &Arrangement, limit: f32) {
+        let outline = with_name(canvas, self.node, nodes.outlines[self.node.index()]);
         let mut lines_before = 0;
         let placed = WRAP_WIDTHS.iter().filter_map(|width| {
             let lines = self.lines(*width);
@@ -178,7 +186,7 @@ impl Callout {
             let height = float(lines.len()) * (Font::SMALL.line_height() + 1.0);
             let height = height + if self.waiting > 1 { WAITING_SIZE + 2.0 } else { 0.0 };
             let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
-            let (cost, rect) = place(canvas, nodes, outline, size)?;
+            let (cost, rect) = place(canvas, nodes, outline, size, limit)?;
             Some((cost + 14.0 * float(lines.len()), rect, lines))
         });
         let Some((_, rect, lines)) = placed.min_by(|one, other| one.0.total_cmp(&other.0)) else {
@@ -219,6 +227,21 @@ impl Callout {
     }
 }
 
+/// The outline of a node together with a name that stands beside it.
+fn with_name(canvas: &Canvas, node: NodeId, outline: Rect) -> Rect {
+    let mut whole = outline;
+    for mark in canvas.picture.marks.iter().filter(|it| it.subject == Subject::Node(node)) {
+        for shape in &mark.shapes {
+            if let Shape::Text(name, ..) = shape
+                && name.gap_to(outline) < NAME_GAP
+            {
+                whole = whole.joined(*name);
+            }
+        }
+    }
+    whole
+}
+
 /// The shortest line from a callout to its node that avoids their round corners.
 fn connector(callout: Rect, node: Rect) -> [Point; 2] {
     let inner = |rect: Rect| rect.grown(-(rect.size().y / 2.0).min(12.0));
@@ -249,11 +272,17 @@ fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
 }
 
 /// The best free place beside a node, and its cost: near, and away from where messages pass.
-fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Option<(f32, Rect)> {
+fn place(
+    canvas: &Canvas,
+    nodes: &Arrangement,
+    node: Rect,
+    size: Point,
+    limit: f32,
+) -> Option<(f32, Rect)> {
     let outwards = (node.centre() - nodes.area.centre()).unit();
-    let others = || nodes.outlines.iter().filter(|other| **other != node).take(16);
+    let others = || nodes.outlines.iter().filter(|other| !node.encloses(**other)).take(16);
     let routes = routes(canvas, nodes);
-    let (area, mut best, mut least) = (nodes.area.grown(-2.0), None, f32::MAX);
+    let (area, mut best, mut least) = (nodes.area.grown(-2.0), None, limit);
     for turn in 0..DIRECTIONS {
         let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
         let scale = 1.0 / direction.x.abs().max(direction.y.abs());
@@ -269,8 +298,9 @@ fn place(canvas: &Canvas, nodes: &Arrangement, node: Rect, size: Point) -> Optio
                 continue;
             }
             let mut add = |count: usize, each: f32| cost += float(count) * each;
-            let is_between = |it: &&Rect| **it != node && it.is_crossed(start, end);
-            add(canvas.taken.iter().filter(is_between).count().min(1), 400.0);
+            // No arrow can avoid what the node lies on.
+            let is_between = |it: &&Rect| it.is_crossed(start, end) && !it.contains(node.centre());
+            add(canvas.taken.iter().filter(is_between).count().min(2), CROSSING_COST);
             add(others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count(), 20.0);
             let is_covered = |it: &&&[Point]| rect.grown(6.0).is_crossed(it[0], it[1]);
             add(routes.iter().filter(is_covered).take(3).count(), 60.0);

@@ -69,8 +69,10 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, ou
         own.unwrap_or_else(|| abbreviated(run.source.short_name(node.id), node)),
         paint.stroke.map_or(Colour::Paper, |_| Colour::Ink),
     );
-    if Font::SMALL_BOLD.width(&id) + 4.0 <= width && width >= 28.0 {
-        canvas.text(outline.centre(), Align::Middle, &id, Font::SMALL_BOLD, ink);
+    let large = Font { size: (width / 3.0).floor().max(Font::SMALL.size), is_bold: true };
+    let font = if large.width(&id) + 10.0 <= width { large } else { Font::SMALL_BOLD };
+    if font.width(&id) + 4.0 <= width && width >= 28.0 {
+        canvas.text(outline.centre(), Align::Middle, &id, font, ink);
     }
 }
 

@@ -112,7 +112,7 @@ impl Flight {
         self.progress = self.end
             * match self.fate {
                 Fate::Lost | Fate::Arrived(_) => share,
-                _ if is_at_step && self.has_arrow => 0.64 + 0.16 * off,
+                _ if is_at_step && self.has_arrow => 0.73 + 0.12 * off,
                 _ if self.words.is_none() || blocked.is_some() => share,
                 _ => 0.5 + off * (0.2 + 0.3 * off * off * off * off),
             };

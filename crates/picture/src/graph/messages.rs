@@ -2,7 +2,7 @@
 //! a cross. Each says what it carries, and a fan says it once. Requests are filled, replies hollow.
 
 use super::flights::{Fate, Flight};
-use crate::base::canvas::{Align, Canvas, PILL_HEIGHT, pill_size};
+use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
@@ -15,9 +15,11 @@ const SHIFTS: [f32; 11] = [0., -12., 12., -26., 26., -42., 42., -62., 62., -90.,
 const GAPS: [f32; 6] = [4.0, 16.0, 32.0, 52.0, 76.0, 104.0];
 const NEAR: f32 = 12.0;
 /// So much of an arrow stays in sight, or its words stand beside it.
-const SHAFT_MIN: f32 = 120.0;
+const SHAFT_MIN: f32 = 96.0;
 /// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
 const HIDING_COST: f32 = 45.0;
+/// What it costs to stand on the inner side of an arrow, where the other arrows are.
+const INWARD_COST: f32 = 3.0;
 /// The highest cost of words that are said already, and of those that a step does not point at.
 const REPEATED_COST: f32 = 44.0;
 const UNPOINTED_COST: f32 = 110.0;
@@ -28,6 +30,9 @@ const CROSS_RADIUS: f32 = 9.0;
 const WORDED_ON_WAY_MAX: usize = 3;
 /// By how much the words of a message are wider for its number.
 const BADGE_WIDTH: f32 = 14.0;
+
+/// How many messages that a step points at have large words at most.
+const LARGE_MAX: usize = 6;
 
 /// The width of the arrow of a message that a step points at.
 const POINTED_WIDTH: f32 = 3.0;
@@ -53,7 +58,7 @@ pub(crate) fn draw_ways(canvas: &mut Canvas, flights: &[Flight], is_at_step: boo
             let is_open = is_lost && !flight.is_in_vain && !flight.is_blocked;
             let ahead = if is_lost { Colour::Quiet } else { colour };
             let whole = route.until(if is_open { 1.0 } else { *end });
-            canvas.path(whole, Paint::line(ahead, 1.0).dashed_if(true));
+            canvas.path(whole, Paint::line(ahead, (width / 2.0).max(1.0)).dashed_if(true));
         }
         match is_lost {
             true => canvas.path(come, Paint::line(colour, width)),
@@ -87,6 +92,12 @@ fn draw_dot(canvas: &mut Canvas, flight: &Flight, back: f32, radius: f32) {
 pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Flight], area: Rect) {
     let labels = labels(run, flights);
     let is_at_step = run.direction.is_pointing();
+    // What a step is about has large words, unless these are longer than their arrows.
+    let has_space = |(flight, words): &(&Flight, String)| {
+        flight.is_pointed && label_size(flight, words, Font::NAME).x <= flight.route.length()
+    };
+    let is_large = labels.len() <= LARGE_MAX && labels.iter().all(has_space);
+    let font = if is_large { Font::NAME } else { Font::SMALL_BOLD };
     let mut drawn: Vec<&Flight> = Vec::new();
     // What is said already comes last, so that it takes the place of nothing else.
     for is_repeated in [false, true] {
@@ -112,7 +123,7 @@ pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Fli
             }
             let is_few = flight.is_pointed && labels.len() <= 4;
             let mut limit = match flight.is_pointed {
-                _ if is_said && is_few => 2.0 * REPEATED_COST,
+                _ if is_said && is_few => 1.5 * REPEATED_COST,
                 _ if is_said || (flight.kind.routine && !flight.is_pointed) => REPEATED_COST,
                 true => f32::MAX,
                 false => UNPOINTED_COST,
@@ -121,13 +132,13 @@ pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Fli
             let is_tried = |it: &&(&Flight, String)| is_done(&it.0) && it.1 == *words;
             for (member, _) in labels.iter().filter(is_tried) {
                 let heads = if is_at_step { flights } else { &[] };
-                let found =
-                    place(canvas, member, label_size(member, words), area, heads, &mut limit);
+                let size = label_size(member, words, font);
+                let found = place(canvas, member, size, area, heads, &mut limit);
                 best = found.map(|it| (*member, it)).or(best);
             }
             if let Some((flight, (rect, on_way))) = best {
                 begin_words(canvas, flight, rect, on_way, is_at_step);
-                draw_pill(canvas, flight, words, rect);
+                draw_pill(canvas, flight, words, font, rect);
                 drawn.push(flight);
             }
         }
@@ -186,9 +197,9 @@ fn labels<'a>(run: &ShownRun<'_>, flights: &'a [Flight]) -> Vec<(&'a Flight, Str
     labels
 }
 
-fn label_size(flight: &Flight, text: &str) -> Point {
+fn label_size(flight: &Flight, text: &str, font: Font) -> Point {
     let badge = if matches!(flight.fate, Fate::Arrived(Some(_))) { BADGE_WIDTH } else { 0.0 };
-    pill_size(text) + Point::new(badge, 0.0)
+    (pill_size(text) + Point::new(badge, 0.0)) * (font.size / Font::SMALL.size)
 }
 
 /// The best free place for words that costs less than `limit`, which it lowers, and the point of
@@ -207,13 +218,16 @@ fn place(
     let is_still = !still.is_empty() && flight.has_arrow;
     let along = (route.at(1.0) - route.at(0.0)).unit();
     let (normal, flat) = (along.turned(), (size.x - size.y) / 2.0);
-    // How much of the line the words cover, and how far beside it they no longer do.
+    // How much of the line the words cover.
     let covered = (size.x / along.x.abs()).min(size.y / along.y.abs());
-    let reach = flat * normal.x.abs() + size.y / 2.0;
+    // Beside a steep line it is the end of the words that touches it, and else their middle.
+    let lean = (3.0 * normal.x).clamp(-1.0, 1.0);
+    let reach = flat * normal.x.abs() * (1.0 - lean.abs()) + size.y / 2.0;
+    let beside = |gap: f32| normal * (reach + gap) + Point::new(flat * lean, 0.0);
+    let inwards = normal.dot(area.centre() - route.at(0.5));
     let best_share = match flight.fate {
         _ if !is_still => *progress,
         Fate::Arrived(_) => 0.48,
-        Fate::Lost => (progress - (covered / 2.0 + 16.0) / length).max(progress / 2.0),
         _ => (progress - (covered / 2.0 + 44.0) / length).max(progress / 2.0),
     };
     let is_oncoming = |it: &Flight| it.has_arrow && it.way == (flight.way.1, flight.way.0);
@@ -226,10 +240,11 @@ fn place(
     let mut best = None;
     for step in 0..=2 * GAPS.len() {
         let (aside, cost) = match step.checked_sub(1) {
-            None => (0.0, if is_short { HIDING_COST + 0.6 * covered } else { 0.0 }),
+            None => (Point::default(), if is_short { HIDING_COST + 0.6 * covered } else { 0.0 }),
             Some(step) => {
                 let side = if (step % 2 == 0) == (normal.y < 0.0) { 1.0 } else { -1.0 };
-                ((reach + GAPS[step / 2]) * side, 4.0 + 1.2 * GAPS[step / 2])
+                let inward = if side * inwards > 0.0 { INWARD_COST } else { 0.0 };
+                (beside(GAPS[step / 2]) * side, 4.0 + 1.2 * GAPS[step / 2] + inward)
             }
         };
         for shift in SHIFTS {
@@ -240,7 +255,7 @@ fn place(
             // Beyond the place of its loss, a message would seem to have got through.
             let last = if flight.fate == Fate::Lost { *progress } else { flight.end };
             let on_way = route.at((best_share + shift / length).min(last));
-            let rect = Rect::around(on_way + normal * aside, size).moved_into(area);
+            let rect = Rect::around(on_way + aside, size).moved_into(area);
             if size.x > area.size().x || !canvas.is_free(rect) {
                 continue;
             }
@@ -266,7 +281,7 @@ fn place(
     })
 }
 
-fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, rect: Rect) {
+fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, font: Font, rect: Rect) {
     let Flight { kind, colour, fate, .. } = *flight;
     let is_stopped = matches!(fate, Fate::Held | Fate::Lost);
     let colour = if fate == Fate::Lost { Colour::Warning } else { colour };
@@ -277,14 +292,14 @@ fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, rect: Rect) {
         _ => (Paint::outline(colour, if kind.routine { 1.0 } else { 1.6 }), colour),
     };
     canvas.taken.push(rect);
-    let Fate::Arrived(Some(number)) = fate else {
-        return canvas.pill(rect, text, paint.dashed_if(is_stopped));
-    };
-    let badge = Point::new(rect.left + PILL_HEIGHT / 2.0, rect.centre().y);
-    let ground = if ink == colour { Colour::Paper } else { colour };
-    canvas.boxed(rect, PILL_HEIGHT / 2.0, paint);
-    canvas.disc(badge, 7.5, Paint::area(ink));
-    canvas.text(badge, Align::Middle, &number.to_string(), Font::SMALL_BOLD, ground);
-    let middle = rect.centre() + Point::new(BADGE_WIDTH / 2.0, 0.0);
-    canvas.text(middle, Align::Middle, text, Font::SMALL_BOLD, ink);
+    let (radius, mut middle) = (rect.size().y / 2.0, rect.centre());
+    canvas.boxed(rect, radius, paint.dashed_if(is_stopped));
+    if let Fate::Arrived(Some(number)) = fate {
+        let badge = Point::new(rect.left + radius, middle.y);
+        let ground = if ink == colour { Colour::Paper } else { colour };
+        canvas.disc(badge, radius - 2.5, Paint::area(ink));
+        canvas.text(badge, Align::Middle, &number.to_string(), font, ground);
+        middle.x += radius * 0.7;
+    }
+    canvas.text(middle, Align::Middle, text, font, ink);
 }

@@ -1,6 +1,6 @@
 //! Finds the place for a box at which it hides least, and its line crosses least.
 
-use super::extents::{bounds, is_slot};
+use super::extents::{bounds, is_slot, letters};
 use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::geometry::{Point, Rect};
@@ -14,8 +14,8 @@ const PLACES: [u8; 2] = [40, 50];
 /// is yet to come, to lead the box's own line over a thing or across another line, and to stand
 /// nearer to either than `CROWDED`.
 const HIDING_COST: f32 = 170.0;
-const SLOT_COSTS: [f32; 2] = [160.0, 70.0];
-const CROSSING_COST: f32 = 260.0;
+const SLOT_COSTS: [f32; 2] = [125.0, 60.0];
+const CROSSING_COST: f32 = 340.0;
 const CUTTING_COST: f32 = 60.0;
 const CROWDING_COST: f32 = 20.0;
 const CROWDED: f32 = 11.0;
@@ -33,6 +33,8 @@ pub(super) struct Obstacles {
     stage: Rect,
     /// What a box must not cover.
     solid: Vec<Rect>,
+    /// What its line must not cross, even within the thing at which it ends.
+    texts: Vec<Rect>,
     /// Empty cells, in which it would be read as their content.
     slots: Vec<(Rect, f32)>,
     /// The lines, and how much each counts.
@@ -89,7 +91,8 @@ impl Obstacles {
             }
         }
         segments.truncate(SEGMENTS_MAX);
-        Self { stage: Rect::at(Point::default(), *size).grown(-MARGIN), solid, slots, segments }
+        let stage = Rect::at(Point::default(), *size).grown(-MARGIN);
+        Self { stage, solid, texts: letters(&canvas.picture).collect(), slots, segments }
     }
 
     /// The place for a box of this size that costs least, if that is less than `limit`, which then
@@ -126,9 +129,10 @@ impl Obstacles {
         best
     }
 
-    /// Whether a line leads over something else than that at which it ends.
+    /// Whether a line leads over a text, or over another thing than that at which it ends.
     pub(super) fn is_blocked(&self, [from, to]: [Point; 2]) -> bool {
         self.solid.iter().any(|it| it.is_crossed(from, to) && !it.grown(3.0).contains(to))
+            || self.texts.iter().any(|it| it.is_crossed(from, to))
     }
 
     /// What a place costs for what is there; `None` if it is not free.

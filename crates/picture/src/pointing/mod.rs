@@ -49,13 +49,9 @@ impl<'a> Pointing<'a> {
                 spots.extend(finder.nearest(*target).0);
                 first = if first == 0 { spots.len() } else { first };
             }
-            // The words stand by an outline that has a part of the first target in it.
-            let merged = finder.merged(spots.clone());
-            let mut aims = merged.clone();
-            aims.retain(|aim| {
-                spots[..first].iter().any(|it| it.mark == aim.mark && aim.rect.encloses(it.rect))
-            });
-            let aims = finder.anchors(aims);
+            // The words stand by the first target.
+            let aims = finder.anchors(finder.merged(spots[..first].to_vec()));
+            let merged = finder.merged(spots);
             words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some());
         }
     }

@@ -18,6 +18,29 @@ const LINE_BEST: f32 = 24.0;
 const LINES_MAX: u8 = 4;
 /// To how many places of a target the line may lead.
 const AIMS_MAX: usize = 8;
+/// What it costs, in pixels of distance, if the line ends at a corner, or only near its target.
+const CORNER_COST: f32 = 16.0;
+const MISSING_COST: f32 = 90.0;
+
+/// A place to which the line may lead.
+struct Aim {
+    spot: Spot,
+    /// The card or the larger outline of which that is a part. The line does not enter it.
+    whole: Spot,
+}
+
+impl Aim {
+    fn new(canvas: &Canvas, spot: Spot, outlines: &[Spot]) -> Self {
+        let is_around = |it: &&Spot| it.mark == spot.mark && it.rect.encloses(spot.rect);
+        let mut whole = *outlines.iter().find(is_around).unwrap_or(&spot);
+        let mark = &canvas.picture.marks[spot.mark];
+        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first())
+        {
+            whole.rect = whole.rect.joined(*card);
+        }
+        Self { spot, whole }
+    }
+}
 
 /// A small stage keeps a band at its lower edge free throughout a story that has words, so that
 /// they always have a place and no node moves for them. This is its height.
@@ -54,13 +77,22 @@ fn wrapped(words: &str, lines: u8) -> Vec<String> {
 }
 
 /// What a box costs for its distance from the nearest of these places, and its line to that.
-fn reach(rect: Rect, aims: &[Spot]) -> (f32, Leader) {
+fn reach(rect: Rect, aims: &[Aim]) -> (f32, Leader) {
     let mut best = (if aims.is_empty() { 0.0 } else { f32::MAX }, None);
-    for spot in aims.iter().take(AIMS_MAX) {
-        let line = leader(rect, spot);
-        let length = line.map_or(0.0, |[from, to]| (to - from).length() - 6.0);
+    for Aim { spot, whole } in aims {
+        let enters = |[from, to]: [Point; 2]| whole.rect.grown(-5.0).is_crossed(from, to);
+        let (line, mut cost) = match leader(rect, spot) {
+            Some(line) if whole.rect != spot.rect && enters(line) => {
+                (leader(rect, whole), MISSING_COST)
+            }
+            line => (line, 0.0),
+        };
+        let along = line.map_or(Point::default(), |[from, to]| to - from);
+        if along.x.abs().min(along.y.abs()) > 4.0 {
+            cost += CORNER_COST;
+        }
         let off = (rect.centre() - spot.rect.centre()).length();
-        let cost = (length - LINE_BEST).abs() * 0.8 + off * 0.1;
+        cost += (along.length() - 6.0 - LINE_BEST).abs() * 0.8 + off * 0.1;
         if cost < best.0 {
             best = (cost, line.filter(|_| !spot.is_whole));
         }
@@ -76,21 +108,13 @@ pub(super) fn draw(
     has_banner: bool,
 ) {
     let obstacles = Obstacles::of(canvas, spots);
-    // A line ends at the card whose row is meant, and does not enter it.
-    let mut aims = aims.to_vec();
-    for aim in &mut aims {
-        let mark = &canvas.picture.marks[aim.mark];
-        if let (Subject::Node(_), Some(Shape::Box(card, ..))) = (mark.subject, mark.shapes.first())
-        {
-            aim.rect = aim.rect.joined(*card);
-        }
-    }
-    let aims = &aims[..];
+    let aims: Vec<Aim> =
+        aims.iter().take(AIMS_MAX).map(|it| Aim::new(canvas, *it, spots)).collect();
     let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
     forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
     forms.dedup();
     let (mut limit, mut best) = (f32::MAX, None);
-    let whole = aims.iter().map(|it| it.rect).reduce(Rect::joined);
+    let whole = aims.iter().map(|it| it.whole.rect).reduce(Rect::joined);
     for lines in &forms {
         let size = size_of(lines);
         // Neither a long ribbon nor a tower is read at a glance.
@@ -100,7 +124,7 @@ pub(super) fn draw(
             if form_cost + least >= limit {
                 return (limit, None);
             }
-            let (cost, line) = reach(rect, aims);
+            let (cost, line) = reach(rect, &aims);
             (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
         };
         best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, lines)).or(best);
@@ -113,13 +137,7 @@ pub(super) fn draw(
     }
     canvas.begin(Subject::Pointer);
     // No line is better than one through a thing or a text: outline and box have the same colour.
-    let is_clear = |line: &[Point; 2]| {
-        let is_struck =
-            |it: &Shape| matches!(it, Shape::Text(text, ..) if text.is_crossed(line[0], line[1]));
-        let mut shapes = canvas.picture.marks.iter().flat_map(|mark| &mark.shapes);
-        !obstacles.is_blocked(*line) && !shapes.any(is_struck)
-    };
-    if let Some(line @ [from, to]) = reach(rect, aims).1.filter(is_clear) {
+    if let Some(line @ [from, to]) = reach(rect, &aims).1.filter(|it| !obstacles.is_blocked(*it)) {
         canvas.path(line, Paint::line(Colour::Pointer, 1.8));
         // A knob says where it ends, among other lines.
         canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 6.5));

@@ -1,5 +1,6 @@
 //! Walls, arrows and words in a graph of nodes.
 
+use super::other_runs::changed;
 use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
@@ -112,5 +113,31 @@ fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
     assert_eq!(cards.len(), 3);
     for (place, card) in cards.iter().enumerate() {
         assert!(cards[..place].iter().all(|other| other.1.gap_to(card.1) > 0.0), "{cards:?}");
+    }
+}
+
+#[test]
+fn the_line_of_a_step_ends_at_the_row_that_it_means() {
+    let point = json!({ "on": ["n1:timeout"], "words": "Look at this row" });
+    let keys = json!({ "steps": [{ "at_us": 1_000, "text": "Look.", "point": point }] });
+    let Some(picture) = changed("raft", "first-leader", &keys, 1_000) else { return };
+    let row = shapes_of(&picture, Subject::Pointer).find_map(|shape| match shape {
+        Shape::Box(outline, _, paint) if paint.fill.is_none() => Some(outline.grown(1.0)),
+        _ => None,
+    });
+    let (row, end) = (row.expect("it is outlined"), lines_of(&picture, Subject::Pointer)[0].0[1]);
+    assert!(row.size().y < 40.0 && row.nearest_to(end) == end, "{row:?} and {end:?}");
+}
+
+#[test]
+fn the_arrow_of_a_client_crosses_no_name_beside_a_node() {
+    let keys = json!({});
+    let Some(picture) = changed("partitioning", "unequal-shares", &keys, 200_000) else { return };
+    let client = picture.marks.iter().find(|it| matches!(it.subject, Subject::Client(_)));
+    let arrows = lines_of(&picture, client.expect("it has just been answered").subject);
+    for shape in shapes_of(&picture, Subject::Node(NodeId(0))) {
+        if let Shape::Text(name, ..) = shape {
+            assert!(arrows.iter().all(|(line, _)| !name.is_crossed(line[0], line[1])), "{name:?}");
+        }
     }
 }
