@@ -1,7 +1,7 @@
 //! Makes a sentence of each input.
 
 use crate::Input;
-use crate::catalogue::words::{TextArgument, plain, say, span, truncate_middle, word};
+use crate::catalogue::words::{TextArgument, say, span, truncate_middle, word};
 use crate::run::node_names::NodeNames;
 use faultline_kernel::{NodeId, ProtocolInfo, Span, SpanRange};
 use faultline_sim::{MessageScope, Override, Party};
@@ -90,39 +90,42 @@ fn override_message(
         Override::Latency(scope, value) => (
             ["input-latency-part", "input-latency-off"],
             value.as_ref().map(set),
-            scope_text(names, scope),
+            scope_arguments(names, scope),
         ),
         Override::Loss(scope, value) => (
             ["input-loss-part", "input-loss-off"],
             value.as_ref().map(share),
-            scope_text(names, scope),
+            scope_arguments(names, scope),
         ),
         Override::Duplication(scope, value) => (
             ["input-duplication-part", "input-duplication-off"],
             value.as_ref().map(share),
-            scope_text(names, scope),
+            scope_arguments(names, scope),
         ),
-        Override::Disk(node, value) => {
-            (["input-disk-part", "input-disk-off"], value.as_ref().map(set), names.of(*node))
-        }
+        Override::Disk(node, value) => (
+            ["input-disk-part", "input-disk-off"],
+            value.as_ref().map(set),
+            vec![("node", names.node(*node))],
+        ),
     };
     let id = id[usize::from(value.is_none())];
     let mut arguments = value.unwrap_or_default();
-    arguments.push(("part", about.into()));
+    arguments.extend(about);
     (id, arguments)
 }
 
-/// The messages that a setting is for, as the end of a sentence about messages.
-fn scope_text(names: &NodeNames, scope: &MessageScope) -> String {
+/// The messages that a setting is for. The argument `scope` selects the sentence.
+fn scope_arguments(names: &NodeNames, scope: &MessageScope) -> Vec<(&'static str, TextArgument)> {
     match scope {
-        MessageScope::Node(node) => say("scope-node", &[("node", names.node(*node))]),
+        MessageScope::Node(node) => vec![("scope", "node".into()), ("node", names.node(*node))],
         MessageScope::Groups(groups) => {
-            say("scope-groups", &[("groups", groups_text(names, groups).into())])
+            vec![("scope", "groups".into()), ("groups", groups_text(names, groups).into())]
         }
-        MessageScope::Link { from, to, both } => {
-            let id = if *both { "scope-link-both" } else { "scope-link" };
-            say(id, &[("from", names.node(*from)), ("to", names.node(*to))])
-        }
+        MessageScope::Link { from, to, both } => vec![
+            ("scope", if *both { "link-both" } else { "link" }.into()),
+            ("from", names.node(*from)),
+            ("to", names.node(*to)),
+        ],
     }
 }
 
@@ -153,11 +156,9 @@ fn cut_message(
     names: &NodeNames,
     groups: &[Vec<Party>],
 ) -> (&'static str, Vec<(&'static str, TextArgument)>) {
-    let mut sides: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
-    if let [_] = sides[..] {
-        sides.push(plain("word-others"));
-    }
+    let sides: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
     match &sides[..] {
+        [one] => ("input-cut-off", vec![("one", (&**one).into())]),
         [one, other] => ("input-cut", vec![("one", (&**one).into()), ("other", (&**other).into())]),
         _ => {
             let count = sides.len() as u64;
@@ -189,6 +190,22 @@ fn list(items: &[String]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn each_part_of_the_network_has_a_sentence_of_its_own() {
+        let (from, to) = (NodeId(0), NodeId(1));
+        for (scope, messages) in [
+            (MessageScope::Node(from), "to and from n1"),
+            (MessageScope::Groups(vec![vec![from], vec![to]]), "between the groups (n1; n2)"),
+            (MessageScope::Link { from, to, both: false }, "from n1 to n2"),
+            (MessageScope::Link { from, to, both: true }, "between n1 and n2"),
+        ] {
+            let setting = Override::Loss(scope, Some(50_000));
+            let (id, arguments) = override_message(&NodeNames::default(), &setting);
+            let sentence = format!("The network now loses 5 % of the messages {messages}.");
+            assert_eq!(say(id, &arguments).replace('\u{a0}', " "), sentence);
+        }
+    }
 
     #[test]
     fn a_partition_names_the_nodes_on_each_side() {

@@ -43,6 +43,7 @@ input-request = A client sends a request to { $node }.
 word-itself = itself
 word-range = { $min } to { $max }
 input-cut = The network splits: { $one } on one side, { $other } on the other.
+input-cut-off = The network splits: { $one } on one side, all other nodes on the other.
 input-cut-many = The network splits into { $count } parts: { $sides }.
 input-heal = The network heals: every link works again.
 input-cut-link = The link from { $from } to { $to } is cut.
@@ -53,18 +54,44 @@ input-loss = The network now loses { $percent } % of all messages.
 input-duplication = The network now duplicates { $percent } % of all messages.
 input-latency = Messages now take { $time }.
 input-disk = Writes to disk now take { $time }.
-input-latency-part = Messages { $part } now take { $time }.
-input-latency-off = Messages { $part } have the same latency as all others again.
-input-loss-part = The network now loses { $percent } % of the messages { $part }.
-input-loss-off = Messages { $part } are lost as often as all others again.
-input-duplication-part = The network now duplicates { $percent } % of the messages { $part }.
-input-duplication-off = Messages { $part } are duplicated as often as all others again.
-input-disk-part = Writes to the disk of { $part } now take { $time }.
-input-disk-off = Writes to the disk of { $part } take as long as on the other nodes again.
-scope-node = to and from { $node }
-scope-groups = between the groups ({ $groups })
-scope-link = from { $from } to { $to }
-scope-link-both = between { $from } and { $to }
+input-latency-part = { $scope ->
+    [node] Messages to and from { $node } now take { $time }.
+    [groups] Messages between the groups ({ $groups }) now take { $time }.
+    [link] Messages from { $from } to { $to } now take { $time }.
+   *[link-both] Messages between { $from } and { $to } now take { $time }.
+}
+input-latency-off = { $scope ->
+    [node] Messages to and from { $node } have the same latency as all others again.
+    [groups] Messages between the groups ({ $groups }) have the same latency as all others again.
+    [link] Messages from { $from } to { $to } have the same latency as all others again.
+   *[link-both] Messages between { $from } and { $to } have the same latency as all others again.
+}
+input-loss-part = { $scope ->
+    [node] The network now loses { $percent } % of the messages to and from { $node }.
+    [groups] The network now loses { $percent } % of the messages between the groups ({ $groups }).
+    [link] The network now loses { $percent } % of the messages from { $from } to { $to }.
+   *[link-both] The network now loses { $percent } % of the messages between { $from } and { $to }.
+}
+input-loss-off = { $scope ->
+    [node] Messages to and from { $node } are lost as often as all others again.
+    [groups] Messages between the groups ({ $groups }) are lost as often as all others again.
+    [link] Messages from { $from } to { $to } are lost as often as all others again.
+   *[link-both] Messages between { $from } and { $to } are lost as often as all others again.
+}
+input-duplication-part = { $scope ->
+    [node] The network now duplicates { $percent } % of the messages to and from { $node }.
+    [groups] The network now duplicates { $percent } % of the messages between the groups ({ $groups }).
+    [link] The network now duplicates { $percent } % of the messages from { $from } to { $to }.
+   *[link-both] The network now duplicates { $percent } % of the messages between { $from } and { $to }.
+}
+input-duplication-off = { $scope ->
+    [node] Messages to and from { $node } are duplicated as often as all others again.
+    [groups] Messages between the groups ({ $groups }) are duplicated as often as all others again.
+    [link] Messages from { $from } to { $to } are duplicated as often as all others again.
+   *[link-both] Messages between { $from } and { $to } are duplicated as often as all others again.
+}
+input-disk-part = Writes to the disk of { $node } now take { $time }.
+input-disk-off = Writes to the disk of { $node } take as long as on the other nodes again.
 input-drop = A message from { $from } to { $to } is dropped.
 input-duplicate = A message from { $from } to { $to } is duplicated.
 input-deliver = A message from { $from } to { $to } is delivered at once.
@@ -94,7 +121,6 @@ field-of = { $label } for { $node }
 
 list-end = { $before } and { $last }
 word-nothing = none
-word-others = all other nodes
 word-entry = { $term }: { $command }
 word-millis = { $number } ms
 word-micros = { $number } µs
