@@ -66,5 +66,5 @@ pub fn empty_picture(size: Point) -> Picture {
 /// A mark with these shapes.
 #[must_use]
 pub fn mark(subject: Subject, shapes: Vec<Shape>) -> Mark {
-    Mark { subject, shapes, is_dimmed: false }
+    Mark::new(subject, shapes)
 }

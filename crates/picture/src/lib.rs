@@ -29,6 +29,6 @@ pub mod internal;
 
 pub use base::font::{FONT_FAMILY, Font};
 pub use base::geometry::{Point, Rect};
-pub use base::shapes::{COLOUR_NAMES, Colour, Mark, Paint, Picture, Shape, Subject};
+pub use base::shapes::{COLOUR_NAMES, CardPart, Colour, Mark, Paint, Picture, Shape, Subject};
 pub use pointing::listing::PossibleTarget;
 pub use stage::{SIZE_MAX, SIZE_MIN};

@@ -103,17 +103,3 @@ pub(crate) fn extent(picture: &Picture, outlines: &[Rect], selection: Selection)
         }
     }
 }
-
-/// The height of a node that lanes have set aside, in a magnified picture.
-const TAG_HEIGHT_MAX: f32 = 40.0;
-
-/// Whether the nodes stand one below the other at the left edge, each at the start of its lane.
-/// Others may be set aside, as flat tags below them.
-pub(crate) fn has_lanes(picture: &Picture, outlines: &[Rect]) -> bool {
-    let is_left = |outline: &Rect| outline.centre().x < picture.size.x / 4.0;
-    let heads = || outlines.iter().filter(|it| is_left(it));
-    let Some(second) = heads().nth(1) else { return false };
-    let lowest = heads().map(|head| head.top).fold(0.0, f32::max);
-    let is_aside = |it: &Rect| it.size().y <= TAG_HEIGHT_MAX && it.top + 1.0 >= lowest;
-    outlines.iter().all(|it| (is_left(it) && it.left < second.right) || is_aside(it))
-}

@@ -12,8 +12,8 @@ mod run_reader;
 
 pub(crate) use direction::Direction;
 pub use faultline_picture::{
-    COLOUR_NAMES, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget, Rect,
-    SIZE_MAX, SIZE_MIN, Shape, Subject,
+    COLOUR_NAMES, CardPart, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget,
+    Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
 pub(crate) use kit::{LATER_PARTS, PictureKit};
 

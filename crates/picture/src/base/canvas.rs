@@ -2,7 +2,7 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect, float};
-use super::shapes::{Colour, Mark, Paint, Picture, Role, Shape, Subject};
+use super::shapes::{CardPart, Colour, Mark, Paint, Picture, Role, Shape, Subject};
 
 /// The free space at the edges of the stage.
 pub(crate) const MARGIN: f32 = 6.0;
@@ -37,11 +37,16 @@ pub struct Canvas {
 impl Canvas {
     /// The shapes from now on stand for this.
     pub(crate) fn begin(&mut self, subject: Subject) {
-        self.picture.marks.push(Mark { subject, shapes: Vec::new(), is_dimmed: false });
+        self.picture.marks.push(Mark::new(subject, Vec::new()));
     }
 
     fn add(&mut self, shape: Shape) {
         self.picture.marks.last_mut().expect("a mark was begun").shapes.push(shape);
+    }
+
+    /// Says where a part of the latest mark is.
+    pub(crate) fn part(&mut self, part: CardPart, area: Rect) {
+        self.picture.marks.last_mut().expect("a mark was begun").parts.push((part, area));
     }
 
     pub(crate) fn boxed(&mut self, rect: Rect, radius: f32, paint: Paint) {

@@ -15,6 +15,10 @@ pub(crate) fn reduced(area: Rect, factor: f32) -> Rect {
 /// Magnifies marks with their letters. What is at `origin` stays there.
 pub(crate) fn magnify(marks: &mut [Mark], origin: Point, factor: f32) {
     let moved = |point: Point| origin.towards(point, factor);
+    let scaled = |rect: Rect| Rect::around(moved(rect.centre()), rect.size() * factor);
+    for (_, area) in marks.iter_mut().flat_map(|mark| &mut mark.parts) {
+        *area = scaled(*area);
+    }
     for shape in marks.iter_mut().flat_map(|mark| &mut mark.shapes) {
         match shape {
             Shape::Box(_, size, _) | Shape::Text(_, _, Font { size, .. }, _) => {
@@ -29,7 +33,7 @@ pub(crate) fn magnify(marks: &mut [Mark], origin: Point, factor: f32) {
             *width *= factor;
         }
         if let Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) = shape {
-            *rect = Rect::around(moved(rect.centre()), rect.size() * factor);
+            *rect = scaled(*rect);
         }
     }
 }

@@ -18,6 +18,8 @@ pub struct Picture {
     pub marks: Vec<Mark>,
     /// The texts for which there was no space. A text is drawn whole or not at all.
     pub left_out: Vec<String>,
+    /// Whether each node stands at the start of a lane, which is that node all along.
+    pub has_lanes: bool,
 }
 
 impl Picture {
@@ -37,9 +39,33 @@ pub struct Mark {
     pub shapes: Vec<Shape>,
     /// Whether it recedes, because a step points at something else.
     pub is_dimmed: bool,
+    /// Where its parts are. Of two that overlap, the first counts.
+    pub(crate) parts: Vec<(CardPart, Rect)>,
+}
+
+/// A part of a node's card that has a meaning of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum CardPart {
+    /// The sign before a value that is on disk.
+    Disk,
+    /// The row with the votes that the node has.
+    Votes,
+    /// The row with the time that is left of a timer.
+    Timer,
 }
 
 impl Mark {
+    pub(crate) fn new(subject: Subject, shapes: Vec<Shape>) -> Self {
+        Self { subject, shapes, is_dimmed: false, parts: Vec::new() }
+    }
+
+    /// The part of it that is at this point.
+    #[must_use]
+    pub fn part_at(&self, point: Point) -> Option<CardPart> {
+        self.parts.iter().find(|(_, area)| area.nearest_to(point) == point).map(|(part, _)| *part)
+    }
+
     /// Whether it is a message or a line between two nodes.
     pub(crate) fn is_of_way(&self) -> bool {
         matches!(self.subject, Subject::Message(_) | Subject::Link(..))

@@ -4,7 +4,7 @@ use super::node_contents::{Holding, Line};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Role};
+use crate::base::shapes::{CardPart, Colour, Paint, Role};
 use crate::cells::{CELL_HEIGHT, SmallBox};
 use faultline_kernel::VoteCount;
 
@@ -13,6 +13,8 @@ const DOT_WIDTH: f32 = 11.0;
 /// A narrower row has no space to tell disk from memory.
 const DISK_SIGN_ROW_MIN: f32 = 120.0;
 const DISK_SIGN_WIDTH: f32 = 16.0;
+/// How far above or below the middle of a row the pointer is still in that row.
+const ROW_REACH: f32 = 10.0;
 
 /// Words on a colour, which end at `end`. Returns their width.
 pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, paint: Paint) -> f32 {
@@ -27,6 +29,7 @@ pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, pain
 
 /// Draws a line along `row`, which has no height. The value matters most, then the label.
 pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
+    let whole_row = row.grown(ROW_REACH);
     if let Some(share) = line.bar {
         let whole = Rect { top: row.top + 8.0, bottom: row.top + 11.0, ..row };
         meter(canvas, whole, share, None, Role::RowBar);
@@ -40,6 +43,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         let centre = Point::new(row.left + 6.0, row.top);
         canvas.sign(centre, 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
         row.left += DISK_SIGN_WIDTH;
+        canvas.part(CardPart::Disk, Rect { right: row.left, ..whole_row });
     }
     if !line.label.is_empty() && canvas.fits(&line.label, Font::SMALL, row.size().x - needed) {
         let start = Point::new(row.left, row.top);
@@ -47,6 +51,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         row.left += Font::SMALL.width(&line.label) + 3.0;
     }
     let (end, space) = (Point::new(row.right, row.top), row.size().x);
+    let track = Rect { left: row.left + 5.0, top: row.top - 3.0, bottom: row.top + 4.0, ..row };
     let mut write = |text: &str, font, colour| {
         if canvas.fits(text, font, space + 0.1) {
             canvas.text(end, Align::Right, text, font, colour);
@@ -67,11 +72,15 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
             chip(canvas, end, space, text, Paint::area(*colour));
         }
         Holding::Words(text, ink) => write(text, Font::SMALL_BOLD, ink.unwrap_or(Colour::Ink)),
-        Holding::Votes(count, text) => votes(canvas, count, text, row),
-        Holding::Meter(share, colour) => {
-            let whole = Rect { top: row.top - 3.0, bottom: row.top + 4.0, ..row };
-            meter(canvas, Rect { left: row.left + 5.0, ..whole }, *share, *colour, Role::Plain);
+        Holding::Votes(count, text) => {
+            canvas.part(CardPart::Votes, whole_row);
+            votes(canvas, count, text, row);
         }
+        Holding::Timer(share) => {
+            canvas.part(CardPart::Timer, whole_row);
+            meter(canvas, track, *share, None, Role::Plain);
+        }
+        Holding::Meter(share, colour) => meter(canvas, track, *share, *colour, Role::Plain),
         Holding::Cells { cells, more, is_log } => boxes(canvas, cells, *more, *is_log, row),
         Holding::Dots(colours, more) => dots(canvas, colours, *more, row),
     }

@@ -49,6 +49,8 @@ pub(crate) enum Holding {
     Votes(VoteCount, String),
     /// A bar that is filled to this share.
     Meter(f32, Option<Colour>),
+    /// The share that is left of a timer.
+    Timer(f32),
     /// Cells, and how many more there are: before those of a log, and behind any others.
     Cells {
         cells: Vec<SmallBox>,
@@ -192,7 +194,7 @@ fn line(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> Line {
     };
     let holding = match (&row.content, node.countdowns.first()) {
         (Content::Blank, _) => Holding::Blank,
-        (Content::Timer, Some(timer)) => Holding::Meter(timer.left, None),
+        (Content::Timer, Some(timer)) => Holding::Timer(timer.left),
         (Content::Timer, None) => Holding::Absent("–".into()),
         _ if node.condition == Condition::Down && !is_on_disk => {
             Holding::Absent(run.plain("picture-lost"))

@@ -49,6 +49,7 @@ pub(super) fn draw_cards(
     lanes: &Lanes,
     rows: &Rows,
 ) -> f32 {
+    canvas.picture.has_lanes = true;
     let nodes = &run.scene.nodes;
     let mut contents: Vec<_> = nodes.iter().map(|node| NodeContents::of(run, node)).collect();
     if violation::is_past(run) {

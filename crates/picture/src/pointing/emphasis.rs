@@ -40,7 +40,7 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
     for mark in canvas.picture.marks.iter().filter(|it| !matches!(it.subject, Subject::Node(_))) {
         add_badges(&mut above, mark, &outlines);
     }
-    let mark = |shapes| Mark { subject: Subject::Pointer, shapes, is_dimmed: false };
+    let mark = |shapes| Mark::new(Subject::Pointer, shapes);
     canvas.picture.marks.push(mark(above));
     if !below.is_empty() {
         canvas.picture.marks.insert(first, mark(below));

@@ -145,5 +145,5 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     };
     let shapes: Vec<Shape> =
         mark.shapes.iter().filter(|_| mark.is_dimmed).filter_map(ground).collect();
-    (!shapes.is_empty()).then_some(Mark { subject: Subject::Pointer, shapes, is_dimmed: false })
+    (!shapes.is_empty()).then(|| Mark::new(Subject::Pointer, shapes))
 }

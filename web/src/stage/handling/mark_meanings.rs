@@ -3,15 +3,15 @@
 use crate::base::lab::{Condition, MessageState, NodeId, Scene, SceneMessage, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument, say};
-use crate::diagram::geometry::{Point, Rect, distance_to_rect};
+use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::link_state::{LinkState, link_state};
-use faultline_lab::picture::{Mark, Shape, Subject};
+use faultline_lab::picture::{CardPart, Mark, Shape, Subject};
 
 /// What something is called, and what it means.
 type Meaning = [String; 2];
 
-/// How far above or below the middle of a row of a card the pointer is still in that row.
-const ROW_REACH: f32 = 10.0;
+/// How far from a text the pointer is still on it.
+const TEXT_REACH: f32 = 5.0;
 
 /// The meaning of a mark at a point of it; `None` if the run does not have it any more.
 pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Meaning> {
@@ -48,7 +48,7 @@ pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Me
     }
 }
 
-/// The part of a node at a point, if it has a meaning of its own. A part is known by its looks.
+/// The part of a node at a point, if it has a meaning of its own.
 fn part_at(
     protocol: &str,
     node: &SceneNode,
@@ -60,42 +60,18 @@ fn part_at(
     if distance_to_rect(point, *outline) > 1.0 {
         return ring(node, names);
     }
-    let is_in_row = |rect: &Rect| (rect.centre().y - point.y).abs() <= ROW_REACH;
-    let is_at = |rect: &Rect| distance_to_rect(point, *rect) <= 5.0;
-    let count = node.vote_count.as_ref().map(|votes| {
-        say("picture-count", &[("count", votes.yes.len().into()), ("whole", votes.of.into())])
-    });
-    let is_timer = |whole: &Rect, part: &Rect| {
-        let share = part.size().x / whole.size().x;
-        node.countdowns.first().is_some_and(|timer| (timer.left - share).abs() < 0.002)
-    };
-    // The first sign of a card is that of the node. Only that of a disk is smaller.
-    let icon_width = mark.shapes.iter().find_map(|shape| match shape {
-        Shape::Sign(rect, ..) => Some(rect.size().x),
-        _ => None,
-    });
-    let on_shape = mark.shapes.iter().find_map(|shape| match shape {
-        Shape::Sign(rect, ..) if is_at(rect) && Some(rect.size().x) < icon_width => {
-            Some(generic("page-mark-storage", &[]))
-        }
-        Shape::Text(rect, text, ..) if is_in_row(rect) && Some(text) == count.as_ref() => {
-            votes(node)
-        }
-        Shape::Text(rect, text, ..) if is_at(rect) => {
-            badge(protocol, node).filter(|it| it[0] == *text)
-        }
-        _ => None,
-    });
-    on_shape.or_else(|| {
-        mark.shapes[1..].windows(2).find_map(|pair| match pair {
-            [Shape::Box(whole, ..), Shape::Box(part, ..)]
-                if is_in_row(whole) && is_timer(whole, part) =>
-            {
-                timer(node)
-            }
-            _ => None,
-        })
-    })
+    match mark.part_at(point) {
+        Some(CardPart::Disk) => Some(generic("page-mark-storage", &[])),
+        Some(CardPart::Votes) => votes(node),
+        Some(CardPart::Timer) => timer(node),
+        // A protocol may write the label of its badge anywhere on a card.
+        _ => badge(protocol, node).filter(|[label, _]| {
+            mark.shapes.iter().any(|shape| {
+                matches!(shape, Shape::Text(rect, text, ..)
+                    if text == label && distance_to_rect(point, *rect) <= TEXT_REACH)
+            })
+        }),
+    }
 }
 
 fn role(node: &SceneNode) -> Meaning {

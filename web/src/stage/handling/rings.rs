@@ -7,7 +7,7 @@ use crate::actions::user_actions::Selection;
 use crate::base::lab::{NodeId, Session};
 use crate::diagram::geometry::{Point, distance_to_line};
 use crate::diagram::highlights::{line, ring};
-use crate::diagram::hit_test::{drawn_ways, extent, has_lanes, straight_way, way};
+use crate::diagram::hit_test::{drawn_ways, extent, straight_way, way};
 use crate::diagram::link_state::is_linked;
 use crate::diagram::painter::Painter;
 use crate::diagram::stroke_effect::StrokeEffect;
@@ -65,7 +65,7 @@ fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
 fn offered_links(stage: &Props, painter: &Painter) -> Vec<(Subject, Vec<Point>)> {
     let (picture, outlines) = (&painter.picture, &painter.outlines);
     let Some(Selection::Node(node)) = stage.selection else { return Vec::new() };
-    if !stage.editable || outlines.len() > OFFERED_NODES_MAX || has_lanes(picture, outlines) {
+    if !stage.editable || outlines.len() > OFFERED_NODES_MAX || picture.has_lanes {
         return Vec::new();
     }
     let (scene, drawn) = (stage.lab.read(Session::scene), drawn_ways(picture, outlines));

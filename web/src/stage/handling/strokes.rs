@@ -5,7 +5,7 @@ use crate::base::lab::{Command, Input, NodeId, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::diagram::geometry::Point;
-use crate::diagram::hit_test::{drawn_ways, has_lanes};
+use crate::diagram::hit_test::drawn_ways;
 use crate::diagram::link_state::{LinkState, is_linked, link_states};
 use crate::diagram::stroke_effect::{self, StrokeEffect};
 use crate::state::lab_handle::LabHandle;
@@ -25,7 +25,7 @@ pub(super) fn interpret(lab: &LabHandle, stroke: &[Point]) -> StrokeEffect {
         let centres = outlines.iter().take(scene.nodes.len()).map(|outline| outline.centre());
         let mut places: Vec<Point> = centres.collect();
         // A lane is its node, all along: a stroke between two lanes parts them wherever it is.
-        if let ([first, .., last], true) = (stroke, has_lanes(picture, outlines)) {
+        if let ([first, .., last], true) = (stroke, picture.has_lanes) {
             places.iter_mut().for_each(|place| place.x = f32::midpoint(first.x, last.x));
         }
         stroke_effect::interpret(stroke, &places, &drawn_ways(picture, outlines), open)
