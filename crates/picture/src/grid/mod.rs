@@ -144,11 +144,17 @@ impl Table<'_> {
         canvas.begin(Subject::Figure);
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
-            (0..self.grid.rows.len())
-                .for_each(|row| self.empty_slot(canvas, row, [left, slot, GAP + gutter]));
+            // A blank row only keeps its space.
+            for row in (0..self.grid.rows.len()).filter(|row| !self.is_blank(*row)) {
+                self.empty_slot(canvas, row, [left, slot, GAP + gutter]);
+            }
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
+    }
+
+    fn is_blank(&self, row: usize) -> bool {
+        self.grid.rows[row] == (Phrase::default(), None)
     }
 
     /// The space of a cell.

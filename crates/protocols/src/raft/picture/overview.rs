@@ -10,9 +10,6 @@ use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Sign, Tint,
 };
 
-/// So many empty slots are too narrow to be drawn.
-const UNSEEN_SLOTS: usize = 200;
-
 pub(in super::super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = without_figure(moment);
     picture.figure_place = FigurePlace::Right(if has_details(moment) { 36 } else { 42 });
@@ -71,9 +68,7 @@ fn grid(moment: &Moment<'_>) -> Grid {
     if grid.columns.is_empty() {
         // The blank rows keep their space, so that no server moves when the first entry comes.
         let rows = vec![Default::default(); grid.rows.len() + usize::from(has_details(moment))];
-        grid = Grid::with_rows(Phrase::new("no-entries"), rows);
-        grid.slots = UNSEEN_SLOTS;
-        return grid;
+        return Grid::with_rows(Phrase::new("no-entries"), rows);
     }
     grid.slots = 2;
     if has_details(moment) {
