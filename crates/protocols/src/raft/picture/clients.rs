@@ -1,7 +1,6 @@
 //! The service as its clients see it: the copies of the data, and below them what was asked and
 //! answered.
 
-use super::super::quorum::majority;
 use super::super::{ReadMode, note};
 use super::servers::{self, Server, log_of, running};
 use super::{Moment, cards, has_details, log_grid, past, share, timeline, verdict};

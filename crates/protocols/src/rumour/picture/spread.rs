@@ -1,6 +1,5 @@
 //! Who told whom and in which round, above the curves of the epidemic.
 
-use super::super::protocol_info::note;
 use super::super::{Message, State};
 use super::past::{self, Heard};
 use super::{Moment, TRACED_MAX, discs};
