@@ -4,6 +4,8 @@
 mod outline;
 #[path = "build/picture_kit.rs"]
 mod picture_kit;
+#[path = "build/playgrounds.rs"]
+mod playgrounds;
 #[path = "build/released_stories.rs"]
 mod released_stories;
 #[path = "build/words.rs"]
@@ -49,13 +51,18 @@ fn main() {
         let mut messages = words::read(&[words_of(id)], |_| true);
         premises.extend(messages.clone().into_iter().filter(|it| is_premise(&it.0)));
         messages.retain(|id, _| !is_premise(id));
-        let later = take_later(&mut messages, &words_of(id));
+        let mut later = take_later(&mut messages, &words_of(id));
+        later.extend(words::read(&[protocols.join(id).join(playgrounds::TEXTS)], |_| true));
         write(&format!("{id}.txt"), words::write(&messages));
         write(&format!("{id}-later.txt"), words::write(&later));
     }
     let former = words::read(&[here.join("src/picture/former_wordings.ftl")], |_| true);
     write("former_wordings.txt", words::write(&former));
     write("premise.txt", words::write(&premises));
+    let common = words::read(&[here.join("src/playground/en.ftl")], |_| true);
+    write("playground.txt", words::write(&common));
+    let goals = |entry: &Entry| playgrounds::goals(&entry.id, &protocols.join(&entry.id));
+    write("goals.txt", library.entries().iter().map(goals).collect());
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
@@ -127,8 +134,8 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
              include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}-later.txt\"))));\n"
         );
         statics += &picture_kit::source(&name, &folder, false);
-        let illustrator = (in_chunks && !is_guest).then(|| format!("Illustrator::of::<{this}>()"));
-        statics += &bundle(&name, &name, &scenario_texts(id, &scenarios, usize::MAX), illustrator);
+        let later = (!is_guest).then(|| later_fields(&this, &folder, in_chunks));
+        statics += &bundle(&name, &name, &scenario_texts(id, &scenarios, usize::MAX), later);
         let included = match in_chunks {
             false => format!("Some(&{name})"),
             true if id == ids[0] => {
@@ -165,13 +172,20 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
     )
 }
 
+/// The source of the fields of a bundle that guests and the first load of the page do without.
+fn later_fields(protocol_type: &str, folder: &Path, in_chunks: bool) -> String {
+    let of = |part: &str| format!("Some(faultline_sim::{part}::of::<{protocol_type}>())");
+    let illustrator = if in_chunks { of("Illustrator") } else { "None".to_owned() };
+    let (narrator, start) = (of("Narrator"), playgrounds::start(folder));
+    format!("illustrator: {illustrator}, narrator: {narrator}, playground: {start:?}")
+}
+
 /// The source of a static with what belongs to a protocol.
-fn bundle(name: &str, protocol: &str, scenarios: &str, illustrator: Option<String>) -> String {
-    let illustrator =
-        illustrator.map_or("None".to_owned(), |it| format!("Some(faultline_sim::{it})"));
+fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
+    let later = later.as_deref().unwrap_or("illustrator: None, narrator: None, playground: \"\"");
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{name}_WORDS, picture_kit: &{name}_KIT, illustrator: {illustrator}, \
+         words: &{name}_WORDS, picture_kit: &{name}_KIT, {later}, \
          scenarios: &[{scenarios}] }};\n"
     )
 }

@@ -9,7 +9,7 @@ use crate::picture_warnings;
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::shown::Shown;
-use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_stage};
+use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_explained, draw_stage};
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
 use faultline_lab::{Scenario, Time, recording};
 use lexopt::{Arg, Parser, ValueExt};
@@ -33,6 +33,7 @@ or the folder of a test.
                       drawn
   --size 1000x600     the size of the graph in pixels; a smaller one shows less of each node
   --dark              the graph in the dark theme
+  --explain           the graph as the playground shows it, with what is going on below it
   --targets           list what a step of a story can point at, instead of drawing
   --seed N            another seed
   --set knob=value    another value for a knob; may be repeated
@@ -46,7 +47,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let (mut name, mut at, mut from, mut seed) = (None, None, None, None);
     let (mut view, mut file, mut changes) = (PictureKind::Graph, None, ScenarioChanges::default());
     let (mut size, mut theme) = (None, Theme::Light);
-    let mut lists_targets = false;
+    let (mut lists_targets, mut explains) = (false, false);
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -56,6 +57,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("from") => from = Some(time(parser, "--from")?),
             Arg::Long("size") => size = Some(read_size(&text(parser)?)?),
             Arg::Long("targets") => lists_targets = true,
+            Arg::Long("explain") => explains = true,
             Arg::Long("dark") => theme = Theme::Dark,
             Arg::Long("seed") => seed = Some(number(parser, "--seed")?),
             Arg::Long("set") => changes.add_knob(parser)?,
@@ -79,9 +81,13 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if (size.is_some() || theme != Theme::Light) && view != PictureKind::Graph {
         return Err(CliError::bad_input("--size and --dark need --view graph"));
     }
+    if explains && view != PictureKind::Graph {
+        return Err(CliError::bad_input("--explain needs --view graph"));
+    }
+    let draw_graph = if explains { draw_explained } else { draw_stage };
     let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
-        PictureKind::Graph => draw_stage(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
+        PictureKind::Graph => draw_graph(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
         PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
     };
     drop(progress);
@@ -95,13 +101,17 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         picture_warnings::of_view(&scenario)?;
         picture_warnings::of_targets(&scenario, |time| time == at, size.unwrap_or(STAGE_SIZE))?;
     }
+    write_picture(&picture, &file, out)
+}
+
+fn write_picture(picture: &str, file: &str, out: &mut Out) -> Result<ExitStatus, CliError> {
     if [".png", ".jpg", ".jpeg", ".pdf"].iter().any(|ending| file.to_lowercase().ends_with(ending))
     {
         print_to_stderr(&format!("{file}: the picture is SVG, whatever the file is called"));
     }
-    match file.as_str() {
-        "-" => out.write(&picture)?,
-        _ => fs::write(&file, picture)
+    match file {
+        "-" => out.write(picture)?,
+        _ => fs::write(file, picture)
             .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
     }
     Ok(ExitStatus::Success)

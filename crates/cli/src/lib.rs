@@ -12,6 +12,7 @@ mod check;
 mod course;
 mod draw;
 mod exercise;
+mod explainer;
 mod file_kind;
 mod grade;
 mod import;

@@ -1,5 +1,6 @@
 //! `faultline run`.
 
+use crate::explainer::Explainer;
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::Progress;
@@ -23,6 +24,8 @@ it) is printed as a table with a line for each slice of time.
   --log text          a sentence for each event (this is the default)
   --log ndjson        a JSON object for each event (id, time_us, node, cause, kind, fields) or slice
   --log none          only the broken properties
+  --explain           what is going on and why, whenever that changes; without --log text, only the
+                      faults are printed beside it
   --states            with ndjson: after each event the state of its node, with its disk, its memory
                       and its log as a list of [index, term, value]
   --time cycles|timed play it as a swarm, in synchronous cycles or in the time of all other runs: up
@@ -91,6 +94,7 @@ impl LogFormat {
 struct Options {
     format: LogFormat,
     states: bool,
+    explains: bool,
     until: Time,
     history: Option<String>,
 }
@@ -98,6 +102,7 @@ struct Options {
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut seed, mut until) = (None, None, None);
     let (mut format, mut states, mut history) = (None, false, None);
+    let mut explains = false;
     let mut changes = ScenarioChanges::default();
     let mut swarm = SwarmConversion::default();
     while let Some(argument) = parser.next()? {
@@ -113,12 +118,14 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("time") => swarm.time = Some(read_time(&text(parser)?)?),
             Arg::Long("slice") => swarm.slice = Some(time(parser, "--slice")?),
             Arg::Long("states") => states = true,
+            Arg::Long("explain") => explains = true,
             Arg::Long("history") => history = Some(text(parser)?),
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
             other => return Err(unexpected(other, HELP)),
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a scenario", "run"))?;
+    let format = format.or(explains.then_some(LogFormat::None));
     let format = format.unwrap_or(if states { LogFormat::Ndjson } else { LogFormat::Text });
     if states && format != LogFormat::Ndjson {
         return Err(CliError::bad_input("--states needs --log ndjson"));
@@ -136,6 +143,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         scenario.remove_descriptions();
     }
     scenario.check()?;
+    if explains {
+        Explainer::check(
+            &scenario,
+            format == LogFormat::Ndjson || history.as_deref() == Some("-"),
+        )?;
+    }
     let until = until.unwrap_or_else(|| scenario.default_end());
     if scenario.is_swarm() {
         if states || history.is_some() {
@@ -146,7 +159,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         return run_swarm::play(&scenario, format, until, out);
     }
     crate::picture_warnings::of_view(&scenario)?;
-    let options = Options { format, states, until, history };
+    let options = Options { format, states, explains, until, history };
     play(&scenario, &options, out)
 }
 
@@ -164,7 +177,9 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
     let mut broken = Vec::new();
     let mut too_long = None;
     let until = options.until;
-    let progress = options.format.progress(move |us| format!("at {} of {until} s", Time(us)));
+    let mut explainer = options.explains.then(|| Explainer::new(options.format == LogFormat::None));
+    let printed = if options.explains { LogFormat::Text } else { options.format };
+    let progress = printed.progress(move |us| format!("at {} of {until} s", Time(us)));
     loop {
         let step = match exporter.step(options.until) {
             Ok(step) if step.is_empty() => break,
@@ -187,6 +202,9 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
                 }
             }
             LogFormat::None => {}
+        }
+        if let Some(explainer) = &mut explainer {
+            explainer.print_step(exporter.recording(), step.clone(), out)?;
         }
         progress.set(exporter.recording().log().get(step.start).map_or(0, |event| event.time.0));
         broken.extend(exporter.recording().broken(step));

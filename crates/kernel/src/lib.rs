@@ -36,6 +36,7 @@ mod metric;
 mod node_spec;
 mod note;
 mod operation;
+pub mod playground;
 mod protocol;
 mod protocol_types;
 mod cow_vec;

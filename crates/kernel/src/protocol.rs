@@ -1,6 +1,7 @@
 //! The trait that every protocol implements, and the trait through which its nodes act.
 
 use crate::illustration::{Illustrated, Illustration};
+use crate::playground::{Playground, Situation};
 use crate::{
     Detail, EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView,
     Note, Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
@@ -125,6 +126,11 @@ pub trait Protocol: Sized + 'static {
     /// has a reason to define it: the page's first load then lacks the code of its other pictures.
     fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
         Self::illustrate(moment)
+    }
+
+    /// What is going on at a moment, and what the reader can set, do and try there.
+    fn playground(_situation: &Situation<'_, Self>) -> Playground {
+        Playground::default()
     }
 
     /// The request of this number in a random run. `mood` is a random number that all requests of a

@@ -14,6 +14,7 @@ mod run;
 pub mod picture;
 mod session;
 mod forms;
+pub mod playground;
 pub mod swarm;
 mod analysis;
 pub mod course;

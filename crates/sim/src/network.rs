@@ -208,6 +208,12 @@ impl Network {
         self.holding
     }
 
+    /// Whether some link loses messages by chance.
+    #[must_use]
+    pub fn loses_messages(&self) -> bool {
+        self.loss_rates().any(|rate| rate > 0)
+    }
+
     /// Partitions the network; nodes in no group form one more side. If all nodes would be on one
     /// side it returns `false` and changes nothing.
     pub(crate) fn partition(&mut self, groups: &[Vec<NodeId>], members: usize) -> bool {

@@ -255,11 +255,16 @@ impl World {
         focus: &str,
     ) -> Illustration {
         let now = now.max(self.state.now);
-        let clocks: Vec<Time> = self.state.runtimes.iter().map(|it| it.clock.local(now)).collect();
+        let clocks = self.clocks_at(now);
         let flights: Vec<FlightView> = self.flights().collect();
         let around = (&self.state.members[..], now, &clocks[..], past, focus);
         let by_illustrator = illustrator.and_then(|it| it.0(self.protocol.any(), around, &flights));
         by_illustrator.unwrap_or_else(|| self.protocol.illustrate(around, &flights))
+    }
+
+    /// What the clock of each node shows at a time.
+    pub(crate) fn clocks_at(&self, now: Time) -> Vec<Time> {
+        self.state.runtimes.iter().map(|it| it.clock.local(now)).collect()
     }
 
     /// All cells of a node's strip, if [`NodeView::strip`] has only the last of them.

@@ -12,6 +12,7 @@ mod picture_contents;
 mod pictures;
 mod pictures_of_any_run;
 mod pictures_of_variants;
+mod playgrounds;
 mod protocol_declarations;
 mod receipts;
 mod stories;

@@ -21,6 +21,12 @@ impl Noted {
         Self { time, node, kind: note.kind, arguments: note.args, kinds }
     }
 
+    /// All its arguments with their names.
+    pub fn arguments(&self) -> impl Iterator<Item = (&'static str, Value)> + use<> {
+        let names = self.kinds.get(usize::from(self.kind)).map_or(&[][..], |kind| kind.args);
+        names.iter().copied().zip(self.arguments)
+    }
+
     /// The argument with this name, or [`Value::Nothing`] if this kind of note has none.
     ///
     /// # Panics

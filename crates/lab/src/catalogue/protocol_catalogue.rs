@@ -15,6 +15,9 @@ use std::sync::{LazyLock, OnceLock};
 #[cfg(feature = "chunks")]
 use wasm_split_helpers::SplitLoaderError;
 
+/// `scene=playground` is the scenario with which the playground of a protocol starts.
+pub const PLAYGROUND: &str = "playground";
+
 /// What belongs to one protocol.
 pub(crate) struct ProtocolBundle {
     protocol: &'static ProtocolEntry,
@@ -25,6 +28,10 @@ pub(crate) struct ProtocolBundle {
     pub(crate) picture_kit: &'static (dyn std::any::Any + Sync + Send),
     /// Its pictures with a focus, where its worlds lack them: in a chunk of the page.
     pub(crate) illustrator: Option<faultline_sim::Illustrator>,
+    /// Its playground. Guests have none, and neither has the first load of the page.
+    pub(crate) narrator: Option<faultline_sim::Narrator>,
+    /// The JSON of the scenario with which that starts; empty without one.
+    pub(crate) playground: &'static str,
 }
 
 /// A scenario of the library.
@@ -76,6 +83,9 @@ impl LoadableProtocol {
     /// Whether all is there that the scenario with this id needs; without an id, the first one.
     pub(crate) fn has(&self, scenario: Option<&str>) -> bool {
         self.bundle().is_some_and(|bundle| {
+            if scenario == Some(PLAYGROUND) && bundle.playground.is_empty() {
+                return self.loaded.get().is_some();
+            }
             let mut all = bundle.scenarios.iter();
             let wanted = all.clone().find(|it| scenario == Some(it.id)).or(all.next());
             wanted.is_none_or(|it| !it.json.is_empty())

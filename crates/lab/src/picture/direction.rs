@@ -21,6 +21,8 @@ pub(crate) struct Direction<'a> {
     /// Whether the reader has not intervened in a story that is told.
     is_untouched: bool,
     selected: Option<NodeId>,
+    /// What the playground points at.
+    remark: Option<&'a Pointer>,
 }
 
 impl<'a> Direction<'a> {
@@ -41,12 +43,13 @@ impl<'a> Direction<'a> {
             is_at_answer,
             is_untouched,
             selected: None,
+            remark: None,
         }
     }
 
-    /// The same for a reader who has selected this node.
-    pub(crate) fn with_selection(self, selected: Option<NodeId>) -> Self {
-        Self { selected, ..self }
+    /// The same for a reader who has selected this node, and whose playground points at this.
+    pub(crate) fn with_reader(self, selected: Option<NodeId>, remark: Option<&'a Pointer>) -> Self {
+        Self { selected, remark: remark.filter(|_| !self.is_followed), ..self }
     }
 
     /// The view, and what the scenario and the reader say about its subject.
@@ -97,6 +100,7 @@ impl<'a> Direction<'a> {
             is_followed,
             step,
             is_at_answer,
+            remark: self.remark.map(|it| (it.targets().collect(), it.words.as_deref())),
         }
     }
 }

@@ -177,7 +177,7 @@ fn node_list(names: &NodeNames, parties: &[Party]) -> String {
 }
 
 /// A list with "and" before its last item.
-fn list(items: &[String]) -> String {
+pub(crate) fn list(items: &[String]) -> String {
     match items {
         [first @ .., before, last] => {
             let both = [("before", (&**before).into()), ("last", (&**last).into())];

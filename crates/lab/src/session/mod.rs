@@ -9,6 +9,7 @@ mod long_tasks;
 mod navigation;
 mod picture_targets;
 mod playback_clock;
+mod remark;
 pub(crate) mod run_until;
 mod scenario_export;
 pub(crate) mod clients;
@@ -30,7 +31,7 @@ use crate::session::long_tasks::PlaybackTask;
 use crate::session::playback_clock::PlaybackClock;
 use crate::session::story::progress::StoryProgress;
 use crate::sources::library;
-use crate::{Error, OpenView, Scenario, Staging};
+use crate::{Error, OpenView, Pointer, Scenario, Staging};
 use faultline_kernel::{NodeId, ProtocolInfo, Time};
 use faultline_sim::Progress;
 use std::collections::VecDeque;
@@ -74,6 +75,8 @@ pub struct Session {
     story: StoryProgress,
     /// The node that the reader has selected.
     selected: Option<NodeId>,
+    /// What the playground points at, with the branch and the number of events at which it does.
+    remark: Option<(usize, u32, Pointer)>,
 }
 
 impl Session {
@@ -110,6 +113,7 @@ impl Session {
             carry: 0.0,
             story,
             selected: None,
+            remark: None,
         };
         session.difference = session.difference.take().or_else(|| session.view_warning());
         session.branch_run_mut().play.run.record_clients();

@@ -8,6 +8,9 @@ const CROSSING_SECONDS: f64 = 0.9;
 /// The speedup while all messages in flight are routine, such as heartbeats.
 const ROUTINE_SPEEDUP: f64 = 4.0;
 
+/// The slowdown while a new sentence is read. Most sentences hold for at least one latency.
+const READING_SLOWDOWN: f64 = 3.0;
+
 /// How long a time without messages takes at most, in seconds.
 const QUIET_SECONDS_MAX: f64 = 0.45;
 
@@ -47,12 +50,19 @@ pub(crate) struct PlaybackClock {
     speed: f64,
     /// The speed for the current time without messages; 0 while there are some.
     quiet: f64,
+    /// For how many more seconds a new sentence is being read.
+    reading: f64,
 }
 
 impl PlaybackClock {
     /// The speed now, in virtual seconds per second.
     pub(crate) fn speed(&self) -> f64 {
         self.speed
+    }
+
+    /// Lets time pass slowly for at least so many seconds, unless the speed is fixed.
+    pub(crate) fn linger(&mut self, seconds: f64) {
+        self.reading = self.reading.max(seconds);
     }
 
     /// The virtual seconds that pass in `elapsed` seconds.
@@ -66,6 +76,11 @@ impl PlaybackClock {
             Tempo::Adaptive => 1.0,
         };
         let slow = around.latency / CROSSING_SECONDS;
+        if self.reading > 0.0 {
+            self.reading -= elapsed * factor;
+            self.speed = slow * factor / READING_SLOWDOWN;
+            return elapsed * self.speed;
+        }
         if around.traffic != TrafficLevel::Idle {
             self.quiet = 0.0;
             let hurry = if around.traffic == TrafficLevel::Routine { ROUTINE_SPEEDUP } else { 1.0 };

@@ -51,7 +51,8 @@ impl Session {
 
     pub(super) fn direction(&self) -> Direction<'_> {
         let rests_at = self.follows_story().then_some(self.cursor.time);
-        Direction::new(&self.scenario, self.has_story(), rests_at).with_selection(self.selected)
+        Direction::new(&self.scenario, self.has_story(), rests_at)
+            .with_reader(self.selected, self.remark())
     }
 
     /// What the view is about at this moment.

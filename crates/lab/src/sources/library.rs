@@ -4,7 +4,7 @@ use crate::base::json_values::take_key;
 use crate::base::panels_and_rows::LibraryRow;
 use crate::base::typography::find_name;
 use crate::base::unknown_names::nearest_first;
-use crate::catalogue::protocol_catalogue::{self, BundledScenario};
+use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND};
 use crate::catalogue::words;
 use crate::sources::link;
 use crate::{Error, Scenario};
@@ -104,7 +104,13 @@ pub fn protocol_count() -> usize {
 
 /// The ids of the scenarios of a protocol; none if it is not loaded.
 pub(crate) fn scenario_ids(protocol: &str) -> Vec<&'static str> {
-    scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id).collect()
+    let stories = scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id);
+    stories.chain(playground_of(protocol).map(|_| PLAYGROUND)).collect()
+}
+
+/// The JSON of the scenario with which the playground of a protocol starts, if it is loaded.
+fn playground_of(protocol: &str) -> Option<&'static str> {
+    Some(protocol_catalogue::entry(protocol)?.bundle()?.playground).filter(|json| !json.is_empty())
 }
 
 /// The id of the protocol that every program has.
@@ -147,12 +153,12 @@ pub(crate) fn changed_scenario(
     changes: &Map<String, Value>,
 ) -> Result<Scenario, Error> {
     let all = scenarios_of(protocol)?;
-    let found = all.iter().find(|scenario| scenario.id == id).ok_or_else(|| {
-        let ids: Vec<&str> = all.iter().map(|scenario| scenario.id).collect();
-        let ids = nearest_first(id, &ids);
+    let story = all.iter().find(|scenario| scenario.id == id).map(|scenario| scenario.json);
+    let json = story.or(playground_of(protocol).filter(|_| id == PLAYGROUND)).ok_or_else(|| {
+        let ids = nearest_first(id, &scenario_ids(protocol));
         Error::new(format!("{protocol} has no scenario “{id}”; it has {ids}"))
     })?;
-    let mut written = crate::base::read_json::parse(found.json)?;
+    let mut written = crate::base::read_json::parse(json)?;
     protocol_catalogue::protocol(protocol)?.number_choices(&mut written)?;
     if let Some(keys) = written.as_object_mut() {
         for (key, value) in changes {

@@ -30,6 +30,9 @@ pub struct Direction<'a> {
     /// Whether the run answers a question between two steps. The nearer one then chooses what is
     /// shown, but its outlines and words are about another moment.
     pub is_at_answer: bool,
+    /// Outside a story: what the playground's sentence points at, and its words. The run goes on
+    /// meanwhile, so a remark moves nothing and dims nothing.
+    pub remark: Option<(Vec<Target<'a>>, Option<&'a str>)>,
 }
 
 /// A step of a story.
@@ -71,8 +74,16 @@ impl<'a> Direction<'a> {
         self.step.and_then(|step| self.steps.get(step)).map_or(&[], |step| &step.targets)
     }
 
+    /// What gets an outline now: the targets of a remark, or else those of the step.
+    pub(crate) fn outlined(&self) -> &[Target<'a>] {
+        self.remark.as_ref().map_or(self.targets(), |(targets, _)| targets)
+    }
+
     /// The words that are written now.
     pub(crate) fn words(&self) -> Option<&'a str> {
+        if let Some((_, words)) = self.remark {
+            return words;
+        }
         self.steps.get(self.step.filter(|_| !self.is_at_answer)?)?.words
     }
 

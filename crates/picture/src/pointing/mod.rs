@@ -45,7 +45,7 @@ impl<'a> Pointing<'a> {
         if let Some(text) = self.run.direction.words() {
             let finder = self.finder(canvas);
             let (mut spots, mut first) = (Vec::new(), 0);
-            for target in self.run.direction.targets() {
+            for target in self.run.direction.outlined() {
                 spots.extend(finder.nearest(*target).0);
                 first = if first == 0 { spots.len() } else { first };
             }
@@ -63,7 +63,7 @@ impl<'a> Pointing<'a> {
             return;
         }
         let (mut spots, mut lit) = (Vec::new(), Vec::new());
-        for target in self.run.direction.targets() {
+        for target in self.run.direction.outlined() {
             let (found, is_exact) = self.finder(canvas).nearest(*target);
             let left_out = &mut canvas.picture.left_out;
             left_out.extend((target.place.is_some() && !is_exact).then(|| format!("→ {target}")));
@@ -111,6 +111,9 @@ impl<'a> Pointing<'a> {
 
     /// Only messages and lines recede: nodes and figures are what the text of a step speaks of.
     fn recedes(&self, subject: Subject, lit: &[Subject]) -> bool {
+        if self.run.direction.remark.is_some() {
+            return false;
+        }
         let way_of = |subject: &Subject| match *subject {
             Subject::Link(from, to) => Some((from, to)),
             Subject::Message(name) => Some((name.from, name.to)),

@@ -19,6 +19,7 @@ mod exchange;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 
@@ -27,6 +28,7 @@ pub use node_state::{ClientAnswer, Config, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -73,6 +75,10 @@ impl faultline_kernel::Protocol for Echo {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -64,6 +64,7 @@ mod replication_by_leader;
 mod request;
 mod server_set_names;
 mod picture;
+mod playground;
 mod show;
 mod snapshot;
 mod durable_sends;
@@ -97,6 +98,7 @@ pub use state_machine::{Session, StateMachine};
 
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -196,6 +198,10 @@ impl faultline_kernel::Protocol for Raft {
 
     fn earlier_operations(_: &Config, disks: &[Disk]) -> Vec<faultline_kernel::EarlierOperation> {
         earlier_operations::on_disks(disks)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -11,6 +11,7 @@ use crate::base::export_text::xml_text;
 use crate::base::scene::{Moment, Scene};
 use crate::lower_views::{seconds_text, table_of_scene};
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
+use crate::playground::NO_PLAYGROUND;
 use crate::run::event_text::EventFormatter;
 use crate::run::node_table::NodeTable;
 use crate::run::scene_builder;
@@ -93,6 +94,28 @@ pub fn draw_stage(
     let direction = picture::Direction::new(scenario, true, Some(at));
     let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
     Ok(Some(paint(&layout::with_caption(picture, &heading, &sentence), theme, &heading)))
+}
+
+/// Draws the stage as the playground shows it: without a story, and with what is going on below it.
+///
+/// # Errors
+/// As of [`draw`], or that the protocol has no playground.
+pub fn draw_explained(
+    scenario: &Scenario,
+    at: Time,
+    size: picture::Point,
+    theme: Theme,
+) -> Result<Option<String>, Error> {
+    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+    let narration = recording.narration().ok_or_else(|| Error::new(NO_PLAYGROUND))?;
+    let violations: Vec<u32> =
+        recording.broken(0..scene.moment.events).map(|it| it.event).collect();
+    let heading = heading(&scenario.protocol, &scenario.title, at);
+    let pointer = narration.pointer();
+    let direction = picture::Direction::new(scenario, false, None);
+    let direction = direction.with_reader(None, pointer.as_ref());
+    let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
+    Ok(Some(paint(&layout::with_caption(picture, &heading, &narration.text()), theme, &heading)))
 }
 
 /// Draws the stage of a session at its moment, as [`draw_stage`] does.

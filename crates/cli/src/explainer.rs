@@ -1,0 +1,55 @@
+//! `faultline run --explain`: prints the sentences of the playground whenever they change.
+
+use crate::out::{CliError, Out};
+use faultline_lab::playground::NO_PLAYGROUND;
+use faultline_lab::{HeadlessRun, Scenario, protocols};
+use std::ops::Range;
+
+/// What has been printed of a run.
+pub(crate) struct Explainer {
+    /// Whether the events are not printed anyway.
+    prints_faults: bool,
+    said: Vec<String>,
+}
+
+impl Explainer {
+    pub(crate) fn new(prints_faults: bool) -> Self {
+        Self { prints_faults, said: Vec::new() }
+    }
+
+    /// Refuses a run that cannot be explained.
+    pub(crate) fn check(scenario: &Scenario, prints_json: bool) -> Result<(), CliError> {
+        let reason = if prints_json {
+            "its sentences cannot share the standard output with JSON"
+        } else if scenario.is_swarm() {
+            "a swarm has counts and no events"
+        } else if protocols().all(|(about, _)| about.id != scenario.protocol) {
+            NO_PLAYGROUND
+        } else {
+            return Ok(());
+        };
+        Err(CliError::bad_input(format!("--explain: {reason}")))
+    }
+
+    /// Prints the sentences that are new after these events.
+    pub(crate) fn print_step(
+        &mut self,
+        run: &HeadlessRun,
+        step: Range<u32>,
+        out: &mut Out,
+    ) -> Result<(), CliError> {
+        let (Some(narration), Some(first)) = (run.narration(), run.log().get(step.start)) else {
+            return Ok(());
+        };
+        let faults = narration.faults.iter().filter(|fault| step.contains(&fault.event));
+        for fault in faults.filter(|_| self.prints_faults) {
+            out.write(&run.line(fault.event).unwrap_or_default())?;
+        }
+        let said: Vec<String> = narration.sentences.into_iter().map(|it| it.text).collect();
+        for sentence in said.iter().filter(|sentence| !self.said.contains(sentence)) {
+            out.line(&format!("     » {} {sentence}", first.time))?;
+        }
+        self.said = said;
+        Ok(())
+    }
+}

@@ -1,0 +1,107 @@
+//! Reads the faults of a moment from its run, and asks the protocol for its playground.
+
+use crate::base::scene::Moment;
+use crate::catalogue::protocol_catalogue;
+use crate::run::past_of_run::PastOfRun;
+use crate::run::scenario_run::ScenarioRun;
+use crate::run::view_subject::witnesses;
+use faultline_kernel::illustration::{Past, ViewSubject};
+use faultline_kernel::playground::{Circumstances, Fault, PastViolation, Playground};
+use faultline_kernel::{NodeId, Time, Value};
+use faultline_sim::{Condition, EventKind, Input, Record, RequestFate};
+
+/// How many of the latest inputs are read.
+const INPUTS_READ_MAX: usize = 256;
+
+/// A run whose view is at a moment.
+#[derive(Clone, Copy)]
+pub(super) struct RunAt<'a> {
+    pub(super) play: &'a ScenarioRun,
+    pub(super) moment: Moment,
+    pub(super) selected: Option<NodeId>,
+}
+
+impl<'a> RunAt<'a> {
+    /// What the protocol says; `None` if it has no playground, or that is not loaded.
+    pub(super) fn playground(self) -> Option<Playground> {
+        let narrator = protocol_catalogue::entry(self.play.protocol.about.id)?.bundle()?.narrator?;
+        let world = self.play.run.view();
+        let subject = &ViewSubject::default();
+        let past = PastOfRun { play: self.play, events: self.moment.events, subject };
+        let nodes = || world.members().iter().map(|member| member.id);
+        let is_cut = |from, to| world.network().is_cut(from, to);
+        let faults = self.faults();
+        let mut around = Circumstances::default();
+        around.down = nodes().filter(|node| world.condition(*node) == Condition::Down).collect();
+        around.paused =
+            nodes().filter(|node| world.condition(*node) == Condition::Paused).collect();
+        around.cuts = Some(&is_cut);
+        around.loses_messages = world.network().loses_messages();
+        around.holds_messages = world.network().holding();
+        around.is_settled = faults.last().is_none_or(|(fault, ..)| {
+            world.flights().all(|flight| flight.sent_by > *fault)
+                && !nodes().any(|node| world.writing(node))
+        });
+        around.faults = faults.iter().map(|(_, time, fault)| (*time, *fault)).collect();
+        around.last_request = past.requests().pop().filter(|_| self.failed_request().is_none());
+        around.violations = self.violations().into_iter().map(|(_, violation)| violation).collect();
+        around.selected = self.selected;
+        narrator.playground(world, self.moment.time, &past, &around)
+    }
+
+    /// The latest events of a kind with their records, the oldest first.
+    pub(super) fn latest(self, kind: EventKind, count: usize) -> Vec<(u32, &'a Record)> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let events = index.events(kind, 0, self.moment.events);
+        let latest = events[events.len().saturating_sub(count)..].iter();
+        latest.filter_map(|event| Some((*event, log.get(*event)?))).collect()
+    }
+
+    /// The latest faults and repairs with their events, the oldest first.
+    pub(super) fn faults(self) -> Vec<(u32, Time, Fault)> {
+        let fault = |(event, record): (u32, &Record)| {
+            let scheduled = self.play.run.inputs().get(record.other as usize)?;
+            Some((event, record.time, fault_of(&scheduled.input)?))
+        };
+        self.latest(EventKind::Input, INPUTS_READ_MAX).into_iter().filter_map(fault).collect()
+    }
+
+    /// The event of the latest request, if that did not reach its node.
+    pub(super) fn failed_request(self) -> Option<(u32, &'a Record)> {
+        self.latest(EventKind::Request, 1).pop().filter(|(_, record)| {
+            matches!(record.request_fate(), RequestFate::NodeDown | RequestFate::Unreachable)
+        })
+    }
+
+    /// The violations with their events, the oldest first.
+    pub(super) fn violations(self) -> Vec<(u32, PastViolation)> {
+        let violation = |(event, record): (u32, &Record)| {
+            let mut violation = PastViolation::default();
+            violation.time = record.time;
+            violation.property = record.subkind();
+            violation.witnesses = witnesses(self.play, record);
+            let arguments = self.play.run.log().note(record).map(|note| note.args);
+            if let Some([Value::Number(place), ..]) = arguments {
+                violation.place = place;
+            }
+            (event, violation)
+        };
+        self.latest(EventKind::Broken, usize::MAX).into_iter().map(violation).collect()
+    }
+}
+
+/// An input is no fault if it only makes happen what could have happened anyway.
+fn fault_of<R>(input: &Input<R>) -> Option<Fault> {
+    Some(match *input {
+        Input::Request { .. } | Input::Fire { .. } | Input::Deliver { .. } => return None,
+        Input::Crash { node } => Fault::Crash(node),
+        Input::Restart { node } => Fault::Restart(node),
+        Input::Pause { node } => Fault::Pause(node),
+        Input::Resume { node } => Fault::Resume(node),
+        Input::LoseDisk { node } => Fault::LostDisk(node),
+        Input::Clock { node, .. } => Fault::Clock(node),
+        Input::Cut { .. } | Input::CutLink { .. } => Fault::Cut,
+        Input::Heal | Input::HealLink { .. } => Fault::Heal,
+        _ => Fault::Other,
+    })
+}

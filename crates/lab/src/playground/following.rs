@@ -1,0 +1,70 @@
+//! Keeps a playing run in step with its reader: the picture points at what the first sentence is
+//! about, and time slows down while a new sentence is read.
+
+use super::narration::Narration;
+use crate::{Pointer, Session};
+
+/// How long the run is slow for each character of a new sentence, and at most.
+const READING_MS_PER_CHAR: f64 = 30.0;
+const READING_MS_MAX: f64 = 5_000.0;
+/// How many nodes the picture points at. More would stress none of them.
+const POINTED_MAX: usize = 4;
+
+/// What a reader has read and reached in a playground. It outlives the sessions that a change of
+/// settings replaces.
+#[derive(Default, Debug)]
+pub struct Follower {
+    protocol: &'static str,
+    /// The last fault, and the ids of the sentences since then. Each slows the run down only once.
+    last_fault: Option<u32>,
+    read: Vec<&'static str>,
+    reached: Vec<&'static str>,
+}
+
+impl Follower {
+    /// [`Session::narration`], in which a goal that was reached stays so. Call it whenever the
+    /// revision of the session has changed, before the picture is drawn. It changes no revision.
+    pub fn follow(&mut self, session: &mut Session) -> Option<Narration> {
+        if self.protocol != session.protocol() {
+            *self = Self { protocol: session.protocol(), ..Self::default() };
+        }
+        let mut narration = session.point_at_narration()?;
+        let last_fault = narration.faults.last().map(|fault| fault.event);
+        if std::mem::replace(&mut self.last_fault, last_fault) != last_fault {
+            self.read.clear();
+        }
+        for sentence in &narration.sentences {
+            if !self.read.contains(&sentence.id) {
+                self.read.push(sentence.id);
+                let length = f64::from(sentence.text.chars().count() as u32);
+                session.give_time_to_read((length * READING_MS_PER_CHAR).min(READING_MS_MAX));
+            }
+        }
+        for goal in &mut narration.goals {
+            match self.reached.contains(&goal.id) {
+                true => goal.is_reached = true,
+                false => self.reached.extend(goal.is_reached.then_some(goal.id)),
+            }
+        }
+        Some(narration)
+    }
+}
+
+impl Session {
+    /// [`Session::narration`], at whose first sentence the picture points until the next event.
+    pub fn point_at_narration(&mut self) -> Option<Narration> {
+        let narration = self.narration();
+        self.set_remark(narration.as_ref().and_then(Narration::pointer));
+        narration
+    }
+}
+
+impl Narration {
+    /// What the picture points at for the first sentence.
+    pub(crate) fn pointer(&self) -> Option<Pointer> {
+        let sentence = self.sentences.first()?;
+        let on = sentence.nodes.iter().map(ToString::to_string).collect();
+        let is_few = (1..=POINTED_MAX).contains(&sentence.nodes.len());
+        is_few.then(|| Pointer { on, words: sentence.short.clone() })
+    }
+}

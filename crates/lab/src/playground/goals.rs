@@ -1,0 +1,32 @@
+//! The things to try in a playground.
+
+use crate::catalogue::words;
+
+/// Something that the reader can try to bring about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct GoalRow {
+    /// Its id. Courses and receipts store it, so it never changes.
+    pub id: &'static str,
+    /// What to bring about.
+    pub text: String,
+    /// How one might do that; empty until the protocol is loaded.
+    pub hint: String,
+    /// What it shows, for a reader who has reached it; empty until the protocol is loaded.
+    pub shows: String,
+    /// Whether it is reached.
+    pub is_reached: bool,
+}
+
+/// The goals of a protocol, none of them reached. The protocol need not be loaded.
+#[must_use]
+pub fn goals_of(protocol: &str) -> Vec<GoalRow> {
+    let row = |line: &'static str| {
+        let (id, text) = line.strip_prefix(protocol)?.strip_prefix('\t')?.split_once('\t')?;
+        let [hint, shows] = ["hint", "shows"].map(|attribute| {
+            words::say_if_known(&[protocol, "goal", id, attribute], &[]).unwrap_or_default()
+        });
+        Some(GoalRow { id, text: text.to_owned(), hint, shows, is_reached: false })
+    };
+    include_str!(concat!(env!("OUT_DIR"), "/goals.txt")).lines().filter_map(row).collect()
+}

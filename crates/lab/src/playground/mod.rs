@@ -1,0 +1,24 @@
+//! The playground of a run: what is going on, and what the reader can set, do and try.
+//!
+//! The protocol derives all of it from the state ([`faultline_kernel::Protocol::playground`]). This
+//! folder tells it the faults, adds the sentences that suit every protocol, and finds the words.
+//! The page has none of this in its first load.
+
+mod circumstances;
+mod common_sentences;
+mod controls;
+mod following;
+mod goals;
+mod narration;
+mod wording;
+
+pub use crate::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+pub use controls::ControlRow;
+pub use faultline_kernel::playground::{Claim, Tone};
+pub use following::Follower;
+pub use goals::{GoalRow, goals_of};
+pub use narration::{ButtonRow, Narration, SentenceRow};
+
+/// Why a user's program or a recording is not explained.
+#[doc(hidden)]
+pub const NO_PLAYGROUND: &str = "only the protocols of the library can explain their runs";

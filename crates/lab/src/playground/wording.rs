@@ -1,0 +1,55 @@
+//! Finds the words for the phrases of a playground.
+
+use crate::catalogue::words::{self, MessageTable, TextArgument};
+use crate::run::input_sentences::list;
+use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::illustration::{Argument, Phrase};
+use std::sync::LazyLock;
+
+/// A longer list names its first three items, and counts the others.
+const LISTED_MAX: usize = 5;
+const LISTED_OF_MANY: usize = 3;
+
+static COMMON: LazyLock<MessageTable> =
+    LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/playground.txt"))));
+
+/// The message `KIND-ID` for a phrase. One without a text is its whole id, which the tests look for.
+pub(super) fn say(play: &ScenarioRun, kind: &str, phrase: &Phrase) -> String {
+    let id = [kind, phrase.id.unwrap_or_default()].join("-");
+    message(play, &id, phrase).unwrap_or_else(|| [play.protocol.about.id, &id].join("-"))
+}
+
+/// An attribute of the message of a sentence.
+pub(super) fn attribute(play: &ScenarioRun, phrase: &Phrase, name: &str) -> Option<String> {
+    message(play, &["says", phrase.id?, name].join("-"), phrase)
+}
+
+fn message(play: &ScenarioRun, id: &str, phrase: &Phrase) -> Option<String> {
+    let named = phrase.args.iter().map(|(name, value)| (*name, argument(play, value)));
+    let arguments: Vec<_> = named.collect();
+    words::say_if_known(&[play.protocol.about.id, id], &arguments)
+        .or_else(|| words::say_from(&COMMON, id, &arguments))
+}
+
+fn argument(play: &ScenarioRun, given: &Argument) -> TextArgument {
+    let protocol = play.protocol.about.id;
+    match given {
+        Argument::Value(value) => play.names().argument(protocol, *value),
+        Argument::Text(text) => text.as_str().into(),
+        Argument::Phrase(items) if items.id.is_none() => {
+            let shown = items.args.iter().map(|(_, item)| argument(play, item).shown().to_owned());
+            TextArgument::from(items.args.len()).shown_as(short_list(&shown.collect::<Vec<_>>()))
+        }
+        Argument::Phrase(label) => play.names().say(protocol, label).into(),
+        _ => "".into(),
+    }
+}
+
+fn short_list(items: &[String]) -> String {
+    if items.len() <= LISTED_MAX {
+        return list(items);
+    }
+    let (first, others) = items.split_at(LISTED_OF_MANY);
+    let arguments = [("first", first.join(", ").into()), ("count", others.len().into())];
+    words::say_from(&COMMON, "list-of-many", &arguments).unwrap_or_default()
+}

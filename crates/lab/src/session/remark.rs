@@ -1,0 +1,28 @@
+//! What a session does for the playground, whose code the page loads later.
+
+use super::Session;
+use crate::Pointer;
+use faultline_kernel::NodeId;
+
+impl Session {
+    /// The node that the reader has selected.
+    pub(crate) fn selected(&self) -> Option<NodeId> {
+        self.selected
+    }
+
+    /// Makes the picture of this moment point, unless a story does.
+    pub(crate) fn set_remark(&mut self, pointer: Option<Pointer>) {
+        self.remark = pointer.map(|pointer| (self.current, self.cursor.events, pointer));
+    }
+
+    /// What the picture points at. A remark about another moment may be false, and is not shown.
+    pub(super) fn remark(&self) -> Option<&Pointer> {
+        let (branch, events, pointer) = self.remark.as_ref()?;
+        (*branch == self.current && *events == self.cursor.events).then_some(pointer)
+    }
+
+    /// Slows the run down for so many milliseconds of the reader's time.
+    pub(crate) fn give_time_to_read(&mut self, milliseconds: f64) {
+        self.playback_clock.linger(milliseconds / 1_000.0);
+    }
+}

@@ -1,0 +1,224 @@
+//! Sentences about who leads, and why a leader can or cannot be elected.
+
+use super::{Now, Server, servers};
+use crate::raft::protocol_info::{note, role};
+use crate::raft::quorum::majority;
+use crate::raft::{Role, ServerSet};
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::playground::{Claim, Sentence};
+
+/// Whom a server reaches among the voters of its configuration.
+pub(super) struct Reach {
+    server: NodeId,
+    voters: Vec<NodeId>,
+    missing: Vec<NodeId>,
+    pub(super) needed: u32,
+}
+
+impl Reach {
+    /// A joint configuration needs two majorities. If one of them is missing, this is that one.
+    pub(super) fn of(now: &Now<'_>, (server, node): Server<'_>) -> Self {
+        let among = |set: ServerSet| {
+            let voters: Vec<NodeId> = set.iter().collect();
+            let (_, missing) = now.around.split_by_reach(server, &voters);
+            Self { server, voters, missing, needed: majority(set.count()) }
+        };
+        let configuration = node.configuration();
+        let old = configuration.is_joint().then(|| among(configuration.old));
+        old.filter(|old| !old.is_majority()).unwrap_or_else(|| among(configuration.voters))
+    }
+
+    fn count(&self) -> usize {
+        self.voters.len() - self.missing.len()
+    }
+
+    pub(super) fn is_majority(&self) -> bool {
+        self.count() >= self.needed as usize
+    }
+
+    fn claim(&self) -> Claim {
+        Claim::Reaches(self.server, self.voters.clone(), self.count())
+    }
+
+    /// The sentence with the arguments `$reached`, `$servers` and `$needed`.
+    pub(super) fn tell(&self, sentence: Sentence) -> Sentence {
+        sentence
+            .with_count("reached", self.count())
+            .with_count("servers", self.voters.len())
+            .with("needed", self.needed)
+            .claim(self.claim())
+    }
+}
+
+/// The servers that think they lead, with the one of the highest term first.
+pub(super) fn leaders<'a>(now: &Now<'a>) -> Vec<Server<'a>> {
+    let mut leaders: Vec<Server<'a>> = Vec::new();
+    for (id, node) in servers(now).into_iter().filter(|(_, node)| node.leader_state().is_some()) {
+        let place = leaders.partition_point(|(_, other)| other.current_term >= node.current_term);
+        leaders.insert(place, (id, node));
+    }
+    leaders
+}
+
+pub(super) fn sentences(now: &Now<'_>, leaders: &[Server<'_>]) -> Vec<Sentence> {
+    let stepped_down = now.note_since_fault(&[note::STEPS_DOWN]);
+    let stepped_down = stepped_down.map(|it| Sentence::normal("stepped-down").reporting(it));
+    let sentences = match *leaders {
+        [] => {
+            [no_majority(now).or_else(|| election(now)).or(Some(waiting(now))), stepped_down, None]
+        }
+        [only] => [Some(leader(now, only)), election(now), stepped_down],
+        [new, old, ..] => {
+            [two_leaders(now, new, old), Some(leader(now, old)), Some(leader(now, new))]
+        }
+    };
+    sentences.into_iter().flatten().collect()
+}
+
+/// The sentence about a server in its role, with the argument `$term`.
+fn in_term(sentence: Sentence, (id, node): Server<'_>) -> Sentence {
+    sentence
+        .about(id)
+        .with("term", node.current_term)
+        .claim(Claim::Role(id, node.role.kind()))
+        .claim(Claim::Badge(id, node.current_term.into()))
+}
+
+/// The voters of a leader that are in a later term, if it has no majority without them.
+fn moved_on<'a>(now: &Now<'a>, (_, leader): Server<'_>) -> Option<Vec<Server<'a>>> {
+    let mut later = servers(now);
+    later.retain(|(_, node)| node.current_term > leader.current_term);
+    let configuration = leader.configuration();
+    let without = |voters: ServerSet, (id, _): &Server<'_>| voters.without(ServerSet::only(*id));
+    let left = later.iter().fold(configuration.all_voters(), without);
+    (!later.is_empty() && !configuration.is_quorum(left)).then_some(later)
+}
+
+/// The sentence with the argument `$others`, for servers that are in a later term.
+fn with_later(sentence: Sentence, later: &[Server<'_>]) -> Sentence {
+    let others: Vec<NodeId> = later.iter().map(|(id, _)| *id).collect();
+    let terms = later.iter().map(|(id, node)| Claim::Badge(*id, node.current_term.into()));
+    terms.fold(sentence.with_nodes("others", &others), Sentence::claim)
+}
+
+fn two_leaders(now: &Now<'_>, (new, memory): Server<'_>, old: Server<'_>) -> Option<Sentence> {
+    let later = moved_on(now, old).filter(|_| now.around.violations.is_empty())?;
+    let sentence = in_term(Sentence::trouble("two-leaders"), old)
+        .with("new", new)
+        .with("newer", memory.current_term)
+        .pointing_at(&[new])
+        .claim(Claim::Role(new, role::LEADER))
+        .claim(Claim::Badge(new, memory.current_term.into()))
+        .claim(Claim::NothingViolated);
+    Some(with_later(sentence, &later))
+}
+
+fn leader(now: &Now<'_>, leader @ (id, node): Server<'_>) -> Sentence {
+    let reach = Reach::of(now, leader);
+    let sentence = if !now.around.is_running(id) {
+        Sentence::trouble("leader-is-paused").claim(Claim::Paused(id))
+    } else if !reach.is_majority() {
+        let sentence = reach.tell(Sentence::trouble("leader-in-minority"));
+        // Acknowledgements of earlier entries may still be on their way.
+        let hears_nothing = now.around.is_settled && now.in_flight.is_empty();
+        match hears_nothing && node.configurations.len() == 1 {
+            true => sentence.claim(Claim::WillNotNote(Some(id), &[note::COMMITS])),
+            false => sentence,
+        }
+    } else if let Some(later) = moved_on(now, leader) {
+        with_later(Sentence::trouble("leader-is-outdated"), &later)
+    } else if reach.missing.is_empty() {
+        undisturbed_leader(now).claim(reach.claim())
+    } else {
+        let sentence = match now.note_since_fault(&[note::BECOMES_LEADER]) {
+            Some(won) if won.node == id => Sentence::normal("took-over").claim(Claim::Noted(won)),
+            Some(_) | None => Sentence::normal("leader-with-majority"),
+        };
+        reach
+            .tell(sentence.with_nodes("missing", &reach.missing))
+            .claim_each(&reach.missing, &|other| Claim::Disconnected(id, other))
+    };
+    in_term(sentence, leader)
+}
+
+fn undisturbed_leader(now: &Now<'_>) -> Sentence {
+    let (heartbeat, timeout) = (now.config.heartbeat, now.config.election_timeout.min);
+    if now.members.len() == 1 {
+        Sentence::normal("leads-alone")
+    } else if heartbeat >= timeout {
+        Sentence::trouble("heartbeats-are-rare")
+            .with("heartbeat", heartbeat)
+            .with("timeout", timeout)
+            .claim(Claim::Knob("heartbeat_ms", heartbeat.0 / 1_000))
+            .claim(Claim::Knob("election_min_ms", timeout.0 / 1_000))
+    } else if now.around.loses_messages {
+        Sentence::normal("leads-despite-loss").claim(Claim::LosesMessages)
+    } else {
+        Sentence::normal("leads")
+    }
+}
+
+/// Votes that were cast before the last fault may still elect a leader, so this waits for them.
+fn no_majority(now: &Now<'_>) -> Option<Sentence> {
+    let mut reaches = Vec::new();
+    for server @ (id, node) in servers(now) {
+        let reach = Reach::of(now, server);
+        let has_early_votes = match &node.role {
+            Role::Candidate(candidate) => reach
+                .missing
+                .iter()
+                .any(|voter| candidate.granted.contains(*voter) || !now.around.is_settled),
+            Role::Follower | Role::Leader(_) => false,
+        };
+        if now.around.is_running(id) && (reach.is_majority() || has_early_votes) {
+            return None;
+        }
+        reaches.push(reach);
+    }
+    let best = reaches.iter().max_by_key(|reach| reach.count())?;
+    let sentence = best.tell(Sentence::trouble("no-majority")).claim(no_leader());
+    let sentence = reaches.iter().map(Reach::claim).fold(sentence, Sentence::claim);
+    Some(sentence.claim(Claim::WillNotNote(None, &[note::BECOMES_LEADER])))
+}
+
+fn no_leader() -> Claim {
+    Claim::RoleCount(&[role::LEADER], 0)
+}
+
+/// About the running candidate with the best chance.
+fn election(now: &Now<'_>) -> Option<Sentence> {
+    let candidates = servers(now).into_iter().filter_map(|server @ (id, node)| {
+        let Role::Candidate(candidate) = &node.role else { return None };
+        now.around.is_running(id).then(|| (server, candidate, Reach::of(now, server)))
+    });
+    let (server, candidate, reach) = candidates.max_by_key(|((_, node), candidate, reach)| {
+        (reach.is_majority(), node.current_term, candidate.granted.count())
+    })?;
+    let (id, node) = server;
+    let refusal = now.last_note(&[note::CANDIDATE_IS_BEHIND]).filter(|refusal| {
+        refusal.node_id("candidate") == Some(id)
+            && refusal.number("term") == Some(node.current_term.into())
+    });
+    let sentence = match refusal {
+        _ if !reach.is_majority() => Sentence::trouble("candidate-in-minority"),
+        _ if candidate.is_pre_vote => Sentence::normal("asks-before-election"),
+        Some(refusal) => Sentence::normal("candidate-is-behind")
+            .with("voter", refusal.node)
+            .claim(Claim::Noted(refusal)),
+        None if candidate.by_transfer => Sentence::normal("takes-over"),
+        None => Sentence::normal("election"),
+    };
+    Some(in_term(reach.tell(sentence), server))
+}
+
+fn waiting(now: &Now<'_>) -> Sentence {
+    let last = now.last_note(&[note::BECOMES_LEADER]);
+    let sentence = match last.filter(|won| now.memory(won.node).is_none()) {
+        Some(won) => {
+            Sentence::trouble("leader-is-down").reporting(won).claim(Claim::Down(won.node))
+        }
+        None => Sentence::normal("no-leader"),
+    };
+    sentence.claim(no_leader())
+}

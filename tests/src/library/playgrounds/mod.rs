@@ -1,0 +1,34 @@
+//! Every protocol has a playground whose sentences are true, and whose goals a reader can reach.
+
+mod claims;
+mod sessions;
+mod texts;
+mod truth;
+
+use crate::parallel::for_each_on_all_cores;
+use faultline_lab::playground::SCENE;
+use faultline_lab::{Scenario, library_scenario, protocols};
+use std::path::PathBuf;
+
+/// Checks the playground of each protocol from its start, and fails with all that is wrong.
+fn check_each(problems_of: impl Fn(&Scenario) -> Vec<String> + Sync) {
+    let ids: Vec<&str> = protocols().map(|(about, _)| about.id).collect();
+    let problems = for_each_on_all_cores(&ids, |id| {
+        let problems = match library_scenario(id, SCENE) {
+            Ok(start) => problems_of(&start),
+            Err(error) => vec![error.to_string()],
+        };
+        problems.iter().map(|problem| format!("{id}: {problem}\n")).collect::<String>()
+    });
+    assert!(problems.concat().is_empty(), "\n{}", problems.concat());
+}
+
+fn in_crates(path: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../crates").join(path)
+}
+
+/// A file in the folder of a protocol; empty if it is missing.
+fn file_of(protocol: &str, name: &str) -> String {
+    let path = in_crates(&format!("protocols/src/{protocol}/{name}"));
+    std::fs::read_to_string(path).unwrap_or_default()
+}

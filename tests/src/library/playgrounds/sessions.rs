@@ -1,0 +1,138 @@
+//! Plays each playground as a reader would: the sessions of a protocol's `playground_tests.toml`.
+
+use super::truth::Auditor;
+use super::{check_each, file_of};
+use crate::library::pictures::go_to;
+use faultline_kernel::{Span, Time};
+use faultline_lab::playground::{Follower, Narration, goals_of};
+use faultline_lab::{Command, Scenario, ScheduledInput, Session};
+use serde::Deserialize;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+#[derive(Deserialize, Default)]
+#[serde(default, deny_unknown_fields)]
+struct Script {
+    /// The goal that is reached at the end.
+    goal: Option<String>,
+    /// Values for controls, which are set in the order in which the playground shows them.
+    set: BTreeMap<String, u64>,
+    /// Each is `wait_ms`, `select`, `press`, `says`, or an input without its time.
+    steps: Vec<Value>,
+}
+
+fn open(scenario: Scenario) -> Result<Session, String> {
+    let mut session = Session::open(scenario).map_err(|error| error.to_string())?;
+    while session.work(100_000) {}
+    Ok(session)
+}
+
+fn narration(session: &Session) -> Narration {
+    session.narration().expect("the protocol has a playground")
+}
+
+fn told(session: &Session) -> String {
+    let sentences = narration(session).sentences.into_iter();
+    let sentences: String = sentences.map(|it| format!(" [{}] {}", it.id, it.text)).collect();
+    format!("at {} s:{sentences}", session.moment().time)
+}
+
+fn take_step(session: &mut Session, step: &Value) -> Result<(), String> {
+    if let Some(wait) = step["wait_ms"].as_u64() {
+        let until = session.moment().time + Span::millis(wait);
+        go_to(session, until);
+    } else if let Some(node) = step["select"].as_str() {
+        session.select(faultline_kernel::NodeId::parse(node));
+    } else if let Some(id) = step["says"].as_str() {
+        let is_said = narration(session).sentences.iter().any(|sentence| sentence.id == id);
+        is_said.then_some(()).ok_or_else(|| format!("{id} is not said {}", told(session)))?;
+    } else {
+        let input = match step["press"].as_str() {
+            Some(id) => {
+                let button = narration(session).buttons.into_iter().find(|it| it.id == id);
+                button.ok_or_else(|| format!("no button {id} {}", told(session)))?.input
+            }
+            None => {
+                let mut written = step.clone();
+                written["at_us"] = 0.into();
+                let read = serde_json::from_value::<ScheduledInput<Value>>(written);
+                read.map_err(|error| error.to_string())?.input
+            }
+        };
+        session.apply(Command::Intervene(input)).map_err(|error| error.to_string())?;
+    }
+    Ok(())
+}
+
+fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), String> {
+    let mut session = open(start.clone())?;
+    let mut unset = script.set.clone();
+    while !unset.is_empty() {
+        let mut controls = session.controls().into_iter();
+        let next = controls.find_map(|control| Some((unset.remove(control.id)?, control.row)));
+        let (value, row) = next.ok_or_else(|| format!("no controls for {unset:?}"))?;
+        session = open(session.with_setting(&row, value).map_err(|error| error.to_string())?)?;
+    }
+    let mut times = Vec::new();
+    for step in &script.steps {
+        take_step(&mut session, step)?;
+        times.push(session.moment().time);
+    }
+    auditor.check_run("a session", &session.scenario(), times);
+    let goals = narration(&session).goals;
+    match &script.goal {
+        Some(id) if !goals.iter().any(|goal| goal.id == id && goal.is_reached) => {
+            Err(format!("{id} is not reached {}", told(&session)))
+        }
+        _ => Ok(()),
+    }
+}
+
+#[test]
+fn a_reader_can_reach_every_goal_and_is_told_what_happens() {
+    check_each(|start| {
+        let file = file_of(&start.protocol, "playground_tests.toml");
+        let file: BTreeMap<String, Vec<Script>> = toml::from_str(&file).expect(&start.protocol);
+        let scripts: Vec<Script> = file.into_values().flatten().collect();
+        let (mut auditor, mut problems) = (Auditor::new(&start.protocol), Vec::new());
+        for (number, script) in (1..).zip(&scripts) {
+            let problem = play(start, script, &mut auditor).err();
+            problems.extend(problem.map(|problem| format!("session {number}: {problem}")));
+        }
+        let mut untried = goals_of(&start.protocol);
+        untried.retain(|goal| scripts.iter().all(|it| it.goal.as_deref() != Some(goal.id)));
+        problems.extend(untried.iter().map(|goal| format!("no session reaches {}", goal.id)));
+        [problems, auditor.problems()].concat()
+    });
+}
+
+#[test]
+fn a_start_is_alive_within_three_seconds_and_reaches_no_goal_by_itself() {
+    check_each(|start| {
+        let mut session = open(start.clone()).expect("the start is sound");
+        let (controls, first) = (session.controls(), narration(&session));
+        session.apply(Command::Play).expect("it can play");
+        let mut follower = Follower::default();
+        let is_alive = (0..60).any(|_| {
+            follower.follow(&mut session);
+            session.tick(50.0);
+            !session.scene().messages.is_empty()
+        });
+        let mut reached = Vec::new();
+        for part in 1..=20 {
+            go_to(&mut session, Time(part * part * 10_000));
+            reached.extend(narration(&session).goals.into_iter().filter(|goal| goal.is_reached));
+        }
+        let unearned = format!("{:?} is reached by waiting", reached.first().map(|goal| goal.id));
+        let demands = [
+            (is_alive, "no message is sent within three seconds of the reader's time"),
+            ((2..=4).contains(&controls.len()), "it needs two to four controls"),
+            (controls.iter().all(|it| !it.row.name.contains("-control-")), "a control has no name"),
+            ((1..=4).contains(&first.buttons.len()), "it needs one to four buttons"),
+            ((2..=4).contains(&first.goals.len()), "it needs about three goals"),
+            (reached.is_empty(), &unearned),
+            (start.until_us.is_none() && start.steps.is_empty(), "a start has no end and no steps"),
+        ];
+        demands.iter().filter(|(is_met, _)| !is_met).map(|(_, text)| (*text).to_owned()).collect()
+    });
+}
