@@ -6,6 +6,8 @@ mod outline;
 mod picture_kit;
 #[path = "build/playgrounds.rs"]
 mod playgrounds;
+#[path = "build/questions.rs"]
+mod questions;
 #[path = "build/released_stories.rs"]
 mod released_stories;
 #[path = "build/words.rs"]
@@ -71,6 +73,7 @@ fn main() {
     // A course is read without its protocols, also in a build that lacks them.
     write("points.txt", library.entries().iter().map(|it| points(&it.id, &protocols)).collect());
     write("exercises.txt", exercises(&here.join("../code/src/exercises")));
+    questions::write(&ids, &here, write);
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());

@@ -19,4 +19,9 @@ fn main() {
     };
     let source: String = catalogue.selected().map(function).collect();
     fs::write(out.join("factories.rs"), source).expect("cargo has made the output folder");
+    let explorer = |Entry { id, .. }: &Entry| {
+        format!("Explorer::of::<faultline_protocols::{id}::ThisProtocol>(),\n")
+    };
+    let source = format!("&[\n{}]\n", catalogue.selected().map(explorer).collect::<String>());
+    fs::write(out.join("explorers.rs"), source).expect("cargo has made the output folder");
 }

@@ -12,6 +12,7 @@ mod check;
 mod course;
 mod draw;
 mod exercise;
+mod explore;
 mod explainer;
 mod file_kind;
 mod grade;
@@ -55,6 +56,8 @@ faultline story SCENARIO [--events]      print the story of a scenario, step by 
 faultline check SCENARIO --seeds 1..1000 [--chaos] [--linearizable]
                                          find a seed under which a property breaks, or under which
                                          the history of the clients is not linearizable
+faultline explore [PROTOCOL/QUESTION]    list the questions, or answer one by trying every order of
+                                         messages, timeouts and crashes within bounds
 faultline sweep SCENARIO --seeds 1..100 --metrics a,b,c [options]
                                          measure many runs: one row of numbers for each
 faultline linearize --model register|kv FILE
@@ -85,11 +88,12 @@ Exit code: 0 success; 1 a property broke, a history is not linearizable, or a te
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 16] = [
+const COMMANDS: [&str; 17] = [
     "list",
     "run",
     "story",
     "check",
+    "explore",
     "sweep",
     "linearize",
     "draw",
@@ -141,6 +145,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("run") => run::main(parser, out),
         Some("story") => story::main(parser, out),
         Some("check") => check::main(parser, out),
+        Some("explore") => explore::main(parser, out),
         Some("sweep") => sweep::main(parser, out),
         Some("draw") => draw::main(parser, out),
         Some("linearize") => linearize::main(parser, out),

@@ -39,6 +39,7 @@ mod operation;
 pub mod playground;
 mod protocol;
 mod protocol_types;
+pub mod questions;
 mod cow_vec;
 pub mod tables;
 mod time;

@@ -2,6 +2,7 @@
 
 use crate::illustration::{Illustrated, Illustration};
 use crate::playground::{Playground, Situation};
+use crate::questions::Question;
 use crate::{
     Detail, EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView,
     Note, Operation, Outcome, PropertyChecker, ProtocolAnswer, ProtocolConfig, ProtocolInfo,
@@ -31,6 +32,8 @@ pub trait Protocol: Sized + 'static {
     /// The ids of its views, the usual one first: [`crate::Choice::NAMES`] of the enum that
     /// [`Self::illustrate`] reads with [`Illustrated::view`].
     const VIEWS: &'static [&'static str] = &[];
+    /// What the exhaustive search can be asked. They need [`PropertyChecker::EQUALS`].
+    const QUESTIONS: &'static [Question] = &[];
     /// The configuration: the members of the cluster, and the knobs with their units and bounds.
     type Config: ProtocolConfig + Clone;
     /// The memory of a node. A crash loses it.

@@ -108,6 +108,10 @@ pub trait ProtocolAnswer: Clone {
 
 /// What the checker of a protocol remembers from event to event.
 pub trait PropertyChecker<P: Protocol>: Clone + Default + Hash {
+    /// `Some(Self::eq)` for a protocol with [`Protocol::QUESTIONS`]. The search must know whether
+    /// two checkers remember the same, and a hash may cover only a part of that.
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = None;
+
     /// Checks the properties after an event at the node `changed`. It runs after every event, so
     /// its cost should depend on what changed and not on the size of the cluster.
     fn check(

@@ -21,6 +21,7 @@ pub mod course;
 #[doc(hidden)]
 pub mod lower_views;
 mod search;
+pub mod explore;
 mod export;
 pub mod code;
 pub mod recording;

@@ -5,6 +5,7 @@
 
 #![forbid(unsafe_code)]
 
+use faultline_explore::Explorer;
 use faultline_kernel::{EarlierOperation, Protocol, ProtocolConfig};
 use faultline_sim::{ErasedValue, Recipe, SimConfig, World};
 
@@ -25,6 +26,9 @@ pub type NewWorld = (World, Vec<EarlierOperation>);
 pub type WorldFactory = fn(WorldConfig<'_>) -> Result<NewWorld, &'static str>;
 
 include!(concat!(env!("OUT_DIR"), "/factories.rs"));
+
+/// The protocols that have questions, compiled for the exhaustive search.
+pub static EXPLORERS: &[Option<Explorer>] = include!(concat!(env!("OUT_DIR"), "/explorers.rs"));
 
 fn new_world<P: Protocol>(start: WorldConfig<'_>) -> Result<NewWorld, &'static str> {
     let WorldConfig { setup, knobs, disks } = start;

@@ -19,10 +19,11 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 8] = [
+const BENCHMARKS: [Benchmark; 9] = [
     ("native", native),
     ("growth", growth),
     ("checkers", checkers),
+    ("explore", || run_native("explore")),
     ("real-time", real_time),
     ("traces", traces),
     ("node", node),

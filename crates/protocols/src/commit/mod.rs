@@ -29,6 +29,7 @@
 //! Commit, `acceptor.rs` and `takeover.rs`.
 
 mod protocol_info;
+mod questions;
 mod acceptor;
 mod config;
 mod coordinator;
@@ -63,6 +64,7 @@ pub type ThisProtocol = Commit;
 impl faultline_kernel::Protocol for Commit {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

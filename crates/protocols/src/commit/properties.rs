@@ -13,7 +13,7 @@ use faultline_kernel::{
 };
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     /// The last transaction on the disk of each node, and its state.
     last: Vec<Option<(u32, TransactionState)>>,
@@ -26,7 +26,7 @@ pub struct CheckerState {
 }
 
 /// What has happened to a transaction.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct TransactionHistory {
     /// The participants that have had their yes on disk.
     voted_yes: BTreeSet<NodeId>,
@@ -37,6 +37,8 @@ struct TransactionHistory {
 }
 
 impl PropertyChecker<Commit> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

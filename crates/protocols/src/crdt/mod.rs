@@ -25,6 +25,7 @@
 //! types are in `pn_counter.rs`, `lww_register.rs`, `or_set.rs` and `rga_text.rs`.
 
 mod protocol_info;
+mod questions;
 mod operation_based;
 mod state_based;
 mod config;
@@ -72,6 +73,7 @@ pub type ThisProtocol = Crdt;
 impl faultline_kernel::Protocol for Crdt {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

@@ -17,7 +17,7 @@ use faultline_kernel::{
 };
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     replicas: Vec<ObservedReplica>,
     /// When a replica was last started.
@@ -29,7 +29,7 @@ pub struct CheckerState {
 }
 
 /// What the checker remembers of a replica.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct ObservedReplica {
     /// The last change to its disk.
     revision: u32,
@@ -42,6 +42,8 @@ struct ObservedReplica {
 }
 
 impl PropertyChecker<Crdt> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

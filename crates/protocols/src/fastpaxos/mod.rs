@@ -24,6 +24,7 @@
 
 mod former_names;
 mod protocol_info;
+mod questions;
 mod acceptor;
 mod collision;
 mod config;
@@ -68,6 +69,7 @@ pub type ThisProtocol = FastPaxos;
 impl faultline_kernel::Protocol for FastPaxos {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

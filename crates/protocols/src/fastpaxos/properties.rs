@@ -27,7 +27,7 @@ use possible_values::{AcceptorState, find_ambiguity};
 const OPENED_ROUNDS_MAX: usize = 32;
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     /// Each node as it was when it was checked last; `None` before the first time.
     observed: Vec<Option<ObservedNode>>,
@@ -64,6 +64,8 @@ struct NodeCheck<'a> {
 }
 
 impl PropertyChecker<FastPaxos> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

@@ -20,6 +20,7 @@
 //! Read [`Message`] first, then `exchange.rs`.
 
 mod protocol_info;
+mod questions;
 mod exchange;
 mod message;
 mod node_state;
@@ -46,6 +47,7 @@ impl faultline_kernel::Protocol for Generals {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     type Config = Config;
     type Node = Node;
     type Disk = ();

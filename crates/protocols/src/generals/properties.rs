@@ -14,13 +14,15 @@ use crate::shared::declare::progress_deadlines::stable_period;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
 /// What the checker remembers: the plan on which each general has last decided, and last attacked.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     decided: [Option<Time>; 2],
     attacked: [Option<Time>; 2],
 }
 
 impl PropertyChecker<Generals> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

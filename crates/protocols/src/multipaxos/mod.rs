@@ -32,6 +32,7 @@
 
 mod former_names;
 mod protocol_info;
+mod questions;
 mod config;
 mod disk;
 mod earlier_operations;
@@ -82,6 +83,7 @@ pub type ThisProtocol = MultiPaxos;
 impl faultline_kernel::Protocol for MultiPaxos {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

@@ -33,7 +33,7 @@ use reference_state_machine::ReferenceStateMachine;
 use slot_histories::Slots;
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     /// Each server as it was when it was checked last; `None` before the first time.
     observed: Vec<Option<ObservedNode>>,
@@ -72,6 +72,8 @@ struct NodeCheck<'a> {
 }
 
 impl PropertyChecker<MultiPaxos> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

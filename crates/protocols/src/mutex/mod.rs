@@ -25,6 +25,7 @@
 //! `ricart_agrawala.rs`. `config.rs` says whom a node asks.
 
 mod protocol_info;
+mod questions;
 mod coordinator_and_maekawa;
 mod config;
 mod critical_section;
@@ -60,6 +61,7 @@ pub type ThisProtocol = Mutex;
 impl faultline_kernel::Protocol for Mutex {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

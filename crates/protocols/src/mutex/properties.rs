@@ -17,12 +17,12 @@ use faultline_kernel::{
 };
 
 /// What the checker remembers: each node as it was when it was last checked.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     observed: Vec<ObservedNode>,
 }
 
-#[derive(Clone, Copy, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct ObservedNode {
     inside: bool,
     /// The request with which it waits, and since when.
@@ -30,6 +30,8 @@ struct ObservedNode {
 }
 
 impl PropertyChecker<Mutex> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

@@ -28,6 +28,7 @@
 
 mod former_names;
 mod protocol_info;
+mod questions;
 mod config;
 mod disk;
 mod leader;
@@ -71,6 +72,7 @@ pub type ThisProtocol = Paxos;
 impl faultline_kernel::Protocol for Paxos {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
     type Config = Config;
     type Node = Node;

@@ -27,7 +27,7 @@ use faultline_kernel::{
 };
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     /// Each node as it was when it was checked last; `None` before the first time.
     observed: Vec<Option<ObservedNode>>,
@@ -61,6 +61,8 @@ struct NodeCheck<'a> {
 }
 
 impl PropertyChecker<Paxos> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

@@ -35,6 +35,7 @@
 
 mod former_names;
 mod protocol_info;
+mod questions;
 mod replication_at_follower;
 mod new_server_catch_up;
 mod snapshot_chunk;
@@ -116,6 +117,7 @@ impl faultline_kernel::Protocol for Raft {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const QUESTIONS: &'static [faultline_kernel::questions::Question] = questions::QUESTIONS;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;

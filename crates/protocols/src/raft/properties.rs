@@ -31,7 +31,7 @@ use log_properties::SeenEntry;
 use reference_state_machine::ReferenceStateMachine;
 
 /// What the checker remembers.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     /// Each server as it was after its last event.
     observed: Vec<ObservedNode>,
@@ -85,6 +85,8 @@ struct NodeCheck<'a> {
 }
 
 impl PropertyChecker<Raft> for CheckerState {
+    const EQUALS: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
     fn check(
         &mut self,
         changed: NodeId,

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 
 /// The commands for which clients wait or have been answered.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct AnsweredClients {
     /// For each server the commands that it has proposed for clients.
     calls: Vec<ClientProposals>,
@@ -19,7 +19,7 @@ pub(super) struct AnsweredClients {
 }
 
 /// The commands that a server has proposed for clients in one ballot.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct ClientProposals {
     ballot: Ballot,
     commands: Vec<(u64, Command)>,

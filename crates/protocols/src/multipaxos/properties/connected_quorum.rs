@@ -12,7 +12,7 @@ use crate::shared::declare::progress_deadlines::is_late;
 use faultline_kernel::{ClusterState, NodeId, Time, Violations};
 
 /// What the checker remembers.
-#[derive(Clone, Copy, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LastQuorumLeader {
     /// When there was last a leader that could exchange messages with a quorum.
     last_seen: Time,

@@ -22,7 +22,7 @@ const FAILED_ELECTIONS_MAX: u64 = 10;
 const CATCH_UP_HEARTBEATS_MAX: u64 = 8;
 
 /// What the checker remembers of progress.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LivenessState {
     leaders: Acceptors,
     /// When there was a leader last.
@@ -34,7 +34,7 @@ pub(super) struct LivenessState {
 }
 
 /// Up to which slot a server knows the chosen commands.
-#[derive(Clone, Copy, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct CatchUpProgress {
     upto: u64,
     /// Since when this has not increased although there is more to learn.

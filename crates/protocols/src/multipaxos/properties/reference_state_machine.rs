@@ -9,7 +9,7 @@ use alloc::collections::{BTreeMap, VecDeque};
 use alloc::rc::Rc;
 
 /// The variables after each of some consecutive slots.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct ReferenceStateMachine {
     /// The slot after which the variables are as the first element says.
     first: u64,
@@ -20,7 +20,7 @@ pub(super) struct ReferenceStateMachine {
 }
 
 /// The variables after one slot.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct ExpectedVariables {
     variables: BTreeMap<Key, u32>,
     /// The number of each client's last request.

@@ -6,7 +6,7 @@ use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 
 /// The ballots of each slot, until all servers know what is chosen there.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Slots {
     /// All servers know the chosen commands up to this slot.
     settled: u64,

@@ -8,7 +8,7 @@ use alloc::rc::Rc;
 use faultline_kernel::{CowVec, NodeId};
 
 /// A committed entry.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct CommittedEntry {
     /// The entry; `None` if the run began with a snapshot that includes it.
     entry: Option<Entry>,

@@ -31,7 +31,7 @@ use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, Span, Time, Violations};
 
 /// What the checker remembers of the last progress.
-#[derive(Clone, Copy, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LivenessState {
     /// When it was seen.
     seen: Time,

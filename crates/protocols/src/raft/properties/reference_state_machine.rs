@@ -13,7 +13,7 @@ use core::num::NonZeroU32;
 use faultline_kernel::Digest;
 
 /// The model.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct ReferenceStateMachine {
     /// The variables.
     pub(super) variables: BTreeMap<Key, u32>,

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 
 /// What happened in each ballot.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct BallotHistory<V> {
     ballots: Vec<BallotRecord<V>>,
     /// The values that clients wanted in ballots whose records were dropped, each with the lowest
@@ -19,7 +19,7 @@ pub(crate) struct BallotHistory<V> {
     pub(crate) learned: Option<(V, NodeId)>,
 }
 
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct BallotRecord<V> {
     ballot: Ballot,
     /// The value that was proposed first, and its proposer.
@@ -30,7 +30,7 @@ struct BallotRecord<V> {
     accepted: Vec<(V, Acceptors)>,
 }
 
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct ChosenValue<V> {
     /// The lowest ballot in which a quorum accepted it.
     ballot: Ballot,
