@@ -15,6 +15,8 @@ const DISK_SIGN_ROW_MIN: f32 = 120.0;
 const DISK_SIGN_WIDTH: f32 = 16.0;
 /// How far above or below the middle of a row the pointer is still in that row.
 const ROW_REACH: f32 = 10.0;
+/// Below this share, a bar warns that it is about to run out.
+const LITTLE_LEFT: f32 = 0.25;
 
 /// Words on a colour, which end at `end`. Returns their width.
 pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, paint: Paint) -> f32 {
@@ -78,7 +80,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
         }
         Holding::Timer(share) => {
             canvas.part(CardPart::Timer, whole_row);
-            meter(canvas, track, *share, None, Role::Plain);
+            timer(canvas, track, *share);
         }
         Holding::Meter(share, colour) => meter(canvas, track, *share, *colour, Role::Plain),
         Holding::Cells { cells, more, is_log } => boxes(canvas, cells, *more, *is_log, row),
@@ -86,10 +88,19 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
     }
 }
 
+/// A bar that fills towards a stroke, which is its deadline.
+fn timer(canvas: &mut Canvas, track: Rect, share_left: f32) {
+    let colour = if share_left < LITTLE_LEFT { Colour::Warning } else { Colour::Quiet };
+    meter(canvas, track, 1.0 - share_left, Some(colour), Role::Plain);
+    let deadline = [track.top - 2.5, track.bottom + 2.5].map(|y| Point::new(track.right, y));
+    canvas.path(deadline, Paint::line(Colour::Warning, 2.0));
+}
+
 /// A bar. Without a colour of its own, it warns when little is left.
 fn meter(canvas: &mut Canvas, whole: Rect, share: f32, colour: Option<Colour>, role: Role) {
     let part = Rect { right: whole.left + whole.size().x * share.clamp(0.0, 1.0), ..whole };
-    let colour = colour.unwrap_or(if share < 0.25 { Colour::Warning } else { Colour::Quiet });
+    let colour =
+        colour.unwrap_or(if share < LITTLE_LEFT { Colour::Warning } else { Colour::Quiet });
     canvas.boxed(whole, whole.size().y / 2.0, Paint::area(Colour::Rule).with_role(role));
     canvas.boxed(part, whole.size().y / 2.0, Paint::area(colour));
 }
