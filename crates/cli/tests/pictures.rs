@@ -80,3 +80,16 @@ fn the_graph_has_the_size_and_the_theme_that_are_asked_for() {
         assert!(said.code == 2 && said.stderr.contains(cause), "{}", said.stderr);
     }
 }
+
+#[test]
+fn run_and_draw_can_say_what_is_going_on() {
+    let story = "raft/leader-cut-off";
+    let run = faultline(&["run", story, "--explain"]);
+    let place = |text| run.stdout.find(text).unwrap_or_else(|| panic!("{text}: {}", run.stdout));
+    assert!(place("The network splits") < place("There are two leaders"));
+    assert!(run.code == 0 && !run.stdout.contains("receives"), "{}", run.stdout);
+    let drawn = faultline(&["draw", story, "--explain", "--at", "320ms", "-o", "-"]);
+    assert!(drawn.stdout.contains("n1 still thinks it is the leader"), "{}", drawn.stderr);
+    let refused = faultline(&["run", story, "--explain", "--log", "ndjson"]);
+    assert!(refused.code == 2 && refused.stderr.contains("JSON"), "{}", refused.stderr);
+}

@@ -11,7 +11,7 @@ use std::any::Any;
 type Narrate =
     fn(&dyn Any, Surroundings<'_>, &[FlightView], &Circumstances<'_>) -> Option<Playground>;
 
-/// Asks a protocol for its playground. It is no part of a world, so that the page can load it later.
+/// Asks a protocol for its playground. It is not part of a world, so the page can load it later.
 #[derive(Clone, Copy, Debug)]
 pub struct Narrator(Narrate);
 

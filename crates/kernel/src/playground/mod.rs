@@ -1,4 +1,4 @@
-//! What a protocol offers a reader who plays with it: sentences about the situation, a few controls,
+//! What a protocol offers a reader who plays with it: sentences about the run, a few controls,
 //! buttons and goals. [`crate::Protocol::playground`] derives all of them from one moment of a run.
 //!
 //! Their texts are in the protocol's `playground.ftl`. See `docs/playgrounds.md`.

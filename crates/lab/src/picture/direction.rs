@@ -7,6 +7,19 @@ use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
+use std::cell::Cell;
+
+/// What the playground points at, and where the layout last put its words.
+pub(crate) struct Remark {
+    pub(crate) pointer: Pointer,
+    place: Cell<Option<layout::WordsPlace>>,
+}
+
+impl From<Pointer> for Remark {
+    fn from(pointer: Pointer) -> Self {
+        Self { pointer, place: Cell::default() }
+    }
+}
 
 #[derive(Clone, Copy)]
 pub(crate) struct Direction<'a> {
@@ -22,7 +35,7 @@ pub(crate) struct Direction<'a> {
     is_untouched: bool,
     selected: Option<NodeId>,
     /// What the playground points at.
-    remark: Option<&'a Pointer>,
+    remark: Option<&'a Remark>,
 }
 
 impl<'a> Direction<'a> {
@@ -48,7 +61,7 @@ impl<'a> Direction<'a> {
     }
 
     /// The same for a reader who has selected this node, and whose playground points at this.
-    pub(crate) fn with_reader(self, selected: Option<NodeId>, remark: Option<&'a Pointer>) -> Self {
+    pub(crate) fn with_reader(self, selected: Option<NodeId>, remark: Option<&'a Remark>) -> Self {
         Self { selected, remark: remark.filter(|_| !self.is_followed), ..self }
     }
 
@@ -100,7 +113,11 @@ impl<'a> Direction<'a> {
             is_followed,
             step,
             is_at_answer,
-            remark: self.remark.map(|it| (it.targets().collect(), it.words.as_deref())),
+            remark: self.remark.map(|Remark { pointer, place }| layout::Remark {
+                targets: pointer.targets().collect(),
+                words: pointer.words.as_deref(),
+                place,
+            }),
         }
     }
 }

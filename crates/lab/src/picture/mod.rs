@@ -10,7 +10,7 @@ mod kit;
 mod premise;
 mod run_reader;
 
-pub(crate) use direction::Direction;
+pub(crate) use direction::{Direction, Remark};
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget,
     Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,

@@ -13,7 +13,7 @@ const LISTED_OF_MANY: usize = 3;
 static COMMON: LazyLock<MessageTable> =
     LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/playground.txt"))));
 
-/// The message `KIND-ID` for a phrase. One without a text is its whole id, which the tests look for.
+/// The message `KIND-ID` for a phrase. One without a text is its whole id, which tests look for.
 pub(super) fn say(play: &ScenarioRun, kind: &str, phrase: &Phrase) -> String {
     let id = [kind, phrase.id.unwrap_or_default()].join("-");
     message(play, &id, phrase).unwrap_or_else(|| [play.protocol.about.id, &id].join("-"))

@@ -21,6 +21,7 @@ use crate::base::scene::Moment;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
+use crate::picture::Remark;
 use crate::run::branch_run::BranchRun;
 use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::ScenarioRun;
@@ -31,7 +32,7 @@ use crate::session::long_tasks::PlaybackTask;
 use crate::session::playback_clock::PlaybackClock;
 use crate::session::story::progress::StoryProgress;
 use crate::sources::library;
-use crate::{Error, OpenView, Pointer, Scenario, Staging};
+use crate::{Error, OpenView, Scenario, Staging};
 use faultline_kernel::{NodeId, ProtocolInfo, Time};
 use faultline_sim::Progress;
 use std::collections::VecDeque;
@@ -76,7 +77,7 @@ pub struct Session {
     /// The node that the reader has selected.
     selected: Option<NodeId>,
     /// What the playground points at, with the branch and the number of events at which it does.
-    remark: Option<(usize, u32, Pointer)>,
+    remark: Option<(usize, u32, Remark)>,
 }
 
 impl Session {

@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::Pointer;
+use crate::picture::Remark;
 use faultline_kernel::NodeId;
 
 impl Session {
@@ -12,13 +13,16 @@ impl Session {
 
     /// Makes the picture of this moment point, unless a story does.
     pub(crate) fn set_remark(&mut self, pointer: Option<Pointer>) {
-        self.remark = pointer.map(|pointer| (self.current, self.cursor.events, pointer));
+        let before = self.remark.take().map(|(.., remark)| remark);
+        let unchanged = before.filter(|before| Some(&before.pointer) == pointer.as_ref());
+        let remark = unchanged.or(pointer.map(Remark::from));
+        self.remark = remark.map(|remark| (self.current, self.cursor.events, remark));
     }
 
     /// What the picture points at. A remark about another moment may be false, and is not shown.
-    pub(super) fn remark(&self) -> Option<&Pointer> {
-        let (branch, events, pointer) = self.remark.as_ref()?;
-        (*branch == self.current && *events == self.cursor.events).then_some(pointer)
+    pub(super) fn remark(&self) -> Option<&Remark> {
+        let (branch, events, remark) = self.remark.as_ref()?;
+        (*branch == self.current && *events == self.cursor.events).then_some(remark)
     }
 
     /// Slows the run down for so many milliseconds of the reader's time.

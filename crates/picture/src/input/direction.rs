@@ -1,7 +1,9 @@
 //! What a scenario adds to the picture of its run: its steps, and the places of nodes.
 
 use super::target::{Part, Target};
+use crate::base::geometry::{Point, Rect};
 use faultline_kernel::Time;
+use std::cell::Cell;
 use std::ops::Range;
 
 /// The place of a node is given in so many parts of the stage's width and height.
@@ -30,9 +32,27 @@ pub struct Direction<'a> {
     /// Whether the run answers a question between two steps. The nearer one then chooses what is
     /// shown, but its outlines and words are about another moment.
     pub is_at_answer: bool,
-    /// Outside a story: what the playground's sentence points at, and its words. The run goes on
-    /// meanwhile, so a remark moves nothing and dims nothing.
-    pub remark: Option<(Vec<Target<'a>>, Option<&'a str>)>,
+    /// Outside a story, what the playground's sentence points at.
+    pub remark: Option<Remark<'a>>,
+}
+
+/// Points like a step, but while the run goes on. So it moves nothing and dims nothing.
+pub struct Remark<'a> {
+    /// What it points at.
+    pub targets: Vec<Target<'a>>,
+    /// The words that stand by the first of these.
+    pub words: Option<&'a str>,
+    /// Where those stood in the frame before. They stay there for as long as they can.
+    pub place: &'a Cell<Option<WordsPlace>>,
+}
+
+/// Where some words were drawn.
+#[derive(Clone, Copy)]
+pub struct WordsPlace {
+    /// The size of the stage, and the area that they pointed at.
+    pub(crate) setting: (Point, Option<Rect>),
+    /// Their box, and which way of wrapping them it has; `None` if there was no space.
+    pub(crate) found: Option<(Rect, usize)>,
 }
 
 /// A step of a story.
@@ -76,13 +96,13 @@ impl<'a> Direction<'a> {
 
     /// What gets an outline now: the targets of a remark, or else those of the step.
     pub(crate) fn outlined(&self) -> &[Target<'a>] {
-        self.remark.as_ref().map_or(self.targets(), |(targets, _)| targets)
+        self.remark.as_ref().map_or(self.targets(), |remark| &remark.targets)
     }
 
     /// The words that are written now.
     pub(crate) fn words(&self) -> Option<&'a str> {
-        if let Some((_, words)) = self.remark {
-            return words;
+        if let Some(remark) = &self.remark {
+            return remark.words;
         }
         self.steps.get(self.step.filter(|_| !self.is_at_answer)?)?.words
     }

@@ -129,6 +129,11 @@ impl Obstacles {
         best
     }
 
+    /// Whether a box would cover nothing but lines.
+    pub(super) fn is_free(&self, rect: Rect) -> bool {
+        self.cost(rect, None).is_some()
+    }
+
     /// Whether a line leads over a text, or over another thing than that at which it ends.
     pub(super) fn is_blocked(&self, [from, to]: [Point; 2]) -> bool {
         self.solid.iter().any(|it| it.is_crossed(from, to) && !it.grown(3.0).contains(to))

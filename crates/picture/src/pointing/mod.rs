@@ -52,7 +52,8 @@ impl<'a> Pointing<'a> {
             // The words stand by the first target.
             let aims = finder.anchors(finder.merged(spots[..first].to_vec()));
             let merged = finder.merged(spots);
-            words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some());
+            let place = self.run.direction.remark.as_ref().map(|remark| remark.place);
+            words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some(), place);
         }
     }
 

@@ -8,7 +8,8 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::graph::places::SPACIOUS;
-use crate::input::direction::Direction;
+use crate::input::direction::{Direction, WordsPlace};
+use std::cell::Cell;
 
 const FONT: Font = Font::NAME;
 const LINE_HEIGHT: f32 = 17.0;
@@ -106,6 +107,7 @@ pub(super) fn draw(
     words: &str,
     [aims, spots]: [&[Spot]; 2],
     has_banner: bool,
+    last_place: Option<&Cell<Option<WordsPlace>>>,
 ) {
     let obstacles = Obstacles::of(canvas, spots);
     let aims: Vec<Aim> =
@@ -113,9 +115,13 @@ pub(super) fn draw(
     let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
     forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
     forms.dedup();
-    let (mut limit, mut best) = (f32::MAX, None);
     let whole = aims.iter().map(|it| it.whole.rect).reduce(Rect::joined);
-    for lines in &forms {
+    let setting = (canvas.picture.size, whole);
+    let kept = last_place.and_then(Cell::get).filter(|last| {
+        last.setting == setting && last.found.is_none_or(|(rect, _)| obstacles.is_free(rect))
+    });
+    let (mut limit, mut best) = (f32::MAX, kept.and_then(|kept| kept.found));
+    for (form, lines) in forms.iter().enumerate().filter(|_| kept.is_none()) {
         let size = size_of(lines);
         // Neither a long ribbon nor a tower is read at a glance.
         let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
@@ -127,9 +133,13 @@ pub(super) fn draw(
             let (cost, line) = reach(rect, &aims);
             (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
         };
-        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, lines)).or(best);
+        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, form)).or(best);
     }
-    let Some((rect, lines)) = best else { return canvas.picture.left_out.push(words.into()) };
+    if let Some(last_place) = last_place {
+        last_place.set(Some(WordsPlace { setting, found: best }));
+    }
+    let Some((rect, form)) = best else { return canvas.picture.left_out.push(words.into()) };
+    let lines = &forms[form];
     // An empty cell gives way.
     for mark in &mut canvas.picture.marks {
         let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);

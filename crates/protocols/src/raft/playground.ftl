@@ -56,6 +56,7 @@ raft-says-two-leaders = There are two leaders: { $node } in term { $term } and {
     .short = Old leader, without a majority
     .concept = term
 raft-says-stepped-down = { $node } stepped down as leader when it learned from { $from } that term { $term } had begun.
+    .short = Stepped down
     .concept = term
 
 ## Requests and logs

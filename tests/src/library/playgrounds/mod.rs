@@ -1,6 +1,7 @@
 //! Every protocol has a playground whose sentences are true, and whose goals a reader can reach.
 
 mod claims;
+mod reading;
 mod sessions;
 mod texts;
 mod truth;

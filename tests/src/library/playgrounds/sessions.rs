@@ -2,7 +2,7 @@
 
 use super::truth::Auditor;
 use super::{check_each, file_of};
-use crate::library::pictures::go_to;
+use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
 use faultline_kernel::{Span, Time};
 use faultline_lab::playground::{Follower, Narration, goals_of};
 use faultline_lab::{Command, Scenario, ScheduledInput, Session};
@@ -79,6 +79,12 @@ fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), 
         times.push(session.moment().time);
     }
     auditor.check_run("a session", &session.scenario(), times);
+    session.point_at_narration();
+    for picture in STAGES.map(|size| session.picture(size)) {
+        if let Some(flaw) = [text_flaws(&picture), shape_flaws(&picture)].concat().first() {
+            return Err(format!("on a stage {} wide: {flaw}", picture.size.x));
+        }
+    }
     let goals = narration(&session).goals;
     match &script.goal {
         Some(id) if !goals.iter().any(|goal| goal.id == id && goal.is_reached) => {

@@ -34,7 +34,7 @@ impl Texts {
 }
 
 #[test]
-fn every_sentence_leads_to_a_concept_and_every_goal_has_a_hint_and_a_lesson() {
+fn every_sentence_leads_to_a_concept_and_every_goal_has_a_hint_and_says_what_it_shows() {
     check_each(|start| {
         let problem = |(id, source): (String, String)| {
             let concept = source.lines().find_map(|line| line.trim().strip_prefix(".concept = "));

@@ -111,9 +111,9 @@ pub fn draw_explained(
     let violations: Vec<u32> =
         recording.broken(0..scene.moment.events).map(|it| it.event).collect();
     let heading = heading(&scenario.protocol, &scenario.title, at);
-    let pointer = narration.pointer();
+    let remark = narration.pointer().map(picture::Remark::from);
     let direction = picture::Direction::new(scenario, false, None);
-    let direction = direction.with_reader(None, pointer.as_ref());
+    let direction = direction.with_reader(None, remark.as_ref());
     let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
     Ok(Some(paint(&layout::with_caption(picture, &heading, &narration.text()), theme, &heading)))
 }

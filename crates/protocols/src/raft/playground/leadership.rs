@@ -68,9 +68,10 @@ pub(super) fn sentences(now: &Now<'_>, leaders: &[Server<'_>]) -> Vec<Sentence> 
         [] => {
             [no_majority(now).or_else(|| election(now)).or(Some(waiting(now))), stepped_down, None]
         }
-        [only] => [Some(leader(now, only)), election(now), stepped_down],
+        [only] => [stepped_down, Some(leader(now, only)), election(now)],
         [new, old, ..] => {
-            [two_leaders(now, new, old), Some(leader(now, old)), Some(leader(now, new))]
+            let about_old = two_leaders(now, new, old).unwrap_or_else(|| leader(now, old));
+            [Some(about_old), Some(leader(now, new)), None]
         }
     };
     sentences.into_iter().flatten().collect()
@@ -120,9 +121,13 @@ fn leader(now: &Now<'_>, leader @ (id, node): Server<'_>) -> Sentence {
         Sentence::trouble("leader-is-paused").claim(Claim::Paused(id))
     } else if !reach.is_majority() {
         let sentence = reach.tell(Sentence::trouble("leader-in-minority"));
-        // Acknowledgements of earlier entries may still be on their way.
-        let hears_nothing = now.around.is_settled && now.in_flight.is_empty();
-        match hears_nothing && node.configurations.len() == 1 {
+        // An earlier entry can still commit with a copy that was made before the fault.
+        let has_open_copy = |other: &NodeId| {
+            let confirmed = node.leader_state().map_or(0, |it| it.peers[other.index()].match_index);
+            confirmed.max(now.storages[other.index()].disk.log.last_index()) > node.commit_index
+        };
+        let is_stuck = now.around.is_settled && !reach.missing.iter().any(has_open_copy);
+        match is_stuck && node.configurations.len() == 1 {
             true => sentence.claim(Claim::WillNotNote(Some(id), &[note::COMMITS])),
             false => sentence,
         }

@@ -1,0 +1,64 @@
+//! A playground can be read while it plays.
+
+use crate::library::pictures::{STAGES, go_to, texts};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::{Shape, Subject};
+use faultline_lab::playground::{Follower, SCENE};
+use faultline_lab::{Command, Input, Session, library_scenario};
+
+const FRAME_MS: f64 = 50.0;
+const LEADER: NodeId = NodeId(0);
+
+/// Raft's playground, playing on after its first leader has had this fault.
+fn raft_after(fault: Input) -> Option<Session> {
+    let mut session = open(&library_scenario("raft", SCENE).ok()?);
+    go_to(&mut session, Time(100_000));
+    session.apply(Command::Intervene(fault)).expect("it is possible");
+    session.apply(Command::Play).expect("it can play");
+    Some(session)
+}
+
+#[test]
+fn each_new_sentence_stays_for_some_seconds() {
+    let Some(mut session) = raft_after(Input::Crash { node: LEADER }) else { return };
+    let (mut follower, mut frames) = (Follower::default(), Vec::new());
+    for _ in 0..400 {
+        frames.push(follower.follow(&mut session).expect("it has a playground").sentences[0].id);
+        session.tick(FRAME_MS);
+    }
+    let stays: Vec<&[&str]> = frames.chunk_by(|one, next| one == next).collect();
+    let ids: Vec<&str> = stays.iter().map(|stay| stay[0]).collect();
+    assert_eq!(ids, ["leader-is-down", "election", "took-over"]);
+    assert!(stays.iter().all(|stay| stay.len() as f64 * FRAME_MS > 3_000.0), "{stays:?}");
+}
+
+#[test]
+fn the_words_in_the_picture_stand_still_while_messages_pass() {
+    let Some(mut session) = raft_after(Input::Crash { node: NodeId(2) }) else { return };
+    let mut places = Vec::new();
+    for _ in 0..80 {
+        session.point_at_narration();
+        let marks = session.picture(STAGES[0]).marks.into_iter();
+        let mut shapes = marks.filter(|it| it.subject == Subject::Pointer).flat_map(|it| it.shapes);
+        places.push(shapes.find(|shape| matches!(shape, Shape::Text(..))).expect("it has words"));
+        session.tick(FRAME_MS);
+    }
+    places.dedup();
+    assert_eq!(places.len(), 1, "{places:?}");
+}
+
+#[test]
+fn a_goal_stays_reached_but_the_words_of_another_moment_are_not_drawn() {
+    let Some(mut session) = raft_after(Input::cut(&[vec![LEADER]])) else { return };
+    let has_words = |session: &Session| {
+        !texts(&session.picture(STAGES[0]), |it| it == Subject::Pointer).is_empty()
+    };
+    let mut follower = Follower::default();
+    go_to(&mut session, Time(800_000));
+    let later = follower.follow(&mut session).expect("it has a playground").goals;
+    assert!(has_words(&session) && later.iter().any(|goal| goal.is_reached));
+    go_to(&mut session, Time(50_000));
+    assert!(!has_words(&session));
+    assert_eq!(follower.follow(&mut session).map(|narration| narration.goals), Some(later));
+}
