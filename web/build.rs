@@ -16,6 +16,7 @@ fn main() {
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];
     let concepts = [here.join("src/concepts/concepts.ftl")];
+    let search = [here.join("src/search/search.ftl")];
     let courses = [here.join("src/course/courses.ftl")];
     let code = [here.join("src/code/code.ftl")];
     let evidence = [here.join("src/views/evidence/evidence.ftl")];
@@ -26,6 +27,7 @@ fn main() {
         ("dialogs", &dialogs[..]),
         ("handling", &handling[..]),
         ("concepts", &concepts[..]),
+        ("search", &search[..]),
         ("courses", &courses[..]),
         ("code", &code[..]),
         ("evidence", &evidence[..]),

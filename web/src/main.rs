@@ -16,6 +16,7 @@ mod stage;
 mod panel;
 mod code;
 mod dialog;
+mod search;
 mod course;
 mod pages;
 

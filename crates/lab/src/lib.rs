@@ -37,6 +37,8 @@ pub use export::{drawing, single_file};
 pub use export::{film, handout};
 pub use forms::settings;
 pub use search::chaos;
+#[doc(hidden)]
+pub use search::random_question;
 pub use search::violation_search;
 pub use sources::link;
 

@@ -12,8 +12,8 @@ thread_local! {
 /// Keeps the dialog and the panel that the user has opened while the scenario was loading. A draft
 /// opens in the editor.
 pub(crate) fn keep(dialog: Option<Dialog>, tab: Option<Tab>, request: &ScenarioRequest) {
-    // The sides were chosen for other nodes.
-    let dialog = dialog.filter(|dialog| *dialog != Dialog::Partition);
+    // The sides were chosen for other nodes, and the search was about another run.
+    let dialog = dialog.filter(|dialog| !matches!(dialog, Dialog::Partition | Dialog::Search));
     NEXT.set((dialog, request.opens_editor.then_some(Tab::Story).or(tab)));
 }
 

@@ -81,7 +81,7 @@ impl UserAction {
             Self::Request(request) => request.is_file(),
             action => {
                 action.opens_settings()
-                    || matches!(action, Self::ShowDialog(Some(Dialog::Partition)))
+                    || matches!(action, Self::ShowDialog(Some(Dialog::Partition | Dialog::Search)))
             }
         }
     }
@@ -163,6 +163,8 @@ pub(crate) enum Dialog {
     Partition,
     /// Keeps the page for use without a network.
     Offline,
+    /// “Can this break?”: searches for a run that violates a property.
+    Search,
 }
 
 /// A panel that opens with a tab on narrow windows.
@@ -201,6 +203,7 @@ mod tests {
             UserAction::DoAll(vec![Input::Heal]),
             UserAction::PickTool(Some(Tool::Crash)),
             UserAction::ShowDialog(Some(Dialog::Partition)),
+            UserAction::ShowDialog(Some(Dialog::Search)),
             UserAction::OpenTab(Some(Tab::Settings)),
             UserAction::Request(ScenarioRequest::file(String::new())),
         ];

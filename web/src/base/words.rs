@@ -114,11 +114,21 @@ mod tests {
         let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
         let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
         let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
+        let search = table(include_str!(concat!(env!("OUT_DIR"), "/search.txt")));
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
         let evidence = table(include_str!(concat!(env!("OUT_DIR"), "/evidence.txt")));
-        let later =
-            [&code, &evidence, &courses, &settings, &lower_view, &dialogs, &handling, &concepts];
+        let later = [
+            &search,
+            &code,
+            &evidence,
+            &courses,
+            &settings,
+            &lower_view,
+            &dialogs,
+            &handling,
+            &concepts,
+        ];
         let all = || WORDS.iter().chain(later.into_iter().flatten());
         // Some ids are put together from a prefix such as `page-theme-` and a name.
         let matches =

@@ -242,6 +242,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-find-compare", UserAction::ShowView(Some(LowerView::Comparison))),
         ("page-settings", UserAction::OpenTab(Some(Tab::Settings))),
         ("page-settings-break", UserAction::OpenTab(Some(Tab::Settings))),
+        ("page-find-search", UserAction::ShowDialog(Some(Dialog::Search))),
         ("page-many-runs", UserAction::OpenTab(Some(Tab::ManyRuns))),
         ("page-find-thousand", UserAction::OpenTab(Some(Tab::ManyRuns))),
         ("page-find-write", UserAction::OpenTab(Some(Tab::Story))),
@@ -250,7 +251,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-help", UserAction::ShowDialog(Some(Dialog::Help))),
     ];
     let allowed = |(_, action): &(&str, UserAction)| editable || !action.intervenes();
-    let unfit = ["page-find-request", "page-logs", "page-find-write"];
+    let unfit = ["page-find-request", "page-logs", "page-find-write", "page-find-search"];
     let fits = |(word, _): &(&str, UserAction)| !(lab.has_program() && unfit.contains(word));
     let commands = commands.into_iter().filter(allowed).filter(fits);
     let commands = commands.map(|(word, action)| PaletteEntry::new(words::plain(word), action));

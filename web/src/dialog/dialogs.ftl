@@ -23,6 +23,7 @@ page-drafts-delete = Delete
 page-drafts-delete-now = Delete for good
 page-drafts-keep = Keep
 page-find-thousand = Play a thousand runs with different seeds, and measure them
+page-find-search = Can this break? Search for a counter-example
 page-find-compare = Compare two runs side by side
 page-find-write = Write a story about this run
 page-find-hint = Find a concept, a scenario, a node or a command

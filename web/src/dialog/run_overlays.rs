@@ -70,6 +70,8 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         }
         Dialog::Offline => super::offline::dialog(send),
         Dialog::Partition => html! { <Partition {lab} {send} /> },
+        // It is a chunk of its own.
+        Dialog::Search => Html::default(),
     }
 }
 

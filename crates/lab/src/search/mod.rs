@@ -2,5 +2,6 @@
 //! It never knows how a result is shown or exported.
 
 pub mod chaos;
+pub mod random_question;
 pub(crate) mod shrink;
 pub mod violation_search;

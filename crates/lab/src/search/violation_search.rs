@@ -1,5 +1,6 @@
 //! The search for a run that shows what comes of a broken rule.
 
+use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::search::chaos::random_scenario;
 use crate::search::shrink::Shrinker;
@@ -57,18 +58,37 @@ pub enum SearchState {
 impl ViolationSearch {
     /// After so many runs without a violation it is time to give up.
     pub const RUNS_MAX: u64 = 1_000;
+    /// How many runs have exactly the settings of the session.
+    pub const RUNS_AS_SET: u64 = RUNS_AS_SET;
+    /// When each run ends.
+    pub const RUN_END: Time = END;
 
     /// Begins to search with the settings of the session.
     #[must_use]
     pub fn begin(session: &Session) -> Self {
-        let mut settings = session.scenario_of_branch();
+        Self::with_settings(session.scenario_of_branch(), session.protocol_entry())
+    }
+
+    pub(super) fn with_settings(mut settings: Scenario, protocol: &ProtocolEntry) -> Self {
         settings.remove_descriptions();
         settings.library_id.clear();
         let mut all_set = settings.clone();
-        for knob in session.protocol_entry().knobs {
+        for knob in protocol.knobs {
             all_set.config.entry(knob.id.to_owned()).or_insert(knob.default);
         }
         Self { settings, all_set, tried: 0, second_best: None, found: None }
+    }
+
+    /// How many random runs were played.
+    #[must_use]
+    pub fn runs(&self) -> u64 {
+        self.tried
+    }
+
+    /// The best run so far in which a property breaks.
+    pub(super) fn best(&self) -> Option<(&Scenario, &BrokenProperty)> {
+        let found = self.found.as_ref().map(|(shrinker, it)| (shrinker.scenario(), &it.broken));
+        found.or(self.second_best.as_ref().map(|(scenario, it, _)| (scenario, &it.broken)))
     }
 
     /// Plays another run.

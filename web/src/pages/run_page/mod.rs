@@ -20,7 +20,6 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
-use crate::dialog::dialogs;
 use crate::glossary;
 use crate::opening::host_page::ReceivedRequest;
 use crate::pages::listen::{focus_actions, listen};
@@ -173,7 +172,7 @@ impl Component for RunPage {
             }
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
-        early_keys::follow(self.common.dialog.get(), dialogs::loaded().is_some());
+        early_keys::follow(self.common.dialog.get(), self.is_dialog_loaded());
         self.lab.select(self.selected_node());
         self.view_version = self.lab.view_version(self.view_version.epoch);
         self.update_notice();

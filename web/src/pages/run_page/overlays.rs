@@ -1,7 +1,7 @@
 //! The sentence bar under the diagram, and what is shown on top of the page.
 
 use super::{Msg, RunPage};
-use crate::actions::user_actions::{Selection, UserAction};
+use crate::actions::user_actions::{Dialog, Selection, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::page_url;
@@ -9,6 +9,7 @@ use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::link_writing::fragment_of;
 use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};
+use crate::search::searches;
 use crate::widgets::shared_widgets::banner;
 use yew::prelude::*;
 
@@ -66,8 +67,10 @@ impl RunPage {
         let overlays = dialogs::loaded();
         let causes =
             overlays.zip(self.explained_event).map(|(it, event)| (it.causes)(event, &page));
-        let dialog =
-            overlays.zip(self.common.dialog.get()).map(|(it, dialog)| (it.dialog)(dialog, &page));
+        let dialog = self.common.dialog.get().and_then(|dialog| match dialog {
+            Dialog::Search => searches::loaded().map(|view| view(&self.lab, send)),
+            _ => overlays.map(|it| (it.dialog)(dialog, &page)),
+        });
         html! {
             <>
                 <div class="cause-chain-place">{ causes.unwrap_or_default() }</div>

@@ -1,7 +1,7 @@
 //! The parts of the program that are loaded when the user first needs them.
 
 use super::{Msg, RunPage, overlays::ChunkStatus};
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::view_options::{ViewOptions, VisiblePanels};
 use crate::browser::{loader, page_url};
 use crate::code::{self, code_panel};
@@ -12,6 +12,7 @@ use crate::opening::scenario_loading::SLOW_MS;
 use crate::pages::page::Page;
 use crate::panel::settings::settings;
 use crate::panel::side_panels::{self, SidePanelsChunk, panels};
+use crate::search::searches;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::opened_runs;
 use crate::views::lower_view::{LowerViewProps, lower_view};
@@ -22,6 +23,7 @@ use yew::prelude::*;
 /// A part of the program.
 #[derive(Clone, Copy)]
 enum PageChunk {
+    Search,
     Dialogs,
     Panels,
     Settings,
@@ -40,6 +42,7 @@ impl PageChunk {
             | UserAction::Select(Some(_))
             | UserAction::ClickNode(_)
             | UserAction::PickTool(Some(_)) => Some(Self::StageHandling),
+            UserAction::ShowDialog(Some(Dialog::Search)) => Some(Self::Search),
             action if action.opens_settings() => Some(Self::Settings),
             action => action.opens_overlay().then_some(Self::Dialogs),
         }
@@ -47,6 +50,7 @@ impl PageChunk {
 
     fn is_loaded(self) -> bool {
         match self {
+            Self::Search => searches::loaded().is_some(),
             Self::Dialogs => dialogs::loaded().is_some(),
             Self::Panels => panels::loaded().is_some(),
             Self::Settings => settings::loaded().is_some(),
@@ -58,6 +62,7 @@ impl PageChunk {
     /// Loads it; `false` if that fails.
     async fn load(self) -> bool {
         match self {
+            Self::Search => searches::load().await,
             Self::Dialogs => dialogs::load().await,
             Self::Panels => panels::load().await,
             Self::Settings => settings::load().await,
@@ -104,6 +109,12 @@ impl RunPage {
         });
     }
 
+    /// Whether the dialog that was asked for can be shown.
+    pub(super) fn is_dialog_loaded(&self) -> bool {
+        let action = UserAction::ShowDialog(self.common.dialog.get());
+        PageChunk::needed_for(&action).is_none_or(PageChunk::is_loaded)
+    }
+
     /// Shows how loading goes, and closes what could not be loaded.
     pub(super) fn show_chunk_status(&mut self, status: ChunkStatus) {
         if let ChunkStatus::Failed(action) = &status {
@@ -113,7 +124,7 @@ impl RunPage {
                 loader::reload_if_updated(&link);
             }
             match PageChunk::needed_for(action) {
-                Some(PageChunk::Dialogs) => {
+                Some(PageChunk::Dialogs | PageChunk::Search) => {
                     self.explained_event = None;
                     self.show_dialog(None);
                 }

@@ -300,7 +300,7 @@ impl SwarmPage {
             UserAction::Banner(Some(text)) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             // These need single nodes, messages or events.
-            UserAction::ShowDialog(Some(Dialog::Partition))
+            UserAction::ShowDialog(Some(Dialog::Partition | Dialog::Search))
             | UserAction::DoAll(_)
             | UserAction::Select(_)
             | UserAction::ClickNode(_)

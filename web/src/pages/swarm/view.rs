@@ -166,7 +166,7 @@ impl SwarmPage {
                 html! { <ScenarioLibrary {open_scenario} {editable} send={send.clone()} /> }
             }
             Dialog::Offline => crate::dialog::offline::dialog(send.clone()),
-            Dialog::Partition => Html::default(),
+            Dialog::Partition | Dialog::Search => Html::default(),
         });
         html! {
             <>

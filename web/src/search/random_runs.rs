@@ -1,0 +1,169 @@
+//! The search that plays runs with random faults. Every protocol has it.
+
+use super::method::{Change, Method, Verdict};
+use super::parts;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{PropertyRow, Session};
+use crate::base::words;
+use faultline_lab::random_question::{FoundRun, RandomQuestion};
+use faultline_lab::settings::{SettingRow, SettingUnit};
+use faultline_lab::violation_search::{SearchState, ViolationSearch};
+use yew::prelude::*;
+
+pub(super) struct RandomRuns {
+    question: RandomQuestion,
+    /// The properties of the protocol, a sentence each.
+    properties: Vec<String>,
+    search: Option<ViolationSearch>,
+    /// How many runs were played; `None` before the search starts.
+    runs: Option<u64>,
+    /// While a run is being shortened, how many inputs it has.
+    inputs_left: Option<usize>,
+    found: Option<FoundRun>,
+}
+
+impl RandomRuns {
+    pub(super) fn about(session: &Session) -> Self {
+        let property = |row: PropertyRow| {
+            let arguments = [("name", row.name.into()), ("statement", row.statement.into())];
+            words::say("page-break-property", &arguments)
+        };
+        Self {
+            question: RandomQuestion::about(session),
+            properties: session.properties().into_iter().map(property).collect(),
+            search: None,
+            runs: None,
+            inputs_left: None,
+            found: None,
+        }
+    }
+
+    fn discard(&mut self) {
+        (self.search, self.runs, self.inputs_left, self.found) = (None, None, None, None);
+    }
+
+    fn view_progress(&self) -> Html {
+        let (runs, max) = (self.runs.unwrap_or(0), ViolationSearch::RUNS_MAX);
+        let text = match self.inputs_left {
+            Some(inputs) => words::say("page-break-shortening", &[("count", inputs.into())]),
+            None => words::say("page-break-runs", &[("count", runs.into()), ("max", max.into())]),
+        };
+        html! {
+            <label class="search-progress">
+                <span>{ text }</span>
+                <progress max={max.to_string()} value={runs.to_string()} />
+            </label>
+        }
+    }
+}
+
+impl Method for RandomRuns {
+    fn labels(&self) -> [&'static str; 3] {
+        ["page-break-random", "page-break-random-start", "page-break-random-rule-off"]
+    }
+
+    fn follow(&mut self, session: &Session) {
+        if !self.question.still_applies(session, self.found.as_ref()) {
+            *self = Self::about(session);
+        }
+    }
+
+    fn rules(&self) -> Vec<(String, bool)> {
+        self.question.rules.iter().map(|rule| (rule.name.clone(), rule.value > 0)).collect()
+    }
+
+    fn change(&mut self, change: Change) {
+        let Change::Rule(off) = change;
+        for (index, rule) in self.question.rules.iter_mut().enumerate() {
+            rule.value = u64::from(off == Some(index));
+        }
+        self.discard();
+    }
+
+    fn start(&mut self) -> Result<(), String> {
+        self.discard();
+        self.search = Some(self.question.start().map_err(|error| error.to_string())?);
+        self.runs = Some(0);
+        Ok(())
+    }
+
+    fn work(&mut self) -> Result<bool, String> {
+        let Some(search) = &mut self.search else { return Ok(false) };
+        let state = search.step().map_err(|error| error.to_string())?;
+        self.runs = Some(search.runs());
+        match state {
+            SearchState::Searching(runs) if runs < ViolationSearch::RUNS_MAX => {}
+            SearchState::Shortening(inputs) => self.inputs_left = Some(inputs),
+            SearchState::Searching(_) | SearchState::Found(_) => self.stop(),
+        }
+        Ok(self.search.is_some())
+    }
+
+    fn stop(&mut self) {
+        if let Some(search) = self.search.take() {
+            self.found = self.question.found_by(&search);
+            self.inputs_left = None;
+        }
+    }
+
+    fn answer(&self) -> Option<(Verdict, String)> {
+        let runs = self.runs.filter(|_| self.search.is_none())?;
+        let mut arguments = vec![("count", runs.into())];
+        let (verdict, text) = match &self.found {
+            Some(found) => {
+                arguments.push(("property", found.property.as_str().into()));
+                (Verdict::Broken, "page-break-random-found")
+            }
+            None if runs < ViolationSearch::RUNS_MAX => {
+                (Verdict::Undecided, "page-break-random-stopped")
+            }
+            None => (Verdict::NoViolation, "page-break-random-none"),
+        };
+        Some((verdict, words::say(text, &arguments)))
+    }
+
+    fn view_question(&self, _: &Callback<Change>) -> Html {
+        html! { <p class="search-question">{ words::plain("page-break-random-question") }</p> }
+    }
+
+    fn view_actions(&self, send: &Callback<UserAction>) -> Html {
+        self.found.as_ref().map(|it| parts::open_run(&it.scenario, send)).unwrap_or_default()
+    }
+
+    fn view_details(&self, send: &Callback<UserAction>) -> Html {
+        let seconds = ViolationSearch::RUN_END.0 / 1_000_000;
+        let scope = [
+            words::say("page-break-random-faults", &[("seconds", seconds.into())]),
+            words::say(
+                "page-break-random-varies",
+                &[("count", ViolationSearch::RUNS_AS_SET.into())],
+            ),
+        ];
+        let others = self.found.iter().flat_map(|found| &found.other_settings);
+        let others: Vec<String> = others.map(other_setting).collect();
+        html! {
+            <>
+                if let Some(found) = &self.found {
+                    { parts::steps(&found.scenario, &found.steps, send) }
+                    if found.scenario.workload.is_some() {
+                        <p>{ words::plain("page-break-random-load") }</p>
+                    }
+                    { parts::list("page-break-other-settings", &others) }
+                } else {
+                    { self.view_progress() }
+                    { parts::list("page-break-properties", &self.properties) }
+                }
+                { parts::list("page-break-scope", &scope) }
+            </>
+        }
+    }
+}
+
+fn other_setting(row: &SettingRow) -> String {
+    let text = match row.unit {
+        SettingUnit::Switch => "page-break-other-switch",
+        SettingUnit::Millis => "page-break-other-time",
+        SettingUnit::Count | SettingUnit::Percent => "page-break-other-number",
+    };
+    words::say(text, &[("name", row.name.as_str().into()), ("value", row.value.into())])
+}
