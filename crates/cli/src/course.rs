@@ -147,7 +147,9 @@ fn list(course: &Course, out: &mut Out) -> Result<(), CliError> {
     for (place, item) in course.items().iter().enumerate() {
         let name = match item.kind() {
             ItemKind::Concept => format!("the concept {}", item.title()),
-            ItemKind::Story | ItemKind::Exercise => format!("{} ({})", item.title(), item.key()),
+            ItemKind::Story | ItemKind::Exercise | ItemKind::Goal => {
+                format!("{} ({})", item.title(), item.key())
+            }
             _ => format!("{} (own)", item.title()),
         };
         out.line(&format!("{:>3} {name}: {}", place + 1, counted(item.points(), "point")))?;

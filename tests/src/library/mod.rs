@@ -6,6 +6,8 @@ mod choices;
 // They name stories of several protocols.
 #[cfg(not(feature = "selection"))]
 mod courses;
+#[cfg(not(feature = "selection"))]
+mod goals_in_courses;
 pub(crate) mod goldens;
 mod injected_bugs;
 mod picture_contents;
@@ -14,6 +16,8 @@ mod pictures_of_any_run;
 mod pictures_of_variants;
 mod playgrounds;
 mod protocol_declarations;
+#[cfg(not(feature = "selection"))]
+mod random_questions;
 mod receipts;
 mod stories;
 mod tasks;

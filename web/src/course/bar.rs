@@ -11,6 +11,7 @@ use crate::browser::page_url;
 use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::widgets::shared_widgets::close_button;
+use faultline_lab::course::Item;
 use yew::prelude::*;
 
 /// With more items their marks would be too small to tell apart.
@@ -106,6 +107,17 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
             { step("page-course-previous", "M11 4L6 9l5 5", index.checked_sub(1)) }
             { step("page-course-next", "M7 4l5 5-5 5", Some(index + 1)) }
             { for note }
+            { for item.goal_name().map(|_| view_goal(item, progress.standing(item).is_done)) }
         </nav>
+    }
+}
+
+/// A playground has several things to try, so the bar says which one this item asks for.
+fn view_goal(item: &Item, is_reached: bool) -> Html {
+    let text = if is_reached { "page-course-goal-reached" } else { "page-course-goal-open" };
+    html! {
+        <p class={classes!("course-goal", is_reached.then_some("done"))} aria-live="polite">
+            { words::say(text, &[("goal", item.title().into())]) }
+        </p>
     }
 }

@@ -102,6 +102,9 @@ pub(super) fn item_details(item: &Item) -> String {
     if item.exercise().is_some() {
         return words::plain("page-course-exercise");
     }
+    if let Some(protocol) = item.goal_name().and(item.protocol()) {
+        return words::say("page-course-goal", &[("protocol", protocol_title(protocol).into())]);
+    }
     let concept = item.concept_id().map(|_| words::plain("page-concept"));
     let kind = concept.or_else(|| item.protocol().map(protocol_title));
     [Vec::from_iter(kind), work(item.questions(), item.tasks())].concat().join(" · ")

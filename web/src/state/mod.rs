@@ -4,5 +4,6 @@
 pub(crate) mod lab_handle;
 pub(crate) mod playable;
 pub(crate) mod progress;
+pub(crate) mod reached_goals;
 pub(crate) mod shown_run;
 pub(crate) mod story_drafts;

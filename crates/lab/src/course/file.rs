@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 
 const RECORD_PREFIX: &str = "k1=";
 const COURSE_KEYS: [&str; 4] = ["format", "title", "summary", "items"];
-const ITEM_KEYS: [&str; 6] = ["story", "concept", "exercise", "link", "scenario", "note"];
+const ITEM_KEYS: [&str; 7] = ["story", "concept", "exercise", "goal", "link", "scenario", "note"];
 
 /// The courses that come with the program, by their ids in links.
 const READY: [(&str, &str); 1] =
@@ -230,7 +230,7 @@ fn read_item(value: &Value) -> Result<WrittenItem, Error> {
     let item = table(value, &ITEM_KEYS)?;
     let mut sources = item.iter().filter(|(key, _)| *key != "note");
     let (Some((key, value)), None) = (sources.next(), sources.next()) else {
-        let keys = "story, concept, exercise, link and scenario";
+        let keys = "story, concept, exercise, goal, link and scenario";
         return Err(Error::new(format!("an item has exactly one of {keys}")));
     };
     let source = read_source(key, value).map_err(|error| error.within(key.as_str()))?;
@@ -250,6 +250,7 @@ fn read_source(key: &str, value: &Value) -> Result<Source, Error> {
             Ok(named.map_or_else(|| Source::Link(text.clone()), Source::Named))
         }
         ("exercise", Value::String(name)) => Ok(Source::Named(Exercise::named(name)?.into())),
+        ("goal", Value::String(name)) => Item::goal(name).map(Source::Named),
         ("story", Value::String(name)) => Item::story(name).map(Source::Named),
         (_, Value::String(id)) => Item::concept(id).map(Source::Named),
         _ => Err(Error::new("it must be a text in quotation marks")),
@@ -307,6 +308,9 @@ impl Course {
 fn source_of(item: &Item) -> (&'static str, Value) {
     if let Some(exercise) = item.exercise() {
         return ("exercise", exercise.name().into());
+    }
+    if let Some(name) = item.goal_name() {
+        return ("goal", name.into());
     }
     match (item.own_scenario(), item.concept_id()) {
         (Some(_), _) => ("link", item.link().into()),

@@ -111,9 +111,10 @@ impl Grade {
             let outline = item.outline();
             let mut marking = Marking { grade: self, key, outline, record, events_left };
             marking.note_version();
-            match item.exercise() {
-                Some(exercise) => (Vec::new(), vec![marking.program(exercise)]),
-                None => (marking.answers(), marking.tasks()),
+            match (item.exercise(), item.goal_id()) {
+                (Some(exercise), _) => (Vec::new(), vec![marking.program(exercise)]),
+                (None, Some(goal)) => (Vec::new(), vec![marking.goal(goal)]),
+                (None, None) => (marking.answers(), marking.tasks()),
             }
         });
         let score = answers.iter().chain(&tasks).filter(|it| **it == Some(true)).count();

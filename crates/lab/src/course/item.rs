@@ -1,5 +1,5 @@
-//! An item of a course: a story of the library, a concept page, an exercise, or a scenario of the
-//! lecturer.
+//! An item of a course: a story of the library, a concept page, an exercise, a goal of a
+//! playground, or a scenario of the lecturer.
 
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
 use super::outline::Outline;
@@ -8,12 +8,14 @@ use crate::base::error::quoted;
 use crate::base::typography::is_same_name;
 use crate::catalogue::protocol_catalogue;
 use crate::code::Exercise;
+use crate::playground::{SCENE, goals_of};
 use crate::sources::{library, link};
 use crate::{Error, Scenario, nearest_first};
 
 /// How many characters the id of a concept has at most.
 const CONCEPT_CHARS_MAX: usize = 60;
 const CONCEPT_PREFIX: &str = "concept/";
+const GOAL_PREFIX: &str = "goal/";
 
 /// An item of a course.
 #[derive(Clone, PartialEq, Debug)]
@@ -40,6 +42,13 @@ pub enum ItemKind {
     Own,
     /// An exercise, whose one task is to write a program.
     Exercise,
+    /// One of the things to try in a playground.
+    Goal,
+}
+
+/// The [key](Item::key) of a goal.
+pub(super) fn goal_key(protocol: &str, id: &str) -> String {
+    [GOAL_PREFIX, protocol, "/", id].concat()
 }
 
 /// For each story of the library its name, and the columns of a [`ListedStory`].
@@ -100,6 +109,30 @@ impl Item {
         let title = rest.split('\t').next().unwrap_or_default();
         let outline = Outline::of_library(key).unwrap_or_default();
         Ok(Self { outline, ..Self::new(ItemKind::Story, key.to_owned(), title) })
+    }
+
+    /// The goals of all playgrounds. Their protocols need not be loaded.
+    #[must_use]
+    pub fn goals() -> Vec<Self> {
+        let of_protocol = |protocol: &'static str| {
+            let goals = goals_of(protocol).into_iter();
+            goals.map(move |it| Self::new(ItemKind::Goal, goal_key(protocol, it.id), &it.text))
+        };
+        library::protocol_ids().into_iter().flat_map(of_protocol).collect()
+    }
+
+    /// The goal with a name such as `raft/two-leaders`.
+    ///
+    /// # Errors
+    /// If there is no such goal.
+    pub fn goal(name: &str) -> Result<Self, Error> {
+        let goals = Self::goals();
+        let names: Vec<&str> = goals.iter().filter_map(Self::goal_name).collect();
+        let place = names.iter().position(|known| is_same_name(known, name));
+        place.map(|place| goals[place].clone()).ok_or_else(|| {
+            let (name, names) = (quoted(name), nearest_first(name, &names));
+            Error::new(format!("there is no goal “{name}”; there are {names}"))
+        })
     }
 
     /// The page of the concept with this id. Whether it exists is for the caller to check.
@@ -185,7 +218,10 @@ impl Item {
         let value = |name: &str| parts.iter().find_map(|part| part.strip_prefix(name));
         match (parts.len(), value("c="), value("p=").zip(value("scene="))) {
             (1, Some(concept), _) => Some(Self::concept(concept)),
-            (2, _, Some((protocol, id))) if id != link::NO_SCENE => {
+            (3, _, Some((protocol, SCENE))) => {
+                value("goal=").map(|id| Self::goal(&format!("{protocol}/{id}")))
+            }
+            (2, _, Some((protocol, id))) if ![link::NO_SCENE, SCENE].contains(&id) => {
                 Some(Self::story(&format!("{protocol}/{id}")))
             }
             _ => None,
@@ -215,8 +251,9 @@ impl Item {
         self.kind
     }
 
-    /// Its name in stored results: `raft/first-leader`, `concept/quorum`, or `own/` and a digest of
-    /// the scenario's title and run, or of its short link. No release changes it.
+    /// Its name in stored results: `raft/first-leader`, `concept/quorum`, `goal/raft/two-leaders`,
+    /// or `own/` and a digest of the scenario's title and run, or of its short link. No release
+    /// changes it.
     #[must_use]
     pub fn key(&self) -> &str {
         &self.key
@@ -234,6 +271,17 @@ impl Item {
         self.key.strip_prefix(CONCEPT_PREFIX)
     }
 
+    /// The name of its goal, such as `raft/two-leaders`, if it is one.
+    #[must_use]
+    pub fn goal_name(&self) -> Option<&str> {
+        self.key.strip_prefix(GOAL_PREFIX)
+    }
+
+    /// The id of its goal within the playground.
+    pub(super) fn goal_id(&self) -> Option<&str> {
+        Some(self.goal_name()?.split_once('/')?.1)
+    }
+
     /// Its exercise, if it is one.
     #[must_use]
     pub fn exercise(&self) -> Option<Exercise> {
@@ -243,7 +291,8 @@ impl Item {
     /// The protocol of its scenario, if it has one.
     #[must_use]
     pub fn protocol(&self) -> Option<&'static str> {
-        let named = self.key.split_once('/').map(|(protocol, _)| protocol);
+        let named =
+            self.goal_name().unwrap_or(&self.key).split_once('/').map(|(protocol, _)| protocol);
         let protocol = self.own.as_ref().map(|own| own.protocol.as_str()).or(named)?;
         protocol_catalogue::entry(protocol).map(|entry| entry.id)
     }
@@ -257,7 +306,8 @@ impl Item {
     /// How many tasks it has.
     #[must_use]
     pub fn tasks(&self) -> usize {
-        self.outline.tasks.len() + usize::from(self.kind == ItemKind::Exercise)
+        self.outline.tasks.len()
+            + usize::from(matches!(self.kind, ItemKind::Exercise | ItemKind::Goal))
     }
 
     /// One for each question and each task.
@@ -273,6 +323,7 @@ impl Item {
         match (&self.own, self.kind) {
             (Some(own), _) => link::encode(own),
             (None, ItemKind::Concept) => format!("c={id}"),
+            (None, ItemKind::Goal) => link::library_link(self.protocol().unwrap_or(""), SCENE),
             (None, _) => link::library_link(protocol, id),
         }
     }
@@ -280,7 +331,10 @@ impl Item {
     /// The link of which [`Self::from_link`] makes an item with this key in every release.
     #[must_use]
     pub fn link(&self) -> String {
-        self.short_link.clone().unwrap_or_else(|| self.fragment())
+        match self.goal_id() {
+            Some(id) => format!("{}&goal={id}", self.fragment()),
+            None => self.short_link.clone().unwrap_or_else(|| self.fragment()),
+        }
     }
 
     /// Its scenario; `None` for a concept.
@@ -290,6 +344,7 @@ impl Item {
     pub fn scenario(&self) -> Result<Option<Scenario>, Error> {
         match self.kind {
             ItemKind::Story | ItemKind::Exercise => library::find(&self.key).map(Some),
+            ItemKind::Goal => library::scenario(self.protocol().unwrap_or(""), SCENE).map(Some),
             ItemKind::Concept | ItemKind::Own => Ok(self.own.as_deref().cloned()),
         }
     }

@@ -7,6 +7,7 @@
 use super::answer_key::AnswerKey;
 use super::grade::SolvedTask;
 use super::outline::{Outline, of_text};
+use super::reached_goal::Rejection;
 use super::record::{Record, StoredSolution};
 use super::{Grade, TASK_EVENTS_MAX};
 use crate::Scenario;
@@ -53,7 +54,9 @@ impl Marking<'_> {
     /// Says if any of the work was done by other rules of the protocol.
     pub(super) fn note_version(&mut self) {
         let answers = self.record.answers.values().map(|answer| answer.version);
-        let mut versions = answers.chain(self.record.solutions.values().map(|it| it.version));
+        let solutions = self.record.solutions.values().map(|solution| solution.version);
+        let mut versions =
+            answers.chain(solutions).chain(self.record.goal.as_ref().map(|it| it.version));
         if let Some(other) = versions.find(|version| self.is_other_version(*version)) {
             let (protocol, own) = (&self.key.story.protocol, self.key.identity.version);
             self.note(&format!(
@@ -136,6 +139,50 @@ impl Marking<'_> {
         Some(false)
     }
 
+    /// Whether the run that is stored for a goal reaches it; `None` if there is none, or it is
+    /// unmatched.
+    pub(super) fn goal(&mut self, goal: &str) -> Option<bool> {
+        let (stored, item) = (self.record.goal.as_ref()?, self.item());
+        if !stored.is_kept() {
+            self.unmatched(1, "solution", "the receipt has no run for it.");
+            return None;
+        }
+        let start = &self.key.story;
+        match self.within_budget(|events_left| stored.replay(start, goal, events_left)) {
+            Ok(()) => {
+                let run = serde_json::to_string(&stored.run).unwrap_or_default();
+                let digest = of_text(&format!("{item} {run}"));
+                self.grade.solved.push(SolvedTask { item, digest, is_timed_by_hand: false });
+                Some(true)
+            }
+            Err(Rejection::TooLong) => {
+                self.unmatched(1, "solution", "its run is too long to be replayed.");
+                None
+            }
+            Err(Rejection::Refuted(reason)) => self.refuted(&reason, stored.version),
+        }
+    }
+
+    /// The mark for a solution that does not hold. It may have held in another version.
+    fn refuted(&mut self, reason: &str, version: u32) -> Option<bool> {
+        if self.is_other_version(version) {
+            self.unmatched(1, "solution", &format!("the protocol has changed. {reason}"));
+            return None;
+        }
+        self.grade.failed += 1;
+        self.grade.notes.push(format!("The solution of item {} fails. {reason}", self.item() + 1));
+        Some(false)
+    }
+
+    /// Gives a replay its share of the receipt's events.
+    fn within_budget<T>(&mut self, replay: impl FnOnce(&mut u32) -> T) -> T {
+        let allowed = TASK_EVENTS_MAX.min(*self.events_left);
+        let mut unused = allowed;
+        let outcome = replay(&mut unused);
+        *self.events_left -= allowed - unused;
+        outcome
+    }
+
     /// Whether the solution that is stored for a task holds; `None` if it is unmatched.
     fn claimed(&mut self, stored: &StoredSolution, task: usize) -> Option<bool> {
         let Some(begins_us) = stored.begins_us() else {
@@ -156,14 +203,11 @@ impl Marking<'_> {
             }
             return Some(true);
         };
-        if has_changed || self.is_other_version(stored.version) {
-            let what = if has_changed { "story" } else { "protocol" };
-            self.unmatched(1, "solution", &format!("the {what} has changed. {reason}"));
+        if has_changed {
+            self.unmatched(1, "solution", &format!("the story has changed. {reason}"));
             return None;
         }
-        self.grade.failed += 1;
-        self.grade.notes.push(format!("The solution of item {} fails. {reason}", self.item() + 1));
-        Some(false)
+        self.refuted(&reason, stored.version)
     }
 
     /// Replays a solution, and notes it among those that hold.
@@ -173,10 +217,8 @@ impl Marking<'_> {
         story: &Scenario,
         task: usize,
     ) -> Result<(), String> {
-        let allowed = TASK_EVENTS_MAX.min(*self.events_left);
-        let mut unused = allowed;
-        let outcome = stored.solution.replay(story, self.key.task_steps[task], &mut unused);
-        *self.events_left -= allowed - unused;
+        let step = self.key.task_steps[task];
+        let outcome = self.within_budget(|left| stored.solution.replay(story, step, left));
         let (is_timed_by_hand, item) = (outcome?, self.item());
         let inputs = serde_json::to_string(&stored.solution.interventions).unwrap_or_default();
         let digest = of_text(&format!("{item} {task} {inputs}"));

@@ -1,5 +1,5 @@
-//! Courses: stories, concept pages and exercises in a lecturer's order, what a student has done in
-//! them, and the grading of that. `docs/courses.md` describes the formats.
+//! Courses: stories, concept pages, exercises and goals in a lecturer's order, what a student has
+//! done in them, and the grading of that. `docs/courses.md` describes the formats.
 //!
 //! ```text
 //! Session ──► StoryResult ──► Progress ──► Receipt ──► Gradebook ──► Grade
@@ -20,6 +20,7 @@ mod mail;
 mod marking;
 mod outline;
 mod progress;
+mod reached_goal;
 mod receipt;
 mod recognition;
 mod record;
@@ -181,7 +182,9 @@ fn check_items(items: &[Item]) -> Result<(), Error> {
         if let Some(first) = items[..place].iter().position(|other| other.key() == item.key()) {
             let same = match item.kind() {
                 ItemKind::Own => "it has the same title and the same run as",
-                ItemKind::Story | ItemKind::Concept | ItemKind::Exercise => "it is the same as",
+                ItemKind::Story | ItemKind::Concept | ItemKind::Exercise | ItemKind::Goal => {
+                    "it is the same as"
+                }
             };
             return Err(Error::new(format!("{same} number {}", first + 1)).within(place));
         }

@@ -1,11 +1,13 @@
 //! What a student has done, in all courses and in the library, and how a course stands by it.
 
 use super::envelope::{self, Contents, JSON_BYTES_MAX};
+use super::item::goal_key;
+use super::reached_goal::ReachedGoal;
 use super::record::{Origin, Record, StoredProgram, StoredSolution};
 use super::{Course, Item, StoryResult};
-use crate::Error;
 use crate::base::read_json::read;
 use crate::code::Exercise;
+use crate::{Error, Session};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -14,7 +16,7 @@ pub const COMPACT_CHARS_MAX: usize = 4_096;
 /// What is left of the JSON for the results, beside the other keys of a receipt.
 const RESULTS_BYTES_MAX: usize = JSON_BYTES_MAX - 4_096;
 /// About how many bytes an intervention takes, to compare a solution with a program.
-const INTERVENTION_BYTES: usize = 60;
+pub(super) const INTERVENTION_BYTES: usize = 60;
 
 /// What a student has done, by the [keys](Item::key) of items.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -119,6 +121,14 @@ impl Progress {
         self.add(&exercise.key(), &record, Origin::Reader)
     }
 
+    /// Notes the run of a session for a goal of its playground, and returns whether that was new.
+    /// Nothing is noted unless the run began at the playground's start and the goal holds now.
+    pub fn note_goal(&mut self, session: &Session, goal: &str) -> bool {
+        let Some(reached) = ReachedGoal::in_session(session, goal) else { return false };
+        let record = Record { ended: true, goal: Some(reached), ..Record::default() };
+        self.add(&goal_key(session.protocol(), goal), &record, Origin::Reader)
+    }
+
     /// The program that has passed the check of an exercise last, if it was kept.
     #[must_use]
     pub fn program(&self, exercise: Exercise) -> Option<&str> {
@@ -182,6 +192,11 @@ impl Progress {
         match record.program.as_ref().filter(|program| Some(program.version) == version) {
             Some(program) if program.text.is_empty() => lost += 1,
             Some(_) => solved += 1,
+            None => {}
+        }
+        match item.goal_id().and(record.goal.as_ref()) {
+            Some(goal) if goal.is_kept() => solved += 1,
+            Some(_) => lost += 1,
             None => {}
         }
         let answered = answers().count();
@@ -261,6 +276,14 @@ impl Progress {
     fn drop_longest_solution(&mut self) -> bool {
         let solutions = self.results.values().flat_map(|it| it.solutions.values());
         let bytes = solutions.map(StoredSolution::len).max().unwrap_or(0) * INTERVENTION_BYTES;
+        let programs = self.results.values().filter_map(|it| it.program.as_ref());
+        let others = programs.map(|program| program.text.len()).fold(bytes, usize::max);
+        let goals = self.results.values_mut().filter_map(|it| it.goal.as_mut());
+        let longest = goals.max_by_key(|goal| goal.bytes());
+        if let Some(goal) = longest.filter(|goal| goal.bytes() > others) {
+            goal.run.clear();
+            return true;
+        }
         let programs = self.results.values_mut().filter_map(|it| it.program.as_mut());
         let longest = programs.max_by_key(|program| program.text.len());
         if let Some(program) = longest.filter(|program| program.text.len() > bytes) {

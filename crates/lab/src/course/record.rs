@@ -1,6 +1,7 @@
 //! What is stored of one item, in the browser and in receipts, and how two such records merge.
 
 use super::outline::Outline;
+use super::reached_goal::ReachedGoal;
 use super::{Solution, StoryResult};
 use crate::base::read_json::read;
 use crate::base::scene::Moment;
@@ -26,6 +27,8 @@ pub(super) struct Record {
     pub(super) solutions: BTreeMap<String, StoredSolution>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) program: Option<StoredProgram>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) goal: Option<ReachedGoal>,
 }
 
 /// The program that has passed the check of an exercise.
@@ -167,6 +170,13 @@ impl Record {
             let worth = |it: &StoredSolution| (it.version, it.begins_us());
             if other.len() > 0 && (is_of_reader || worth(other) > worth(own)) {
                 own.clone_from(other);
+            }
+        }
+        if let Some(other) = &other.goal {
+            let worth = |it: &ReachedGoal| (it.is_kept(), it.version);
+            let is_better = self.goal.as_ref().is_none_or(|own| worth(other) > worth(own));
+            if is_better || (is_of_reader && other.is_kept()) {
+                self.goal = Some(other.clone());
             }
         }
         let worth = |it: &StoredProgram| (!it.text.is_empty(), it.version);

@@ -4,7 +4,8 @@ use crate::Scenario;
 use crate::run::branch_run::BranchRun;
 use crate::scenario::Branch;
 use crate::session::Session;
-use faultline_sim::Counting;
+use faultline_sim::{Counting, ScheduledInput};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 impl Session {
@@ -18,6 +19,27 @@ impl Session {
     #[must_use]
     pub fn scenario_for_link(&self) -> Scenario {
         self.scenario_counting(Counting::Steps)
+    }
+
+    /// The branch that is shown as a scenario of its own, without what follows this moment.
+    pub(crate) fn scenario_until_now(&self) -> Scenario {
+        let (branches, branch, end, check) = Default::default();
+        let (counting, inputs) = (Counting::Steps, self.inputs_until_now());
+        let moment = Some(self.branch_run().play.stored(counting, self.cursor));
+        Scenario { counting, inputs, moment, branches, branch, end, check, ..self.scenario.clone() }
+    }
+
+    /// The inputs that have happened at this moment, with positions that count steps.
+    pub(super) fn inputs_until_now(&self) -> Vec<ScheduledInput<Value>> {
+        let play = &self.branch_run().play;
+        let (log, counting) = (play.run.log(), play.run.head().counting());
+        let mut inputs = play.inputs();
+        inputs.truncate(play.run.view().inputs_done());
+        for input in &mut inputs {
+            let events = input.after.and_then(|after| log.events_at(counting, after));
+            input.after = events.map(|events| log.position(Counting::Steps, events));
+        }
+        inputs
     }
 
     /// How many events have happened at the moment that is shown, as files and embedding pages

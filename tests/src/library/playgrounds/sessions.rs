@@ -3,7 +3,9 @@
 use super::truth::Auditor;
 use super::{check_each, file_of};
 use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
+use crate::library::receipts::{grade, receipt};
 use faultline_kernel::{Span, Time};
+use faultline_lab::course::{Course, Item, Progress};
 use faultline_lab::playground::{Follower, Narration, goals_of};
 use faultline_lab::{Command, Scenario, ScheduledInput, Session};
 use serde::Deserialize;
@@ -90,8 +92,19 @@ fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), 
         Some(id) if !goals.iter().any(|goal| goal.id == id && goal.is_reached) => {
             Err(format!("{id} is not reached {}", told(&session)))
         }
-        _ => Ok(()),
+        Some(id) => earns_its_point(&session, id),
+        None => Ok(()),
     }
+}
+
+/// In a course, the run that has reached a goal goes into a receipt and is replayed.
+fn earns_its_point(session: &Session, goal: &str) -> Result<(), String> {
+    let item = Item::goal(&format!("{}/{goal}", session.protocol())).expect("it is listed");
+    let course = Course::new("A course", "", vec![item]).expect("it has a title and an item");
+    let mut progress = Progress::default();
+    progress.note_goal(session, goal);
+    let graded = grade(&course, &receipt(&course, "Ann", &progress));
+    (graded.score == 1).then_some(()).ok_or(format!("{goal} earns no point: {:?}", graded.notes))
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Finds the stories, the pages of concepts and the exercises that a course can have.
+//! Finds the stories, the pages of concepts, the exercises and the goals that a course can have.
 
 use crate::base::lab::{library, protocol_title};
 use crate::base::words;
@@ -50,7 +50,12 @@ fn candidates() -> (Vec<Candidate>, Vec<Searchable>) {
         let words = Searchable::new(&words::plain("page-course-exercise"), title, &summary, "");
         (Candidate { item: exercise.into(), title: title.to_owned(), summary }, words)
     });
-    concepts.chain(stories).chain(exercises).unzip()
+    let goals = Item::goals().into_iter().map(|item| {
+        let (title, summary) = (item.title().to_owned(), words::plain("page-course-goal-about"));
+        let words = Searchable::new(&item_details(&item), &title, "", "");
+        (Candidate { item, title, summary }, words)
+    });
+    concepts.chain(stories).chain(exercises).chain(goals).unzip()
 }
 
 /// A text field and what matches its text. Enter adds the first that the course lacks.

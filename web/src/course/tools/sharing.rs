@@ -126,7 +126,10 @@ fn Handout(Props { open, .. }: &Props) -> Html {
         let open = open.clone();
         spawn_local(async move {
             let is_loaded = load_protocols(open.protocols()).await.is_ok();
-            let stories = open.items().iter().filter(|item| item.exercise().is_none());
+            let stories = open
+                .items()
+                .iter()
+                .filter(|item| item.exercise().is_none() && item.goal_name().is_none());
             let all = stories.filter_map(|item| item.scenario().transpose());
             let all: Option<Vec<_>> = all.map(Result::ok).collect();
             loaded.set(Some(all.filter(|_| is_loaded).map(Rc::new)));

@@ -5,7 +5,7 @@ use crate::base::scene::Moment;
 use crate::scenario::TIME_MAX;
 use crate::session::long_tasks::PlaybackTask;
 use crate::session::{Session, TICK_EVENTS};
-use crate::{Command, Scenario};
+use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 use faultline_sim::Counting;
 
@@ -54,6 +54,19 @@ fn untouched(story: &Scenario) -> Scenario {
 }
 
 impl Session {
+    /// Opens a scenario at its moment, and takes the events that it plays from `events_left`.
+    /// `None` if they are not enough.
+    pub(crate) fn replayed(
+        scenario: Scenario,
+        events_left: &mut u32,
+    ) -> Result<Option<Self>, Error> {
+        let mut session = Self::open(scenario)?;
+        session.event_capacity = *events_left;
+        while session.work(TICK_EVENTS) {}
+        *events_left = session.event_capacity_left();
+        Ok((!session.is_full()).then_some(session))
+    }
+
     fn replay(&mut self, solution: &Solution, step: usize) -> Result<bool, String> {
         while self.work(TICK_EVENTS) {}
         self.story.tell();

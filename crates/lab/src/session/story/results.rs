@@ -106,14 +106,8 @@ impl Session {
     /// Keeps the interventions up to this moment as the solution of a step's task.
     pub(super) fn keep_solution(&mut self, step: usize) {
         let play = &self.branch_run().play;
-        let (log, counting) = (play.run.log(), play.run.head().counting());
-        let mut interventions = play.inputs();
-        interventions.truncate(play.run.view().inputs_done());
-        interventions.retain_mut(|input| {
-            let events = input.after.and_then(|after| log.events_at(counting, after));
-            input.after = events.map(|events| log.position(Counting::Steps, events));
-            input.after.is_some()
-        });
+        let mut interventions = self.inputs_until_now();
+        interventions.retain(|input| input.after.is_some());
         let moment = play.stored(Counting::Steps, self.cursor);
         self.story.achieved.solutions[step] = Some(Solution { interventions, moment });
         self.story.achieved.times_solved += 1;
