@@ -41,6 +41,7 @@ mod merkle_tree;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -56,6 +57,7 @@ pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -121,6 +123,10 @@ impl faultline_kernel::Protocol for AntiEntropy {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -9,7 +9,7 @@ use faultline_kernel::{CellState, Field, NodeSpec, NodeView, ShortText, StripCel
 
 /// The limit on cells under a site, and the keys that have a line in the inspector.
 const CELLS_MAX: usize = 8;
-const NAMED_KEYS: [&str; 4] = ["a", "b", "c", "d"];
+pub(super) const NAMED_KEYS: [&str; 4] = ["a", "b", "c", "d"];
 
 /// A site; while it is down, the content of its disk.
 pub(super) fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
@@ -40,7 +40,7 @@ fn role(items: &Store) -> u8 {
 }
 
 /// The value, or a dagger for a death certificate.
-fn text(item: &Item) -> ShortText {
+pub(super) fn text(item: &Item) -> ShortText {
     item.value.map_or(ShortText::new("†"), |value| value.label())
 }
 

@@ -29,6 +29,7 @@ mod downloading;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod sending;
 mod show;
@@ -41,6 +42,7 @@ pub use node_state::{ClientAnswer, Disk, Node, Peer, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -92,6 +94,10 @@ impl faultline_kernel::Protocol for BitTorrent {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

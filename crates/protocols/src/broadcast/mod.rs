@@ -36,6 +36,7 @@ mod node_state;
 mod partial_views;
 mod plumtree;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod shuffle;
@@ -53,6 +54,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -118,6 +120,10 @@ impl faultline_kernel::Protocol for Broadcast {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

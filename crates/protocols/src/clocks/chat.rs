@@ -10,7 +10,7 @@ use crate::shared::declare::role_groups::nodes;
 use faultline_kernel::{Cx, Note, RequestId};
 
 /// A server keeps so many posts, and forgets the earliest.
-const POSTS_MAX: usize = 8;
+pub(super) const POSTS_MAX: usize = 8;
 
 /// A client posts something.
 pub(super) fn on_request(

@@ -30,6 +30,7 @@ mod hybrid_clock;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod post_order;
 mod properties;
 mod show;
@@ -48,6 +49,7 @@ pub use timestamps::Timestamps;
 pub use vector_clock::VectorClock;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -102,6 +104,10 @@ impl faultline_kernel::Protocol for Clocks {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

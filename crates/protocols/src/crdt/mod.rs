@@ -34,6 +34,7 @@ mod exchange;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod lww_register;
 mod replica;
@@ -59,6 +60,7 @@ pub use rga_text::{Character, RgaText};
 pub use update::{Change, Stamp, Update};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -113,6 +115,10 @@ impl faultline_kernel::Protocol for Crdt {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

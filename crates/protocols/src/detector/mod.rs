@@ -27,6 +27,7 @@ mod node_state;
 mod phi;
 mod heartbeats;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod window;
@@ -40,6 +41,7 @@ pub use properties::CheckerState;
 pub use window::SamplingWindow;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -90,6 +92,10 @@ impl faultline_kernel::Protocol for Detector {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -1,1 +1,78 @@
 # The texts of the playground.
+
+detector-says-fixed-timeout = Each node sends a heartbeat every { $interval }, and suspects any node that has been silent for { $timeout }. A shorter timeout finds crashes sooner, but causes more false alarms.
+    .concept = heartbeat
+detector-says-timeout-too-short = The timeout of { $timeout } is shorter than the { $interval } between two heartbeats, so even healthy nodes are suspected again and again.
+    .concept = timeout
+detector-says-adapts = Each node sends a heartbeat every { $interval }. Instead of using a fixed timeout, the others learn how regularly these arrive, and suspect the node when its silence becomes too unlikely (φ accrual).
+    .concept = failure-detector
+detector-says-unnoticed = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } { $cause ->
+        [0] down
+        [1] paused
+       *[2] cut off
+    }, but still trusted by the other running nodes. All they can notice is that heartbeats have stopped, and the silence has not reached their timeout yet.
+    .short = Silent, but still trusted
+    .concept = timeout
+detector-says-suspected = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } down, and now suspected, because no heartbeat arrived before the timeout. The suspicion is correct, although the others cannot be sure of that.
+    .short = Silent for too long
+    .concept = failure-detector
+detector-says-suspected-alive = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } only { $cause ->
+        [0] down
+        [1] paused
+       *[2] cut off
+    }, but { $nodes ->
+        [one] is
+       *[other] are
+    } suspected, because no heartbeat arrived before the timeout. To the others, this silence looks exactly like a crash.
+    .short = Alive, but suspected
+    .concept = failure-detector
+detector-says-other-side = { $node } in turn suspects { $nodes }, because the cut stops heartbeats in both directions.
+    .concept = partition
+detector-says-was-wrong = { $node } suspected { $about }, but a heartbeat arrived after { $silence } of silence, so it withdrew the suspicion. It had been a false alarm.
+    .concept = suspicion
+detector-says-answered-none = { $node } told the client that it suspected nobody, because no node had been silent for longer than its timeout. A very recent crash would not show in that answer.
+    .concept = failure-detector
+detector-says-answered-some = { $node } told the client that it suspected at least one node, whose heartbeats had not arrived in time. It cannot say whether that node has really crashed.
+    .concept = failure-detector
+detector-says-link-is-cut = The heartbeats from { $node } to { $other } are lost, so to { $other } it looks as if { $node } has crashed. Each node decides alone, so others may disagree.
+    .concept = partial-failure
+detector-says-messages-are-lost = The network loses some heartbeats. If enough of them in a row are lost, a healthy node is suspected.
+    .concept = unreliable-network
+detector-says-restarted = { $node } has restarted and is sending heartbeats again. Each of the others trusts it as soon as a new one arrives.
+    .short = Sends heartbeats again
+    .concept = crash-recovery
+detector-says-resumed = { $node } has resumed and is sending heartbeats again. Each of the others trusts it as soon as a new one arrives.
+    .short = Sends heartbeats again
+    .concept = heartbeat
+detector-says-healed = The network has healed, so heartbeats get through again. A single new heartbeat is enough to end a suspicion.
+    .concept = partition
+detector-says-counted-old = { $node } took an old heartbeat of { $about } as a sign of life, because it does not check their numbers. A delayed message can thus make a crashed node look alive.
+    .concept = heartbeat
+
+detector-control-timeout_ms = Timeout
+detector-control-phi_thousandths = Threshold for φ, in thousandths
+detector-control-heartbeat_ms = Time between heartbeats
+detector-control-accrual = Adapt the timeout (φ accrual)
+
+detector-button-crash = Crash { $node }
+detector-button-restart = Restart { $node }
+detector-button-ask = Ask { $node } if it suspects anyone
+
+detector-goal-detect-crash = Get a crash noticed
+    .hint = Crash a node, and watch its silence grow towards the timeout.
+    .shows = A crashed node cannot announce its crash, so the others have to infer it from silence.
+detector-goal-suspect-each-other = Make two running nodes suspect each other
+    .hint = Cut one node off, and wait.
+    .shows = From either side, a broken network looks exactly like a crash of the other side.
+detector-goal-false-alarm = Cause a false alarm without any crash or cut
+    .hint = Shorten the timeout, or let the network lose messages.
+    .shows = Every timeout trades quick detection against false alarms.

@@ -30,6 +30,7 @@ mod lookup;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod stabilize;
@@ -44,6 +45,7 @@ pub use node_state::{ClientAnswer, Disk, Found, Node, Request, Ring, Stage, Time
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -105,6 +107,10 @@ impl faultline_kernel::Protocol for Dht {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, _: &Disk, member: &NodeSpec) -> NodeView {

@@ -1,1 +1,100 @@
 # The texts of the playground.
+
+dht-says-routing = Each key belongs to the next node clockwise. { $no_fingers ->
+        [0] Nodes keep shortcuts across the ring, called fingers, so a lookup takes only a few steps even in a large ring.
+       *[1] Nodes have no shortcuts (fingers), so a lookup has to walk around the ring one node at a time.
+    }
+    .concept = distributed-hash-table
+dht-says-spares = Each node regularly checks on its successor. { $successors ->
+        [one] It keeps no spare, so if that one fails, the node drops out and has to join again.
+       *[other] It keeps a list of up to { $successors } successors, so it can skip one that stops answering.
+    }
+    .concept = fault-tolerance
+dht-says-searching = { $node } is looking for the owner of “{ $text }”. Each node that it asks names either the owner or nodes that are closer to the key.
+    .concept = distributed-hash-table
+dht-says-detour = { $node } is looking for the owner of “{ $text }”, but { $of } did not answer in time, so it is trying to find another route.
+    .short = No answer from { $of }
+    .concept = timeout
+dht-says-found = { $node } found that “{ $text }” belongs to { $owner }, the first running member clockwise from the key. It took { $hops ->
+        [one] one question
+       *[other] { $hops } questions
+    } to other nodes.
+    .concept = distributed-hash-table
+dht-says-found-at-once = { $node } knew without asking that “{ $text }” belongs to { $owner }, because the key lies between { $node } and its successor.
+    .concept = distributed-hash-table
+dht-says-found-absent = The lookup of “{ $text }” named { $owner }, which { $node } cannot reach. A lookup never contacts the owner itself: it trusts the node before the key, which still had { $owner } as its successor.
+    .concept = partial-failure
+dht-says-found-another = { $node }'s lookup of “{ $text }” named { $owner }, but the first running member after the key is now { $rightful }. The node that gave the answer did not have { $rightful } as its successor.
+    .concept = distributed-hash-table
+dht-says-gap-is-open = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } { $cause ->
+        [0] down
+        [1] paused
+       *[2] cut off
+    }, but not every neighbour has noticed the silence yet. Until they all have, the ring is not repaired, and a lookup can name an owner that is out of reach.
+    .short = Leaves a gap in the ring
+    .concept = distributed-hash-table
+dht-says-bypassed = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } { $cause ->
+        [0] down
+        [1] paused
+       *[2] cut off
+    }, and the rest of the ring now skips { $nodes ->
+        [one] it
+       *[other] them
+    }. Nodes drop a neighbour that stays silent, and its keys then belong to the next node clockwise.
+    .short = Skipped by the ring
+    .concept = fault-tolerance
+dht-says-separate-ring = { $nodes } { $nodes ->
+        [one] forms a ring by itself
+       *[other] form a ring of their own
+    }, so each key has more than one owner. Nodes check only on their own neighbours, so separate rings can stay apart even in a healthy network.
+    .short = A separate ring
+    .concept = partition
+dht-says-joining = { $node } is trying to join. It looks up its own position on the ring to find out which node is its successor.
+    .short = Looks for its place
+    .concept = membership
+dht-says-lost-ring = None of the successors that { $node } knew has answered, so it has dropped out of the ring and is trying to join again.
+    .short = Lost all its successors
+    .concept = membership
+dht-says-joined = { $node } has joined the ring, with { $successor } as its successor. The node before it learns of a newcomer through its regular check.
+    .concept = membership
+dht-says-link-is-cut = Messages from { $node } to { $other } are lost. If either asks the other something, no answer comes, just as if the other had crashed.
+    .concept = partial-failure
+dht-says-messages-are-lost = The network loses some messages. A node takes a missing answer for a crash, so it may drop a healthy neighbour.
+    .concept = unreliable-network
+dht-says-restarted = { $node } has restarted. A node forgets its neighbours in a crash, so it comes back into the ring as a newcomer does.
+    .concept = crash-recovery
+dht-says-resumed = { $node } has resumed. If the ring has skipped it in the meantime, it gets its place back by contacting its successor.
+    .concept = partial-failure
+dht-says-healed = The network has healed. A node can find its way back into the ring if it still contacts a node that was on the other side.
+    .concept = partition
+dht-says-ignored-newcomer = The ring was not repaired: { $node } heard that { $new } lies between it and { $by }, but kept its old successor. So lookups pass { $new } by.
+    .concept = distributed-hash-table
+dht-says-kept-predecessor = The ring was not repaired: { $node } kept { $of } as its predecessor despite its silence, and went on recommending it to others.
+    .concept = failure-detector
+dht-says-asked-once = A lookup is never finished if one answer is missing, because with these settings no other node is asked. That happened to { $node }.
+    .concept = retry
+
+dht-control-no_fingers = No shortcuts (fingers)
+dht-control-successors = Successors that each node knows
+dht-control-nodes = Nodes
+
+dht-button-find = Look up “{ $text }” from { $node }
+dht-button-crash = Crash the owner, { $node }
+dht-button-restart = Restart { $node }
+dht-button-join = Let { $node } join
+
+dht-goal-close-gap = Make the ring close around a crashed node
+    .hint = Crash one node, and watch the arrow of the node before it.
+    .shows = The neighbours repair the ring by themselves, and only the keys of the crashed node get a new owner.
+dht-goal-long-lookup = Make a lookup ask four nodes or more
+    .hint = Take the shortcuts away, and look up a few keys.
+    .shows = Without fingers, the length of a lookup grows with the number of nodes. With them, it grows only with the logarithm.
+dht-goal-two-rings = Split the ring into two rings
+    .hint = Cut off every second node, and wait.
+    .shows = Each side repairs its own ring, and Chord has no rule for merging the two afterwards.

@@ -29,6 +29,7 @@ mod marker_rules;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod local_snapshot;
 mod show;
@@ -45,6 +46,7 @@ pub use properties::CheckerState;
 pub use reliable_channel::ReliableChannel;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -104,6 +106,10 @@ impl faultline_kernel::Protocol for GlobalSnapshot {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

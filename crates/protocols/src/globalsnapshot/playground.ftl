@@ -1,1 +1,78 @@
 # The texts of the playground.
+
+globalsnapshot-says-task = The { $nodes } servers started with ${ $all } in total, but none can see all balances at once. { $no_markers ->
+        [0] A snapshot uses markers to count the money without stopping the payments.
+       *[1] Without markers, a count just asks each server for its balance, and can miss money in transit.
+    }
+    .concept = global-snapshot
+globalsnapshot-says-in-transit = { $node } has sent ${ $amount } to { $to }. Money that has not arrived yet is in neither balance, so adding up the balances now would miss it.
+    .concept = message-passing
+globalsnapshot-says-paid = The ${ $amount } from { $node } has arrived at { $to }. A payment changes two balances, but not the total.
+    .concept = message-passing
+globalsnapshot-says-refused = { $node } refused the payment. A server pays only another server, and never more than it has.
+    .concept = client-server
+globalsnapshot-says-busy = { $node } turned the request down, because it was still waiting for other servers to answer earlier messages.
+    .concept = global-snapshot
+globalsnapshot-says-recording = { $node } has started a snapshot. Each server records its balance and sends markers to the others. Money that arrives after that, but ahead of its sender's marker, is recorded as in transit.
+    .concept = global-snapshot
+globalsnapshot-says-asking = { $node } is asking the others for their balances. Each answers at a different moment, and nobody records money in transit.
+    .concept = global-snapshot
+globalsnapshot-says-held-up = { $node }'s snapshot is unfinished, because it needs a report from every server and has no contact with { $nodes }. Missing messages are repeated until they get through.
+    .short = Holds up the snapshot
+    .concept = global-snapshot
+globalsnapshot-says-no-initiator = { $node } started a snapshot but is not running, so nobody adds up the parts until it is back.
+    .concept = global-snapshot
+globalsnapshot-says-right = { $node }'s snapshot adds up to ${ $sum }, which is correct. All the money was in the recorded balances, and the markers showed that none was in transit.
+    .short = Counted ${ $sum }
+    .concept = global-snapshot
+globalsnapshot-says-right-with-transit = { $node }'s snapshot adds up to ${ $sum }, which is correct: ${ $held } in the recorded balances, plus ${ $moving } that arrived ahead of a marker and so was in transit.
+    .short = ${ $held } + ${ $moving } in transit
+    .concept = global-snapshot
+globalsnapshot-says-right-by-luck = { $node } counted ${ $sum }, which happens to be correct. Without markers, a payment during the count could have been missed or counted twice.
+    .short = Counted ${ $sum }
+    .concept = global-snapshot
+globalsnapshot-says-away = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } { $cause ->
+        [0] down
+        [1] paused
+       *[2] cut off
+    }. A new snapshot needs every server, so it cannot finish until contact is restored. Payments that do not get through stay in transit and are sent again.
+    .short = Every snapshot needs it
+    .concept = partial-failure
+globalsnapshot-says-link-is-cut = Messages from { $node } to { $other } are lost, so payments and markers on that channel have to wait until the link works again.
+    .concept = partial-failure
+globalsnapshot-says-messages-are-lost = The network loses some messages. Servers repeat each one until it is acknowledged, so payments and snapshots only take longer.
+    .concept = retry
+globalsnapshot-says-restarted = { $node } has restarted with what is on its disk. The others repeat any payments and markers that it has not acknowledged.
+    .concept = crash-recovery
+globalsnapshot-says-resumed = { $node } has resumed, and can handle any payments and markers that were waiting for it.
+    .concept = partial-failure
+globalsnapshot-says-healed = The network has healed. Servers repeat whatever has not been acknowledged, so payments and markers that were held up can get through.
+    .concept = retry
+globalsnapshot-says-missed-money = { $node } counted ${ $sum } instead of ${ $all }. Money left one server before that was counted, and had not reached the other when that was counted. Without markers, nobody recorded it.
+    .short = Counted ${ $sum }, not ${ $all }
+    .concept = global-snapshot
+globalsnapshot-says-counted-twice = { $node } counted ${ $sum } instead of ${ $all }. Without markers, the same money was counted at its sender before it left, and again at its receiver.
+    .short = Counted ${ $sum }, not ${ $all }
+    .concept = global-snapshot
+globalsnapshot-says-overtaken = { $node } counted ${ $sum } instead of ${ $all }, because a payment and a marker swapped places on a channel. Markers work only if channels keep their order.
+    .short = Counted ${ $sum }, not ${ $all }
+    .concept = global-snapshot
+
+globalsnapshot-control-nodes = Servers
+globalsnapshot-control-no_markers = Count without markers
+
+globalsnapshot-button-snapshot = Take a snapshot from { $node }
+globalsnapshot-button-pay = Pay ${ $amount } from { $node } to { $to }
+
+globalsnapshot-goal-catch-money = Make a snapshot catch money in transit
+    .hint = Pause the run, make a payment and take a snapshot, then play on.
+    .shows = The state of a distributed system includes the messages on its channels, and markers show which ones to count.
+globalsnapshot-goal-hold-up = Keep a snapshot from finishing
+    .hint = Crash one server, then take a snapshot.
+    .shows = A snapshot does not stop the servers from working, but it needs an answer from every one of them.
+globalsnapshot-goal-miscount = Make the count come out wrong
+    .hint = Count without markers while a payment is on its way.
+    .shows = Balances that are read at different moments need not add up to any state that the system could have been in.

@@ -38,6 +38,7 @@ mod exchange;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod sequencer;
 mod show;
@@ -51,6 +52,7 @@ pub use node_state::{ClientAnswer, Disk, DiskWrite, HistoryEvent, Node, Place, T
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -113,6 +115,10 @@ impl faultline_kernel::Protocol for Multicast {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -27,6 +27,7 @@ mod message;
 mod node_state;
 mod owner;
 mod picture;
+mod playground;
 mod properties;
 mod recovery;
 mod router;
@@ -45,6 +46,7 @@ pub use properties::CheckerState;
 
 use config::ROUTER;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };
@@ -131,6 +133,10 @@ impl faultline_kernel::Protocol for Partitioning {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -46,6 +46,7 @@ mod properties;
 mod learn_rumour;
 mod rounds;
 mod picture;
+mod playground;
 mod show;
 #[cfg(test)]
 mod test_helpers;
@@ -60,6 +61,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
 };
@@ -129,6 +131,10 @@ impl faultline_kernel::Protocol for Rumour {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

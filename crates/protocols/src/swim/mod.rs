@@ -38,6 +38,7 @@ mod node_state;
 mod opinion;
 mod probe;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod suspect;
@@ -56,6 +57,7 @@ pub use opinion::{Opinion, State, Update};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -123,6 +125,10 @@ impl faultline_kernel::Protocol for Swim {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -18,7 +18,7 @@ const LIST_MAX: usize = 10;
 const CELLS_MAX: usize = 16;
 const MARKS_MAX: usize = 4;
 /// Up to this size the inspector has a line for every opinion.
-const FIELDS_MAX: usize = 50;
+pub(super) const FIELDS_MAX: usize = 50;
 
 /// A process; `node` is `None` while it is down.
 pub(super) fn node_view(node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -2,6 +2,7 @@
 //! ways to see whether the timestamps keep a post behind its cause.
 
 mod chain;
+mod chats;
 mod headline;
 mod latest;
 mod posts;
@@ -38,7 +39,8 @@ pub(super) enum View {
     Latest,
     /// A post, its receipt and the answer to it, beside their places in the chat.
     Chain,
-    /// Two vectors, compared counter by counter.
+    /// The servers beside two vectors, compared counter by counter, or with other clocks beside
+    /// their chats.
     Vectors,
 }
 
@@ -52,6 +54,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Setting => setting::add(&mut picture, moment),
         View::Latest => latest::add(&mut picture, moment),
         View::Chain => chain::add(&mut picture, moment),
+        View::Vectors if moment.config.order != Order::Vector => chats::add(&mut picture, moment),
         View::Vectors => vectors::add(&mut picture, moment),
     }
     picture

@@ -3,6 +3,7 @@
 mod balances;
 mod count;
 mod markers;
+mod servers;
 
 use super::GlobalSnapshot;
 use crate::shared::declare::lane_order::set_others_aside;
@@ -33,6 +34,8 @@ pub(super) enum View {
     Channel,
     /// The balances of two servers, and the markers and payments between them.
     Pair,
+    /// The servers with their balances and what they have recorded.
+    Servers,
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
@@ -42,6 +45,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Balances => balances::of_all(moment, &count),
         View::Channel => markers::channel(moment, &count),
         View::Pair => balances::of_pair(moment, &count),
+        View::Servers => return servers::illustrate(moment, &count),
     };
     set_others_aside(&mut lanes);
     let mut picture = Illustration::default();

@@ -6,6 +6,7 @@ pub(crate) mod board;
 pub(crate) mod lane_bars;
 pub(crate) mod clock_picture;
 pub(crate) mod lane_order;
+pub(crate) mod outages;
 pub(crate) mod past_messages;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
