@@ -2,6 +2,7 @@
 
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
+use faultline_lab::explore::Network;
 use yew::prelude::*;
 
 /// A question, its search while that runs, and then its answer.
@@ -11,6 +12,11 @@ pub(super) trait Method {
 
     /// The dialog opens again. If the reader has changed the settings since, so does the question.
     fn follow(&mut self, session: &Session);
+
+    /// Whether it can examine the rules that are off in the reader's run.
+    fn suits_run(&self) -> bool {
+        true
+    }
 
     /// The rules that can be switched off, and whether each is off.
     fn rules(&self) -> Vec<(String, bool)>;
@@ -45,6 +51,11 @@ pub(super) trait Method {
 pub(super) enum Change {
     /// Only the rule with this index is off, or none.
     Rule(Option<usize>),
+    /// Another question of the protocol is asked.
+    Question(usize),
+    /// The bound with this index has another value.
+    Bound(usize, u64),
+    Network(Network),
 }
 
 /// The kind of an answer.

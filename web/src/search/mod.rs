@@ -1,6 +1,8 @@
 //! The dialog “Can this break?”, which searches for a run that violates a property. It is a chunk
 //! of the program, loaded when it first opens.
 
+mod depth_chart;
+mod every_order;
 mod method;
 mod parts;
 mod random_runs;

@@ -73,7 +73,7 @@ impl Method for RandomRuns {
     }
 
     fn change(&mut self, change: Change) {
-        let Change::Rule(off) = change;
+        let Change::Rule(off) = change else { return };
         for (index, rule) in self.question.rules.iter_mut().enumerate() {
             rule.value = u64::from(off == Some(index));
         }

@@ -54,3 +54,22 @@ page-break-other-switch = { $value ->
     [0] { $name }: off
    *[other] { $name }: on
     }
+
+## Every order
+
+page-break-orders = Every order
+page-break-orders-start = Try every order
+page-break-orders-rule-off = Switched off: { $rule }
+page-break-orders-about = This search starts from a small system of its own, not from your run. It tries everything that could happen first, then everything that could happen next, and so on. It stops if it needs more than { $megabytes } MB of memory.
+page-break-question = Question
+page-break-network = How messages arrive
+page-break-play = { $count ->
+    [one] Play this step
+   *[other] Play these { $count } steps
+    }
+page-break-puzzle = Let me find it myself
+page-break-chart = New states after each step (logarithmic scale)
+page-break-chart-axis = Steps from the start
+page-break-chart-path = Steps from the start. The line leads to the violation.
+page-break-chart-empty = An empty bar chart. The search has not started yet.
+page-break-chart-summary = A bar chart. The number of new states peaks at { $count }, after step { $depth }.

@@ -1,5 +1,6 @@
 //! The dialog itself: it runs the chosen search in slices, and keeps the answers when it closes.
 
+use super::every_order::EveryOrder;
 use super::method::{Change, Method, Verdict};
 use super::parts;
 use super::random_runs::RandomRuns;
@@ -34,11 +35,20 @@ struct Searches {
 
 impl Searches {
     fn about(session: &Session) -> Self {
-        if let Some(mut kept) = KEPT.take().filter(|kept| kept.protocol == session.protocol()) {
-            kept.methods.iter_mut().for_each(|method| method.follow(session));
-            return kept;
+        let kept = KEPT.take().filter(|kept| kept.protocol == session.protocol());
+        let mut searches = kept.unwrap_or_else(|| Self::new(session));
+        searches.methods.iter_mut().for_each(|method| method.follow(session));
+        if !searches.methods[searches.chosen].suits_run() {
+            searches.chosen = searches.methods.iter().position(|it| it.suits_run()).unwrap_or(0);
         }
-        let methods: Vec<Box<dyn Method>> = vec![Box::new(RandomRuns::about(session))];
+        searches
+    }
+
+    fn new(session: &Session) -> Self {
+        let mut methods: Vec<Box<dyn Method>> = vec![Box::new(RandomRuns::about(session))];
+        if let Some(every_order) = EveryOrder::about(session) {
+            methods.insert(0, Box::new(every_order));
+        }
         Self { protocol: session.protocol(), methods, chosen: 0 }
     }
 }
