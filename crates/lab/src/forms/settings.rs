@@ -5,6 +5,7 @@
 //! on, because a protocol reads its knobs when it starts.
 
 mod as_text;
+mod giving_way;
 mod interventions;
 mod network;
 mod planned_inputs;
@@ -111,6 +112,27 @@ impl Session {
         Some(SettingChoice { name, options: names.iter().zip(0..).map(option).collect() })
     }
 
+    /// The same row with the size of a majority, if it is a quorum whose value 0 stands for that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_real_value(&self, row: SettingRow) -> SettingRow {
+        let protocol = self.protocol_entry();
+        let majority = || {
+            let place = protocol.knobs.iter().position(|knob| {
+                row.setting == Setting::Knob(knob.id) && knob.id.ends_with("_quorum")
+            });
+            let place = place.filter(|_| row.unit == SettingUnit::Count && row.value == 0)?;
+            let values = protocol.values(self.opened_scenario()).ok()?;
+            let members = |size| (protocol.members)(&giving_way::with(&values, place, size));
+            // The largest quorum has all that can vote.
+            (1..=row.max).rfind(|size| members(*size).is_ok()).map(|voters| voters / 2 + 1)
+        };
+        match majority() {
+            Some(value) => SettingRow { value, default: value, ..row },
+            None => row,
+        }
+    }
+
     /// The names of all settings.
     #[must_use]
     pub fn setting_names(&self) -> Vec<String> {
@@ -149,6 +171,9 @@ impl Session {
 
     /// The scenario with another value for a setting, which opens at the same time. It has the
     /// interventions of the branch that is shown, as far as they still make sense.
+    ///
+    /// A value that gives up a guarantee turns on the switch that allows it, and one that
+    /// contradicts another knob moves that knob to the nearest valid value.
     ///
     /// # Errors
     /// Why this value is impossible, in words for the user.

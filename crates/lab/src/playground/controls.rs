@@ -1,8 +1,8 @@
 //! The few settings that a playground keeps in sight.
 
 use super::wording::say;
-use crate::Session;
 use crate::settings::{NetworkSetting, Setting, SettingChoice, SettingRow, SettingScope};
+use crate::{Scenario, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::{Control, Controlled};
 
@@ -40,6 +40,13 @@ impl Session {
         Some(say(&self.branch_run().play, "caution", &caution))
     }
 
+    /// The scenario without what the reader has done since it was opened, to start again from.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn scenario_as_opened(&self) -> Scenario {
+        self.opened_scenario().clone()
+    }
+
     fn control_row(&self, control: &Control, rows: &[SettingRow]) -> Option<ControlRow> {
         let network = |setting| Setting::Network(SettingScope::All, setting);
         let (id, setting) = match control.sets {
@@ -50,7 +57,7 @@ impl Session {
             Controlled::Load => ("load", Setting::RequestsEvery),
             _ => return None,
         };
-        let mut row = rows.iter().find(|row| row.setting == setting)?.clone();
+        let mut row = self.with_real_value(rows.iter().find(|row| row.setting == setting)?.clone());
         row.name = say(&self.branch_run().play, "control", &Phrase::new(id));
         row.value = control.value.unwrap_or(row.value);
         if let Some(range) = &control.range {

@@ -27,9 +27,25 @@ impl ProtocolEntry {
         let values = self.values(scenario)?;
         match self.hooks() {
             Some(guest) => (guest.members)(scenario, &values),
-            None if scenario.program.is_empty() => (self.members)(&values).map_err(invalid_config),
+            None if scenario.program.is_empty() => {
+                (self.members)(&values).map_err(|contradiction| {
+                    let switch = self.switch_that_allows(&values).map(|place| self.knobs[place].id);
+                    let advice = switch.map(|id| ["; to try it anyway, set ", id, " = 1"].concat());
+                    invalid_config(&[contradiction, &advice.unwrap_or_default()].concat())
+                })
+            }
             None => Err(Error::new("only the protocol code runs one").within("program")),
         }
+    }
+
+    /// For values that are refused because they give up a guarantee: the place of the switch that
+    /// breaks the rule, and so allows them.
+    pub(crate) fn switch_that_allows(&self, values: &[u64]) -> Option<usize> {
+        (0..self.knobs.len()).filter(|place| self.knobs[*place].breaks.is_some()).find(|place| {
+            let mut values = values.to_vec();
+            values[*place] = 1;
+            (self.members)(&values).is_ok()
+        })
     }
 
     /// The disks that a scenario writes.

@@ -9,6 +9,7 @@ mod long_tasks;
 mod navigation;
 mod picture_targets;
 mod playback_clock;
+mod refusals;
 mod remark;
 pub(crate) mod run_until;
 mod scenario_export;

@@ -213,10 +213,10 @@ impl Session {
             };
             let told = (first..=last).filter(|event| self.is_at_step() && is_recent(event));
             let told = told.filter(is_marked).max_by_key(mark);
-            return event_formatter.row(told.unwrap_or(of_step));
+            return event_formatter.row(told.unwrap_or(self.refusal_or(of_step)));
         }
         let marked = (first..=last).rev().find(is_marked);
-        event_formatter.row(marked.unwrap_or(of_step))
+        event_formatter.row(self.refusal_or(marked.unwrap_or(of_step)))
     }
 
     /// How many events have happened.

@@ -3,6 +3,7 @@
 mod claims;
 mod reading;
 mod sessions;
+mod settings;
 mod texts;
 mod truth;
 

@@ -62,9 +62,10 @@ fn a_run_made_by_hand_is_made_again_under_another_setting() {
 fn what_is_impossible_is_refused_in_words() {
     let session = session();
     let [rules, _] = session.knob_settings();
-    let above = change(&session, &rules, Setting::Knob("group"), 9);
-    let text = above.expect_err("there are not so many").to_string();
-    assert!(text.contains("is above “servers”"), "{text}");
+    let jobs = Session::open(Scenario::plain("mapreduce", 1).expect("it exists")).expect("valid");
+    let slow = change(&jobs, &jobs.knob_settings()[0], Setting::Knob("slow_worker"), 1);
+    let text = slow.expect_err("the first node is never a worker").to_string();
+    assert!(text.contains("” is 0, or from 2 to “"), "{text}");
     let none = change(&session, &rules, Setting::Knob("servers"), 0).expect_err("none");
     assert!(none.to_string().starts_with("1 – "), "{none}");
 }
