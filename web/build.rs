@@ -15,6 +15,7 @@ fn main() {
     let lower_view = [here.join("src/views/lower_view.ftl")];
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];
+    let playground = [here.join("src/playground/playground.ftl")];
     let concepts = [here.join("src/concepts/concepts.ftl")];
     let search = [here.join("src/search/search.ftl")];
     let courses = [here.join("src/course/courses.ftl")];
@@ -26,6 +27,7 @@ fn main() {
         ("lower_view", &lower_view[..]),
         ("dialogs", &dialogs[..]),
         ("handling", &handling[..]),
+        ("playground", &playground[..]),
         ("concepts", &concepts[..]),
         ("search", &search[..]),
         ("courses", &courses[..]),

@@ -30,6 +30,7 @@ async function open(t, address = "?autoplay=0") {
 }
 
 const PAGE_CHUNKS = [
+  "playground_panel",
   "dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer",
   "link_reader",
 ];
@@ -81,11 +82,11 @@ test("a record loads what unpacks it, and a message says if that fails", async (
 test("another figure of the first protocol is loaded when it is chosen or linked", async (t) => {
   const { page, pageErrors, files } = await open(t);
   await page.locator(".scene").hover();
-  const choice = page.getByRole("combobox", { name: "Picture" });
+  const choice = page.getByRole("tab", { name: "Leaders and writes over time" });
   await choice.waitFor();
   assert.deepEqual(ownFiles(files), ["page"]);
   const loaded = page.waitForResponse(/\/raft-/);
-  await choice.selectOption("timeline");
+  await choice.click();
   await loaded;
   const lane = page.locator(".picture .in-figure").first();
   await page.waitForURL(/s1=/);

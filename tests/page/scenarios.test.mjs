@@ -62,6 +62,8 @@ test("a run of one's own starts without a story, with all panels of the lab", as
   await user.press("Stories");
   await user.press("Start without a story");
   await user.heading(/Your own run/).waitFor();
+  await user.press("All settings and details");
+  await user.press("Run");
   await user.scope.getByRole("region", { name: "Events" }).waitFor();
   assert.equal((await user.nodes()).length, 5);
   assert.equal(await user.scope.getByRole("region", { name: "Story" }).count(), 0);

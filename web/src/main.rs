@@ -15,6 +15,7 @@ mod views;
 mod stage;
 mod panel;
 mod code;
+mod playground;
 mod dialog;
 mod search;
 mod course;

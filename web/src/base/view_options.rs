@@ -67,16 +67,18 @@ pub(crate) struct VisiblePanels {
     events: bool,
     captions: bool,
     sentence: bool,
+    playground: bool,
 }
 
 impl VisiblePanels {
-    /// All of them; in an embedded page only the story and the sentence.
-    fn default_for(embed: bool) -> Self {
+    /// All of them; in an embedded page only the story, the sentence and the playground. A reader
+    /// without tools has no playground.
+    fn default_for(embed: bool, has_tools: bool) -> Self {
         let mut panels = Self { sentence: true, captions: true, ..Self::default() };
         if !embed {
             panels.by_name().into_iter().for_each(|(_, shown)| *shown = true);
         }
-        panels
+        Self { playground: has_tools, ..panels }
     }
 
     /// Parses a list such as `events,captions`, or `none`.
@@ -95,7 +97,7 @@ impl VisiblePanels {
     }
 
     /// The panels with their names in links.
-    fn by_name(&mut self) -> [(&'static str, &mut bool); 6] {
+    fn by_name(&mut self) -> [(&'static str, &mut bool); 7] {
         [
             ("library", &mut self.library),
             ("inspector", &mut self.inspector),
@@ -103,6 +105,7 @@ impl VisiblePanels {
             ("events", &mut self.events),
             ("captions", &mut self.captions),
             ("sentence", &mut self.sentence),
+            ("playground", &mut self.playground),
         ]
     }
 }
@@ -131,10 +134,12 @@ impl ViewOptions {
         let panels = query.param("panels", VisiblePanels::parse);
         let controls = query.param("controls", ShownControls::named).unwrap_or(ShownControls::Full);
         let autoplay = query.param("autoplay", yes_or_no);
+        let editable = query.param("edit", yes_or_no).unwrap_or(true);
+        let has_tools = editable && controls == ShownControls::Full;
         Self {
             embed,
             details: panels.is_some(),
-            panels: panels.unwrap_or(VisiblePanels::default_for(embed)),
+            panels: panels.unwrap_or(VisiblePanels::default_for(embed, has_tools)),
             until_ms: query.param("until", |text| text.parse().ok()),
             looped: query.param("loop", yes_or_no).unwrap_or(false),
             controls,
@@ -144,7 +149,7 @@ impl ViewOptions {
             speed: query.param("speed", parse_speed),
             at_ms: query.param("t", |text| text.parse().ok()),
             reduced_motion,
-            editable: query.param("edit", yes_or_no).unwrap_or(true),
+            editable,
             invalid_options: query.invalid_options,
         }
     }
@@ -152,6 +157,11 @@ impl ViewOptions {
     /// Whether the story of a scenario is shown.
     pub(crate) fn has_story(&self) -> bool {
         self.panels.captions
+    }
+
+    /// Whether a run without a story is shown as a playground.
+    pub(crate) fn has_playground(&self) -> bool {
+        self.panels.playground
     }
 
     /// Whether the user has the tools that change the run.

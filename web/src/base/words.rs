@@ -113,6 +113,7 @@ mod tests {
         let lower_view = table(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));
         let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
         let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
+        let playground = table(include_str!(concat!(env!("OUT_DIR"), "/playground.txt")));
         let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
         let search = table(include_str!(concat!(env!("OUT_DIR"), "/search.txt")));
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
@@ -120,6 +121,7 @@ mod tests {
         let evidence = table(include_str!(concat!(env!("OUT_DIR"), "/evidence.txt")));
         let later = [
             &search,
+            &playground,
             &code,
             &evidence,
             &courses,

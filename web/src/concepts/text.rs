@@ -11,6 +11,7 @@ use crate::base::lab::{library, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary;
+use crate::widgets::shared_widgets::playground_button;
 use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
 use std::rc::Rc;
@@ -64,10 +65,12 @@ pub(super) fn ConceptText(props: &Props) -> Html {
         }
     };
     let shown = [&text.child, &text.intuition, &text.definition, &text.deep_dive][*depth];
+    let protocol = concept.live.scenario.split('/').next().filter(|_| concept.has_run());
     html! {
         <div class="concept-text">
             { for props.figure.clone() }
             { view_task(&concept.live.task, &props.send) }
+            { playground_button(&props.send, protocol, "to-playground", "page-playground-go") }
             <div class="depths" role="group" aria-label={words::plain("page-depths")}>
                 { for DEPTHS.iter().enumerate().map(tab) }
             </div>

@@ -13,6 +13,7 @@ use crate::browser::mount_page::add_styles;
 use crate::state::lab_handle::LabHandle;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
+use faultline_lab::playground::SCENE;
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -292,6 +293,12 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         }
     });
     let rows = story_summaries::loaded().map_or_else(library, |list| list());
+    let [title, summary] = ["page-playground", "page-playground-about"].map(words::plain);
+    let playgrounds = rows.chunk_by(|a, b| a.protocol == b.protocol).map(|rows| {
+        let action = UserAction::Request(ScenarioRequest::library(rows[0].protocol, SCENE));
+        PaletteEntry::in_group(&protocol_title(rows[0].protocol), &title, &summary, action)
+    });
+    let playgrounds: Vec<_> = playgrounds.collect();
     let scenarios = rows.into_iter().map(|row| {
         let action = UserAction::Request(ScenarioRequest::library(row.protocol, row.id));
         let protocol = protocol_title(row.protocol);
@@ -308,7 +315,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     };
     let courses = page(COURSES_LINK, ["page-courses", "page-courses-about"]);
     let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
-    concepts.chain(scenarios).chain([courses, own_code, offline, theme])
+    concepts.chain(playgrounds).chain(scenarios).chain([courses, own_code, offline, theme])
 }
 
 /// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.

@@ -1,5 +1,6 @@
 # The texts of the dialogs. They are loaded with them.
 page-library-own-run = Start without a story
+page-playground-about = Try it yourself, with an explanation of whatever happens.
 page-library-more = { $count } more
 page-library-count = { $done } of { $count } done
 page-library-done = (done)

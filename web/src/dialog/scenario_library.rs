@@ -13,6 +13,7 @@ use crate::code;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use faultline_lab::course::Progress;
 use faultline_lab::link::NO_SCENE;
+use faultline_lab::playground::SCENE;
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -80,15 +81,7 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
             let rows = rows.iter().filter(move |row| expanded && row.in_path == in_path);
             rows.map(|row| scenario(props, row, is_done(&row))).collect::<Vec<_>>()
         };
-        let own_run = {
-            let send = props.send.clone();
-            let open = move |_: MouseEvent| open_scenario(&send, protocol, NO_SCENE);
-            html! {
-                <button type="button" class="own-run" hidden={!expanded} onclick={open}>
-                    { words::plain("page-library-own-run") }
-                </button>
-            }
-        };
+        let own_run = expanded.then(|| view_own_runs(&props.send, protocol));
         let others = scenarios(false);
         let size = match rows.iter().filter(is_done).count() {
             0 => rows.len().to_string(),
@@ -121,6 +114,25 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
                 { for rows.chunk_by(|a, b| a.protocol == b.protocol).map(group) }
             </nav>
         </Modal>
+    }
+}
+
+/// The buttons for the playground of a protocol, and for a run in which nothing is prepared.
+fn view_own_runs(send: &Callback<UserAction>, protocol: &'static str) -> Html {
+    let open = |scene: &'static str| {
+        let send = send.clone();
+        Callback::from(move |_: MouseEvent| open_scenario(&send, protocol, scene))
+    };
+    html! {
+        <>
+            <button type="button" class="own-run own-playground" onclick={open(SCENE)}>
+                <b>{ words::plain("page-playground-go") }</b>
+                <small>{ words::plain("page-playground-about") }</small>
+            </button>
+            <button type="button" class="own-run" onclick={open(NO_SCENE)}>
+                { words::plain("page-library-own-run") }
+            </button>
+        </>
     }
 }
 

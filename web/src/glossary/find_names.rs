@@ -6,7 +6,7 @@ use crate::base::node_names::NodeNames;
 
 /// Splits a text into the names of nodes and what is between them. Of two names that begin at one
 /// place the longer one counts: "org" is not meant in "org resolver", nor in "example.org".
-pub(super) fn split_at_names<'a>(
+pub(crate) fn split_at_names<'a>(
     text: &'a str,
     names: &NodeNames,
 ) -> Vec<(&'a str, Option<NodeId>)> {

@@ -9,6 +9,7 @@ mod find_names;
 mod find_words;
 mod marked_text;
 
+pub(crate) use find_names::split_at_names;
 pub(crate) use find_words::{Piece, entries, split};
 
 use crate::base::lab::read_json;

@@ -12,8 +12,9 @@ use crate::browser::mount_page;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::set;
 use crate::pages::open_from_address::RunPageProps;
-use crate::pages::page::page_class;
+use crate::pages::page::{page_class, playground_class};
 use crate::pages::run_page::RunPage;
+use crate::playground::{self, Extent};
 use crate::widgets::frame_loop;
 
 /// How many frames are drawn before the page is built: enough to show that the run is moving.
@@ -21,8 +22,12 @@ const FIRST_FRAMES: u32 = 2;
 
 /// Draws the first frames, then builds the page around the diagram.
 pub(crate) async fn render(start: RunPageProps) {
+    // Its styles decide the size of the stage.
+    let is_playground = playground::extent(&start.lab, &start.view_options, false)
+        == Some(Extent::Whole)
+        && playground::load(&start.lab).await;
     let mut last_frame_ms = now_ms();
-    if attach_painter(&start).is_some() {
+    if attach_painter(&start, is_playground).is_some() {
         start.lab.draw();
         for _ in 0..FIRST_FRAMES {
             // Only the page knows where a run pauses.
@@ -51,10 +56,13 @@ pub(crate) fn show_sentence(text: &str) {
 }
 
 /// Adds the diagram to the shell; `None` if the page has no shell.
-fn attach_painter(start: &RunPageProps) -> Option<()> {
+fn attach_painter(start: &RunPageProps, is_playground: bool) -> Option<()> {
     let find = |selector: &str| gloo::utils::document().query_selector(selector).ok().flatten();
     let has_story = start.lab.read(Session::has_story);
-    let class = page_class(&start.view_options, start.view_options.details, has_story);
+    let class = match is_playground {
+        true => playground_class(&start.view_options, start.view_options.details) + " shell",
+        false => page_class(&start.view_options, start.view_options.details, has_story),
+    };
     set(&find(".page")?, "class", &class);
     if !start.view_options.has_tools() {
         find(".tools-area")?.remove();

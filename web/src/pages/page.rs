@@ -216,6 +216,11 @@ pub(super) trait Page {
     }
 }
 
+/// The classes of the page while the playground has the place of the story.
+pub(super) fn playground_class(view_options: &ViewOptions, details: bool) -> String {
+    view_options.class() + " with-playground" + if details { " with-details" } else { "" }
+}
+
 /// The classes of the page, from which the style sheets know what to show.
 pub(super) fn page_class(view_options: &ViewOptions, details: bool, has_story: bool) -> String {
     let details = match (has_story, details) {

@@ -27,7 +27,8 @@ pub(crate) fn Events(props: &Props) -> Html {
         _ => None,
     };
     let wanted = |row: &EventRow| {
-        (*all || row.mark.is_some() || row.begins_step && !row.routine)
+        let is_refusal = || props.lab.read(|session| session.is_refusal(row.event));
+        (*all || row.mark.is_some() || is_refusal() || row.begins_step && !row.routine)
             && (!*only_selected || node.is_none() || row.node == node)
     };
     let count = props.lab.read(Session::event_count);

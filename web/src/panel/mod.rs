@@ -16,6 +16,7 @@ mod rule_search;
 pub(crate) mod setting_field;
 pub(crate) mod settings;
 mod settings_navigation;
+pub(crate) mod side_effects;
 pub(crate) mod story;
 mod story_editor;
 mod task;

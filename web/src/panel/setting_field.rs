@@ -52,7 +52,8 @@ pub(crate) fn SettingField(props: &SettingFieldProps) -> Html {
     }
 }
 
-fn switch(props: &SettingFieldProps) -> Html {
+/// A switch with its label.
+pub(crate) fn switch(props: &SettingFieldProps) -> Html {
     let row = props.row.clone();
     let other = 1 - row.value.min(1);
     let checked = row.value != 0;
@@ -66,7 +67,8 @@ fn switch(props: &SettingFieldProps) -> Html {
     }
 }
 
-fn select(props: &SettingFieldProps, choice: &SettingChoice) -> Html {
+/// A list of named values with its label.
+pub(crate) fn select(props: &SettingFieldProps, choice: &SettingChoice) -> Html {
     let (row, change) = (props.row.clone(), props.change.clone());
     let onchange = Callback::from(move |event: Event| {
         let select = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok());
@@ -77,7 +79,9 @@ fn select(props: &SettingFieldProps, choice: &SettingChoice) -> Html {
     let option = |(name, number): (&String, u64)| {
         // An option that the user has touched ignores `selected`; with another key it is a new one.
         let selected = number == props.row.value;
-        html! { <option key={2 * number + u64::from(selected)} {selected}>{ name }</option> }
+        let disabled = !(props.row.min..=props.row.max).contains(&number);
+        let key = 2 * number + u64::from(selected);
+        html! { <option {key} {selected} {disabled}>{ name }</option> }
     };
     html! {
         <label>
@@ -109,11 +113,7 @@ fn number(props: &SettingFieldProps) -> Html {
     });
     let share = (row.value - row.min.min(row.value)) as f64 / (row.max - row.min).max(1) as f64;
     let place = (share.cbrt() * SLIDER_STEPS).round() as u64;
-    let unit = match row.unit {
-        SettingUnit::Millis => "ms",
-        SettingUnit::Percent => "%",
-        SettingUnit::Count | SettingUnit::Switch => "",
-    };
+    let unit = unit(row);
     let is_seed = row.setting == Setting::Seed;
     let has_slider = !matches!(row.setting, Setting::Seed | Setting::InterventionTime(_));
     let another = row.clone();
@@ -135,6 +135,15 @@ fn number(props: &SettingFieldProps) -> Html {
                 { words::plain("page-settings-new-seed") }
             </button>
         </>
+    }
+}
+
+/// The symbol after the value of a setting.
+pub(crate) fn unit(row: &SettingRow) -> &'static str {
+    match row.unit {
+        SettingUnit::Millis => "ms",
+        SettingUnit::Percent => "%",
+        SettingUnit::Count | SettingUnit::Switch => "",
     }
 }
 

@@ -13,6 +13,7 @@ page-settings-interventions = What happens, and when
 page-settings-remove = Leave out
 page-settings-breaks = violates “{ $property }”
 page-search-found = This is another run, in which the broken rule does harm. Yours is kept: Settings leads back to it.
+page-settings-moved = To make this possible, “{ $name }” is now { $value }.
 page-settings-removed = { $count ->
     [one] One intervention has been removed, because it was about servers
    *[other] { $count } interventions have been removed, because they were about servers

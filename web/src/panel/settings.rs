@@ -6,10 +6,11 @@ use super::node_group_form::NodeGroupForm;
 use super::rule_search::RuleSearch;
 use super::setting_field::SettingField;
 use super::settings_navigation::{back_button, other_tabs, view_group_links};
+use super::side_effects;
 use super::story_editor::StoryEditor;
 use crate::actions::user_actions::{Selection, Tab, UserAction};
 use crate::base::lab::{NodeId, Scenario, Session, link, load_protocol};
-use crate::base::words::{self, TextArgument};
+use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
@@ -69,8 +70,8 @@ chunk!(settings, crate::panel::settings::SETTINGS, crate::panel::settings::Setti
 struct Settings {
     /// The setting whose value was refused, or none if it was a group of nodes, and why.
     refused: Option<(Option<Setting>, String)>,
-    /// How many interventions the last change has removed, because their nodes are gone.
-    removed: usize,
+    /// The setting that was changed last, the epoch that this led to, and what else has changed.
+    last_change: Option<(Setting, u32, Vec<String>)>,
 }
 
 enum Msg {
@@ -93,16 +94,18 @@ impl Component for Settings {
         wasm_bindgen_futures::spawn_local(async move {
             load_protocol(&protocol).await;
         });
-        Self { refused: None, removed: 0 }
+        Self { refused: None, last_change: None }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Change(row, value) => {
                 let changed = ctx.props().lab.read(|session| session.with_setting(&row, value));
-                let before = ctx.props().lab.read(Session::intervention_count);
-                let after = changed.as_ref().map_or(before, |changed| changed.inputs.len());
-                self.removed = before.saturating_sub(after);
+                let SettingsProps { lab, epoch, .. } = ctx.props();
+                self.last_change = changed.as_ref().ok().map(|changed| {
+                    let texts = lab.read(|it| side_effects::describe(it, changed, &[row.setting]));
+                    (row.setting, epoch + 1, texts)
+                });
                 self.play_changed(ctx, Some(row.setting), changed);
             }
             Msg::Remove(row, place) => {
@@ -142,7 +145,7 @@ impl Component for Settings {
         let group = |id, rows| self.view_group(ctx, &words::plain(id), rows);
         html! {
             <section class="panel settings" aria-label={words::plain("page-settings")}>
-                { self.view_consequences(props) }
+                <div role="status">{ story_drafts::doubt(&props.lab).map(warning) }</div>
                 { other_tabs(props) }
                 { view_group_links() }
                 { for selected.map(|part| self.view_part(ctx, part, !selected_own.is_empty())) }
@@ -178,13 +181,19 @@ impl Settings {
         }
     }
 
-    /// What the last change has done to the interventions, and to the story that is being written.
-    fn view_consequences(&self, props: &SettingsProps) -> Html {
-        let removed = [("count", TextArgument::from(self.removed as u64))];
-        let removed = (self.removed > 0).then(|| words::say("page-settings-removed", &removed));
-        let texts = removed.into_iter().chain(story_drafts::doubt(&props.lab));
-        let texts = texts.map(|text| html! { <p class="warning">{ text }</p> });
-        html! { <div role="status">{ for texts }</div> }
+    /// Below the setting that was changed last: what else has changed, and what may now go wrong.
+    fn view_consequences(&self, props: &SettingsProps, row: &SettingRow) -> Html {
+        let mut texts = Vec::new();
+        if let Some((setting, epoch, side_effects)) = &self.last_change
+            && (*setting, *epoch) == (row.setting, props.epoch)
+        {
+            texts.clone_from(side_effects);
+            // The switch of a rule already says what it breaks.
+            if matches!(setting, Setting::Knob(_)) && row.breaks.is_none() {
+                texts.extend(props.lab.read(Session::caution));
+            }
+        }
+        html! { <div aria-live="polite">{ for texts.into_iter().map(warning) }</div> }
     }
 
     /// The settings of a part of the network: that which is selected, or one that has some of its
@@ -249,8 +258,18 @@ impl Settings {
             _ => Html::default(),
         };
         let choice = ctx.props().lab.read(|session| session.setting_choice(row.setting));
-        html! { <SettingField {row} {choice} {refused} {change}>{ remove }</SettingField> }
+        let consequences = self.view_consequences(ctx.props(), &row);
+        let row = ctx.props().lab.read(|session| session.with_real_value(row));
+        html! {
+            <SettingField {row} {choice} {refused} {change}>
+                { remove }{ consequences }
+            </SettingField>
+        }
     }
+}
+
+fn warning(text: String) -> Html {
+    html! { <p class="warning">{ text }</p> }
 }
 
 /// The button below a broken rule. With other settings the search begins anew.

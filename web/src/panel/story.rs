@@ -11,7 +11,7 @@ use crate::glossary::{self, marked, unmarked};
 use crate::panel::task::{view_earlier_task, view_task};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::scroll_story_to;
+use crate::widgets::shared_widgets::{playground_button, scroll_story_to};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -23,6 +23,7 @@ pub(crate) struct RunStoryProps {
     /// The story has to be redrawn when this changes.
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
+    pub(crate) playground: Option<&'static str>,
     pub(crate) details: bool,
     pub(crate) glossary: bool,
     pub(crate) send: Callback<UserAction>,
@@ -37,7 +38,7 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let (plays_through, task) = (lab.read(Session::plays_through), lab.read(Session::task));
     html! {
         <Story {title} {story} {names} {task} {playing} {plays_through} {details} {glossary}
-            {send} />
+            playground={props.playground} {send} />
     }
 }
 
@@ -57,6 +58,9 @@ pub(crate) struct Props {
     pub(crate) plays_through: bool,
     /// Whether the panels and, on small windows, the playback controls are shown.
     pub(crate) details: bool,
+    /// The protocol whose playground is offered.
+    #[prop_or_default]
+    pub(crate) playground: Option<&'static str>,
     /// Whether the words of the text can be explained.
     pub(crate) glossary: bool,
     pub(crate) send: Callback<UserAction>,
@@ -209,12 +213,11 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
     let of_library = |row: &LibraryRow| [library_link(row.protocol, row.id), row.title.clone()];
     let is_solved =
         |it: &TaskView| it.state == TaskState::Done && it.step + 1 == story.moments.len();
+    let is_solved = props.task.as_ref().is_some_and(is_solved);
     let (next, next_word, state) = match course_place::next() {
         None => (story.next.as_ref().map(of_library), "page-story-next", story.state),
         // Homework goes on from the solution of its last step, without the way back to the story.
-        next if props.task.as_ref().is_some_and(is_solved) => {
-            (next, "page-course-go-on", StoryPhase::Ended)
-        }
+        next if is_solved => (next, "page-course-go-on", StoryPhase::Ended),
         next => (next, "page-course-go-on", story.state),
     };
     let (word, action) = match (state, &next) {
@@ -251,10 +254,13 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
     html! {
         <div class="story-controls">
             <p class="next-story" hidden={remark.is_none()}>{ remark.unwrap_or_default() }</p>
-            <button type="button" class="story-alone text-button" onclick={alone}
-                hidden={props.playing || !is_over || story.run_is_over}>
-                { words::plain("page-story-alone") }
-            </button>
+            <div class="story-alone" hidden={!is_over && !is_solved}>
+                <button type="button" class="text-button" onclick={alone}
+                    hidden={props.playing || !is_over || story.run_is_over}>
+                    { words::plain("page-story-alone") }
+                </button>
+                { playground_button(send, props.playground, "text-button", "page-playground-go") }
+            </div>
             <button type="button" class="story-back" onclick={back} title={back_name.clone()}
                 aria-label={back_name}>
                 { icon(Icon::StepBack) }

@@ -6,6 +6,7 @@ use crate::base::view_options::ViewOptions;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use faultline_lab::Error;
+use faultline_lab::playground::{Follower, Narration};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -120,6 +121,11 @@ impl LabHandle {
         handler(&mut self.0.session.borrow_mut(), request)
     }
 
+    /// What is going on at this moment. The next picture points at it.
+    pub(crate) fn follow(&self, follower: &mut Follower) -> Option<Narration> {
+        follower.follow(&mut self.0.session.borrow_mut())
+    }
+
     /// Shows another view of the protocol. Like the next two, it does not change the run.
     pub(crate) fn set_view(&self, id: &str) {
         self.0.session.borrow_mut().set_focus(id);
@@ -150,12 +156,14 @@ impl LabHandle {
     }
 
     /// Replaces the session by the same run with other settings, and keeps the run as it was: the
-    /// last one that was not made by a change of settings alone.
+    /// story that the reader has left, or else the last run that was not made by settings alone.
     pub(crate) fn play_instead(&self, session: Session) {
         let planned = self.0.planned.replace(session.intervention_count());
         let before = self.0.session.replace(session);
         let mut earlier = self.0.earlier.borrow_mut();
-        if !self.0.shows_changed.replace(true) || before.intervention_count() > planned {
+        let keeps_story = earlier.as_ref().is_some_and(Session::has_story);
+        let is_new = before.intervention_count() > planned && !keeps_story;
+        if !self.0.shows_changed.replace(true) || is_new {
             *earlier = Some(before);
         }
         drop(earlier);

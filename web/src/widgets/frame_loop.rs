@@ -50,7 +50,8 @@ impl FrameLoop {
         self.last_frame_ms = None;
     }
 
-    /// Advances the run, draws the diagram and updates the clock.
+    /// Advances the run, draws the diagram and updates the clock. `follow` is called before the
+    /// drawing, and returns whether a text has changed that must not lag behind the picture.
     pub(crate) fn run_frame(
         &mut self,
         lab: &LabHandle,
@@ -58,6 +59,7 @@ impl FrameLoop {
         view_version: ViewVersion,
         reduced_motion: bool,
         now: f64,
+        follow: impl FnOnce() -> bool,
     ) -> FrameOutcome {
         let elapsed = elapsed_ms(self.last_frame_ms, now);
         let was_at_rest = self.last_frame_ms.replace(now).is_none();
@@ -67,12 +69,13 @@ impl FrameLoop {
         } else {
             lab.advance(elapsed);
         }
+        let has_news = follow();
         lab.draw();
         mark_first_message(lab);
         let changed = lab.view_version(view_version.epoch) != view_version;
         let (playing, pending) = lab.read(|session| (session.playing(), session.pending()));
         let redraw_panels =
-            changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
+            has_news || changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
         let moves = playing && !was_at_rest && !reduced_motion;
         let updates_clock =
             !moves || redraw_panels || now - self.clock_updated_at >= PANEL_INTERVAL_MS;

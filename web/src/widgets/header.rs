@@ -4,6 +4,7 @@ use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words::{self, TextArgument};
 use crate::browser::theme::Theme;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::playground_button;
 use yew::prelude::*;
 
 /// What the header is given.
@@ -17,6 +18,9 @@ pub(crate) struct Props {
     /// Whether a sentence below it says what Faultline is.
     #[prop_or_default]
     pub(crate) introduces: bool,
+    /// The protocol whose playground is offered.
+    #[prop_or_default]
+    pub(crate) playground: Option<&'static str>,
     pub(crate) theme: Theme,
     pub(crate) send: Callback<UserAction>,
 }
@@ -28,6 +32,7 @@ pub(crate) fn Header(props: &Props) -> Html {
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let show = |dialog: Dialog| onclick(UserAction::ShowDialog(Some(dialog)));
     let large = words::plain("page-full-screen");
+    let playground = |class, word| playground_button(&props.send, props.playground, class, word);
     let bar = html! {
         <header class="header-bar">
             <span class="brand">
@@ -40,6 +45,7 @@ pub(crate) fn Header(props: &Props) -> Html {
             </nav>
             <h1><span class="protocol-name">{ protocol }</span><b>{ title }</b></h1>
             <a class="button code-link" href="#p=code">{ words::plain("page-own-code") }</a>
+            { playground("playground-button", "page-playground") }
             <button type="button" class="library-button" onclick={show(Dialog::Library)}>
                 { words::plain("page-library") }
             </button>
@@ -55,14 +61,16 @@ pub(crate) fn Header(props: &Props) -> Html {
             { help_button(&props.send) }
         </header>
     };
+    let introduction = || introduction(playground("explain-button", "page-playground-go"));
     html! { <>{ bar }{ props.introduces.then(introduction).unwrap_or_default() }</> }
 }
 
-fn introduction() -> Html {
+fn introduction(playground: Html) -> Html {
     let systems = words::say("page-systems", &[("count", faultline_lab::protocol_count().into())]);
     html! {
         <aside class="introduction">
             { words::plain("page-introduction") + " " }<a href="#map">{ systems }</a>
+            { " " }{ playground }
         </aside>
     }
 }

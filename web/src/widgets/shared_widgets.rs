@@ -1,9 +1,11 @@
 //! Parts that the page of a run and the page of a swarm have in common.
 
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::MarkLevel;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
+use faultline_lab::playground::SCENE;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,6 +17,19 @@ pub(crate) fn start_button(send: &Callback<UserAction>, hidden: bool) -> Html {
             { icon(Icon::Play) }{ words::plain("page-start-here") }
         </button>
     }
+}
+
+/// The button that opens the playground of a protocol, if there is one.
+pub(crate) fn playground_button(
+    send: &Callback<UserAction>,
+    protocol: Option<&'static str>,
+    class: &'static str,
+    word: &str,
+) -> Html {
+    let Some(protocol) = protocol else { return Html::default() };
+    let open = move |_: MouseEvent| UserAction::Request(ScenarioRequest::library(protocol, SCENE));
+    let onclick = send.reform(open);
+    html! { <button type="button" {class} {onclick}>{ words::plain(word) }</button> }
 }
 
 /// A message to the user, with a button that closes it.

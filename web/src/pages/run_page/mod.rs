@@ -4,6 +4,7 @@ mod overlays;
 mod page_chunks;
 mod concepts_around_run;
 mod open_scenario;
+mod own_run;
 mod follow_run;
 mod presenting;
 mod selection;
@@ -11,7 +12,7 @@ mod selection;
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{LowerView, Selection, Tab, Tool, UserAction};
 use crate::actions::{early_keys, handover};
-use crate::base::lab::{Command, Session, protocol_title};
+use crate::base::lab::{Command, Session, StoryPhase, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::fill_screen;
@@ -24,8 +25,9 @@ use crate::glossary;
 use crate::opening::host_page::ReceivedRequest;
 use crate::pages::listen::{focus_actions, listen};
 use crate::pages::open_from_address::RunPageProps;
-use crate::pages::page::{CommonState, Page, page_class};
+use crate::pages::page::{CommonState, Page, page_class, playground_class};
 use crate::panel::story::RunStory;
+use crate::playground::{self, Extent};
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -54,6 +56,7 @@ pub(crate) struct RunPage {
     lower_view: Option<LowerView>,
     /// Whether the panels and, on small windows, the playback controls are shown beside a story.
     details: bool,
+    own_run: own_run::OwnRun,
     /// What is shown instead of the lab, with the run in it.
     place: Option<ConceptsPage>,
     /// The place from which the run was opened.
@@ -96,6 +99,8 @@ pub(crate) enum Msg {
     OverlayStatus(ChunkStatus),
     /// A part of the program has been loaded.
     PartLoaded,
+    /// The playground could not be loaded for the run with this number.
+    NoPlayground(u32),
 }
 
 impl Component for RunPage {
@@ -116,7 +121,7 @@ impl Component for RunPage {
         if ctx.props().keeps_address {
             common.address_bar.leave_alone();
         }
-        Self {
+        let mut page = Self {
             common,
             lab: lab.clone(),
             view_version: lab.view_version(0),
@@ -124,6 +129,7 @@ impl Component for RunPage {
             tool: None,
             explained_event: None,
             details: view_options.details,
+            own_run: own_run::OwnRun::default(),
             asked_for_panels: false,
             lower_view: None,
             place: place.clone(),
@@ -142,7 +148,9 @@ impl Component for RunPage {
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
             _listeners: Vec::from(listen(link.callback(Msg::UserAction))),
-        }
+        };
+        page.update_playground(ctx);
+        page
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -165,6 +173,7 @@ impl Component for RunPage {
             }
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::OverlayStatus(status) => self.show_chunk_status(status),
+            Msg::NoPlayground(run) => self.own_run.failed_for = run,
             Msg::PartLoaded => self.part_loaded(),
             Msg::UserAction(action) => {
                 self.load_part_for(ctx, &action);
@@ -175,6 +184,7 @@ impl Component for RunPage {
         early_keys::follow(self.common.dialog.get(), self.is_dialog_loaded());
         self.lab.select(self.selected_node());
         self.view_version = self.lab.view_version(self.view_version.epoch);
+        self.update_playground(ctx);
         self.update_notice();
         self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
         self.request_frame(ctx);
@@ -190,17 +200,24 @@ impl Component for RunPage {
         let has_story = lab.has_story();
         let titles = lab.read(|it| [protocol_title(it.protocol()), it.title().to_owned()]);
         let editable = view_options.has_tools();
+        let is_playground = matches!(self.playground(), Some((_, Extent::Whole)));
+        let playground = playground::offered(lab, &ctx.props().view_options).filter(|_| has_story);
+        let mut class = page_class(view_options, self.details, has_story);
         let mut story = html! {
             <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
-                glossary={self.glossary} send={send.clone()} />
+                glossary={self.glossary} {playground} send={send.clone()} />
         };
+        if is_playground {
+            (class, story) = (playground_class(view_options, self.details), Html::default());
+        }
         let in_text = if self.place.is_some() { take(&mut story) } else { Html::default() };
         let introduces = self.is_first_visit && view_version.epoch == 0;
         let run = html! {
-            <div class={page_class(view_options, self.details, has_story)}>
+            <div {class}>
                 <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
-                    send={send.clone()} />
+                    {playground} send={send.clone()} />
                 { self.view_code(story, view_options) }
+                { self.view_playground(view_options) }
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
                     has_handling={stage_handling::loaded().is_some()} is_main={self.place.is_none()}
                     {editable} escape_count={self.escape_count} send={send.clone()} />
@@ -305,7 +322,11 @@ impl RunPage {
 
     fn command(&mut self, command: Command) {
         if matches!(command, Command::ReturnToStory) && self.lab.shows_changed_run() {
-            return self.show_other_run();
+            self.show_other_run();
+            // The reader may have left the story before changing the settings.
+            if self.lab.story().is_none_or(|story| story.state != StoryPhase::Left(true)) {
+                return;
+            }
         }
         // The answer to *Why?* was about another moment.
         self.explained_event.take_if(|_| matches!(command, Command::Play | Command::SeekTime(_)));
@@ -331,7 +352,9 @@ impl RunPage {
         let row = self.lab.read(Session::sentence)?;
         // Events of different runs can have the same number.
         let number = u64::from(self.view_version.epoch) << 32 | u64::from(row.event);
-        (!playing || row.mark.is_some()).then_some(Announcement { number, text: row.text })
+        // The playground announces its own sentences.
+        let is_news = row.mark.is_some() && self.playground().is_none();
+        (!playing || is_news).then_some(Announcement { number, text: row.text })
     }
 
     fn request_frame(&mut self, ctx: &Context<Self>) {
@@ -344,12 +367,14 @@ impl RunPage {
     fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
         self.frame = None;
         let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
+        let playground = self.playground().map(|(chunk, _)| chunk.follow);
         let FrameOutcome { mut redraw_panels, mut needs_frame } = self.frame_loop.run_frame(
             &self.lab,
             &self.playback_refs,
             self.view_version,
             ctx.props().view_options.reduced_motion,
             now,
+            || playground.is_some_and(|follow| follow(&self.lab, self.view_version.epoch)),
         );
         if self.pause_or_loop_at_end(played_from, ctx.props()) {
             (redraw_panels, needs_frame) = (true, true);
@@ -367,6 +392,7 @@ impl RunPage {
             self.view_version = self.lab.view_version(self.view_version.epoch);
             self.common.address_bar.schedule_update();
             self.deselect_arrived_message();
+            self.update_playground(ctx);
         }
         redraw_panels
     }

@@ -41,7 +41,11 @@ impl Page for RunPage {
         match session {
             Ok(session) => {
                 self.show_session(session);
-                if let Some(command) = self.lab.read(Session::opening_command) {
+                // A story still goes to its first step.
+                let waits = view_options.reduced_motion && view_options.autoplay != Some(true);
+                let command = self.lab.read(Session::opening_command);
+                if let Some(command) = command.filter(|it| !(waits && matches!(it, Command::Play)))
+                {
                     self.command(command);
                 }
                 true

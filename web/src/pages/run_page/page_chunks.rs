@@ -145,10 +145,11 @@ impl RunPage {
         }
     }
 
-    /// Whether there are panels beside the diagram. A story is read without them, and code is
-    /// written without them.
+    /// Whether there are panels beside the diagram. A story, a playground and the editor of code
+    /// have them only on request.
     pub(super) fn shows_panels(&self) -> bool {
-        self.details || !(self.lab.has_story() || self.lab.has_program())
+        let has_playground = self.own_run.extent.is_some();
+        self.details || !(has_playground || self.lab.has_story() || self.lab.has_program())
     }
 
     /// The story, and around it the editor if the nodes run a user's program.

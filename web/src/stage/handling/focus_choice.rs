@@ -1,13 +1,15 @@
-//! The choice between the pictures of a protocol that has several.
+//! The choice between the pictures of a protocol that has several: tabs above the stage, or a list
+//! where those have no space. The style sheet shows one of the two.
 
 use super::HandlingProps;
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Session, load_protocol, protocol_title};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlSelectElement;
+use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
 /// A button's face, under the browser's own list.
@@ -20,11 +22,7 @@ pub(super) fn view(props: &HandlingProps) -> Html {
     let onchange = Callback::from(move |event: Event| {
         if let Some(select) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
         {
-            lab.set_view(&select.value());
-            send.emit(UserAction::Redraw);
-            if !select.value().is_empty() {
-                spawn_local(load_figures(lab.clone(), send.clone()));
-            }
+            show(&lab, &send, &select.value());
         }
     });
     // A browser ignores `selected` of an option that the user has once chosen, so it is replaced.
@@ -42,6 +40,46 @@ pub(super) fn view(props: &HandlingProps) -> Html {
                 { for focuses.into_iter().map(option) }
             </select>
         </span>
+    }
+}
+
+/// A tab for each picture.
+pub(super) fn view_tabs(props: &HandlingProps) -> Html {
+    let (lab, send) = (&props.stage.lab, &props.stage.send);
+    let (focuses, shown) = lab.read(|session| (session.focuses(), session.focus().to_owned()));
+    if focuses.len() < 2 {
+        return Html::default();
+    }
+    let tab = |(id, name): (&'static str, String)| {
+        let (lab, send) = (lab.clone(), send.clone());
+        let onclick = move |_: MouseEvent| show(&lab, &send, id);
+        html! {
+            <button type="button" role="tab" aria-selected={(id == shown).to_string()}
+                tabindex={if id == shown { "0" } else { "-1" }} title={name.clone()} {onclick}>
+                <span>{ name }</span>
+            </button>
+        }
+    };
+    let onkeydown = |event: KeyboardEvent| {
+        let tab: Element = event.target_unchecked_into();
+        match event.key().as_str() {
+            "ArrowLeft" => focus(tab.previous_element_sibling()),
+            "ArrowRight" => focus(tab.next_element_sibling()),
+            _ => {}
+        }
+    };
+    html! {
+        <div class="view-tabs" role="tablist" aria-label={words::plain("page-focus")} {onkeydown}>
+            { for focuses.into_iter().map(tab) }
+        </div>
+    }
+}
+
+fn show(lab: &LabHandle, send: &Callback<UserAction>, id: &str) {
+    lab.set_view(id);
+    send.emit(UserAction::Redraw);
+    if !id.is_empty() {
+        spawn_local(load_figures(lab.clone(), send.clone()));
     }
 }
 

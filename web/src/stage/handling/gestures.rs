@@ -74,7 +74,8 @@ impl Handling {
 
     fn begin_press(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
         self.ignores_click = false;
-        if event.button() != 0 || closest(event, ".tools, .hint, .actions, .zoom-buttons").is_some()
+        if event.button() != 0
+            || closest(event, ".tools, .hint, .actions, .zoom-buttons, .view-tabs").is_some()
         {
             return;
         }

@@ -57,6 +57,7 @@ fn add_styles_and_texts() {
     ADDED.call_once(|| {
         // Without its styles all is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("handling.css"));
+        let _ = mount_page::add_styles(include_str!("view-tabs.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
     });
 }
@@ -147,6 +148,7 @@ impl Component for Handling {
             <>
                 { actions::view(stage, self.actions.clone()) }
                 { zoom::view_buttons(ctx, self.zoom) }
+                { focus_choice::view_tabs(ctx.props()) }
                 <p class="stroke-effect" hidden={effect.is_none()}>{ effect }</p>
                 { self.tooltip.view() }
                 <picture_text::PictureText lab={stage.lab.clone()}

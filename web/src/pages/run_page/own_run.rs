@@ -1,0 +1,49 @@
+//! When the page shows the playground, and how it is loaded.
+
+use super::{Msg, RunPage};
+use crate::base::view_options::ViewOptions;
+use crate::playground::{self, Extent, PlaygroundChunk};
+use crate::state::lab_handle::opened_runs;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// What the page knows about the playground.
+#[derive(Default)]
+pub(super) struct OwnRun {
+    /// How much of the playground the run needs, whether or not that is loaded yet.
+    pub(super) extent: Option<Extent>,
+    /// The number of the last run for which it was requested.
+    requested_for: u32,
+    /// The same for which it could not be loaded. That run has the panels instead.
+    pub(super) failed_for: u32,
+}
+
+impl RunPage {
+    /// Decides how much of the playground is shown, and loads it or brings it up to date.
+    pub(super) fn update_playground(&mut self, ctx: &Context<Self>) {
+        let run = opened_runs();
+        let extent = playground::extent(&self.lab, &ctx.props().view_options, self.place.is_some());
+        self.own_run.extent = extent.filter(|_| self.own_run.failed_for != run);
+        if let Some((chunk, _)) = self.playground() {
+            (chunk.follow)(&self.lab, self.view_version.epoch);
+        } else if extent.is_some() && self.own_run.requested_for != run {
+            self.own_run.requested_for = run;
+            let (lab, link) = (self.lab.clone(), ctx.link().clone());
+            spawn_local(async move {
+                let is_loaded = playground::load(&lab).await;
+                link.send_message(if is_loaded { Msg::PartLoaded } else { Msg::NoPlayground(run) });
+            });
+        }
+    }
+
+    /// The playground, if it is shown.
+    pub(super) fn playground(&self) -> Option<(&'static PlaygroundChunk, Extent)> {
+        playground::loaded(&self.lab).zip(self.own_run.extent)
+    }
+
+    pub(super) fn view_playground(&self, options: &ViewOptions) -> Html {
+        let Some((chunk, extent)) = self.playground() else { return Html::default() };
+        let (lab, send) = (&self.lab, &self.common.send);
+        (chunk.view)(&playground::Props { lab, extent, options, details: self.details, send })
+    }
+}

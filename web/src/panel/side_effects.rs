@@ -1,0 +1,28 @@
+//! Tells the user what else has changed together with a setting.
+
+use super::setting_field::unit;
+use crate::base::lab::{Scenario, Session};
+use crate::base::words;
+use faultline_lab::settings::{Setting, SettingRow, SettingUnit};
+
+/// A sentence for each knob that has given way in the changed scenario, except those that the user
+/// has in sight, and one about lost interventions. Of a rule that is now broken, the caution tells.
+pub(crate) fn describe(session: &Session, changed: &Scenario, in_sight: &[Setting]) -> Vec<String> {
+    let sentence = |row: SettingRow| {
+        let Setting::Knob(id) = row.setting else { return None };
+        let value = changed.config.get(id).copied().filter(|value| *value != row.value)?;
+        let (name, value) = match (session.setting_choice(row.setting), row.unit) {
+            (Some(choice), _) => (choice.name, choice.options.get(value as usize)?.clone()),
+            (None, SettingUnit::Switch) => {
+                (row.name, words::plain(if value == 0 { "setting-off" } else { "setting-on" }))
+            }
+            (None, _) => (row.name.clone(), words::with_unit(value.to_string(), unit(&row))),
+        };
+        Some(words::say("page-settings-moved", &[("name", name.into()), ("value", value.into())]))
+    };
+    let [knobs, _] = session.knob_settings();
+    let moved = knobs.into_iter().filter(|row| !in_sight.contains(&row.setting));
+    let lost = session.intervention_count().saturating_sub(changed.inputs.len());
+    let lost = (lost > 0).then(|| words::say("page-settings-removed", &[("count", lost.into())]));
+    moved.filter_map(sentence).chain(lost).collect()
+}

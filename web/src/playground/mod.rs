@@ -1,0 +1,93 @@
+//! The playground: what is going on in the reader's own run, and what to set, press and try.
+//!
+//! All of it is a chunk of the program. This file is the border: the first load calls nothing else.
+
+mod controls;
+mod following;
+mod goals;
+mod panel;
+mod sentences;
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Session, StoryPhase, load_protocol};
+use crate::base::view_options::ViewOptions;
+use crate::browser::chunk::chunk;
+use crate::state::lab_handle::LabHandle;
+use std::cell::Cell;
+use yew::prelude::*;
+
+thread_local! {
+    /// The protocol whose playground was loaded last.
+    static LOADED_FOR: Cell<&'static str> = const { Cell::new("") };
+}
+
+/// How much of the playground is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Extent {
+    /// All of it, in the place of the story.
+    Whole,
+    /// Only what is going on, because the reader still needs the story or the text around the run.
+    Sentences,
+}
+
+/// What the playground is given.
+pub(crate) struct Props<'a> {
+    pub(crate) lab: &'a LabHandle,
+    pub(crate) extent: Extent,
+    pub(crate) options: &'a ViewOptions,
+    /// Whether the panels with all settings and details are open.
+    pub(crate) details: bool,
+    pub(crate) send: &'a Callback<UserAction>,
+}
+
+/// The functions of the chunk.
+pub(crate) struct PlaygroundChunk {
+    prepare: fn(),
+    /// Reads the current moment of the run with this epoch. Returns whether the view has changed.
+    pub(crate) follow: fn(&LabHandle, u32) -> bool,
+    pub(crate) view: fn(&Props<'_>) -> Html,
+}
+
+static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
+    prepare: panel::add_styles_and_texts,
+    follow: following::follow,
+    view: panel::view,
+};
+
+chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::PlaygroundChunk);
+
+/// The protocol of the run, if it has a playground and the options allow that.
+pub(crate) fn offered(lab: &LabHandle, options: &ViewOptions) -> Option<&'static str> {
+    let is_of_library = !lab.has_program() && !lab.read(Session::is_recording);
+    (is_of_library && options.has_playground()).then(|| lab.read(Session::protocol))
+}
+
+/// How much of it the run needs now; `None` while the reader follows a story.
+pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -> Option<Extent> {
+    offered(lab, options)?;
+    let needs_story = match lab.story().map(|story| story.state) {
+        None => false,
+        Some(StoryPhase::Left(true)) => lab.read(Session::task).is_some(),
+        Some(StoryPhase::Left(false)) if !lab.read(Session::plays_through) => true,
+        Some(_) => return None,
+    };
+    Some(if needs_story || is_in_text { Extent::Sentences } else { Extent::Whole })
+}
+
+/// Loads the chunk, and the protocol's own, which has its sentences; `false` if that fails.
+pub(crate) async fn load(lab: &LabHandle) -> bool {
+    let protocol = lab.read(Session::protocol);
+    let is_loaded = playground_panel::load().await && load_protocol(protocol).await;
+    // Another protocol may have been opened meanwhile.
+    let is_wanted = is_loaded && protocol == lab.read(Session::protocol);
+    if let Some(chunk) = playground_panel::loaded().filter(|_| is_wanted) {
+        (chunk.prepare)();
+        LOADED_FOR.set(protocol);
+    }
+    is_loaded
+}
+
+/// The functions, if all is loaded that the playground of this run needs.
+pub(crate) fn loaded(lab: &LabHandle) -> Option<&'static PlaygroundChunk> {
+    playground_panel::loaded().filter(|_| LOADED_FOR.get() == lab.read(Session::protocol))
+}
