@@ -172,6 +172,7 @@ supervision-picture-orders-lost = { $count ->
     [one] 1 order lost
    *[other] { $count } orders lost
     }
+supervision-picture-stale-link = old address
 supervision-picture-start = Start
 supervision-picture-stop = Stop
 supervision-picture-reports = I have failed

@@ -1,6 +1,7 @@
-//! The pictures: the data on its way through the phases, one word of it, and the schedule.
+//! The pictures: the data in its phases, one word of it, the schedule, and the cluster.
 
 mod attempts;
+mod cluster;
 mod flow;
 mod schedule;
 mod word;
@@ -28,6 +29,8 @@ pub(super) enum View {
     Word,
     /// Which worker had which task when.
     Schedule,
+    /// The coordinator and its workers, with their tasks and messages.
+    Cluster,
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
@@ -41,6 +44,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
                 picture.density = Some(Density::Dense);
             }
             Figure::Tree(flow::tree(moment))
+        }
+        View::Cluster => {
+            picture.density = (config.workers <= MAGNIFIED_WORKERS_MAX).then_some(Density::Medium);
+            cluster::add(&mut picture, moment);
+            return picture;
         }
         View::Word => Figure::Tree(word::tree(moment)),
         View::Schedule => {

@@ -7,7 +7,7 @@ mod totals;
 
 use super::config::{BROKER, PRODUCER};
 use super::{BrokerRecord, ConsumerState, MessageQueue, Node, Payment, QueuedPayment};
-use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated};
+use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, log};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
@@ -41,6 +41,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let broker = &mut picture.cards[BROKER.index()];
     picture.figure_place = FigurePlace::Alone;
     picture.figure = Some(match moment.view::<View>() {
+        // A dead letter would be missing from the totals, so payments are shown by name instead.
+        View::Overview if moment.config.deliveries_max.is_some() => {
+            let paid = log(recorded(moment), |it| it.payment.number, |it| cell(it.payment, true));
+            let ledger = &mut picture.cards[moment.config.ledger().index()];
+            ledger.rows.push(Row::new(Phrase::default(), paid).on_disk());
+            return picture;
+        }
         View::Overview => {
             let queue = dots(core::iter::repeat(WAITING), record(moment).queue.len());
             broker.rows[0] = Row::new(Phrase::default(), queue).on_disk();

@@ -64,6 +64,13 @@ fn running_worker<'a>(moment: &Moment<'a>, actor: NodeId) -> Option<&'a Worker> 
     worker.life.is_running().then_some(worker)
 }
 
+/// The worker to which this one passes its orders, if it has an outdated address for it.
+pub(super) fn misaddressed(moment: &Moment<'_>, actor: NodeId) -> Option<NodeId> {
+    let address = running_worker(moment, actor)?.uses?;
+    let next = NodeId(actor.0 - 1);
+    (address < running_worker(moment, next)?.life.address).then_some(next)
+}
+
 fn supervisor<'a>(moment: &Moment<'a>, actor: NodeId) -> Option<&'a Supervisor> {
     if let Node::Supervisor(supervisor) = moment.memory(actor)? { Some(supervisor) } else { None }
 }

@@ -2,7 +2,7 @@
 //! supervisor has done about it points downwards.
 
 use super::{DECISIONS, FEW_WORKERS, Moment, RUNNING, commands, counter_row, failures_row};
-use super::{has_failed, running_worker, workers};
+use super::{has_failed, misaddressed, running_worker, workers};
 use crate::shared::declare::service_cards::cells;
 use crate::supervision::Order;
 use crate::supervision::config::{SUPERVISOR, TOP, supervisor_of};
@@ -32,6 +32,17 @@ pub(super) fn add_with_failures(picture: &mut Illustration, moment: &Moment<'_>)
         picture.cards[actor.index()].rows.push(failures_row(moment, actor));
     }
     add_tree(picture, moment, false);
+    let chain = workers(moment).into_iter().filter_map(|worker| order_link(moment, worker));
+    picture.traces.get_or_insert_default().extend(chain);
+}
+
+/// The link along which a running worker passes its orders on.
+fn order_link(moment: &Moment<'_>, worker: NodeId) -> Option<Trace> {
+    running_worker(moment, worker)?.uses?;
+    Some(match misaddressed(moment, worker) {
+        Some(next) => Trace::arrow(worker, next, Tint::Warning).saying(Phrase::new("stale-link")),
+        None => Trace::arrow(worker, NodeId(worker.0 - 1), Tint::Quiet),
+    })
 }
 
 fn add_tree(picture: &mut Illustration, moment: &Moment<'_>, is_root_aside: bool) {
