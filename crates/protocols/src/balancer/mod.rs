@@ -29,6 +29,7 @@ mod health_checks;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod worker;
@@ -44,6 +45,7 @@ pub use properties::CheckerState;
 
 use config::BALANCER;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -113,6 +115,10 @@ impl faultline_kernel::Protocol for LoadBalancing {
     }
 
     fn write((): &mut (), (): ()) {}
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
+    }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)

@@ -33,6 +33,7 @@ mod mining;
 mod node_state;
 mod payments;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -47,6 +48,7 @@ pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -98,6 +100,10 @@ impl faultline_kernel::Protocol for Blockchain {
 
     fn write(disk: &mut Disk, block: Block) {
         disk.blocks.insert(block);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -32,6 +32,7 @@ mod message;
 mod node_state;
 mod origin;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod writes;
@@ -46,6 +47,7 @@ pub use properties::CheckerState;
 
 use config::ORIGIN;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -124,6 +126,10 @@ impl faultline_kernel::Protocol for Caching {
 
     fn write(disk: &mut Disk, write: Disk) {
         disk.add(&write);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

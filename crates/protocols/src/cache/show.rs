@@ -56,6 +56,6 @@ fn cell(page: u32, version: u32, state: CellState) -> StripCell {
     StripCell { hue: version.into(), text: ShortText::format(format_args!("{page}")), state }
 }
 
-fn with_version(page: u32, version: u32) -> ShortText {
+pub(super) fn with_version(page: u32, version: u32) -> ShortText {
     ShortText::format(format_args!("{page}, version {version}"))
 }

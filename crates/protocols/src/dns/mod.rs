@@ -30,6 +30,7 @@ mod message;
 mod name_server;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod resolver;
 mod show;
@@ -46,6 +47,7 @@ pub use properties::CheckerState;
 pub use zone::{Address, DomainName, Zone};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -126,6 +128,10 @@ impl faultline_kernel::Protocol for NameService {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

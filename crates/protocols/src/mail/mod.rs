@@ -26,6 +26,7 @@ mod mailbox;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod queue;
 mod show;
@@ -39,6 +40,7 @@ pub use node_state::{ClientAnswer, Disk, Node, QueuedMail, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -86,6 +88,10 @@ impl faultline_kernel::Protocol for StoreAndForward {
 
     fn write(disk: &mut Disk, write: Disk) {
         disk.apply(write);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -1,1 +1,90 @@
 # The texts of the playground.
+
+mail-says-rule = { $delete_early ->
+        [0] A server keeps each email until the next one accepts it. It retries every { $retry }, and gives up after { $limit }.
+       *[other] Servers delete each email as soon as they have sent it, so one lost message loses the email.
+    }
+    .concept = electronic-mail
+mail-says-forwards = { $node } is passing { $bounce ->
+        [0] “{ $mail }”
+       *[other] the bounce of “{ $mail }”
+    } to { $next }, and keeps its own copy until it hears that it was accepted.
+    .concept = electronic-mail
+    .short = Keeps a copy until accepted
+mail-says-retries = { $node } has had no confirmation from { $next }, so it has sent { $bounce ->
+        [0] “{ $mail }”
+       *[other] the bounce of “{ $mail }”
+    } again.
+    .concept = retry
+    .short = No confirmation, so it retries
+mail-says-held = { $nodes } is { $fault ->
+        [down] down
+        [paused] paused
+        [one-way] cut off from { $peer } in one direction
+       *[cut] cut off from { $peer }
+    }, so { $peer } keeps { $bounce ->
+        [0] “{ $mail }”
+       *[other] the bounce of “{ $mail }”
+    } in its queue, and tries again every { $retry } until it succeeds or gives up.
+    .concept = retry
+    .short = The email waits here
+mail-says-stopped = { $nodes } is { $fault ->
+        [down] down
+       *[paused] paused
+    }, so it cannot accept or forward mail. { $count ->
+        [0] Its queue is empty, so no email is stuck there.
+        [one] One email waits in its queue until it is back.
+       *[other] { $count } emails wait in its queue until it is back.
+    }
+    .concept = partial-failure
+    .short = No mail gets through here
+mail-says-chain-is-cut = { $nodes } is { $fault ->
+        [down] down
+        [paused] paused
+        [one-way] cut off from { $peer } in one direction
+       *[cut] cut off from { $peer }
+    }, and there is no other route, so no handover between them can be confirmed. Senders can still give emails to their own server.
+    .concept = partition
+    .short = No other route
+mail-says-delivered = “{ $mail }” has reached the recipient’s inbox at { $node }, so no other server needs to keep it.
+    .concept = electronic-mail
+    .short = Delivered
+mail-says-recognised = “{ $mail }” reached { $node } more than once. It recognised the Message-ID, so it did not put the copy into the inbox.
+    .concept = idempotency
+    .short = Same ID: copy dropped
+mail-says-gave-up = { $node } had no confirmation from { $next } for { $waited }, so it gave up and is returning “{ $mail }” to its sender.
+    .concept = timeout
+    .short = Gave up after { $waited }
+mail-says-bounced = “{ $mail }” has bounced back to its sender at { $node }, because a server could not get it confirmed by the next one within { $limit }.
+    .concept = electronic-mail
+    .short = Returned to the sender
+mail-says-set-aside = { $next } did not confirm the bounce of “{ $mail }”, so { $node } set it aside. A bounce is never bounced, or it could travel for ever.
+    .concept = electronic-mail
+mail-says-delivered-twice = { $node } put the same email into the inbox twice. A second copy arrived, and the server did not check its Message-ID.
+    .concept = idempotency
+mail-says-deleted-early = { $node } deleted an email before the next server had stored it. At that moment no disk had a copy from which to send it again.
+    .concept = electronic-mail
+mail-says-accepted-early = A server confirmed an email before writing it to disk, so the previous server deleted the only stored copy.
+    .concept = crash-recovery
+mail-says-restarted = { $node } has restarted. It accepts mail again, and carries on with any emails in the queue on its disk.
+    .concept = crash-recovery
+    .short = Accepting mail again
+mail-says-reconnected = All servers can reach each other again, so any queued email can move on with the next attempt.
+    .concept = retry
+
+mail-control-retry_ms = Time between attempts
+mail-control-give_up_ms = Time until a bounce
+mail-control-ignore_ids = Ignore Message-IDs
+
+mail-button-send = Send Ben an email
+mail-button-reply = Send Ann an email
+
+mail-goal-sender-offline = Deliver an email to Ben while Ann’s server is down
+    .hint = Send an email, and crash Ann’s server once the relay has it.
+    .shows = Each server takes over responsibility, so sender and recipient never have to be online together.
+mail-goal-bounce = Make an email bounce
+    .hint = Crash Ben’s server, send him an email, and wait.
+    .shows = A server that gives up tells the sender, so that the email does not vanish silently.
+mail-goal-duplicate = Get the same email into an inbox twice
+    .hint = Ignore Message-IDs, and set the time between attempts to 15 ms.
+    .shows = Retries create copies, and only the receiver can filter them out.

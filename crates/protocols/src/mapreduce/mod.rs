@@ -29,6 +29,7 @@ mod map_task;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod reduce_task;
 mod show;
@@ -47,6 +48,7 @@ pub use worker::{TaskPhase, Worker, WorkerTask};
 
 use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -123,6 +125,10 @@ impl faultline_kernel::Protocol for MapReduce {
 
     fn write((): &mut (), write: Infallible) {
         match write {}
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -34,6 +34,7 @@ mod logical_clock;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod ricart_agrawala;
 mod show;
@@ -49,6 +50,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -130,6 +132,10 @@ impl faultline_kernel::Protocol for Mutex {
 
     fn write(disk: &mut Disk, write: Disk) {
         *disk = write;
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -32,6 +32,7 @@ mod message;
 mod node_state;
 mod ordering;
 mod picture;
+mod playground;
 mod properties;
 mod publisher;
 mod show;
@@ -52,6 +53,7 @@ pub use subscriber::Subscriber;
 pub use topic::{Filter, Topic};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -140,6 +142,10 @@ impl faultline_kernel::Protocol for PubSub {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.apply(write);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

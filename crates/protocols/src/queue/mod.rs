@@ -39,6 +39,7 @@ mod message;
 mod node_state;
 mod producer;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 #[cfg(test)]
@@ -54,6 +55,7 @@ pub use producer::Producer;
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, ProtocolRequest,
     RequestId, StripCell,
@@ -137,6 +139,10 @@ impl faultline_kernel::Protocol for MessageQueue {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.apply(write);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

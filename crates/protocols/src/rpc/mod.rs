@@ -28,6 +28,7 @@ mod config;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod server;
 mod show;
@@ -42,6 +43,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -102,6 +104,10 @@ impl faultline_kernel::Protocol for RemoteCalls {
 
     fn write(disk: &mut Disk, payment: Payment) {
         disk.add(payment);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -1,1 +1,78 @@
 # The texts of the playground.
+
+rpc-says-rule = { $keys ->
+        [0] Idempotency keys are off, so the bank cannot tell a repeated call from a new one.
+       *[other] Every call carries an idempotency key, and the bank does not pay again for a key that it remembers.
+    }
+    .concept = idempotency
+rpc-says-waits = { $node } has called the bank to pay for order { $order } and is waiting for the reply. Its timeout is { $timeout }.
+    .concept = remote-procedure-call
+    .short = Waiting for the reply
+rpc-says-retries = { $node } got no confirmation of order { $order } before its timeout of { $timeout }, so it has called again. It cannot tell whether the call was lost, the reply was lost, or the bank is slow.
+    .concept = retry
+    .short = Timed out, so it calls again
+rpc-says-backs-off = { $node } has no confirmation of order { $order }, so it has called again. With back-off, its pauses between attempts tend to grow, which takes load off the bank.
+    .concept = retry
+    .short = Pausing between retries
+rpc-says-never-retries = { $node } is waiting for the reply about order { $order }. Retries are switched off, so if a message is lost, it waits for ever.
+    .concept = retry
+rpc-says-confirmed = The bank’s reply has reached { $node }, so it has told its client that order { $order } is paid.
+    .concept = remote-procedure-call
+    .short = Order { $order } is confirmed
+rpc-says-no-server = { $nodes } is { $fault ->
+        [down] down
+        [paused] paused
+        [one-way] cut off from { $peer } in one direction
+       *[cut] cut off from { $peer }
+    }, so new calls from { $peer } get no reply. To a caller, a crash, a broken link and a slow server all look the same.
+    .concept = partial-failure
+    .short = Calls get no reply
+rpc-says-caller-stopped = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } { $fault ->
+        [down] down
+       *[paused] paused
+    }, so clients get no answer there. A call that was already sent may still be paid, although nobody is told.
+    .concept = partial-failure
+    .short = Its clients get no answer
+rpc-says-paid-twice = { $node } has paid for order { $order } more than once. The same call reached it again, and without an idempotency key it looked like a new one.
+    .concept = idempotency
+    .short = Order { $order } was paid again
+rpc-says-key-failed = { $node } paid twice for order { $place }, because it did not know the key of the repeated call. A key must stay the same in every attempt, and must survive a crash.
+    .concept = idempotency
+rpc-says-recognised = The call for order { $order } reached { $node } again. It recognised the idempotency key, so the copy caused no extra payment.
+    .concept = idempotency
+    .short = Same key: no extra payment
+rpc-says-gave-up = { $node } gave up on order { $order } when its deadline passed. It does not know whether the order was paid.
+    .concept = timeout
+    .short = Paid or not? Unknown
+rpc-says-refused = { $node } refused the call for order { $order } because its queue was full.
+    .concept = scalability
+rpc-says-backlog = Calls have piled up at { $node }, which needs { $work } for each. The longer they wait, the more likely their callers are to time out.
+    .concept = retry
+    .short = Calls are piling up
+rpc-says-server-restarted = { $node } has restarted and takes calls again. It knows only the payments on its disk, so any call that it missed has to be repeated.
+    .concept = crash-recovery
+    .short = Taking calls again
+rpc-says-caller-restarted = { $node } has restarted. It kept its open calls only in memory, so it does not retry any order from before the crash.
+    .concept = crash-recovery
+    .short = Earlier calls are forgotten
+rpc-says-reconnected = All nodes can reach each other again, so calls and replies can get through.
+    .concept = partition
+
+rpc-control-timeout_ms = Timeout before a retry
+rpc-control-keys = Idempotency keys
+rpc-control-back_off = Exponential back-off
+
+rpc-button-pay = Pay for an order
+
+rpc-goal-retry = Make the shop repeat a call
+    .hint = Crash the bank, then pay for an order.
+    .shows = A missing reply does not tell the caller what went wrong, so it can only retry or give up.
+rpc-goal-pay-twice = Get one order paid twice
+    .hint = Set the timeout to 25 ms, which is less than a call takes.
+    .shows = The first call had worked, and only its reply was missing. A retry can repeat the effect of a call.
+rpc-goal-recognise = Make a repeated call harmless
+    .hint = Keep the short timeout, and switch on idempotency keys.
+    .shows = Retries make a call happen at least once, and the key makes it happen at most once.

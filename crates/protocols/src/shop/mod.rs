@@ -27,6 +27,7 @@ mod message;
 mod node_state;
 mod orders;
 mod picture;
+mod playground;
 mod properties;
 mod services;
 mod show;
@@ -42,6 +43,7 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -121,6 +123,10 @@ impl faultline_kernel::Protocol for Shop {
 
     fn write(disk: &mut Disk, write: DiskWrite) {
         disk.write(write);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

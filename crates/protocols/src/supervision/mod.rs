@@ -34,6 +34,7 @@ mod lifecycle;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod supervisor;
@@ -49,6 +50,7 @@ pub use supervisor::{Child, ChildState, Supervisor};
 pub use worker::Worker;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -124,6 +126,10 @@ impl faultline_kernel::Protocol for Supervision {
 
     fn write(disk: &mut Disk, start: Start) {
         disk.apply(start);
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

@@ -11,5 +11,6 @@ pub(crate) mod past_messages;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
 pub(crate) mod service_lanes;
+pub(crate) mod service_sentences;
 pub(crate) mod state_bars;
 pub(crate) mod traitors;
