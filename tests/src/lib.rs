@@ -14,6 +14,8 @@ mod nightly;
 mod library;
 #[cfg(test)]
 mod engine;
+#[cfg(test)]
+mod explore;
 #[cfg(all(test, not(feature = "selection")))]
 mod protocols;
 #[cfg(all(test, not(feature = "selection")))]

@@ -78,6 +78,23 @@ fn wrong_arguments_are_refused() {
 }
 
 #[test]
+fn wrong_arguments_of_explore_are_refused() {
+    refused(&["explore", "raft/figure-9"], "there are raft/figure-8");
+    refused(&["explore", "raft", "--puzzle"], "faultline explore needs a question");
+    for (option, why) in [
+        ("--set=crashes", "is not of the form crashes=1"),
+        ("--set=crashes=256", "256 is out of range"),
+        ("--set=crash=1", "there is no bound “crash”"),
+        ("--set=delays=1", "delays needs --order sent"),
+        ("--break=vote", "there is no rule “vote”"),
+        ("--order=random", "is not any or sent"),
+        ("--memory=0", "0 is out of range"),
+    ] {
+        refused(&["explore", "raft/two-leaders", option], why);
+    }
+}
+
+#[test]
 fn wrong_arguments_of_draw_linearize_and_link_are_refused() {
     refused(&["draw"], "faultline draw needs a scenario");
     refused(&["draw", "raft"], "the moment is missing");

@@ -150,3 +150,20 @@ impl Search {
         say(id, &arguments)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_violation_that_the_simulator_does_not_reproduce_is_not_reported() {
+        let mut question = crate::explore::questions("raft").remove(0);
+        question.switch_off("forget_vote").expect("it is offered");
+        let mut search = Search::start(&question, usize::MAX).expect("it starts");
+        search.start.config.remove("forget_vote");
+        while search.work(1_000) {}
+        let outcome = search.outcome().expect("it has ended");
+        assert_eq!((outcome.answer, &outcome.counter_example), (Answer::Undecided, &None));
+        assert!(outcome.sentence.contains("could not reproduce"), "{}", outcome.sentence);
+    }
+}

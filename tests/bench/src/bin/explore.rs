@@ -39,7 +39,7 @@ fn measure<P: Protocol>(id: &str, adjust: fn(Question) -> Question) {
     seconds.sort_by(f64::total_cmp);
     let median = seconds[RUNS / 2];
     let line = json!({
-        "bench": "explore", "question": format!("{}/{id}", P::INFO.id),
+        "measure": "explore", "question": format!("{}/{id}", P::INFO.id),
         "states": states, "generated": generated, "cpu_s": median,
         "generated_per_s": (generated as f64 / median).round(),
         "states_per_s": (states as f64 / median).round(),
