@@ -122,8 +122,11 @@ fn followed(moment: &Moment<'_>) -> Option<NodeId> {
     moment.subject.first_of(&running).or(running.first().copied())
 }
 
+/// What a general knows of the newest order. An older one would look like his answer to it.
 fn known<'a>(moment: &Moment<'a>, general: NodeId) -> Option<&'a KnownOrder> {
-    moment.memory(general)?.known_order.as_ref()
+    let all = moment.nodes().filter_map(|(_, node, _)| node?.known_order.as_ref());
+    let newest = all.map(|known| known.began_at).max()?;
+    moment.memory(general)?.known_order.as_ref().filter(|known| known.began_at == newest)
 }
 
 /// The order that has come to a general along a path.

@@ -64,7 +64,8 @@ fn participant(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk
     let sign = SIGNS.get(member.rank as usize).copied().unwrap_or(Sign::SERVER);
     let mut card = Card::new(sign, Some(numbered("company")));
     let record = node.map_or(disk, |node| &node.record);
-    let place = match record.state {
+    let state = current_state(moment, record);
+    let place = match state {
         TransactionState::Prepared | TransactionState::PreCommitted => word("held", Tint::Warning),
         TransactionState::Committed => word("booked", Tint::Good),
         _ if record.booked >= moment.config.places => word("sold-out", Tint::Plain),
@@ -73,17 +74,24 @@ fn participant(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk
     let row = Row::new(numbered("place"), place);
     card.rows.push(if record.state == disk.state { row.on_disk() } else { row });
     let Some(node) = node else { return card };
-    let at_rest = (record.state == TransactionState::Working).then_some("has-not-voted");
+    let at_rest = (state == TransactionState::Working).then_some("has-not-voted");
     card.status = status(node).or(at_rest).map(Phrase::new);
-    card.tint = match record.state {
+    card.tint = match state {
+        _ if state != record.state => Some(Tint::Plain),
         TransactionState::Aborted => Some(ABORT),
         TransactionState::PreCommitted => Some(ALL_YES),
         TransactionState::Working | TransactionState::Prepared | TransactionState::Committed => {
             None
         }
     };
-    card.is_filled = node.blocked || record.state.outcome().is_some();
+    card.is_filled = node.blocked || state.outcome().is_some();
     card
+}
+
+/// The outcome of an earlier trip is left out, because it would look like that of the current one.
+pub(super) fn current_state(moment: &Moment<'_>, record: &Disk) -> TransactionState {
+    let is_earlier = record.transaction < moment.storages[COORDINATOR.index()].disk.transaction;
+    if is_earlier && !record.state.is_in_doubt() { TransactionState::Working } else { record.state }
 }
 
 fn acceptor(member: &NodeSpec) -> Card {

@@ -76,7 +76,8 @@ fn graph(moment: &Moment<'_>) -> Illustration {
 /// It is an arrow once the coordinator's Commit has come that way.
 fn link(moment: &Moment<'_>, participant: NodeId) -> Trace {
     let commits = arrived(moment.past, &INFO, participant, "commit");
-    let has_booked = moment.storages[participant.index()].disk.state.outcome() == Some(true);
+    let disk = &moment.storages[participant.index()].disk;
+    let has_booked = cards::current_state(moment, disk).outcome() == Some(true);
     match has_booked && commits.iter().any(|commit| commit.from == COORDINATOR) {
         true => Trace::arrow(COORDINATOR, participant, Tint::Good),
         false => Trace::line(participant, COORDINATOR),

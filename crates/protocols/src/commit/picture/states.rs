@@ -35,10 +35,20 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         Lanes::new([COORDINATOR].into_iter().chain(moment.config.participants()).collect());
     lanes.messages = LaneMessages::None;
     let mut changes = Vec::new();
-    for Noted { time, node, kind, .. } in latest_states(moment.notes(CHANGES)) {
+    // The companies whose bars show an outcome, which ends when the next trip begins.
+    let mut finished: Vec<NodeId> = Vec::new();
+    let notes = moment.notes(&[CHANGES, &[note::BEGINS]].concat());
+    for Noted { time, node, kind, .. } in latest_states(notes) {
         let decision = |id, tint| LaneEvent::new(node, time, Some(Phrase::new(id)), tint);
         match kind {
-            _ if node != COORDINATOR => changes.push((time, node, Some(state(kind)))),
+            _ if node != COORDINATOR => {
+                finished.retain(|company| *company != node);
+                finished.extend(
+                    [note::COMMITS, note::ABORTS, note::VOTES_NO].contains(&kind).then_some(node),
+                );
+                changes.push((time, node, Some(state(kind))));
+            }
+            note::BEGINS => changes.extend(finished.drain(..).map(|company| (time, company, None))),
             note::COMMITS => lanes.events.push(decision("decides-commit", Tint::Good)),
             note::ABORTS => lanes.events.push(decision("decides-abort", ABORT)),
             _ => {}

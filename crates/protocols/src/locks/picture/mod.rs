@@ -1,6 +1,7 @@
 //! The views: lanes with the leases, their holders, and what these do at the store.
 
 mod cards;
+mod graph;
 mod rulers;
 mod service_lane;
 mod store_lane;
@@ -37,6 +38,8 @@ pub(super) enum View {
     Leases,
     /// One lease as two rulers, each by the clock of the node that counts it.
     Clocks,
+    /// The workers between the lock service and the store, with what each holds now.
+    Nodes,
 }
 
 /// How lanes speak of the lock.
@@ -52,6 +55,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = cards::cards(moment);
     let lanes = match moment.view::<View>() {
+        View::Nodes => return graph::picture(moment, picture),
         _ if moment.config.compare_and_set => without_lock(moment, &notes),
         View::Tokens => tokens(moment, &notes),
         View::Writes => writes(moment, &notes),
