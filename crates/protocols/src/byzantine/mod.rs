@@ -29,6 +29,7 @@ mod message;
 mod node_state;
 mod oral_messages;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod signed_messages;
@@ -43,6 +44,7 @@ pub use properties::CheckerState;
 
 use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -91,6 +93,10 @@ impl faultline_kernel::Protocol for Byzantine {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {

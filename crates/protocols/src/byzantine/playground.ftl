@@ -1,1 +1,102 @@
 # The texts of the playground.
+
+byzantine-says-disobeyed = A loyal lieutenant did not follow the order of a loyal commander. He could not tell which reports to trust, and the false or missing ones tipped his decision.
+    .concept = byzantine-fault
+byzantine-says-disagreed = { $node } and { $other } are both loyal, yet one attacked and the other did not, because they had not received the same reports.
+    .concept = byzantine-fault
+byzantine-says-busy = The commander refused to give the order, because messages about an earlier one might still have been on their way. Try again in a moment.
+    .short = Too soon for a new order
+    .concept = system-models
+byzantine-says-not-commander = { $node } turned the request away, because only the commander gives orders.
+    .concept = byzantine-fault
+byzantine-says-ordered = The commander has given the order to { $order }. { $m ->
+        [0] The lieutenants do not compare what they were told.
+       *[other] The lieutenants cannot know whether he is loyal, so they tell each other what he said before they decide.
+    }
+    .concept = byzantine-fault
+byzantine-says-traitor-orders = The commander is a traitor, so he may give each lieutenant a different order, or none. { $m ->
+        [0] The lieutenants do not compare what they were told.
+       *[other] They tell each other what he said before they decide.
+    }
+    .short = Says whatever he likes
+    .concept = byzantine-fault
+byzantine-says-never-heard = No message about the last order has reached { $node }, so he does not even know that there was anything to decide.
+    .short = Never heard of the last order
+    .concept = system-models
+byzantine-says-agreed = { $nodes }, who are loyal, made the same decision about the last order: to { $order }.
+    .concept = consensus
+byzantine-says-agreed-despite-commander = Although the commander is a traitor, { $nodes } made the same decision: to { $order }.
+    .concept = consensus
+byzantine-says-majority-attacks = { $node } decided to attack because { $of ->
+        [one] his only report
+       *[other] { $votes } of his { $of } reports
+    } said so, which is a majority.
+    .concept = quorum
+byzantine-says-no-majority = { $node } decided to retreat because attack had no majority among his reports: { $votes } of { $of }. A missing report counts as retreat.
+    .concept = quorum
+byzantine-says-one-signed-order = { $node } decided to { $order }, because that was the only signed order that he had accepted.
+    .concept = security
+byzantine-says-no-signed-order = { $node } had no validly signed order, so he fell back on retreating.
+    .concept = security
+byzantine-says-two-signed-orders = { $node } saw the commander's signature on two different orders, so he took him for a traitor and retreated.
+    .concept = security
+byzantine-says-trusts = { $node } decided to { $order } without looking at what the other lieutenants reported.
+    .concept = byzantine-fault
+byzantine-says-forgery = { $from } passed on a forged order to { $order }. { $node } saw that a signature on it was not valid, and ignored it.
+    .concept = security
+byzantine-says-restarted = { $node } is back. Generals write nothing down, so he has forgotten all that he heard before the crash.
+    .short = Forgot all earlier orders
+    .concept = crash-recovery
+byzantine-says-commander-stopped = With the commander out of action, no new order can be given. The lieutenants do not need him to decide on one that he has already sent.
+    .short = No new orders
+    .concept = byzantine-fault
+byzantine-says-lieutenant-stopped = With { $nodes } out of action, no reports come from there. The others count a missing report as retreat, so silence can do as much harm as a lie.
+    .short = Silence counts as retreat
+    .concept = byzantine-fault
+byzantine-says-signer-stopped = With { $nodes } out of action, no orders are passed on from there. With signatures, though, one valid copy of an order is all that a lieutenant needs.
+    .short = Passes nothing on
+    .concept = security
+byzantine-says-cut-off = { $node } has lost contact with { $away }. The algorithm assumes that every message arrives in time, so it no longer guarantees agreement on a new order.
+    .short = Messages do not get through
+    .concept = system-models
+byzantine-says-all-loyal = All { $generals } generals are loyal, but none of them can be sure of that.
+    .concept = byzantine-fault
+byzantine-says-check-is-off = The lieutenants have been told to skip one of their checks, so even a single traitor may be able to mislead them.
+    .concept = byzantine-fault
+byzantine-says-signatures-suffice = Orders are signed, so a traitor can withhold a loyal commander's order, but cannot change it without being noticed.
+    .concept = security
+byzantine-says-enough-generals = Among { $generals } generals, the loyal ones can outvote { $faulty ->
+        [one] one traitor or silent general
+       *[other] { $faulty } traitors or silent generals
+    }, as long as their own messages arrive in time.
+    .concept = byzantine-fault
+byzantine-says-too-few-generals = Without signatures, { $generals } generals are too few to be sure of outvoting { $faulty ->
+        [one] one who lies or stays
+       *[other] { $faulty } who lie or stay
+    } silent.
+    .concept = byzantine-fault
+byzantine-says-too-few-rounds = { $faulty ->
+        [one] One general is
+       *[other] { $faulty } generals are
+    } now disloyal or silent, but the algorithm is set up to tolerate { $m ->
+        [0] none
+       *[other] only { $m }
+    }, so agreement is not guaranteed.
+    .concept = byzantine-fault
+
+byzantine-control-generals = Generals
+byzantine-control-traitor = Traitor (0: none, 1: the commander)
+byzantine-control-signed = Orders are signed
+
+byzantine-button-attack = Order an attack
+byzantine-button-retreat = Order a retreat
+
+byzantine-goal-traitor-commands = Reach agreement under a commander who is a traitor
+    .hint = Make general 1 the traitor, and give an order.
+    .shows = After comparing what they were told, all loyal lieutenants have the same reports, so they reach the same decision.
+byzantine-goal-defeat = Make a loyal lieutenant do the wrong thing
+    .hint = Use only three generals without signatures, and order attacks until the traitor lies.
+    .shows = With three generals, a lieutenant cannot tell whether the commander or the other lieutenant is lying. One traitor requires four generals.
+byzantine-goal-expose-forgery = Catch the traitor forging an order
+    .hint = Switch signatures on, make a lieutenant the traitor, and give a few orders.
+    .shows = A signature lets a lieutenant check a report by himself, so he no longer needs a loyal majority.

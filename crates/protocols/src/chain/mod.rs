@@ -28,6 +28,7 @@ mod config;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod reads;
 mod show;
@@ -53,6 +54,7 @@ use crate::shared::kv::kv_store::Command;
 use crate::shared::replication::replica_group::{GroupNotes, GroupProperties, ReplicaGroup};
 use crate::shared::replication::view_service;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 use protocol_info::{note, property};
 
@@ -178,6 +180,10 @@ impl faultline_kernel::Protocol for Chain {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -38,6 +38,7 @@ mod message;
 mod node_state;
 mod participant;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod takeover;
@@ -52,6 +53,7 @@ pub use node_state::{ClientAnswer, InDoubtReport, Node, Request, Timer, Waiting}
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -151,6 +153,10 @@ impl faultline_kernel::Protocol for Commit {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

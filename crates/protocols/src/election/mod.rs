@@ -26,6 +26,7 @@ mod config;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod ring;
 mod show;
@@ -36,6 +37,7 @@ pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
 };
@@ -176,6 +178,10 @@ impl faultline_kernel::Protocol for Election {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, _: &Disk, member: &NodeSpec) -> NodeView {

@@ -1,1 +1,76 @@
 # The texts of the playground.
+
+election-says-no-agreement = The servers failed to settle on one leader, although they had enough time. A server whose own leader answers has no reason to look for another.
+    .concept = leader-election
+election-says-wrong-leader = The servers settled on a leader although { $other } was running and has a higher number.
+    .concept = leader-election
+election-says-rivals = { $nodes } each think that they lead. Winning takes no majority here, and a leader never checks for rivals, so only an election that reaches them all can end this.
+    .short = Not the only leader
+    .concept = partition
+election-says-knows-leader = { $node } answered at once, without an election, because it regards { $leader } as the leader.
+    .short = Already knows a leader
+    .concept = leader-election
+election-says-restarted = { $node } called an election as soon as it restarted, because it had forgotten the leader and its own number might be the highest.
+    .short = Called an election
+    .concept = leader-election
+election-says-unnoticed = { $node } still follows { $leader }, although they have lost contact. It checks on its leader only every { $watch }, and calls an election when a check goes unanswered.
+    .short = Has not noticed yet
+    .concept = failure-detector
+election-says-missed-leader = { $node } got no answer from its leader, { $leader }, so it assumed a crash and called an election.
+    .short = Noticed the silence first
+    .concept = failure-detector
+election-says-ring-election = An election is going around the ring. Each server passes on higher numbers than its own and stops lower ones, so only the highest can get all the way around.
+    .concept = leader-election
+election-says-ring-passes-all = An election is going around the ring. The servers pass on even lower numbers, so every candidate can get its own number back.
+    .concept = leader-election
+election-says-bully-election = An election is under way. Each candidate asks all servers with higher numbers, and takes the lead if none of them answers within { $answer }.
+    .concept = leader-election
+election-says-announcing = An election has been won, but not every server that is waiting for a result has heard of it yet.
+    .concept = leader-election
+election-says-skipped = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } out of action, and nobody regards { $nodes ->
+        [one] it
+       *[other] any of them
+    } as the leader. An election skips such a server after waiting { $answer } for it.
+    .short = Elections skip this server
+    .concept = timeout
+election-says-silent = { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } out of action, and nobody regards { $nodes ->
+        [one] it
+       *[other] any of them
+    } as the leader. A server that does not answer cannot keep a lower one from winning.
+    .short = Cannot win an election
+    .concept = timeout
+election-says-won-ring = { $node } leads because its own number came back to it: no server that it reached on the way around the ring stopped it.
+    .concept = leader-election
+election-says-won-as-highest = { $node } leads because it has the highest number of all, so it did not have to ask anyone.
+    .concept = leader-election
+election-says-won-by-silence = { $node } leads because no server with a higher number answered it within { $answer }.
+    .concept = leader-election
+election-says-won-without-asking = { $node } declared itself the leader without asking the servers with higher numbers.
+    .concept = leader-election
+election-says-checks = Every { $watch }, each follower checks that its leader still answers. A server without a leader calls an election.
+    .concept = heartbeat
+
+election-control-algorithm = Algorithm
+election-control-servers = Servers
+election-control-order = Order of the numbers
+election-control-answer_ms = Time to wait for an answer
+
+election-button-ask = Ask { $node } for a leader
+election-button-crash = Crash the leader
+election-button-restart = Restart { $node }
+
+election-goal-new-leader = Get another server elected
+    .hint = Crash the leader, and wait until a follower notices.
+    .shows = The highest number among the servers that still answer wins, no matter which of them calls the election.
+election-goal-comeback = Let the first leader win its place back
+    .hint = Restart it after another server has been elected.
+    .shows = The highest server takes over whenever it returns, even if the current leader is working well.
+election-goal-two-leaders = Get a leader on each side of a cut
+    .hint = Cut off the leader instead of crashing it, and wait.
+    .shows = These algorithms treat silence as a crash. Raft and Paxos require a majority, so only one side of a cut can elect a leader.

@@ -35,6 +35,7 @@ mod message;
 mod node_state;
 mod pick_value;
 mod picture;
+mod playground;
 mod properties;
 mod request;
 mod role_assignment;
@@ -55,6 +56,7 @@ pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -126,6 +128,10 @@ impl faultline_kernel::Protocol for FastPaxos {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

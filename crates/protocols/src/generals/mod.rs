@@ -25,6 +25,7 @@ mod exchange;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 
@@ -34,6 +35,7 @@ pub use properties::CheckerState;
 
 use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -82,6 +84,10 @@ impl faultline_kernel::Protocol for Generals {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {

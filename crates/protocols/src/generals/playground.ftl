@@ -1,1 +1,76 @@
 # The texts of the playground.
+
+generals-says-alone = One general has attacked alone. He had received every message that he was waiting for, and had no way to tell that the other would not come.
+    .concept = two-generals
+generals-says-busy = { $node } made no new plan, because the time of the attack that he has already planned has not come yet.
+    .short = One plan at a time
+    .concept = two-generals
+generals-says-not-first = { $node } turned the request away, because only the other general makes plans.
+    .concept = two-generals
+generals-says-restarted = { $node } is back. The generals write nothing down, so he has forgotten any plan that he knew before the crash.
+    .short = Forgot any earlier plan
+    .concept = crash-recovery
+generals-says-stopped = { $nodes } is out of action, and can neither answer nor attack. To the other general, that looks exactly as if the messengers had been captured.
+    .short = Can neither answer nor attack
+    .concept = partial-failure
+generals-says-valley-closed = No messenger gets through in either direction, so no new plan or confirmation can arrive. Each general has to act on what he already knows.
+    .short = No messenger gets through
+    .concept = unreliable-network
+generals-says-one-way = Every messenger from { $node } to { $other } is captured, and { $node } has no way to see that.
+    .short = His messengers are captured
+    .concept = unreliable-network
+generals-says-both-attacked = Both generals carried out the last attack, because every message that they were waiting for arrived in time.
+    .concept = two-generals
+generals-says-unaware = { $node } does not know of the latest plan, and cannot join an attack that he does not know about.
+    .concept = two-generals
+generals-says-unsure = { $node } knows the plan, but will attack only if he has received { $wanted ->
+        [one] a confirmation
+       *[other] { $wanted } confirmations
+    } by the agreed time.
+    .short = Waiting for a confirmation
+    .concept = two-generals
+generals-says-ready = { $node } will attack at the agreed time, because he { $wanted ->
+        [0] knows the plan and needs no confirmation
+        [one] has the confirmation that he wanted
+       *[other] has the { $wanted } confirmations that he wanted
+    }.
+    .concept = two-generals
+generals-says-attacked = { $node } attacked, because he { $wanted ->
+        [0] knew the plan and needed no confirmation
+        [one] had the confirmation that he wanted
+       *[other] had the { $wanted } confirmations that he wanted
+    }.
+    .concept = two-generals
+generals-says-stayed = { $node } stayed in his camp, because he had not received { $wanted ->
+        [one] the confirmation
+       *[other] all { $wanted } confirmations
+    } that he wanted in time.
+    .short = A confirmation was missing
+    .concept = two-generals
+generals-says-risk = Any messenger may be captured. { $messengers ->
+        [one] Each message has only one, so a single capture ends the exchange.
+       *[other] A message is lost only if all { $messengers } of its messengers are, which is less likely but still possible.
+    }
+    .concept = unreliable-network
+generals-says-last-message = A joint attack takes { $count ->
+        [one] one message. Its sender
+       *[other] { $count } messages in a row. The general who sends the last one
+    } has to attack without knowing whether it arrived.
+    .concept = two-generals
+
+generals-control-loss = Messengers captured
+generals-control-messengers = Messengers for each message
+generals-control-first_wants = Confirmations the first general wants
+generals-control-second_wants = Confirmations the second general wants
+
+generals-button-plan = Plan an attack
+
+generals-goal-alone = Make one general attack alone
+    .hint = Plan an attack, and cut the generals apart while the confirmation is on its way back. Pausing the run helps.
+    .shows = The sender of the last message acts the same whether or not it arrives, but its receiver does not.
+generals-goal-alone-despite-confirmations = Do it again when both want a confirmation
+    .hint = Let each general want one confirmation, and cut them apart while the third message is on its way.
+    .shows = Another confirmation only moves the risk to the new last message. No number of them is enough.
+generals-goal-beat-the-odds = Attack together while messengers are being captured
+    .hint = Let half of the messengers be captured, and send ten with each message.
+    .shows = Sending more copies makes a failure as unlikely as you like, but never impossible.

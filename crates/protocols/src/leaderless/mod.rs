@@ -36,6 +36,7 @@ mod hinted_handoff;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod replica;
 mod show;
@@ -53,6 +54,7 @@ pub use versions::{Stamp, Version, Versions};
 
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -123,6 +125,10 @@ impl faultline_kernel::Protocol for Leaderless {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

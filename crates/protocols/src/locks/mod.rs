@@ -25,6 +25,7 @@ mod lock_service;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod store;
@@ -41,6 +42,7 @@ pub use store::StoreRecord;
 pub use worker::{Lease, TaskPhase, WorkerTask};
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
 
 /// The protocol.
@@ -128,6 +130,10 @@ impl faultline_kernel::Protocol for Locks {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

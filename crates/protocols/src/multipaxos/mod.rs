@@ -43,6 +43,7 @@ mod log;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod prepare;
 mod properties;
 mod propose;
@@ -69,6 +70,7 @@ pub use properties::CheckerState;
 use crate::shared::kv::kv_requests;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -139,6 +141,10 @@ impl faultline_kernel::Protocol for MultiPaxos {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

@@ -42,6 +42,7 @@ mod request;
 mod retry;
 mod role_assignment;
 mod picture;
+mod playground;
 mod show;
 #[cfg(test)]
 mod test_helpers;
@@ -58,6 +59,7 @@ pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -128,6 +130,10 @@ impl faultline_kernel::Protocol for Paxos {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -31,6 +31,7 @@ mod config;
 mod message;
 mod node_state;
 mod picture;
+mod playground;
 mod properties;
 mod show;
 mod traitor;
@@ -46,6 +47,7 @@ pub use properties::CheckerState;
 
 use crate::shared::kv::kv_requests;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };
@@ -172,6 +174,10 @@ impl faultline_kernel::Protocol for Pbft {
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
+    }
+
+    fn playground(situation: &Situation<'_, Self>) -> Playground {
+        playground::playground(situation)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -20,6 +20,7 @@ mod premises;
 mod raft;
 mod replicas;
 mod rings;
+mod second_requests;
 mod services;
 mod shares;
 mod silence_and_waiting;

@@ -3,7 +3,7 @@
 
 mod history;
 mod quorums;
-mod requests;
+pub(super) mod requests;
 mod siblings;
 mod waits;
 

@@ -6,11 +6,10 @@ use crate::leaderless::Config;
 use crate::leaderless::protocol_info::INFO;
 use crate::shared::declare::service_lanes::{arrivals, band};
 use crate::shared::kv::kv_picture;
-use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Figure, FigurePlace, Illustration, Lanes, Phrase, Region, Structure, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{Span, Time};
 
 /// Among how many of the latest requests one that is still open counts as the last. An older one
 /// may never be answered.
@@ -80,28 +79,12 @@ fn area(moment: &Moment<'_>, request: &ClientRequest) -> Option<Region> {
     if handoffs.any(|handoff| handoff.time >= request.asked) {
         return None;
     }
-    let mut replies = received(request.node, if request.is_read() { "found" } else { "stored" });
-    let end = request.answered.unwrap_or(moment.now);
-    replies.retain(|reply| reply.asked >= Some(request.asked) && reply.time <= end);
-    // Other requests may be open, too. A read asks at once, and a write ends with its last reply.
-    let is_replica = |node| moment.config.is_replica(node);
-    let (sent, name, tint) = match request.written {
-        None => (Some(request.asked), Phrase::new("read-quorum"), Tint::Good),
+    let (name, tint) = match request.written {
+        None => (Phrase::new("read-quorum"), Tint::Good),
         Some(value) => {
-            let last = replies.iter().rfind(|reply| is_replica(reply.from));
             let name = Phrase::new("write-quorum").with("key", request.key).with("value", value);
-            (request.done.and(last)?.asked, name, Tint::Hue(value))
+            (name, Tint::Hue(value))
         }
     };
-    let mut nodes: Vec<NodeId> = Vec::new();
-    // The stand-in is asked later than the replicas.
-    for reply in replies.iter().filter(|reply| reply.asked == sent || !is_replica(reply.from)) {
-        if !nodes.contains(&reply.from) {
-            nodes.push(reply.from);
-        }
-        if nodes.len() as u64 == request.quorum(moment.config) {
-            return Some(Region::new(name, nodes, tint).tight());
-        }
-    }
-    None
+    Some(Region::new(name, request.quorum_members(moment)?, tint).tight())
 }

@@ -14,20 +14,20 @@ pub(super) const WRITES: &[&str] = &["store", "repair", "handoff"];
 const ARRIVALS_KNOWN: usize = 512;
 
 /// A read or a write.
-pub(super) struct ClientRequest {
-    pub(super) node: NodeId,
-    pub(super) asked: Time,
-    pub(super) key: Value,
+pub(crate) struct ClientRequest {
+    pub(crate) node: NodeId,
+    pub(crate) asked: Time,
+    pub(crate) key: Value,
     /// The value to write; `None` for a read.
-    pub(super) written: Option<u64>,
+    pub(crate) written: Option<u64>,
     /// How many replicas the client has asked for, instead of R or W.
     pub(super) replicas: Option<u64>,
     /// When it was answered, and the same if it has succeeded.
     pub(super) answered: Option<Time>,
-    pub(super) done: Option<Time>,
+    pub(crate) done: Option<Time>,
     /// The id of the answer, and the value in it.
-    pub(super) answer: Option<&'static str>,
-    pub(super) returned: Value,
+    pub(crate) answer: Option<&'static str>,
+    pub(crate) returned: Value,
 }
 
 pub(super) fn all(moment: &Moment<'_>) -> Vec<ClientRequest> {
@@ -35,7 +35,7 @@ pub(super) fn all(moment: &Moment<'_>) -> Vec<ClientRequest> {
 }
 
 impl ClientRequest {
-    fn new(past: &PastRequest) -> Self {
+    pub(crate) fn new(past: &PastRequest) -> Self {
         let argument = |name| {
             let mut named = INFO.requests[usize::from(past.kind)].args.iter().zip(past.args);
             named.find_map(|(known, value)| (*known == name).then_some(value)).unwrap_or_default()
@@ -56,7 +56,7 @@ impl ClientRequest {
         }
     }
 
-    pub(super) fn is_read(&self) -> bool {
+    pub(crate) fn is_read(&self) -> bool {
         self.written.is_none()
     }
 
@@ -65,7 +65,7 @@ impl ClientRequest {
     }
 
     /// How many replicas have to answer it.
-    pub(super) fn quorum(&self, config: &Config) -> u64 {
+    pub(crate) fn quorum(&self, config: &Config) -> u64 {
         let usual = if self.is_read() { config.read_quorum } else { config.write_quorum };
         self.replicas.map_or(usual.enough.into(), |own| own.min(usual.of.into()))
     }
@@ -73,6 +73,31 @@ impl ClientRequest {
     /// Whether it is a read whose client has asked for so few copies that they may miss a write.
     pub(super) fn is_unpromised(&self, config: &Config) -> bool {
         self.is_read() && self.replicas.is_some_and(|own| may_miss(config, own))
+    }
+
+    /// The nodes whose replies have made its quorum, once that is complete.
+    pub(crate) fn quorum_members(&self, moment: &Moment<'_>) -> Option<Vec<NodeId>> {
+        let kind = if self.is_read() { "found" } else { "stored" };
+        let mut replies = arrivals(moment.past, &INFO, self.node, &[kind]);
+        let end = self.answered.unwrap_or(moment.now);
+        replies.retain(|reply| reply.asked >= Some(self.asked) && reply.time <= end);
+        // Other requests may be open, too. A read asks at once; a write ends with its last reply.
+        let is_replica = |node| moment.config.is_replica(node);
+        let sent = match self.written {
+            None => Some(self.asked),
+            Some(_) => self.done.and(replies.iter().rfind(|reply| is_replica(reply.from)))?.asked,
+        };
+        let mut nodes: Vec<NodeId> = Vec::new();
+        // The stand-in is asked later than the replicas.
+        for reply in replies.iter().filter(|reply| reply.asked == sent || !is_replica(reply.from)) {
+            if !nodes.contains(&reply.from) {
+                nodes.push(reply.from);
+            }
+            if nodes.len() as u64 == self.quorum(moment.config) {
+                return Some(nodes);
+            }
+        }
+        None
     }
 
     /// The copies that its coordinator has received for it, the earliest first.

@@ -3,6 +3,7 @@
 
 pub(crate) mod progress_deadlines;
 pub(crate) mod board;
+pub(crate) mod fault_sentences;
 pub(crate) mod lane_bars;
 pub(crate) mod clock_picture;
 pub(crate) mod lane_order;

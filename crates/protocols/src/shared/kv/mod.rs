@@ -2,6 +2,7 @@
 //! It never knows how the variables are replicated.
 
 pub(crate) mod kv_picture;
+pub(crate) mod kv_playground;
 pub(crate) mod kv_requests;
 pub(crate) mod kv_store;
 pub(crate) mod scenario_commands;

@@ -3,6 +3,7 @@
 
 pub(crate) mod group_lanes;
 pub(crate) mod group_picture;
+pub(crate) mod group_sentences;
 pub(crate) mod replica;
 pub(crate) mod replica_checker;
 pub(crate) mod replica_group;

@@ -1,0 +1,83 @@
+//! What the playground of a replica group says about its views. Each protocol has its own texts.
+
+use super::replica_group::{ReplicaGroup, ServerStatus, View};
+use crate::shared::declare::fault_sentences::{Reach, restarted, stopped};
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::playground::{Claim, Sentence, Situation};
+
+/// The view on the disk of the view service.
+pub(crate) fn current_view<'a, P: ReplicaGroup>(now: &Situation<'a, P>) -> &'a View {
+    &now.storages[P::group(now.config).view_service().index()].disk.view
+}
+
+/// The running servers that have been dropped from the view and do not know it, each with the view
+/// that it still believes in.
+pub(crate) fn dropped<'a, P: ReplicaGroup>(now: &Situation<'a, P>) -> Vec<(NodeId, &'a View)> {
+    let current = current_view(now);
+    let outside = P::group(now.config).servers().filter(|id| current.servers().all(|it| it != *id));
+    let believed = |id: NodeId| {
+        let replica = P::replica(now.memory(id)?)?;
+        let is_active = replica.status == ServerStatus::UpToDate && now.around.is_running(id);
+        let view = &replica.durable.view;
+        (is_active && view.number < current.number).then_some((id, view))
+    };
+    outside.filter_map(believed).collect()
+}
+
+/// A sentence with the `$view`, its `$servers`, and the `$first` and the `$last` of them.
+pub(crate) fn with_view<P: ReplicaGroup>(now: &Situation<'_, P>, sentence: Sentence) -> Sentence {
+    let (service, view) = (P::group(now.config).view_service(), current_view(now));
+    let servers: Vec<NodeId> = view.servers().collect();
+    sentence
+        .with("view", view.number)
+        .with_nodes("servers", &servers)
+        .with("first", view.first())
+        .with("last", view.last())
+        .claim(Claim::Field(service, "view", view.number.into()))
+        .claim(Reach::of(now.around, service, &servers).claim())
+}
+
+/// What the view service makes of the faults, and last which view is in force.
+pub(crate) fn view_sentences<P: ReplicaGroup>(now: &Situation<'_, P>) -> [Option<Sentence>; 3] {
+    let service = P::group(now.config).view_service();
+    let id = if current_view(now).number == 0 { "no-view" } else { "view" };
+    let trouble = stopped(now.around, &[service], "service-stopped").or_else(|| silence(now));
+    let news = view_change(now).or_else(|| restarted(now.around, &[service], "service-restarted"));
+    [trouble, rejoining(now).or(news), Some(with_view(now, Sentence::normal(id)))]
+}
+
+/// The servers of the view whose pings do not reach the view service.
+fn silence<P: ReplicaGroup>(now: &Situation<'_, P>) -> Option<Sentence> {
+    let (around, group) = (now.around, P::group(now.config));
+    let service = group.view_service();
+    let disk = &now.storages[service.index()].disk;
+    let is_silent = |id: &NodeId| !around.is_running(*id) || around.is_cut(*id, service);
+    let silent: Vec<NodeId> = disk.view.servers().filter(is_silent).collect();
+    let id = if disk.up_to_date.iter().all(is_silent) { "no-successor" } else { "silent" };
+    let sentence = Sentence::trouble(id).with_nodes("nodes", &silent).pointing_at(&silent);
+    let sentence = sentence.with("timeout", group.timeout).pointing_at(&[service]);
+    (!silent.is_empty())
+        .then(|| sentence.claim_each(&silent, &|id| Claim::Disconnected(id, service)))
+}
+
+fn rejoining<P: ReplicaGroup>(now: &Situation<'_, P>) -> Option<Sentence> {
+    let waits = |id: &NodeId| {
+        let replica = now.memory(*id).and_then(P::replica);
+        replica.is_some_and(|replica| replica.status == ServerStatus::Restarted)
+    };
+    let server = P::group(now.config).servers().find(waits)?;
+    let mut notes = now.notes(&[P::NOTES.asks_for_view, P::NOTES.starts_empty]).into_iter();
+    Some(Sentence::normal("rejoining").reporting(notes.rfind(|noted| noted.node == server)?))
+}
+
+/// Why a view has begun since the last fault.
+fn view_change<P: ReplicaGroup>(now: &Situation<'_, P>) -> Option<Sentence> {
+    let notes = P::NOTES;
+    let begun = now.note_since_fault(&[notes.begins_view])?;
+    let cause = now.last_note(&[notes.is_silent, notes.has_restarted, notes.lets_join])?;
+    let id = if cause.kind == notes.is_silent { "dropped" } else { "taken-back" };
+    let sentence = Sentence::normal(id).pointing_at(&[cause.node_id("server")?]).reporting(cause);
+    (cause.time == begun.time)
+        .then(|| sentence.with("view", begun.value("view")).claim(Claim::Noted(begun)))
+}
