@@ -163,6 +163,7 @@ test("the editor takes drafts and links, and two tabs do not overwrite a course"
   const site = await servePage(t);
   const run = "p=raft&scene=none&seed=9&t=200000";
   const { page, pageErrors } = await visit(t, browser, site, run);
+  await button(page, "All settings and details").click();
   await button(page, "Story").click();
   await page.getByLabel("Title").fill("My draft");
   await button(page, "Add a step at this moment").click();

@@ -53,6 +53,7 @@ test("each query that the manual recommends shows the controls that it says", as
   const expected = new Map([
     ["a story that the reader follows and answers", ["Continue"]],
     ["a run without its story, to play and step", ["One step back"]],
+    ["a run that explains itself, and cannot be changed", ["One step back"]],
     ["a moving picture", []],
     ["a run that waits for the host page", ["Continue"]],
   ]);

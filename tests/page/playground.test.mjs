@@ -105,7 +105,7 @@ test("an intervention in a story opens the playground, but a task stays in sight
   await page.goto(`${site}?autoplay=0#p=raft&scene=first-leader&t=439800`);
   await page.getByText("Your turn.").waitFor();
   await user.actOnNode("n1", "Crash");
-  await situation.getByText("n1").first().waitFor();
+  await situation.getByText(/lost contact with n1/).waitFor();
   assert.ok(await user.button("Run and watch").isVisible());
   assert.deepEqual([await axeViolations(page), user.pageErrors], [[], []]);
 });

@@ -11,18 +11,27 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Goals(props: &Props) -> Html {
-    let reached = props.goals.iter().filter(|goal| goal.is_reached).count();
+    // Only the goal that was reached last opens by itself, so that the others stay in sight.
+    let order = use_mut_ref(Vec::<&'static str>::new);
+    let mut order = order.borrow_mut();
+    order.retain(|id| props.goals.iter().any(|goal| goal.id == *id && goal.is_reached));
+    for goal in &props.goals {
+        if goal.is_reached && !order.contains(&goal.id) {
+            order.push(goal.id);
+        }
+    }
+    let (reached, latest) = (order.len(), order.last().copied());
     let count = [("done", reached.into()), ("count", props.goals.len().into())];
     html! {
         <section class="things-to-try" aria-labelledby="things-to-try-title">
             <h2 id="things-to-try-title">{ words::plain("page-playground-goals") }</h2>
             <p aria-live="polite">{ words::say("page-playground-reached", &count) }</p>
-            <ul>{ for props.goals.iter().map(view_goal) }</ul>
+            <ul>{ for props.goals.iter().map(|goal| view_goal(goal, latest == Some(goal.id))) }</ul>
         </section>
     }
 }
 
-fn view_goal(goal: &GoalRow) -> Html {
+fn view_goal(goal: &GoalRow, open: bool) -> Html {
     let (state, more) = match goal.is_reached {
         true => ("page-playground-done", goal.shows.clone()),
         false => (
@@ -32,7 +41,7 @@ fn view_goal(goal: &GoalRow) -> Html {
     };
     html! {
         <li key={goal.id} class={classes!(goal.is_reached.then_some("is-reached"))}>
-            <details open={goal.is_reached}>
+            <details {open}>
                 <summary>
                     <span class="goal-tick" role="img" aria-label={words::plain(state)}></span>
                     { &goal.text }

@@ -4,6 +4,7 @@ use super::controls::Controls;
 use super::goals::Goals;
 use super::sentences::Sentences;
 use super::{Extent, Props, following};
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::lab::{Command, Session};
 use crate::base::words;
@@ -11,6 +12,7 @@ use crate::browser::mount_page;
 use crate::panel::settings;
 use crate::state::lab_handle::opened_runs;
 use faultline_lab::playground::ButtonRow;
+use gloo::timers::callback::Timeout;
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -76,7 +78,12 @@ fn view_footer(props: &Props<'_>) -> Html {
     let (has_story, has_tools) = (lab.has_story(), options.has_tools());
     let search = send.reform(|_: MouseEvent| UserAction::ShowDialog(Some(Dialog::Search)));
     let go_back = send.reform(move |_: MouseEvent| match has_story {
-        true => UserAction::Do(Command::ReturnToStory),
+        true => {
+            // This button is about to go, and the story's takes over the focus.
+            let next = || gloo::utils::document().query_selector(".story-continue").ok().flatten();
+            Timeout::new(0, move || focus(next())).forget();
+            UserAction::Do(Command::ReturnToStory)
+        }
         false => following::start_again(),
     });
     let back = if has_story { "page-story-return" } else { "page-playground-again" };
