@@ -6,8 +6,8 @@ import { extname } from "node:path";
 import { after, before, test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import {
-  OWN_STORY, answerOwnStory, bar, button, courseFragment, download, heading, link, rewritten,
-  solveOwnStory, visit,
+  GOAL_COURSE, OWN_STORY, answerOwnStory, bar, button, courseFragment, download, heading, link,
+  reachGoal, rewritten, solveOwnStory, visit,
 } from "./course-user.mjs";
 import { CONTENT_TYPES, launch, listen, servePage } from "./harness.mjs";
 
@@ -50,16 +50,23 @@ function unzip(zip) {
   return found;
 }
 
-/** Saves the package in the page, as a teacher does, and serves the platform that has it. */
-async function servePlatform(t) {
-  if (!files) {
-    const site = await servePage(t);
-    const { page } = await visit(t, browser, site, `${courseFragment(COURSE)}&page=share`);
-    files = unzip((await download(page, "SCORM package")).buffer);
-  }
+/**
+ * Saves a package in the page, as a teacher does.
+ * @param {import("node:test").TestContext} t
+ * @param {object} course
+ */
+async function savePackage(t, course) {
+  const site = await servePage(t);
+  const { page } = await visit(t, browser, site, `${courseFragment(course)}&page=share`);
+  return unzip((await download(page, "SCORM package")).buffer);
+}
+
+/** Serves the platform with these files of a package, or else with those of `COURSE`. */
+async function servePlatform(t, given) {
+  const served = given ?? (files ??= await savePackage(t, COURSE));
   const own = { "/": PLATFORM, "/run-time.js": readFileSync(RUN_TIME) };
   return listen(t, ({ url }, response) => {
-    const body = own[url] ?? files.get(url.replace("/package/", ""));
+    const body = own[url] ?? served.get(url.replace("/package/", ""));
     response.setHeader("Content-Type", CONTENT_TYPES[extname(url) || ".html"] ?? "text/plain");
     response.writeHead(body ? 200 : 404).end(body);
   });
@@ -165,4 +172,18 @@ test("a solution that had no space keeps its score, and is asked for again", asy
   await solveOwnStory(courseOf(page));
   await link(bar(courseOf(page)), new RegExp(COURSE.title)).first().click();
   await courseOf(page).getByText("Everything is done.").waitFor();
+});
+
+test("a goal of a playground earns its score, and the platform keeps the run", async (t) => {
+  const site = await servePlatform(t, await savePackage(t, GOAL_COURSE));
+  const { page, pageErrors } = await visit(t, browser, site, hashOf({}));
+  await reachGoal(courseOf(page));
+  await waitForValue(page, "cmi.core.lesson_status", "completed");
+  const kept = await leave(page);
+  assert.equal(kept.core.score.raw, "100");
+  rewritten(kept.suspend_data, (json) => {
+    assert.match(json, /"goal\/raft\/new-leader".*"do":"crash"/);
+    return json;
+  });
+  assert.deepEqual(pageErrors, []);
 });

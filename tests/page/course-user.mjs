@@ -104,6 +104,27 @@ export async function solveOwnStory(scope) {
   await scope.locator(".exercise.done").waitFor();
 }
 
+/** A course whose only item is a goal of a playground. */
+export const GOAL_COURSE = { title: "Play", items: [{ goal: "raft/new-leader" }] };
+
+/**
+ * Starts that course, crashes the first leader, and waits for the next one.
+ * @param {Scope} scope
+ */
+export async function reachGoal(scope) {
+  await link(scope, /^Start: /).click();
+  await bar(scope).getByText("Your goal: ").waitFor();
+  await button(scope, "Crash").click();
+  await scope.locator(".zoom-buttons").waitFor({ state: "attached" });
+  const next = button(scope, "Next milestone");
+  const leader = scope.locator('.node-button[aria-label*="leader" i]');
+  for (let marks = 0; marks < 20 && !(await leader.count()); marks++) await next.click();
+  await leader.click();
+  const reached = bar(scope).getByText("Goal reached: ");
+  for (let marks = 0; marks < 20 && !(await reached.count()); marks++) await next.click();
+  await reached.waitFor();
+}
+
 /**
  * Presses a button, and returns the file that it saves.
  * @param {Page} page

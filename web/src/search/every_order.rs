@@ -9,6 +9,7 @@ use crate::base::words;
 use faultline_lab::explore::{
     self, Answer, Bound, CounterExample, Network, Outcome, PAGE_BYTES_MAX, Question, Search,
 };
+use faultline_lab::random_question::has_settings_of;
 use faultline_lab::settings::Setting;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -73,10 +74,7 @@ impl Method for EveryOrder {
 
     fn follow(&mut self, session: &Session) {
         let off = rules_off(session);
-        let is_unchanged = std::mem::replace(&mut self.off_in_run, off.clone()) == off;
-        // The answer stays if the run has the rules of the question, as its counter-example does.
-        let is_asked = self.question().rules.iter().all(|it| it.is_off == off.contains(&it.id));
-        if is_unchanged || (is_asked && has_all(self.question(), &off)) {
+        if std::mem::replace(&mut self.off_in_run, off.clone()) == off {
             return;
         }
         for rule in self.questions.iter_mut().flat_map(|question| &mut question.rules) {
@@ -84,6 +82,10 @@ impl Method for EveryOrder {
         }
         self.chosen = self.questions.iter().position(|it| has_all(it, &off)).unwrap_or(0);
         self.search = None;
+    }
+
+    fn has_found(&self, session: &Session) -> bool {
+        self.counter_example().is_some_and(|found| has_settings_of(session, &found.scenario))
     }
 
     fn suits_run(&self) -> bool {

@@ -13,6 +13,9 @@ pub(super) trait Method {
     /// The dialog opens again. If the reader has changed the settings since, so does the question.
     fn follow(&mut self, session: &Session);
 
+    /// Whether the session shows its counter-example, with the settings unchanged.
+    fn has_found(&self, session: &Session) -> bool;
+
     /// Whether it can examine the rules that are off in the reader's run.
     fn suits_run(&self) -> bool {
         true

@@ -50,17 +50,12 @@ pub(super) fn rule_choice(rules: &[(String, bool)], change: &Callback<Change>) -
 /// The answer. The element stays in the page, so that screen readers announce its changes.
 pub(super) fn answer(answer: Option<(Verdict, String)>, place: &NodeRef) -> Html {
     let content = answer.map(|(verdict, sentence)| {
-        let (class, title) = match verdict {
-            Verdict::Broken => ("is-broken", "page-break-broken"),
-            Verdict::NoViolation => ("no-violation", "page-break-no-violation"),
-            Verdict::Undecided => ("undecided", "page-break-undecided"),
+        let class = match verdict {
+            Verdict::Broken => "is-broken",
+            Verdict::NoViolation => "no-violation",
+            Verdict::Undecided => "undecided",
         };
-        html! {
-            <div class={classes!("search-answer", class)}>
-                <h3>{ words::plain(title) }</h3>
-                <p>{ sentence }</p>
-            </div>
-        }
+        html! { <p class={classes!("search-answer", class)}>{ sentence }</p> }
     });
     html! { <div role="status" ref={place}>{ for content }</div> }
 }

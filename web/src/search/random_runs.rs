@@ -5,7 +5,7 @@ use super::parts;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{PropertyRow, Session};
 use crate::base::words;
-use faultline_lab::random_question::{FoundRun, RandomQuestion};
+use faultline_lab::random_question::{FoundRun, RandomQuestion, has_settings_of};
 use faultline_lab::settings::{SettingRow, SettingUnit};
 use faultline_lab::violation_search::{SearchState, ViolationSearch};
 use yew::prelude::*;
@@ -63,9 +63,13 @@ impl Method for RandomRuns {
     }
 
     fn follow(&mut self, session: &Session) {
-        if !self.question.still_applies(session, self.found.as_ref()) {
+        if !self.question.is_about(session) {
             *self = Self::about(session);
         }
+    }
+
+    fn has_found(&self, session: &Session) -> bool {
+        self.found.as_ref().is_some_and(|found| has_settings_of(session, &found.scenario))
     }
 
     fn rules(&self) -> Vec<(String, bool)> {
@@ -101,7 +105,7 @@ impl Method for RandomRuns {
 
     fn stop(&mut self) {
         if let Some(search) = self.search.take() {
-            self.found = self.question.found_by(&search);
+            self.found = FoundRun::by(&search);
             self.inputs_left = None;
         }
     }
@@ -116,6 +120,9 @@ impl Method for RandomRuns {
             }
             None if runs < ViolationSearch::RUNS_MAX => {
                 (Verdict::Undecided, "page-break-random-stopped")
+            }
+            None if self.question.rules.iter().any(|rule| rule.value > 0) => {
+                (Verdict::NoViolation, "page-break-random-none-without-rule")
             }
             None => (Verdict::NoViolation, "page-break-random-none"),
         };
@@ -139,8 +146,8 @@ impl Method for RandomRuns {
                 &[("count", ViolationSearch::RUNS_AS_SET.into())],
             ),
         ];
-        let others = self.found.iter().flat_map(|found| &found.other_settings);
-        let others: Vec<String> = others.map(other_setting).collect();
+        let others = self.question.other_settings(self.found.as_ref());
+        let others: Vec<String> = others.iter().map(other_setting).collect();
         html! {
             <>
                 if let Some(found) = &self.found {
@@ -148,11 +155,11 @@ impl Method for RandomRuns {
                     if found.scenario.workload.is_some() {
                         <p>{ words::plain("page-break-random-load") }</p>
                     }
-                    { parts::list("page-break-other-settings", &others) }
                 } else {
                     { self.view_progress() }
                     { parts::list("page-break-properties", &self.properties) }
                 }
+                { parts::list("page-break-other-settings", &others) }
                 { parts::list("page-break-scope", &scope) }
             </>
         }

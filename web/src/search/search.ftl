@@ -7,9 +7,6 @@ page-break-rule = Break a rule on purpose
 page-break-no-rule = No, keep all rules
 page-break-stop = Stop
 page-break-error = The search cannot run with these settings: { $reason }
-page-break-broken = Yes, it breaks
-page-break-no-violation = No violation found
-page-break-undecided = Undecided
 page-break-open = Open this run
 page-break-restore = { $count ->
     [one] Restore the rule and search again
@@ -34,20 +31,21 @@ page-break-shortening = { $count ->
    *[other] Found a violation. Removing the steps that it does not need: { $count } are left.
     }
 page-break-random-found = { $count ->
-    [one] The very first random run violated the property “{ $property }”.
-   *[other] Within { $count } random runs, the search found one that violates the property “{ $property }”.
+    [one] Yes, it breaks. The very first random run violated the property “{ $property }”.
+   *[other] Yes, it breaks. Within { $count } random runs, the search found one that violates the property “{ $property }”.
     }
-page-break-random-none = None of { $count } random runs violated a property. They are only a sample, so a rarer run might still do so.
+page-break-random-none = No violation in { $count } random runs. They are only a sample, so a rarer run might still break it.
+page-break-random-none-without-rule = No violation in { $count } random runs. The broken rule may matter only in rarer runs, or with other settings.
 page-break-random-stopped = { $count ->
-    [one] The search stopped after 1 random run, before it had an answer.
-   *[other] The search stopped after { $count } random runs, before it had an answer.
+    [one] Undecided: the search stopped after 1 random run.
+   *[other] Undecided: the search stopped after { $count } random runs.
     }
-page-break-random-faults = Each run lasts { $seconds } simulated seconds. It has random requests, and random faults of the kinds that this protocol is meant to tolerate. Your own interventions are left out.
-page-break-random-varies = The first { $count } runs use your settings. Later runs may also vary settings that you have left at their defaults.
+page-break-random-faults = Each run lasts { $seconds } simulated seconds. It has random requests and random faults in place of your own interventions. No disk is lost, and the faults stop before the run ends.
+page-break-random-varies = The first { $count } runs use your settings. Later runs may also vary some settings that neither you nor the scenario has set.
 page-break-random-load = Besides these steps, clients send requests throughout this run.
 page-break-properties = What must hold in every run
 page-break-property = { $name }: { $statement }
-page-break-other-settings = Where this run’s settings differ from yours
+page-break-other-settings = Settings that differ from yours
 page-break-other-number = { $name }: { $value }
 page-break-other-time = { $name }: { $value } ms
 page-break-other-switch = { $value ->
@@ -60,7 +58,7 @@ page-break-other-switch = { $value ->
 page-break-orders = Every order
 page-break-orders-start = Try every order
 page-break-orders-rule-off = Switched off: { $rule }
-page-break-orders-about = This search starts from a small system of its own, not from your run. It tries everything that could happen first, then everything that could happen next, and so on. It stops if it needs more than { $megabytes } MB of memory.
+page-break-orders-about = This search starts from a small system of its own, not from your run. It tries everything that could happen first, then everything that could happen next, and so on. A state is one possible situation: what every node knows, and which messages are on their way. The search stops if it needs more than { $megabytes } MB of memory.
 page-break-question = Question
 page-break-network = How messages arrive
 page-break-play = { $count ->

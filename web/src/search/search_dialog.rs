@@ -37,6 +37,10 @@ impl Searches {
     fn about(session: &Session) -> Self {
         let kept = KEPT.take().filter(|kept| kept.protocol == session.protocol());
         let mut searches = kept.unwrap_or_else(|| Self::new(session));
+        // The questions remain about the reader's own run while its counter-example is open.
+        if searches.methods.iter().any(|method| method.has_found(session)) {
+            return searches;
+        }
         searches.methods.iter_mut().for_each(|method| method.follow(session));
         if !searches.methods[searches.chosen].suits_run() {
             searches.chosen = searches.methods.iter().position(|it| it.suits_run()).unwrap_or(0);
@@ -149,9 +153,7 @@ impl Component for SearchDialog {
                 <div class="search">
                     if let Some(searches) = &self.searches {
                         { self.view_form(ctx, searches) }
-                        <div class="search-details">
-                            { searches.methods[searches.chosen].view_details(send) }
-                        </div>
+                        { self.view_result(ctx, &*searches.methods[searches.chosen]) }
                     } else {
                         <p role="status">
                             { self.error.clone().unwrap_or(words::plain("page-loading-part")) }
@@ -197,9 +199,6 @@ impl SearchDialog {
         let off = rules.iter().filter(|(_, is_off)| *is_off);
         let off: Vec<String> =
             off.map(|(rule, _)| words::say(rule_off, &[("rule", rule.as_str().into())])).collect();
-        let answer = method.answer();
-        let may_restore = !off.is_empty() && matches!(answer, Some((Verdict::Broken, _)));
-        let restore = words::say("page-break-restore", &[("count", off.len().into())]);
         html! {
             <div class="search-form">
                 <div class="search-methods" role="group" hidden={searches.methods.len() < 2}
@@ -215,6 +214,17 @@ impl SearchDialog {
                 <p class="warning" role="alert" hidden={self.error.is_none()}>
                     { self.error.as_deref().unwrap_or_default() }
                 </p>
+            </div>
+        }
+    }
+
+    fn view_result(&self, ctx: &Context<Self>, method: &dyn Method) -> Html {
+        let (link, answer) = (ctx.link(), method.answer());
+        let rules_off = method.rules().iter().filter(|(_, is_off)| *is_off).count();
+        let may_restore = rules_off > 0 && matches!(answer, Some((Verdict::Broken, _)));
+        let restore = words::say("page-break-restore", &[("count", rules_off.into())]);
+        html! {
+            <div class="search-result">
                 { parts::answer(answer, &self.answer) }
                 <div class="search-actions">
                     { method.view_actions(&ctx.props().send) }
@@ -222,6 +232,7 @@ impl SearchDialog {
                         { parts::button(restore, link.callback(|_| Msg::StartWithAllRules)) }
                     }
                 </div>
+                <div class="search-details">{ method.view_details(&ctx.props().send) }</div>
             </div>
         }
     }

@@ -3,10 +3,11 @@
 use super::violation_search::ViolationSearch;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::words::word;
-use crate::run::input_sentences::input_text;
-use crate::settings::{Setting, SettingRow};
+use crate::run::event_text::EventFormatter;
+use crate::settings::SettingRow;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_kernel::Time;
+use faultline_sim::{EventKind, Record};
 
 /// Whether random faults violate a property under the settings of a run.
 #[derive(Clone, PartialEq, Debug)]
@@ -26,8 +27,6 @@ pub struct FoundRun {
     pub property: String,
     /// The faults and requests up to the violation, and then the violation itself.
     pub steps: Vec<(Time, String)>,
-    /// The knobs to which the search has given other values than the reader's.
-    pub other_settings: Vec<SettingRow>,
 }
 
 impl RandomQuestion {
@@ -38,16 +37,10 @@ impl RandomQuestion {
         Self { settings: session.scenario_of_branch(), rules }
     }
 
-    /// Whether the session has the settings that the question was asked about, or those of the run
-    /// that was found.
+    /// Whether the session has the settings that the question was asked about.
     #[must_use]
-    pub fn still_applies(&self, session: &Session, found: Option<&FoundRun>) -> bool {
-        let now = session.opened_scenario();
-        let is_same = |it: &Scenario| {
-            (&it.protocol, &it.config, &it.network, it.workload, &it.disks)
-                == (&now.protocol, &now.config, &now.network, now.workload, &now.disks)
-        };
-        is_same(&self.settings) || found.is_some_and(|found| is_same(&found.scenario))
+    pub fn is_about(&self, session: &Session) -> bool {
+        has_settings_of(session, &self.settings)
     }
 
     /// Begins the search.
@@ -56,32 +49,62 @@ impl RandomQuestion {
     /// If the settings are impossible with these rules.
     pub fn start(&self) -> Result<ViolationSearch, Error> {
         let protocol = protocol_catalogue::protocol(&self.settings.protocol)?;
-        let mut settings = self.settings.clone();
-        for rule in &self.rules {
-            if let Setting::Knob(id) = rule.setting {
-                settings.config.insert(id.to_owned(), rule.value);
-            }
-        }
-        settings.adapt_to_settings()?;
-        Ok(ViolationSearch::with_settings(settings, protocol))
+        Ok(ViolationSearch::with_settings(self.with_rules()?, protocol))
     }
 
-    /// The shortest run that its search has found so far, even if it has not finished.
+    /// The reader's settings with the rules of the question. As in the form of settings, a knob
+    /// moves if its value needed a rule to be off.
+    fn with_rules(&self) -> Result<Scenario, Error> {
+        let protocol = protocol_catalogue::protocol(&self.settings.protocol)?;
+        let mut settings = self.settings.clone();
+        let [_, before] = settings.knob_rows(protocol);
+        for rule in self.rules.iter().filter(|rule| !before.contains(rule)) {
+            settings.set(protocol, rule, rule.value)?;
+        }
+        Ok(settings)
+    }
+
+    /// The knobs that differ from the reader's: in the run that was found, or else in all runs.
     #[must_use]
-    pub fn found_by(&self, search: &ViolationSearch) -> Option<FoundRun> {
+    pub fn other_settings(&self, found: Option<&FoundRun>) -> Vec<SettingRow> {
+        let searched = found.map_or_else(|| self.with_rules(), |found| Ok(found.scenario.clone()));
+        let protocol = protocol_catalogue::protocol(&self.settings.protocol);
+        let (Ok(searched), Ok(protocol)) = (searched, protocol) else { return Vec::new() };
+        let [asked, _] = self.settings.knob_rows(protocol);
+        let rows = searched.knob_rows(protocol).into_iter().flatten();
+        rows.filter(|row| !asked.contains(row) && !self.rules.contains(row)).collect()
+    }
+}
+
+impl FoundRun {
+    /// The shortest run that a search has found so far, even if it has not finished.
+    #[must_use]
+    pub fn by(search: &ViolationSearch) -> Option<Self> {
         let (found, broken) = search.best()?;
-        let play = HeadlessRun::begin(found, false).ok()?.play;
-        let about = play.protocol.about;
-        let inputs = found.inputs.iter().filter(|scheduled| scheduled.at <= broken.at);
-        let steps = inputs.map(|it| (it.at, input_text(about, play.names(), &it.input)));
-        let [asked, _] = self.settings.knob_rows(play.protocol);
-        let [mut other_settings, _] = found.knob_rows(play.protocol);
-        other_settings.retain(|row| !asked.contains(row));
-        Some(FoundRun {
+        let mut run = HeadlessRun::begin(found, true).ok()?;
+        run.play_until(broken.at);
+        let formatter = EventFormatter { about: run.about, play: &run.play };
+        let records = (0..broken.event).zip(run.log().iter_from(0));
+        let inputs = records.filter(|(_, record)| is_input(record)).map(|(event, _)| event);
+        let rows = inputs.chain([broken.event]).filter_map(|event| formatter.row(event));
+        Some(Self {
             scenario: Scenario { open_us: Some(broken.at), ..found.clone() },
-            property: word(&[about.id, "property", broken.property]),
-            steps: steps.chain([(broken.at, broken.text.clone())]).collect(),
-            other_settings,
+            property: word(&[run.about.id, "property", broken.property]),
+            steps: rows.map(|row| (row.time, row.text)).collect(),
         })
     }
+}
+
+/// Whether a session has the settings of a scenario, whatever its seed and its interventions are.
+#[must_use]
+pub fn has_settings_of(session: &Session, other: &Scenario) -> bool {
+    let own = session.opened_scenario();
+    (&own.protocol, &own.config, &own.network, own.workload, &own.disks)
+        == (&other.protocol, &other.config, &other.network, other.workload, &other.disks)
+}
+
+/// The requests of a steady load are not marked, and are too many to list.
+fn is_input(record: &Record) -> bool {
+    record.kind() == EventKind::Input
+        || (record.kind() == EventKind::Request && record.mark().is_some())
 }

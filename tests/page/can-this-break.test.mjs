@@ -1,0 +1,114 @@
+// The dialog “Can this break?”, used as a student would.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { button, visit } from "./course-user.mjs";
+import { axeViolations, launch, servePage } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @type {import("playwright-core").Browser} */
+let browser;
+before(async () => (browser = await launch()));
+after(() => browser.close());
+
+/** @param {Page} page */
+async function openDialog(page) {
+  await page.locator(".node-button").first().waitFor();
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Find a concept" }).fill("can this break");
+  await page.getByRole("option", { name: "Can this break?" }).click();
+  await page.locator(".search-form").waitFor();
+}
+
+/** @type {(page: Page, words: string) => Promise<string>} */
+const answer = (page, words) => page.locator(".search-answer", { hasText: words }).innerText();
+/** @param {Page} page */
+const steps = (page) => page.locator(".search-steps button");
+
+/** @type {(page: Page, words: RegExp) => Promise<void>} */
+async function breakRule(page, words) {
+  const list = page.getByLabel("Break a rule on purpose");
+  await list.selectOption(await list.locator("option", { hasText: words }).textContent());
+}
+
+test("random runs find what a broken rule leads to, and can be stopped", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=paxos&scene=none");
+  await openDialog(page);
+  await button(page, "Random runs").click();
+  await breakRule(page, /ignore the values/);
+  await button(page, "Try random runs").click();
+  assert.match(await answer(page, "Yes, it breaks"), /the property “.+”/);
+  assert.deepEqual(await axeViolations(page), []);
+  const listed = await steps(page).allInnerTexts();
+  await steps(page).last().click();
+  await page.locator(".sentence", { hasText: listed.at(-1) }).waitFor({ state: "attached" });
+
+  await openDialog(page);
+  assert.deepEqual(await steps(page).allInnerTexts(), listed, "the answer is still there");
+  await button(page, "Restore the rule and search again").click();
+  await page.keyboard.press("Enter");
+  assert.match(await answer(page, "Undecided"), /stopped after \d+ random run/);
+  assert.equal(await page.getByLabel("Break a rule on purpose").inputValue(), "No, keep all rules");
+  assert.equal(await steps(page).count(), 0);
+  assert.deepEqual(pageErrors, []);
+});
+
+test("a counter-example to Paxos opens as a run to share, a story and a puzzle", async (t) => {
+  const site = await servePage(t);
+  const { page, pageErrors } = await visit(t, browser, site, "p=paxos&scene=playground");
+  await button(page, "Can this break?").click();
+  await page.getByText("more than 128 MB of memory").waitFor();
+  await breakRule(page, /adopts the value/);
+  await page.getByRole("dialog").getByRole("slider", { name: "Acceptors" }).press("ArrowLeft");
+  await button(page, "Try every order").click();
+  const count = Number(/(\d+) steps/.exec(await answer(page, "Yes, it breaks"))[1]);
+  assert.equal(await steps(page).count(), count);
+  assert.equal(await page.locator(".search-chart rect").count(), count + 1);
+  await page.getByText("2 proposers, 2 acceptors").waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+
+  await button(page, "Open this run").click();
+  const violation = await page.locator(".sentence", { hasText: "violated" }).textContent();
+  await page.waitForURL(({ hash }) => hash.length > 500);
+  const friend = await visit(t, browser, site, new URL(page.url()).hash.slice(1));
+  await friend.page.locator(".sentence", { hasText: violation }).waitFor({ state: "attached" });
+  await openDialog(page);
+  await steps(page).first().click();
+  await page.locator(".sentence", { hasNotText: violation }).waitFor({ state: "attached" });
+
+  await openDialog(page);
+  await button(page, `Play these ${count} steps`).click();
+  await button(page, "Continue").waitFor();
+  await openDialog(page);
+  await button(page, "Let me find it myself").click();
+  await page.getByText("Get two different values chosen.").waitFor();
+  assert.deepEqual([...pageErrors, ...friend.pageErrors], []);
+});
+
+test("on a phone, each answer is in sight and belongs to the question above it", async (t) => {
+  const phone = { viewport: { width: 320, height: 640 }, colorScheme: "dark" };
+  const site = await servePage(t);
+  const { page, pageErrors } = await visit(t, browser, site, "p=paxos&scene=none", phone);
+  await openDialog(page);
+  await page.getByRole("dialog").getByRole("slider", { name: "Acceptors" }).press("Home");
+  await button(page, "Try every order").click();
+  assert.match(await answer(page, "No violation"), /[\d\s]+ states/);
+  const { y, height } = await page.locator(".search-answer").boundingBox();
+  assert.ok(y > 0 && y + height < 640, `the answer is at ${y}`);
+  const dialog = page.getByRole("dialog");
+  assert.doesNotMatch(await dialog.innerText(), /\bproved|\bcorrect|page-break/);
+  assert.ok(await dialog.evaluate((it) => it.scrollWidth <= it.clientWidth));
+  assert.deepEqual(await axeViolations(page), []);
+
+  await page.getByRole("dialog").getByRole("slider", { name: "Acceptors" }).press("End");
+  assert.equal(await page.locator(".search-answer, .search-chart rect").count(), 0);
+  for (const isClosed of [false, true]) {
+    await button(page, "Try every order").click();
+    await page.locator(".search-chart rect").nth(3).waitFor();
+    await button(dialog, isClosed ? "Close" : "Stop").click();
+    if (isClosed) await openDialog(page);
+    assert.match(await answer(page, "Undecided"), /stopped/i);
+  }
+  assert.deepEqual(pageErrors, []);
+});

@@ -1,0 +1,45 @@
+// A goal of a playground as homework: from the editor to the table of grades.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  bar, button, download, drop, items, link, reachGoal, rewritten, visit,
+} from "./course-user.mjs";
+import { axeViolations, launch, servePage } from "./harness.mjs";
+
+test("a goal is set as homework, reached, handed in and graded by its replay", async (t) => {
+  const browser = await launch();
+  const site = await servePage(t);
+  const { page, pageErrors } = await visit(t, browser, site, "courses");
+  t.after(() => browser.close());
+  await button(page, "New course").click();
+  await page.getByLabel("Title", { exact: true }).fill("Homework");
+  await page.getByRole("searchbox", { name: "Find a story" }).fill("raft goal");
+  await button(page, /Get another server elected/).click();
+  await page.reload();
+  await items(page).getByText("Raft · Playground goal").waitFor();
+  await button(page, "Share").click();
+  await page.goto(await page.getByLabel("Link to this course").inputValue());
+
+  await reachGoal(page);
+  assert.deepEqual(await axeViolations(page), []);
+  await link(bar(page), "Homework").click();
+  await page.getByLabel("Your name").waitFor();
+  await page.reload();
+  await page.getByText("1 of 1 done · 1 of 1 point").waitFor();
+  await page.getByLabel("Your name").fill("Ada");
+  const receipt = (await download(page, "Save the receipt")).buffer.toString();
+
+  await link(page, "Grade receipts").click();
+  await page.locator(".course-drop").waitFor();
+  const forged = rewritten(receipt, (json) =>
+    json.replace("Ada", "Eve").replace('"run":{', '"run":{"disks":{"n2":{"term":7}},'));
+  await drop(page, { "ada.txt": receipt, "eve.txt": forged }, ".course-drop");
+  await page.getByText("2 receipts were graded.").waitFor();
+  /** @param {string} file */
+  const row = (file) => page.getByRole("row").filter({ hasText: file }).getByRole("cell");
+  assert.equal(await row("ada.txt").first().innerText(), "1 of 1");
+  assert.equal(await row("eve.txt").first().innerText(), "0 of 1");
+  assert.match(await row("eve.txt").nth(1).innerText(), /“disks”, which a reader cannot/);
+  assert.deepEqual(pageErrors, []);
+});
