@@ -16,7 +16,7 @@ pub const LIST_ROW: usize = 54;
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Atlas {
-    /// Row by row.
+    /// In the order in which the main path first reaches them.
     pub regions: Vec<Region>,
     /// One for each concept that has no run, or that no single moment of its run shows.
     pub figures: Vec<StillFigure>,
@@ -34,6 +34,9 @@ pub struct Region {
     pub sentence: String,
     /// Its sign, as SVG.
     pub sign: String,
+    /// A small drawing of its main idea, as SVG.
+    #[serde(default)]
+    pub picture: String,
     /// The concepts that it shows while it is closed.
     pub highlights: Vec<String>,
     /// The regions next to it on which it builds.

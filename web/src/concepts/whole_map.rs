@@ -1,10 +1,10 @@
-//! The map as it opens: its regions, each with a few of its concepts.
+//! The map as it opens: its regions along the main path, each with a picture and a few concepts.
 
 use super::concept_links::{ConceptLinks, move_focus, sign, use_concept_links};
 use super::fetch;
 use crate::base::words;
 use crate::glossary;
-use faultline_concepts::atlas::{Region, Side};
+use faultline_concepts::atlas::Region;
 use yew::prelude::*;
 
 #[component]
@@ -27,19 +27,14 @@ pub(super) fn WholeMap() -> Html {
                 { links.view_next(ids()) }
             </header>
             <div class="regions">
-                { for atlas.regions.iter().map(|region| view_region(region, &links)) }
+                { for (1..).zip(&atlas.regions).map(|(at, it)| view_region(at, it, &links)) }
             </div>
         </nav>
     }
 }
 
-fn view_region(region: &'static Region, links: &ConceptLinks) -> Html {
+fn view_region(number: usize, region: &'static Region, links: &ConceptLinks) -> Html {
     let [read, count] = links.progress(region.concepts());
-    let arrow = |side: &Side| match side {
-        Side::Left => html! { <i class="map-arrow from-left"></i> },
-        Side::Right => html! { <i class="map-arrow from-right"></i> },
-        Side::Above => html! { <i class="map-arrow from-above"></i> },
-    };
     let is_first = |id: &&str| links.is_lit(id) && links.pointed().is_some_and(|it| it.id != *id);
     // Most of what a concept builds on is not in sight: the region says how much of it is there.
     let first = region.concepts().filter(is_first).count();
@@ -47,15 +42,18 @@ fn view_region(region: &'static Region, links: &ConceptLinks) -> Html {
         0 => words::say("page-region-progress", &[("read", read.into()), ("count", count.into())]),
         _ => words::say("page-region-first", &[("count", first.into())]),
     };
+    let label = if number == 1 { words::plain("page-map-start-here") } else { number.to_string() };
     let highlight = |id: &String| html! { <li>{ links.view(id, false) }</li> };
     html! {
         <section class={classes!("map-region", (first > 0).then_some("lit"))}>
-            { for region.builds_on.iter().map(arrow) }
+            <b class="region-number">{ label }</b>
+            if number > 1 { <i class="map-arrow"></i> }
             <h2>
                 <a href={fetch::region_link(region)} title={region.sentence.clone()}>
                     { sign(&region.sign) }{ &region.title }
                 </a>
             </h2>
+            { sign(&region.picture) }
             <ul>{ for region.highlights.iter().map(highlight) }</ul>
             <p>
                 <progress max={count.to_string()} value={read.to_string()} aria-hidden="true">

@@ -66,6 +66,10 @@ fn read_regions(map: &Map, file: &str) -> Result<Vec<Region>> {
             regions.iter().flat_map(Region::concepts).filter(|id| *id == concept.id).count();
         ensure!(count == 1, "{} is in {count} regions", concept.id);
     }
+    let reached_at = |region: &Region| {
+        map.course().iter().position(|concept| region.concepts().any(|id| id == concept.id))
+    };
+    ensure!(regions.is_sorted_by_key(reached_at), "the regions are not in the main path's order");
     for place in 0..regions.len() {
         regions[place].builds_on = builds_on(map, &regions, place);
     }
@@ -91,7 +95,21 @@ fn read_region(map: &Map, written: WrittenRegion) -> Result<Region> {
     let count = |of: fn(&ConceptBox) -> usize| boxes.iter().map(of).max().map_or(0, |it| it + 1);
     let size = [count(|it| it.column) * CELL[0], count(|it| it.row) * CELL[1]];
     let (sign, builds_on) = (sign(&written.sign)?, Vec::new());
-    Ok(Region { id, title, sentence, sign, highlights, builds_on, boxes, lines, size, gutter })
+    let file = format!("regions/{id}.svg");
+    let picture = std::fs::read_to_string(folder().join(&file)).context(file)?.trim().to_owned();
+    Ok(Region {
+        id,
+        title,
+        sentence,
+        sign,
+        picture,
+        highlights,
+        builds_on,
+        boxes,
+        lines,
+        size,
+        gutter,
+    })
 }
 
 /// The neighbours of a region from which more relations lead into it than back.
