@@ -42,6 +42,8 @@ test("a check opens the run that fails, and a pass is remembered", async (t) => 
   assert.deepEqual(await axeViolations(page), []);
 
   await check(page, IDS, /^Solved: your program/);
+  await button(page, "Pause").first().waitFor();
+  assert.equal(await page.getByRole("button", { name: /^c\d, .*crashed/ }).count(), 0);
   await button(page, "Next exercise: Broadcast").click();
   await editor(page).getByText("It tells its neighbours.").waitFor();
   await page.reload();

@@ -7,8 +7,8 @@ use super::search::Searching;
 use super::verdict::Verdict;
 use super::{HAS_CHANGES, Props, choice, files, kept};
 use crate::actions::keyboard_shortcuts::focus;
-use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, NodeId, Scenario, Session};
+use crate::actions::user_actions::{LowerView, Selection, UserAction};
+use crate::base::lab::{Command, NodeId, Scenario, Session, Time};
 use crate::base::words;
 use crate::opening::local_files;
 use faultline_lab::code::{self, Exercise, Finding, WorkloadKind};
@@ -20,6 +20,8 @@ use yew::prelude::*;
 
 /// While the run is on its way to a moment, the panel looks this often whether it is there.
 const FRAME_MS: u32 = 16;
+/// In a narrower window the panel is below the picture, and leaves no space for a second view.
+const HISTORY_WIDTH_MIN: i32 = 861;
 
 /// The panel. Every scenario that is opened gets a new one.
 #[derive(Default)]
@@ -47,6 +49,8 @@ pub(super) struct CodePanel {
     goal: Option<Visit>,
     /// The line to which the user was led, and the position of the run at which it is marked.
     pub(super) led_to: Option<(u32, Option<u32>)>,
+    /// The node that a finding has selected. Its menu stays closed, to leave the evidence in sight.
+    pub(super) shown_node: Option<Selection>,
     /// Rises when the cursor is to go there.
     pub(super) visits: u32,
     /// Whether the editor is shown where there is no space for it beside the picture.
@@ -130,6 +134,9 @@ impl Component for CodePanel {
         if ctx.props().selection != before.selection && self.goal.is_none() {
             self.led_to.take_if(|(_, event)| event.is_none());
         }
+        if ctx.props().selection != before.selection {
+            self.shown_node.take_if(|shown| Some(*shown) != ctx.props().selection);
+        }
         self.follow_run(ctx);
         true
     }
@@ -145,11 +152,8 @@ impl Component for CodePanel {
             Msg::Run => self.run(ctx, None),
             Msg::Search if self.search.is_at_work() => self.search = Searching::Idle,
             Msg::Search => {
-                if self.has_changes() {
-                    self.run(ctx, None);
-                }
+                self.stand_still(ctx);
                 if self.problem.is_none() {
-                    ctx.props().send.emit(UserAction::Do(Command::Pause));
                     self.search = Searching::Asked;
                 }
             }
@@ -195,7 +199,14 @@ impl Component for CodePanel {
         self.view_panel(ctx)
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        // What is right for a register can be seen only in the history of its clients.
+        if is_first && self.exercise.is_some() && self.workload() == WorkloadKind::LinKv {
+            let width = gloo::utils::document_element().client_width();
+            if width >= HISTORY_WIDTH_MIN {
+                ctx.props().send.emit(UserAction::ShowView(Some(LowerView::Clients)));
+            }
+        }
         HAS_CHANGES.set(self.has_changes());
         let has_work = self.verdict.is_at_work()
             || self.search.is_at_work()
@@ -284,16 +295,27 @@ impl CodePanel {
         }
     }
 
-    /// The picture then has the program that is checked, and stands still.
+    /// Gives the picture the program of the editor, and pauses it once all nodes have started.
+    fn stand_still(&mut self, ctx: &Context<Self>) {
+        let Props { lab, send, .. } = ctx.props();
+        let is_at_start = self.has_changes() || lab.read(Session::moment).time == Time::ZERO;
+        if self.has_changes() {
+            self.run(ctx, None);
+        }
+        if self.problem.is_none() {
+            send.emit(UserAction::Do(Command::Pause));
+            if is_at_start {
+                send.emit(UserAction::Do(Command::RunTo(Time::ZERO)));
+            }
+        }
+    }
+
     fn check(&mut self, ctx: &Context<Self>) {
         if std::mem::take(&mut self.checking).is_at_work() {
             return;
         }
-        if self.has_changes() {
-            self.run(ctx, None);
-        }
+        self.stand_still(ctx);
         if let Some(exercise) = self.exercise.filter(|_| self.problem.is_none()) {
-            ctx.props().send.emit(UserAction::Do(Command::Pause));
             self.checking = Checking::begin(exercise, &self.text);
         }
     }
@@ -318,6 +340,9 @@ impl CodePanel {
             self.shows_finding = true;
             send.emit(UserAction::Do(Command::Pause));
             send.emit(UserAction::PlayInstead(found));
+        } else if matches!(self.checking, Checking::Passed) {
+            // The picture shows the solution at work.
+            send.emit(UserAction::Do(Command::Play));
         }
     }
 
@@ -341,7 +366,8 @@ impl CodePanel {
         self.led_to = line.map(|line| (line, Some(visit.moment.events)));
         send.emit(UserAction::Do(Command::Seek(visit.moment)));
         if let Some(node) = visit.node {
-            send.emit(UserAction::Select(Some(Selection::Node(node))));
+            self.shown_node = Some(Selection::Node(node));
+            send.emit(UserAction::Select(self.shown_node));
         }
         if visit.explains {
             send.emit(UserAction::Explain(Some(visit.event)));

@@ -9,6 +9,7 @@ use crate::diagram::hit_test::extent;
 use crate::diagram::link_state::{LinkState, link_state};
 use crate::diagram::svg_element::move_html;
 use crate::stage::Props;
+use faultline_lab::picture::Shape;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -96,10 +97,15 @@ pub(super) fn move_beside_selection(props: &Props, frame: &HtmlElement, beside: 
         let own = viewport.on_screen(extent(&painter.picture, &painter.outlines, selection)?);
         if beside.replace(own) != Some(own) {
             let size = Point::new(frame.offset_width() as f32, frame.offset_height() as f32);
-            let nodes: Vec<Rect> =
-                painter.outlines.iter().map(|it| viewport.on_screen(*it)).collect();
+            let shapes = painter.picture.marks.iter().flat_map(|mark| &mark.shapes);
+            let texts = shapes.filter_map(|shape| match shape {
+                Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(rect),
+                Shape::Box(..) | Shape::Path(..) => None,
+            });
+            let drawn: Vec<Rect> =
+                painter.outlines.iter().chain(texts).map(|it| viewport.on_screen(*it)).collect();
             let area = Rect::at(Point::default(), viewport.size).grown(-GAP);
-            let place = best_place(own, size, area, &nodes);
+            let place = best_place(own, size, area, &drawn);
             move_html(frame, Point::new(place.left, place.top.max(0.0)));
         }
         Some(())
@@ -108,7 +114,7 @@ pub(super) fn move_beside_selection(props: &Props, frame: &HtmlElement, beside: 
 
 /// The place for a frame of this size beside `own`. One that is as wide as the area is at the
 /// bottom, or at the top if it would cover the selection.
-fn best_place(own: Rect, size: Point, area: Rect, nodes: &[Rect]) -> Rect {
+fn best_place(own: Rect, size: Point, area: Rect, drawn: &[Rect]) -> Rect {
     let at = |x: f32, y: f32| Rect::at(Point::new(x, y), size).moved_into(area);
     if size.x + GAP >= area.size().x {
         let bottom = at(area.left, area.bottom);
@@ -121,7 +127,7 @@ fn best_place(own: Rect, size: Point, area: Rect, nodes: &[Rect]) -> Rect {
         across.max(0.0) * down.max(0.0) / (rect.size().x * rect.size().y).max(1.0)
     };
     let cost = |frame: &Rect| {
-        let others: f32 = nodes.iter().map(|node| covered(*frame, *node)).sum();
+        let others: f32 = drawn.iter().map(|rect| covered(*frame, *rect)).sum();
         // The selection itself must stay visible, whatever else is covered.
         covered(*frame, own) * 1e6 + others * 100.0 + (frame.centre() - centre).length() / 40.0
     };
@@ -131,5 +137,11 @@ fn best_place(own: Rect, size: Point, area: Rect, nodes: &[Rect]) -> Rect {
         let (left, above) = (around.left - size.x, around.top - size.y);
         [at(left, y), at(around.right, y), at(x, above), at(x, around.bottom)]
     });
-    places.min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or(area)
+    // Where all of these hide something, a free place further away is better.
+    let spare = (area.size() - size) * (1.0 / 12.0);
+    let anywhere = (0..=12_u8).flat_map(|row| (0..=12_u8).map(move |column| (row, column)));
+    let anywhere = anywhere.map(|(row, column)| {
+        at(area.left + spare.x * f32::from(column), area.top + spare.y * f32::from(row))
+    });
+    places.chain(anywhere).min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or(area)
 }
