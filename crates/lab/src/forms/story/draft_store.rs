@@ -84,6 +84,18 @@ impl Entry {
         serde_json::to_string(self).expect("texts and numbers can be written")
     }
 
+    /// Whether the session has opened its scenario, and not just one with the same title. The
+    /// reader may have intervened in either.
+    fn has_scenario_of(&self, session: &Session) -> bool {
+        let planned = |mut run: Scenario| {
+            run.inputs.retain(|input| input.after.is_none());
+            (run.seed, run.config, run.network, run.workload, run.disks, run.inputs, run.steps)
+        };
+        let same = |run: Scenario| planned(run) == planned(session.scenario());
+        session.tells(&self.draft)
+            || self.run.as_ref().is_none_or(|json| Scenario::from_json(json).is_ok_and(same))
+    }
+
     /// Whether nothing of its run is lost if that of the session takes its place.
     fn has_run_of(&self, session: &Session) -> bool {
         let inputs = |run: Scenario| {
@@ -131,7 +143,7 @@ impl<S: DraftStorage> DraftStore<S> {
         self.write(added).is_none()
     }
 
-    /// Opens a draft for the run with this number, or for any run with its title. Returns it, and
+    /// Opens a draft for the run with this number, or for any run of its scenario. Returns it, and
     /// the JSON of its run if that is known.
     pub fn open(&mut self, id: &str, run: Option<u32>) -> Option<(StoryDraft, Option<String>)> {
         let place = self.open.iter().position(|open| open.id == id);
@@ -151,8 +163,13 @@ impl<S: DraftStorage> DraftStore<S> {
             open.run_number == Some(run.number)
                 && open.entry.draft.protocol == run.session.protocol()
         };
-        let same_title = || self.open.iter().rposition(|it| it.entry.draft.is_about(run.session));
-        self.open.iter().rposition(belongs).or_else(same_title)
+        let fits = |open: &OpenDraft| {
+            // After a reload the tab shows the run that it had, whose settings may have changed.
+            let is_reloaded = open.run_number.is_none() && run.number <= 1;
+            open.entry.draft.is_about(run.session)
+                && (is_reloaded || open.entry.has_scenario_of(run.session))
+        };
+        self.open.iter().rposition(belongs).or_else(|| self.open.iter().rposition(fits))
     }
 
     /// Lets the draft about a run follow it through later changes, if it is its own run.

@@ -137,3 +137,16 @@ fn a_draft_that_does_not_fit_stays_in_the_tab_and_displaces_none() {
     assert_eq!(tab.problem(run), Some(DraftProblem::TooLarge));
     assert_eq!(titles(&Tab::new(&browser))[0], "Mine");
 }
+
+#[test]
+fn another_scenario_with_the_same_title_does_not_get_the_draft() {
+    let (browser, session) = (Browser::default(), open(STORY));
+    let mut tab = Tab::new(&browser);
+    write(&mut tab, &session, 1, "Mine");
+    let mut reworded = session.scenario();
+    reworded.steps[0].text = "A colleague wrote this.".to_owned();
+    for other in [reworded, Scenario { seed: 99, ..session.scenario() }] {
+        assert_eq!(tab.about(RunOfDraft { session: &open(&other.to_json()), number: 2 }), None);
+    }
+    assert!(tab.about(RunOfDraft { session: &open(STORY), number: 3 }).is_some());
+}
