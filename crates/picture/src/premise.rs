@@ -7,6 +7,8 @@ use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::{Statement, StatementKind};
+use crate::input::target::Part;
+use faultline_kernel::Time;
 
 /// The height that a premise of one line takes from the stage.
 pub(crate) const HEIGHT: f32 = 24.0;
@@ -49,12 +51,20 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, is_late
             false => Some(plate.rect).filter(|it| it.bottom <= bottom && it.right <= stage.right),
         };
         if let Some(rect) = place {
-            Plate { rect, ..plate }.draw(canvas, font);
+            let is_quiet = is_known(run) && !matches!(plate.kind, StatementKind::BrokenRule);
+            Plate { rect, ..plate }.draw(canvas, font, is_quiet);
         } else {
             canvas.picture.left_out.extend(plate.lines.iter().map(|line| line.join(" ")));
         }
     }
     (bottom - top + 2.5).max(0.0)
+}
+
+/// Whether a story is past its first step, and does not point at the premise. Settings are then a
+/// quiet line of text, which does not compete with the words of the step or with a violation.
+fn is_known(run: &ShownRun<'_>) -> bool {
+    let is_pointed = run.direction.targets().iter().any(|target| target.part == Part::Premise);
+    run.direction.is_followed && run.was_shown(Time::ZERO) && !is_pointed
 }
 
 /// The first place along the upper or the lower edge at which a plate covers nothing.
@@ -118,23 +128,25 @@ fn wrapped(heading: &str, text: &str, font: Font, width: f32) -> Vec<[String; 2]
 }
 
 impl Plate {
-    fn draw(&self, canvas: &mut Canvas, font: Font) {
+    fn draw(&self, canvas: &mut Canvas, font: Font, is_quiet: bool) {
         let (colour, sign) = match self.kind {
             StatementKind::BrokenRule => (Colour::Warning, icondata_lu::LuShieldOff),
             StatementKind::Fault => (Colour::Warning, icondata_lu::LuZap),
             StatementKind::Setting => (Colour::Soft, icondata_lu::LuSlidersHorizontal),
         };
         canvas.begin(Subject::Premise);
-        canvas.boxed(self.rect, 5.0, Paint::outline(colour, 1.0));
-        canvas.boxed(self.rect, 5.0, Paint::faint(colour));
+        let ink = if is_quiet { Colour::Soft } else { Colour::Ink };
+        for paint in [Paint::outline(colour, 1.0), Paint::faint(colour)] {
+            canvas.boxed(self.rect, 5.0, if is_quiet { Paint::default() } else { paint });
+        }
         let mut start = self.rect.corners()[0] + padding(font);
         start.y += font.line_height() / 2.0;
         canvas.sign(start + Point::new(7.0, 0.0), 14.0, sign.data, colour);
         start.x += SIGN_WIDTH;
         for [heading, text] in &self.lines {
-            canvas.text(start, Align::Left, heading, bold(font), Colour::Ink);
+            canvas.text(start, Align::Left, heading, bold(font), ink);
             let behind = start + Point::new(indent(heading, font), 0.0);
-            canvas.text(behind, Align::Left, text, font, Colour::Ink);
+            canvas.text(behind, Align::Left, text, font, ink);
             start.y += font.line_height();
         }
         canvas.taken.push(self.rect);

@@ -185,7 +185,8 @@ fn arrange(
     contents: &[NodeContents],
     mut area: Rect,
 ) -> FigureStage {
-    if let Some(figure) = parts.figure {
+    canvas.picture.awaits_figure = figure::is_awaited(run);
+    if let Some(figure) = parts.figure.filter(|_| !canvas.picture.awaits_figure) {
         if run.illustration.figure_place == FigurePlace::Alone
             && let Some(stage) = draw_alone(canvas, run, figure, parts.later, area)
         {

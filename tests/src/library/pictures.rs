@@ -92,6 +92,9 @@ fn pointer_flaws(picture: &Picture, pointer: Option<&Pointer>) -> Vec<String> {
     if texts(picture, |it| it == Subject::Pointer).join(" ") != words {
         flaws.push(format!("the words “{words}” are not there"));
     }
+    let labels = texts(picture, |it| it != Subject::Pointer);
+    let repeated = labels.into_iter().find(|label| says_no_more(words, label));
+    flaws.extend(repeated.map(|label| format!("the words “{words}” repeat “{label}”")));
     let own = || shapes(picture).filter(|it| it.0 == Subject::Pointer).map(|it| it.1);
     if pointer.is_some() != own().next().is_some() {
         flaws.push("the picture does not point as the step does".to_owned());
@@ -103,6 +106,17 @@ fn pointer_flaws(picture: &Picture, pointer: Option<&Pointer>) -> Vec<String> {
         }
     }
     flaws
+}
+
+/// Whether all of a step's words are in a label already, apart from articles and the like.
+fn says_no_more(words: &str, label: &str) -> bool {
+    let split = |text: &str| -> Vec<String> {
+        let all = text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_lowercase);
+        all.filter(|it| !["", "a", "an", "the", "is", "are", "it", "has"].contains(&&**it))
+            .collect()
+    };
+    let (words, label) = (split(words), split(label));
+    !words.is_empty() && words.iter().all(|word| label.contains(word))
 }
 
 /// Texts through which an outline of the step runs.
@@ -155,15 +169,20 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     assert!(focuses.first().is_none_or(|usual| usual.is_empty()), "{id}: {focuses:?}");
     assert!(session.focus().is_empty() || focuses.contains(&session.focus()), "{id}: {focuses:?}");
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
-    let first_places = STAGES.map(|size| places(&session.picture(size)));
+    let mut first_pictures = STAGES.map(|size| session.picture(size));
     for (time, step) in stops(scenario) {
         go_to(&mut session, time);
         assert_eq!(session.moment().time, time, "{id}");
-        for (size, first) in STAGES.iter().zip(&first_places) {
+        for (size, first) in STAGES.iter().zip(&mut first_pictures) {
             let picture = session.picture(*size);
+            // The nodes move once, to make space for a figure that was blank at first.
+            if first.awaits_figure && !picture.awaits_figure {
+                first.clone_from(&picture);
+            }
             let mut flaws =
                 [text_flaws(&picture), shape_flaws(&picture), struck_texts(&picture)].concat();
-            flaws.extend((places(&picture) != *first).then(|| "a node has moved".to_owned()));
+            flaws
+                .extend((places(&picture) != places(first)).then(|| "a node has moved".to_owned()));
             flaws.extend(step.iter().flat_map(|it| pointer_flaws(&picture, scenario.pointer(*it))));
             if has_own_picture && *size == LAPTOP && step.is_some() {
                 flaws.extend(picture.left_out.iter().map(|text| format!("“{text}” is left out")));

@@ -200,7 +200,14 @@ impl Source for RunReader<'_> {
     fn answer(&self, event: u32) -> Option<Answer> {
         let record = self.log().get(event).filter(|it| it.kind() == EventKind::Answer)?;
         let kind = &self.about().answers[usize::from(record.subkind())];
-        Some(Answer { kind, node: NodeId(record.node), value: self.log().returned(event) })
+        let mut rest = (event..self.log().step_end(event)).filter_map(|it| self.log().get(it));
+        let is_wrong = rest.any(|record| record.kind() == EventKind::Broken);
+        Some(Answer {
+            kind,
+            node: NodeId(record.node),
+            value: self.log().returned(event),
+            is_wrong,
+        })
     }
 
     fn answer_in_full(&self, event: u32) -> String {

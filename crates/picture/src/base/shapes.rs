@@ -20,6 +20,9 @@ pub struct Picture {
     pub left_out: Vec<String>,
     /// Whether each node stands at the start of a lane, which is that node all along.
     pub has_lanes: bool,
+    /// Whether a story leaves the figure out because it is still blank. The nodes have the whole
+    /// stage, and move aside when it appears.
+    pub awaits_figure: bool,
 }
 
 impl Picture {

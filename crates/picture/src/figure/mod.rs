@@ -7,7 +7,8 @@ use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Paint, Subject};
 use crate::graph::arrangement::Arrangement;
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::{Figure, FigurePlace, Structure};
+use crate::input::target::Part;
+use faultline_kernel::illustration::{Figure, FigurePlace, Phrase, Structure};
 
 /// The free space on each side of the line before a figure: beside the nodes, and below them.
 const GAP_BESIDE: f32 = 12.0;
@@ -44,6 +45,17 @@ pub struct FigureStage {
     /// Whether the figure has drawn nodes, messages, cuts, partitions and the violation. Otherwise
     /// these are drawn as in a graph, over the figure.
     pub(crate) is_complete: bool,
+}
+
+/// Whether a story does without its figure for now: it is a table that has no column and no named
+/// row yet, and no step has pointed at it.
+pub(crate) fn is_awaited(run: &ShownRun<'_>) -> bool {
+    let Some(Figure::Grid(grid)) = &run.illustration.figure else { return false };
+    let reached = run.direction.steps.iter().filter(|step| step.at <= run.scene.moment.time);
+    run.direction.has_story()
+        && grid.columns.is_empty()
+        && grid.rows.iter().all(|(name, _)| *name == Phrase::default())
+        && !reached.flat_map(|step| &step.targets).any(|it| matches!(it.part, Part::Figure(_)))
 }
 
 /// Draws a figure beside or below the nodes, unless these would be left too little. Returns the

@@ -148,7 +148,10 @@ fn client_callout(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> C
             let answer = run.source.answer(event).expect("the answer has been given");
             let text =
                 run.answer_words(&answer).unwrap_or_else(|| run.answer_in_full(event, &answer));
-            (text, if answer.kind.done { Colour::Good } else { Colour::Warning })
+            (
+                text,
+                if answer.kind.done && !answer.is_wrong { Colour::Good } else { Colour::Warning },
+            )
         }
         RequestState::Refused => (run.plain("picture-unanswered"), Colour::Warning),
         RequestState::GivenUp => (run.plain("picture-gave-up"), Colour::Warning),

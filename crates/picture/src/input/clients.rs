@@ -47,6 +47,8 @@ pub struct Answer {
     pub node: NodeId,
     /// The value that it returns.
     pub value: Value,
+    /// Whether a property broke as it was given, as it does with a stale read.
+    pub is_wrong: bool,
 }
 
 /// One request of a client with all its attempts and answers.

@@ -112,7 +112,8 @@ impl Operation {
             Some((event, ClientEventKind::Answer(_))) => {
                 let answer = run.source.answer(event)?;
                 let colour = written.or_else(|| hue(answer.value)).or(Some(Colour::Good));
-                let colour = if answer.kind.done { colour } else { Some(Colour::Warning) };
+                let is_good = answer.kind.done && !answer.is_wrong;
+                let colour = if is_good { colour } else { Some(Colour::Warning) };
                 (answer_words(run, event), colour, answer.kind.done)
             }
             Some((_, ClientEventKind::Request(_))) => failed("picture-unanswered"),

@@ -161,6 +161,10 @@ fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, 
                 continue;
             }
             for (side, cost) in [(quiet, cost), (-quiet, cost + 1.0)] {
+                let middle = dot.y + side * (distance + size.y / 2.0);
+                let mut lanes = (0..diagram.rows.nodes.len()).map(|row| diagram.rows.middle(row));
+                let is_astray = lanes.any(|y| (y - middle).abs() + 4.0 < (dot.y - middle).abs());
+                let cost = if is_astray { cost + ON_LANE + CROSSED } else { cost };
                 places.extend(SHIFTS.map(|shift| {
                     let off = Point::new(shift * size.x, side * (distance + size.y / 2.0));
                     (Rect::around(dot + off, size), is_stacked, cost + 10.0 * shift * shift)

@@ -71,6 +71,7 @@ impl Painter {
     /// Forgets what belonged to the run before.
     pub(crate) fn clear(&mut self) {
         self.viewport = Viewport::new(self.viewport.size);
+        self.picture.awaits_figure = false;
         self.button_places.clear();
     }
 
@@ -106,6 +107,9 @@ impl Painter {
         let count = std::mem::replace(&mut self.outlines, outlines(nodes)).len();
         if count != self.outlines.len() {
             toggle(&self.svg, "layered", self.outlines.len() > NODES_IN_ONE_LAYER_MAX);
+        }
+        if picture.awaits_figure != self.picture.awaits_figure {
+            toggle(&self.svg, "gains-figure", self.picture.awaits_figure);
         }
         self.picture = picture;
         self.move_buttons();

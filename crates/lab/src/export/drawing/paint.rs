@@ -29,10 +29,10 @@ impl Theme {
             ["#57607a", "#c3cbdd"],
             ["#8a4b2a", "#d39a76"],
         ];
-        // The value "red" is a brick red, so that it is not taken for a violation.
+        // The value "red" is a muted red, so that it is not taken for a violation or a fault.
         const NAMED: [[&str; 2]; 6] = [
             ["#1d4ed8", "#7db2ff"],
-            ["#c2381a", "#ff9470"],
+            ["#9c4f57", "#d6a3a8"],
             ["#15803d", "#5fd68a"],
             ["#a16207", "#fbbf24"],
             ["#7e22ce", "#c99bff"],

@@ -4,7 +4,7 @@
 use super::super::lifeguard::{suspicion_time, suspicion_time_max};
 use super::super::protocol_info::note;
 use super::super::{State, group_size_scaling};
-use super::{Moment, about, accuser, doubts, label, open_suspicion, suspect};
+use super::{Moment, SUSPECTING, about, accuser, doubts, label, open_suspicion, suspect};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Sign, Tint, Trace,
@@ -62,8 +62,8 @@ fn card(moment: &Moment<'_>, member: NodeId, suspect: NodeId, has_refuted: bool)
         _ if member == suspect && has_refuted => ("refutes", Tint::Good, true),
         _ if member == suspect => ("own-incarnation", Tint::Plain, false),
         State::Alive => ("is-alive", Tint::Good, false),
-        State::Suspect if is_hearsay => ("hearsay", Tint::Warning, false),
-        State::Suspect => ("suspects", Tint::Warning, true),
+        State::Suspect if is_hearsay => ("hearsay", SUSPECTING, false),
+        State::Suspect => ("suspects", SUSPECTING, true),
         State::Faulty | State::Left => ("has-removed", Tint::Quiet, true),
         State::Unknown => ("running", Tint::Plain, false),
     };

@@ -3,7 +3,7 @@
 use super::super::lifeguard::suspicion_time;
 use super::super::protocol_info::note;
 use super::failed_probes::{ACKS, PINGS};
-use super::{Moment, about, label, open_suspicion};
+use super::{Moment, SUSPECTING, about, label, open_suspicion};
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -113,7 +113,7 @@ pub(super) fn beliefs(moment: &Moment<'_>, notes: &[Noted], has_numbers: bool) -
     for note in notes {
         let cell = |id, tint, is_filled| Some(Cell::new(label(id, note), tint, is_filled));
         let cell = match note.kind {
-            _ if is_suspicion(note) => cell(suspects, Tint::Warning, true),
+            _ if is_suspicion(note) => cell(suspects, SUSPECTING, true),
             _ if is_verdict(note) => cell("is-faulty", Tint::Quiet, true),
             _ if is_refutation(note) => cell("is-alive", Tint::Good, false),
             note::REFUTES_FOR_OTHER => cell("forges", Tint::Hue(2), true),

@@ -11,8 +11,11 @@ mod timeline;
 use super::protocol_info::note;
 use super::{Node, Suspicion, Swim};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Illustrated, Illustration, Noted, Phrase};
+use faultline_kernel::illustration::{Illustrated, Illustration, Noted, Phrase, Tint};
 use faultline_kernel::{Choice, NodeId};
+
+/// The colour of a member that suspects another. That of faults is kept for the suspected member.
+const SUSPECTING: Tint = Tint::Hue(1);
 
 type Moment<'a> = Illustrated<'a, Swim>;
 

@@ -2,7 +2,7 @@
 
 use super::super::protocol_info::note;
 use super::super::{Node, State};
-use super::{Moment, about, doubts, suspect};
+use super::{Moment, SUSPECTING, about, doubts, suspect};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -35,19 +35,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         Series::steps(Some(name), tint, times.zip(0..).collect::<Vec<(Time, u64)>>())
     };
     let mut series = Vec::from([
-        curve(Phrase::new("heard-of").with("member", suspect), Tint::Warning, &heard),
+        curve(Phrase::new("heard-of").with("member", suspect), SUSPECTING, &heard),
         curve(Phrase::new("removed").with("member", suspect), FAULTY, &removed),
     ]);
     let down: BTreeSet<NodeId> = crashes.iter().map(|(_, member)| *member).collect();
     if down.len() > 1 {
         let name = Phrase::new("removed-all").with("count", down.len() as u64);
-        series.push(curve(name, Tint::Hue(1), &last_removals(moment, &notes, &down)));
+        series.push(curve(name, Tint::Hue(4), &last_removals(moment, &notes, &down)));
     }
     let mut chart = Chart::new(Phrase::new("have-heard"), series);
     chart.whole = Some((moment.members.len() - down.len()) as u64);
 
     let arrow = |note: &Noted| match note.node_id("from") {
-        Some(teller) => Trace::arrow(teller, note.node, Tint::Warning),
+        Some(teller) => Trace::arrow(teller, note.node, SUSPECTING),
         None => Trace::arrow(note.node, suspect, Tint::Quiet).weak(),
     };
     let traced = if moment.members.len() <= TRACED_MAX { &heard[..] } else { &[] };
@@ -81,7 +81,7 @@ fn disc(node: Option<&Node>, suspect: NodeId) -> Card {
     let mut card = Card::default();
     let Some(node) = node else { return card };
     let (id, tint) = match node.opinion(suspect).state() {
-        State::Suspect => ("suspects", Tint::Warning),
+        State::Suspect => ("suspects", SUSPECTING),
         State::Faulty => ("counts-faulty", FAULTY),
         State::Alive | State::Unknown | State::Left => ("unaware", Tint::Plain),
     };
