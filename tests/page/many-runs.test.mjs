@@ -70,3 +70,16 @@ for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
     assert.deepEqual(user.pageErrors, []);
   });
 }
+
+test("Paxos offers no metric of leaders, and equal results get no histogram", async (t) => {
+  const fragment = "p=paxos&scene=two-phases";
+  const user = await PageUser.open(t, browser, await servePage(t), { fragment });
+  await user.press("Many runs");
+  const panel = user.scope.locator(".many-runs");
+  assert.equal(await panel.locator("option:checked").innerText(), "Time to commit");
+  assert.doesNotMatch(await panel.locator("select").textContent(), /leader/);
+  await panel.locator("select").selectOption("ballots");
+  await panel.locator(".primary-button").click();
+  await panel.getByRole("status").getByText(/\d\d/).waitFor();
+  assert.equal(await panel.locator(".histogram").count(), 0);
+});

@@ -266,7 +266,9 @@ fn parse_speed(text: &str) -> Option<f64> {
         Some((top, bottom)) => parse_number(top)? / parse_number(bottom)?,
         None => parse_number(text)?,
     };
-    (0.000_1..=100.0).contains(&value).then_some(value)
+    // A speed that a script has computed may miss a limit by a rounding error.
+    let nearest = value.clamp(0.000_1, 100.0);
+    ((value - nearest).abs() <= nearest * 1e-6).then_some(nearest)
 }
 
 /// A decimal number. The browser reads it: Rust's parser brings a table of 10 kB that does not
@@ -310,6 +312,8 @@ mod tests {
             (Some(0.1 + 0.2), Some(50.0))
         );
         assert_eq!((parse_speed("0.0001"), parse_speed("100.000")), (Some(0.000_1), Some(100.0)));
+        assert_eq!(parse_speed("100.0000000001"), Some(100.0));
+        assert_eq!(parse_speed("0.00009999999999"), Some(0.000_1));
         for bad in ["", "0", "-1", "1/0", "0/0", ".", "1.+5", "101", "NaN", "inf", "0x1", "fast"] {
             assert_eq!(parse_speed(bad), None, "{bad}");
         }

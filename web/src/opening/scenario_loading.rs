@@ -19,10 +19,17 @@ use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// This chunk has only what every chunk brings: it unpacks records and checks scenarios.
-static LINK_READER: () = ();
+/// Finds the scenario that is nearest to a refused link, with a sentence about it.
+pub(crate) type NearestScenario = fn(&str) -> Option<(Scenario, String)>;
 
-chunk!(link_reader, crate::opening::scenario_loading::LINK_READER, ());
+/// Like every chunk, this one also unpacks records and checks scenarios.
+static LINK_READER: NearestScenario = link::with_nearest_size;
+
+chunk!(
+    link_reader,
+    crate::opening::scenario_loading::LINK_READER,
+    crate::opening::scenario_loading::NearestScenario
+);
 
 /// Loading is shown if it takes longer than this, in milliseconds.
 pub(crate) const SLOW_MS: u32 = 200;
@@ -123,7 +130,13 @@ impl ScenarioRequest {
     /// A warning about a part of the link that could not be understood.
     pub(crate) fn unknown_part(&self) -> Option<String> {
         match &self.source {
-            Source::Link(fragment) => unknown_fragment_text(fragment),
+            Source::Link(fragment) => {
+                let nearest = link_reader::loaded().and_then(|nearest| nearest(fragment));
+                words::join_sentences([
+                    nearest.map(|(_, said)| said),
+                    unknown_fragment_text(fragment),
+                ])
+            }
             Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
             Source::ConceptsPage(_) => None,
         }
@@ -179,7 +192,14 @@ impl Source {
         {
             return LoadOutcome::Unavailable;
         }
-        let scenario = self.read();
+        let mut scenario = self.read();
+        if let (Self::Link(text), true) = (self, scenario.is_err())
+            && text.contains("n=")
+            && link_reader::load().await
+            && let Some((nearest, _)) = link_reader::loaded().and_then(|nearest| nearest(text))
+        {
+            scenario = Ok(nearest);
+        }
         // The first load has the figure of the usual picture only, no premise, and no code for a
         // pattern of places, in which the first node has one too.
         if let Ok(scenario) = &scenario

@@ -69,14 +69,19 @@ impl Component for ManyRunsPanel {
             (session.protocol(), session.title().to_owned(), session.usual_length())
         });
         let run = [protocol.to_owned(), title];
-        let metrics = metrics(protocol);
+        let mut metrics = metrics(protocol);
+        // Where no node is called a leader, these exist only for comparisons with other protocols.
+        if faultline_lab::words::id(&[protocol, "role", "leader"]).is_none() {
+            metrics.retain(|metric| !metric.id.ends_with("_leader_ms"));
+        }
         let running = MEASURED.with_borrow_mut(|measured| {
             if measured.run != run {
                 // The same as for the run before, if there is one; or else how long there was no
-                // leader, or how long clients waited.
+                // leader, how long a decision took, or how long clients waited.
                 let named = |part: &str| metrics.iter().find(|metric| metric.id.contains(part));
                 let before = Some(&*measured.metric).filter(|id| !id.is_empty()).and_then(named);
-                let metric = before.or(named("without_leader")).or(named("without_answer"));
+                let metric = before.or(named("without_leader")).or(named("time_to_commit"));
+                let metric = metric.or(named("without_answer"));
                 let metric = metric.map(|metric| metric.id.to_owned()).unwrap_or_default();
                 let seconds = length.0 / 1_000_000;
                 *measured = Measured { run, metric, seconds, series: Vec::new() };
@@ -249,7 +254,8 @@ impl ManyRunsPanel {
         let numbers = || sorted.iter().flatten().map(|(value, _)| *value);
         let least = numbers().fold(f64::INFINITY, f64::min);
         let most = numbers().fold(f64::NEG_INFINITY, f64::max);
-        let axis = (least <= most).then(|| HistogramAxis::between(least, most));
+        // If all runs give the same number, a sentence says so better than one full bar.
+        let axis = (least < most).then(|| HistogramAxis::between(least, most));
         let unit = self.metrics.iter().find(|metric| metric.id == measured.metric);
         let unit = unit.map_or("", |metric| metric.unit_symbol());
         let series = measured.series.iter().zip(&sorted).enumerate().rev();

@@ -1,7 +1,7 @@
 //! The requests that clients can make, as a form shows them. The fields are those of a scenario
 //! file: a write is `{ put = "x", value = 1 }`.
 
-use crate::catalogue::words::{say_parts, word};
+use crate::catalogue::words::{say, say_parts, word};
 use crate::session::Session;
 use crate::{Error, Input, NodeId};
 use serde_json::{Map, Value};
@@ -23,6 +23,8 @@ pub struct RequestField {
     key: String,
     /// Whether the example has a number.
     is_number: bool,
+    /// Whether the example has a name whose parts are separated by dots.
+    is_dotted: bool,
     /// What it is, such as `variable`.
     pub label: String,
     /// What the user has written.
@@ -45,6 +47,7 @@ impl Session {
         let fields = whole.as_object().into_iter().flatten().map(|(key, value)| RequestField {
             key: key.clone(),
             is_number: value.is_number(),
+            is_dotted: value.as_str().is_some_and(|text| text.contains('.')),
             label: word(&["request-field", key]),
             text: value.as_str().map_or_else(|| value.to_string(), str::to_owned),
         });
@@ -60,6 +63,12 @@ impl Session {
         node: NodeId,
         form: &RequestForm,
     ) -> Result<(Input, String), Error> {
+        // Only the form refuses such a name: a stored run that has one must still open.
+        let names = form.fields.iter().filter(|field| field.is_dotted);
+        let mut names = names.map(|field| field.text.trim()).filter(|name| !name.is_empty());
+        if let Some(name) = names.find(|name| name.split('.').any(str::is_empty)) {
+            return Err(Error::new(say("lab-empty-name-part", &[("name", name.into())])));
+        }
         let request = form.filled_in();
         let input = Input::request(node, Some(request.clone()));
         self.protocol_entry().decode_input(&input, self.nodes())?;

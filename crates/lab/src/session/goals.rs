@@ -19,7 +19,10 @@ impl Session {
         let about = self.protocol.about;
         let waiting = Goal { waiting_us: Some(Time(1_000_000)), all_up: true, ..Goal::default() };
         let mut goals = vec![waiting];
-        for role in about.roles {
+        // A role that only says what kind of node it is cannot be brought about.
+        let members = self.branch_run().play.run.head().members();
+        let is_kind = |id: &str| id == "node" || members.iter().any(|member| member.class == id);
+        for role in about.roles.iter().filter(|role| !is_kind(role.id)) {
             for nodes in [1, 2] {
                 let role = Some(role.id.to_owned());
                 goals.push(Goal { role, nodes: Some(nodes), ..Goal::default() });

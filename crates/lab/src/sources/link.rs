@@ -9,10 +9,12 @@
 //! Links are read as they arrive by mail or from a course system: see [`clean`].
 
 mod clean;
+mod nearest;
 mod short;
 mod unescape;
 
 pub use clean::{clean, clean_query, is_course, is_in};
+pub use nearest::with_nearest_size;
 pub use short::shortest;
 
 use crate::base::read_json::parse;

@@ -130,8 +130,11 @@ lab-much-waits = Too many commands are waiting already.
 lab-no-story = Your own run
 lab-run-is-full = The run stops here: all branches together have 10 million events, or too many events are pending.
 lab-check-differs = This scenario was saved by another release, or changed since, and its run is different here.
-lab-older-version = This scenario was made with version { $made } of { $protocol }; it runs by the rules of version { $runs }.
-lab-older-version-differs = This scenario was made with version { $made } of { $protocol }; it runs by the rules of version { $runs }, and its run is different here.
+lab-empty-name-part = “{ $name }” is not a valid name: each dot must stand between two parts.
+lab-nearest-size = The link cannot be opened as it is ({ $reason }). This is { $protocol } with { $knob } = { $value } instead.
+lab-older-version = This scenario was made with version { $made } of our simulation “{ $protocol }”, which has since been corrected (version { $runs }). Its run may not be the one that was saved.
+lab-older-version-same = This scenario was made with version { $made } of our simulation “{ $protocol }”, which has since been corrected (version { $runs }). Up to the saved moment, its run is the same.
+lab-older-version-differs = This scenario was made with version { $made } of our simulation “{ $protocol }”, which has since been corrected (version { $runs }). As a result, its run is different here.
 lab-too-many-acts = This branch has the maximum number of inputs.
 lab-too-many-branches = This scenario has the maximum number of branches.
 lab-unknown-view = There is no view “{ $view }”, so the usual one is shown.{ $nearest ->
@@ -173,6 +176,8 @@ request-field-transfer = server
 
 fact-field = { $node }: { $field } { $value }
 fact-role = role
+story-begins = The story is about to begin.
+story-goes-on = The run goes on.
 fact-roles = { $count ->
     [one] one node is { $role }
    *[other] { $count } nodes are { $role }
