@@ -23,7 +23,11 @@ fn a_check_value_that_differs_is_reported_once() {
 #[test]
 fn paxos_on_shared_nodes_says_that_its_rules_have_changed() {
     let (code, said) = run(r#""protocol": "paxos", "version": 1, "config": {"shared": 1}"#);
-    assert_eq!((code, said.matches("made with version 1 of paxos").count()), (0, 1), "{said}");
+    assert_eq!(
+        (code, said.matches("made with version 1 of our simulation “Paxos”").count()),
+        (0, 1),
+        "{said}"
+    );
 }
 
 #[test]

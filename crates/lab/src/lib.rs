@@ -94,12 +94,13 @@ pub use session::Session;
 pub use session::clients::RequestRow;
 pub use session::command::{Command, Tempo};
 pub use session::run_until::StopCondition;
+pub use session::story::commentary::Commentary;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
-    missing_protocol, missing_protocol_in_json, protocol_count, protocol_title, protocols,
-    rows as library, scenario as library_scenario,
+    missing_protocol, missing_protocol_in_json, protocol_count,
+    protocol_title, protocols, rows as library, scenario as library_scenario,
 };
 pub use sources::scenario_file::ScenarioFile;
 pub use sources::scenario_file::values::{read_knob, read_span};

@@ -18,7 +18,9 @@ mod playgrounds;
 mod protocol_declarations;
 #[cfg(not(feature = "selection"))]
 mod random_questions;
+mod reader_input;
 mod receipts;
 mod stories;
+mod stories_in_motion;
 mod tasks;
 mod views;

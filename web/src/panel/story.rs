@@ -12,6 +12,7 @@ use crate::panel::task::{view_earlier_task, view_task};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{playground_button, scroll_story_to};
+use faultline_lab::Commentary;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -36,9 +37,10 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let (title, story) = (lab.read(|session| session.title().to_owned()), lab.story());
     let names = lab.names();
     let (plays_through, task) = (lab.read(Session::plays_through), lab.read(Session::task));
+    let commentary = lab.read(Session::commentary);
     html! {
         <Story {title} {story} {names} {task} {playing} {plays_through} {details} {glossary}
-            playground={props.playground} {send} />
+            {commentary} playground={props.playground} {send} />
     }
 }
 
@@ -47,6 +49,8 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
 pub(crate) struct Props {
     pub(crate) title: String,
     pub(crate) story: Option<StoryView>,
+    /// What takes the place of the current step while the run is between two steps.
+    pub(crate) commentary: Option<Commentary>,
     /// The names that light their nodes.
     #[prop_or_default]
     pub(crate) names: NodeNames,
@@ -72,17 +76,19 @@ pub(crate) fn Story(props: &Props) -> Html {
     let list = use_node_ref();
     let Props { title, story, .. } = props;
     let told = story.as_ref().map_or(0, |story| story.steps.len());
-    use_effect_with((title.clone(), told), {
+    use_effect_with((title.clone(), told, props.commentary.is_some()), {
         let list = list.clone();
         move |_| scroll_to_current(&list)
     });
     // What the run answers, and how an exercise stands, is below the text.
     let verdicts = story.as_ref().and_then(|story| story.steps.last()).map(has_verdict);
-    use_effect_with((verdicts, props.task.as_ref().map(|task| task.state)), {
+    let task = props.task.as_ref().map(|task| task.state);
+    use_effect_with((verdicts, task, props.commentary.clone()), {
         let list = list.clone();
         move |_| {
             scroll_story_to(list.cast::<HtmlElement>().and_then(|list| {
-                list.query_selector(".current .verdict:not([hidden])").ok().flatten()
+                let latest = ".commentary p:last-child, .current .verdict:not([hidden])";
+                list.query_selector(latest).ok().flatten()
             }))
         }
     });
@@ -132,6 +138,9 @@ fn scroll_to_current(list: &NodeRef) {
 
 fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) -> Html {
     let current = place + 1 == story.steps.len();
+    if let Some(commentary) = props.commentary.as_ref().filter(|_| current) {
+        return view_commentary(place, step, commentary);
+    }
     let go_there = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::GoToStep(place)));
     let text = match current {
         true => html! { <p>{ glossary::explain(&step.text, &props.names) }</p> },
@@ -149,6 +158,23 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
             { text }
             { for step.question.iter().map(|question| view_question(props, story, question)) }
             { exercise }
+        </li>
+    }
+}
+
+/// The step that the run has left recedes, and the events since then follow it. A question that the
+/// run is about to answer stays in sight.
+fn view_commentary(place: usize, step: &StepView, commentary: &Commentary) -> Html {
+    let step = Some(step).filter(|_| !commentary.is_before_first_step);
+    let question = step.and_then(|step| step.question.as_ref()).filter(|it| it.outcome.is_none());
+    let earlier = [step.map(|step| &step.text), question.map(|question| &question.text)];
+    let receded = |text: &String| html! { <p class="receded">{ marked(text) }</p> };
+    html! {
+        <li key={place} class="current" aria-current="step">
+            { for earlier.into_iter().flatten().map(receded) }
+            <div class="commentary">
+                { for commentary.sentences.iter().map(|text| html! { <p>{ text }</p> }) }
+            </div>
         </li>
     }
 }

@@ -253,7 +253,7 @@ fn a_scenario_file_of_an_older_version_runs_and_says_so() {
     let file = Temporary::new("older.toml", text.as_bytes());
     let said = faultline(&["run", file.name(), "--until", "10ms"]);
     assert_eq!(said.code, 0, "{}", said.stderr);
-    assert!(said.stderr.contains("made with version 1 of broadcast"), "{}", said.stderr);
+    assert!(said.stderr.contains("made with version 1 of our simulation"), "{}", said.stderr);
     let newest = faultline(&["list", "--json"]).stdout;
     let newest: serde_json::Value = serde_json::from_str(&newest).expect("it is JSON");
     let protocols = newest["protocols"].as_array().expect("a list");

@@ -10,6 +10,8 @@ use std::collections::VecDeque;
 
 /// How long a frame in motion is shown, in milliseconds.
 pub const FRAME_MS: u32 = 80;
+/// The same while the run hardly moves, because a sentence is being read.
+const SLOW_FRAME_MS: u32 = 3 * FRAME_MS;
 /// How long a film lasts at most, in milliseconds.
 pub const FILM_MS_MAX: u32 = 300_000;
 /// How long the film of a run without a story lasts, in milliseconds.
@@ -114,8 +116,13 @@ impl Film {
             self.caption = Caption { text: self.player.sentence(), ..Caption::default() };
         }
         if self.player.playing() && (story.is_some() || self.length_ms < RUN_MS) {
-            let frame = self.frame(FRAME_MS);
-            self.player.tick(FRAME_MS.into());
+            if let Some(text) = self.player.commentary() {
+                self.caption = Caption { text, ..Caption::default() };
+            }
+            let is_slow = self.player.is_slowed_for_reading();
+            let duration_ms = if is_slow { SLOW_FRAME_MS } else { FRAME_MS };
+            let frame = self.frame(duration_ms);
+            self.player.tick(duration_ms.into());
             return Ok(frame);
         }
         let Some(story) = story else {
@@ -215,7 +222,7 @@ mod tests {
     }
 
     fn assert_rests_at(frames: &[(String, u32)], texts: &[&str]) {
-        let rests: Vec<_> = frames.iter().filter(|frame| frame.1 > FRAME_MS).collect();
+        let rests: Vec<_> = frames.iter().filter(|frame| frame.1 > SLOW_FRAME_MS).collect();
         assert_eq!(rests.len(), texts.len());
         for ((svg, _), text) in rests.into_iter().zip(texts) {
             assert!(svg.contains(text), "{text}");

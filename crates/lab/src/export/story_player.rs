@@ -89,6 +89,16 @@ impl StoryPlayer {
         story.filter(|story| !matches!(story.state, StoryPhase::Left(_)))
     }
 
+    /// The last two sentences of what a story says on its way to the next step.
+    pub(super) fn commentary(&self) -> Option<String> {
+        let sentences = either!(self, session => session.commentary())?.sentences;
+        Some(sentences[sentences.len().saturating_sub(2)..].join(" "))
+    }
+
+    pub(super) fn is_slowed_for_reading(&self) -> bool {
+        matches!(self, Self::Run(session) if session.is_slowed_for_reading())
+    }
+
     /// The latest event, or the counts of a swarm.
     pub(super) fn sentence(&self) -> String {
         match self {

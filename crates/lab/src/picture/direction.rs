@@ -65,6 +65,11 @@ impl<'a> Direction<'a> {
         Self { selected, remark: remark.filter(|_| !self.is_followed), ..self }
     }
 
+    /// The same for a story that points at this on its way to the next step.
+    pub(crate) fn with_commentary(self, pointer: Option<&'a Pointer>) -> Self {
+        Self { remark: self.remark.or(pointer), ..self }
+    }
+
     /// The view, and what the scenario and the reader say about its subject.
     pub(crate) fn view_and_hints(self) -> (&'a str, SubjectHints) {
         let (view, named) = self.scenario.view_and_subject();

@@ -19,6 +19,8 @@ pub(crate) use kit::{LATER_PARTS, PictureKit};
 
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Figure, FigurePlace};
 use faultline_picture::internal as layout;
 use run_reader::RunReader;
 
@@ -61,4 +63,19 @@ pub(crate) fn figure_table(
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, &[]);
     reader.parts(&run).figure.map(|figure| figure.table(&run)).unwrap_or_default()
+}
+
+/// The nodes whose events the picture of a scene shows: not those that lanes leave out.
+pub(crate) fn nodes_in_view(
+    play: &ScenarioRun,
+    scene: &Scene,
+    direction: Direction<'_>,
+) -> Vec<NodeId> {
+    let reader = RunReader::new(play, scene, direction.scenario);
+    let illustration = reader.shown_run(direction, &[]).illustration;
+    let is_alone = illustration.figure_place == FigurePlace::Alone;
+    match illustration.figure {
+        Some(Figure::Lanes(lanes)) if is_alone && !lanes.nodes.is_empty() => lanes.nodes,
+        _ => scene.nodes.iter().map(|node| node.id).collect(),
+    }
 }

@@ -51,9 +51,9 @@ impl Scenario {
     /// # Errors
     /// What is wrong with the scenario.
     pub fn difference_to_saved_run(&self) -> Result<Option<String>, Error> {
-        let Some(expected) = &self.check else { return Ok(self.difference(false)) };
+        let Some(expected) = &self.check else { return Ok(self.difference(None)) };
         let mut play = HeadlessRun::begin(self, true)?.play;
         play.play_to(self.opening_moment());
-        Ok(self.difference(play.check_text(self.counting, play.head_events()) != *expected))
+        Ok(self.difference(Some(play.check_text(self.counting, play.head_events()) != *expected)))
     }
 }

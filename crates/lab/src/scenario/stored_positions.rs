@@ -37,13 +37,18 @@ pub(crate) fn check_text(digest: u64) -> String {
 }
 
 impl Scenario {
-    /// What [`Self::difference_to_saved_run`] says, once it is known whether `check` differs.
-    pub(crate) fn difference(&self, check_differs: bool) -> Option<String> {
+    /// What [`Self::difference_to_saved_run`] says. `check_differs` is `None` as long as the run
+    /// has not been compared with the saved one.
+    pub(crate) fn difference(&self, check_differs: Option<bool>) -> Option<String> {
         let Some(newer) = self.runs_by() else {
-            return check_differs.then(|| words::plain("lab-check-differs"));
+            return check_differs?.then(|| words::plain("lab-check-differs"));
         };
-        let id = if check_differs { "lab-older-version-differs" } else { "lab-older-version" };
-        let protocol = self.protocol.clone().into();
+        let id = match check_differs {
+            Some(true) => "lab-older-version-differs",
+            Some(false) => "lab-older-version-same",
+            None => "lab-older-version",
+        };
+        let protocol = words::word(&[&self.protocol, "title"]).into();
         let versions =
             [("protocol", protocol), ("made", self.version.into()), ("runs", newer.into())];
         Some(words::say(id, &versions))

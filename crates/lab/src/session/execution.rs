@@ -105,6 +105,7 @@ impl Session {
             Command::ReturnToStory => self.return_to_story(),
         }
         if !self.pending() {
+            self.story.ask_skipped_from(self.cursor.time);
             self.mark_exercise();
         }
         Ok(())

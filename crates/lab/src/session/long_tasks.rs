@@ -271,7 +271,7 @@ impl Session {
         if let Some(expected) = &self.scenario.check {
             let play = &self.branch_run().play;
             let found = play.check_text(self.scenario.counting, self.cursor.events);
-            self.difference = self.scenario.difference(found != *expected);
+            self.difference = self.scenario.difference(Some(found != *expected));
         }
     }
 

@@ -97,7 +97,7 @@ impl Session {
         let trunk = BranchRun::new(0, 0, Moment::default(), 0, play);
         let mut session = Self {
             tasks: PlaybackTask::open(&scenario),
-            difference: scenario.difference(false),
+            difference: scenario.difference(None),
             opened_staging: scenario.staging.clone(),
             scenario,
             protocol,

@@ -7,7 +7,7 @@ use crate::session::Session;
 use faultline_kernel::{Span, Time};
 
 /// How long before a step of the story the event may be that it speaks of.
-const STEP_AFTER_EVENT_MAX: Span = Span::millis(10);
+pub(super) const STEP_AFTER_EVENT_MAX: Span = Span::millis(10);
 
 impl Session {
     /// After a jump to an event: if the next step of the story speaks of it, goes on to the moment

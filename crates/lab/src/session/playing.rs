@@ -22,8 +22,8 @@ impl Session {
         // An infinity or NaN would stay in `carry` for ever.
         let elapsed_ms = if elapsed_ms.is_finite() { elapsed_ms } else { 0.0 };
         let elapsed = (elapsed_ms / 1_000.0).clamp(0.0, 0.25);
-        let elapsed = elapsed * self.story.hurry(elapsed_ms);
-        self.carry += self.playback_clock.advance(elapsed, around) * 1e6;
+        let hurry = if self.is_slowed_for_reading() { 1.0 } else { self.story.hurry(elapsed_ms) };
+        self.carry += self.playback_clock.advance(elapsed * hurry, around) * 1e6;
         let whole = self.carry.floor();
         self.carry -= whole;
         #[expect(
@@ -33,7 +33,7 @@ impl Session {
         )]
         let time = Time(self.cursor.time.0 + whole.clamp(0.0, 1e12) as u64);
         let stop = self.next_stop().unwrap_or(TIME_MAX);
-        self.advance_watching(time.min(self.time_limit()).min(stop));
+        self.advance_at_reading_pace(time.min(self.time_limit()).min(stop), elapsed * 1_000.0);
         self.follow_story(stop);
         true
     }

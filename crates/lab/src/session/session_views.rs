@@ -46,7 +46,9 @@ impl Session {
     pub fn picture(&self, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        picture::lay_out(play, &self.scene(), &violations, size, self.direction())
+        let pointer = self.commentary_pointer();
+        let direction = self.direction().with_commentary(pointer.as_ref());
+        picture::lay_out(play, &self.scene(), &violations, size, direction)
     }
 
     pub(super) fn direction(&self) -> Direction<'_> {

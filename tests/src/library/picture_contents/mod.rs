@@ -5,6 +5,7 @@ mod clarity;
 mod copies;
 mod deciding_facts;
 mod decisive_events;
+mod distractions;
 mod dragging;
 mod epidemics;
 mod figures;

@@ -28,7 +28,7 @@ pub(crate) enum ChunkStatus {
 impl RunPage {
     /// The latest event.
     pub(super) fn view_sentence(&self, send: &Callback<UserAction>) -> Html {
-        let sentence = self.lab.read(Session::sentence);
+        let sentence = self.lab.read(Session::status_line);
         // What a user or a client does has no cause.
         let event = sentence.as_ref().filter(|row| row.cause.is_some()).map(|row| row.event);
         let text = sentence.map(|row| row.text).unwrap_or_default();
@@ -48,7 +48,9 @@ impl RunPage {
         self.lab.read(|session| match self.selection {
             Some(Selection::Node(node)) => session.last_event_at(node),
             Some(Selection::Message(name)) => session.sending_of(&name),
-            Some(Selection::Link(..)) | None => Some(session.sentence()?.event),
+            Some(Selection::Link(..)) | None => {
+                Some(session.status_line().or_else(|| session.sentence())?.event)
+            }
         })
     }
 

@@ -61,7 +61,8 @@ impl SwarmPage {
                 <Header {titles} theme={self.theme} send={send.clone()} />
                 <Story title={self.swarm.title().to_owned()} story={self.swarm.story()}
                     playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
-                    plays_through={self.swarm.plays_through()} send={send.clone()} />
+                    plays_through={self.swarm.plays_through()} send={send.clone()}
+                    commentary={self.swarm.commentary()} />
                 <aside class={classes!("right-column", self.common.open_tab.map(|_| "shown"))}
                     aria-label={words::plain("page-panels")}>{ self.view_counts(editable) }</aside>
                 <nav class="tabs" aria-label={words::plain("page-panels")}>

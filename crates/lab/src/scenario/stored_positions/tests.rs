@@ -70,8 +70,8 @@ fn the_user_is_told_once_of_another_version_or_check_until_the_reader_acts() {
     let wrong = Some("0".repeat(16));
     for (scenario, says) in [
         (Scenario { check: wrong.clone(), ..saved.clone() }, "its run is different"),
-        (Scenario { version: 1, ..saved.clone() }, "made with version 1 of raft"),
-        (Scenario { version: 1, check: wrong, ..saved }, "made with version 1 of raft"),
+        (Scenario { version: 1, ..saved.clone() }, "its run is the same"),
+        (Scenario { version: 1, check: wrong, ..saved }, "its run is different"),
     ] {
         let said = scenario.difference_to_saved_run().expect("it is valid").expect("it differs");
         assert_eq!(said.matches(says).count(), 1, "{said}");

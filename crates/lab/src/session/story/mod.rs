@@ -1,5 +1,7 @@
 //! Following a story: where the run stops, what the reader has answered, and what is shown.
 
+pub(crate) mod commentary;
+mod pace;
 #[cfg(test)]
 mod play_through_tests;
 pub(crate) mod page_turn;

@@ -4,6 +4,7 @@
 use crate::Command;
 use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::{Question, Step};
+use crate::session::story::pace::Pace;
 use crate::session::story::results::Achieved;
 use faultline_kernel::Time;
 
@@ -34,6 +35,8 @@ pub(crate) struct StoryProgress {
     reading_ms: f64,
     /// For how long the run has played towards the next step, in milliseconds.
     playing_ms: f64,
+    /// How much it has slowed down for the events on that way.
+    pub(super) pace: Pace,
     /// Whether the goal of the exercise was reached since the reader last left the story.
     pub(crate) exercise_done: bool,
     /// What stays when the reader goes back, or reads the story anew.
@@ -67,6 +70,7 @@ impl StoryProgress {
             will_play_through: false,
             reading_ms: 0.0,
             playing_ms: 0.0,
+            pace: Pace::default(),
             exercise_done: false,
         }
     }
@@ -151,12 +155,14 @@ impl StoryProgress {
     pub(crate) fn play(&mut self, to_next_step: bool, now: Time) {
         self.reading_ms = 0.0;
         self.playing_ms = 0.0;
+        self.pace = Pace::default();
         self.stops_at_next_step = to_next_step;
         let played_through = self.plays_through;
         self.plays_through = std::mem::take(&mut self.will_play_through) && !to_next_step;
         if played_through && self.last_stop().is_some_and(|end| now < end) {
             self.goes_beyond = false;
         }
+        self.ask_skipped_from(now);
         // What was played through is asked again.
         for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
             if step.at_us >= now && matches!(reply, AnswerState::Given { chosen: None, .. }) {
@@ -219,6 +225,7 @@ impl StoryProgress {
             return false;
         }
         self.playing_ms = 0.0;
+        self.pace = Pace::default();
         let step = &self.steps[self.step_at(now)];
         let is_new = explanation.is_none() || step.at_us == now;
         let question = step.question.as_ref().map(|question| &question.text);
@@ -280,8 +287,19 @@ impl StoryProgress {
         self.replies.fill(AnswerState::default());
     }
 
+    /// The run is back at `now`: the questions that were skipped from there on are asked after all.
+    pub(crate) fn ask_skipped_from(&mut self, now: Time) {
+        for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
+            if *reply == AnswerState::Skipped && step.at_us >= now && step.question.is_some() {
+                *reply = AnswerState::Open;
+                self.goes_beyond = false;
+            }
+        }
+    }
+
     /// Passes over the questions before a time to which the user goes directly.
     pub(crate) fn skip_until(&mut self, time: Time) {
+        self.ask_skipped_from(time);
         for (reply, step) in self.replies.iter_mut().zip(&self.steps) {
             if *reply == AnswerState::Open && step.at_us < time {
                 *reply = AnswerState::Skipped;

@@ -1,0 +1,154 @@
+//! What a story says between two steps: the events that its picture shows, as they happen.
+
+use crate::Pointer;
+use crate::base::panels_and_rows::EventRow;
+use crate::catalogue::words;
+use crate::picture;
+use crate::scenario::story::Question;
+use crate::session::Session;
+use crate::session::navigation::STEP_AFTER_EVENT_MAX;
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{EventKind, Record};
+
+/// How many sentences are shown at once.
+const SENTENCES_MAX: usize = 3;
+/// How many of the latest events are searched for them.
+const LOOKBACK: u32 = 2_000;
+
+/// The text that takes the place of a step while the run is on its way to the next one.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Commentary {
+    /// What has happened since the last step, the latest last. There is at least one sentence.
+    pub sentences: Vec<String>,
+    /// Whether the run has yet to reach the first step, whose text must not be shown until then.
+    pub is_before_first_step: bool,
+}
+
+impl Session {
+    /// What to show in place of the current step. It is `None` as long as the text of that step
+    /// describes the picture, and when the run does not follow a story.
+    #[must_use]
+    pub fn commentary(&self) -> Option<Commentary> {
+        if !self.is_between_stops() {
+            return None;
+        }
+        let step = &self.story.steps[self.current_step()];
+        let is_before_first_step = self.cursor.time < step.at_us;
+        if is_before_first_step && step.question.is_none() && self.has_all_but_reached(step.at_us) {
+            return None;
+        }
+        let since = self.events_until_step(self.cursor.time);
+        let events = self.events_to_tell(since);
+        let rows = events.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
+        let mut sentences: Vec<String> = rows.map(|row| row.text).collect();
+        if sentences.is_empty() {
+            if !is_before_first_step && self.cursor.events <= since + LOOKBACK {
+                return None;
+            }
+            let id = if is_before_first_step { "story-begins" } else { "story-goes-on" };
+            sentences.push(words::plain(id));
+        }
+        Some(Commentary { sentences, is_before_first_step })
+    }
+
+    /// The sentence below the picture. In a story it is only ever about an event that is drawn.
+    /// Otherwise, and for a reader who steps from event to event, it is [`Session::sentence`].
+    #[must_use]
+    pub fn status_line(&self) -> Option<EventRow> {
+        let is_travelling = self.is_between_stops();
+        if !self.is_within_story() || (is_travelling && !self.playing) {
+            return self.sentence();
+        }
+        let now = self.cursor.time;
+        let since = match is_travelling {
+            true => self.events_until_step(now),
+            false => self.moment_at(Time(now.0.saturating_sub(STEP_AFTER_EVENT_MAX.0))).events,
+        };
+        self.event_formatter().row(self.events_to_tell(since).last()?.0)
+    }
+
+    /// While a story plays, the picture points at the node that the latest sentence is about.
+    pub(in crate::session) fn commentary_pointer(&self) -> Option<Pointer> {
+        if !(self.playing && self.is_between_stops()) {
+            return None;
+        }
+        let (_, latest) = self.events_to_tell(self.events_until_step(self.cursor.time)).pop()?;
+        Some(Pointer { on: vec![latest.node_id()?.to_string()], words: None })
+    }
+
+    /// Whether nothing happens any more before this time, which is only a moment away.
+    pub(super) fn has_all_but_reached(&self, time: Time) -> bool {
+        time.since(self.cursor.time) <= STEP_AFTER_EVENT_MAX
+            && self.next_event_at().is_none_or(|next| next > time)
+    }
+
+    fn is_within_story(&self) -> bool {
+        let is_over = Some(self.cursor.time) > self.story.last_stop();
+        self.follows_story() && (!is_over || self.plays_through())
+    }
+
+    /// Whether the story is neither at a step nor at an answer, and does not wait for a task.
+    fn is_between_stops(&self) -> bool {
+        if !self.is_within_story() || self.is_at_step() {
+            return false;
+        }
+        let question = self.story.steps[self.current_step()].question.as_ref();
+        question.map(Question::decided_at) != Some(self.cursor.time)
+            && (self.playing || !self.sets_exercise())
+    }
+
+    /// How many events had happened at the last step before `now`, or when the story opened.
+    fn events_until_step(&self, now: Time) -> u32 {
+        let step = self.story.step_before(now).map(|step| self.story.steps[step].at_us);
+        self.moment_at(step.or(self.scenario.open_us).unwrap_or_default()).events
+    }
+
+    /// The latest events from number `since` on that deserve a sentence, in their order. Deliveries
+    /// are mentioned only if nothing else has happened.
+    pub(super) fn events_to_tell(&self, since: u32) -> Vec<(u32, Record)> {
+        let (play, end) = (&self.branch_run().play, self.cursor.events);
+        let log = play.run.log();
+        let (mut told, mut delivery, mut in_view) = (Vec::<(u32, Record)>::new(), None, None);
+        for event in (since.max(end.saturating_sub(LOOKBACK))..end).rev() {
+            let Some(&record) = log.get(event).filter(|it| self.is_news(it)) else { continue };
+            let in_view = in_view.get_or_insert_with(|| {
+                picture::nodes_in_view(play, &self.scene(), self.direction())
+            });
+            let is_message = matches!(record.kind(), EventKind::Deliver | EventKind::Lost);
+            let is_drawn = record.node_id().is_none_or(|node| in_view.contains(&node))
+                && (!is_message || in_view.contains(&NodeId(record.other)));
+            // Of several messages that are lost in a row, the last one stands for all.
+            let is_repeated = record.kind() == EventKind::Lost
+                && told.last().is_some_and(|(_, later)| later.kind() == EventKind::Lost);
+            if !is_drawn || is_repeated {
+                continue;
+            }
+            if record.kind() == EventKind::Deliver {
+                delivery.get_or_insert((event, record));
+            } else {
+                told.push((event, record));
+            }
+            if told.len() == SENTENCES_MAX {
+                break;
+            }
+        }
+        told.extend(delivery.filter(|_| told.is_empty()));
+        told.reverse();
+        told
+    }
+
+    /// Whether an event is more than the routine of timers, disks and heartbeats.
+    fn is_news(&self, record: &Record) -> bool {
+        match record.kind() {
+            EventKind::Note | EventKind::Request | EventKind::Answer | EventKind::ClientTimeout => {
+                true
+            }
+            EventKind::Deliver | EventKind::Lost => {
+                let kind = &self.protocol.about.messages[usize::from(record.subkind())];
+                !kind.routine && record.node != record.other
+            }
+            _ => record.mark().is_some(),
+        }
+    }
+}

@@ -1,0 +1,78 @@
+// What matters is in sight, and nothing covers it or runs ahead of it.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { launch, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+
+/** @type {import("playwright-core").Browser} */
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser?.close());
+
+/** @type {(t: import("node:test").TestContext, fragment: string) => Promise<PageUser>} */
+const open = async (t, fragment) =>
+  PageUser.open(t, browser, await servePage(t), { fragment, story: true });
+
+/** The texts of the picture that an element covers. @param {Element} element */
+function covered(element) {
+  const own = element.getBoundingClientRect();
+  return [...document.querySelectorAll(".picture text")].filter((text) => {
+    const { left, right, top, bottom } = text.getBoundingClientRect();
+    return left < own.right && own.left < right && top < own.bottom && own.top < bottom;
+  }).map((text) => text.textContent);
+}
+
+test("between two steps the story tells what has happened, and not what will", async (t) => {
+  const { page, pageErrors } = await open(t, "p=raft&scene=first-leader&t=200000");
+  assert.match(await page.locator(".commentary").innerText(), /n4 .*becomes the leader/);
+  assert.match(await page.locator(".receded").first().innerText(), /Each server waited/);
+  await page.getByRole("slider", { name: "Timeline" }).press("Home");
+  await page.getByText("The story is about to begin.").waitFor();
+  assert.doesNotMatch(await page.locator(".story-steps").innerText(), /n4 asks/);
+  assert.deepEqual(pageErrors, []);
+});
+
+test("neither a node's menu nor a tool's hint covers a text of the picture", async (t) => {
+  const user = await open(t, "p=commit&scene=blocked&t=77000");
+  await user.node("n2").click();
+  await user.waitForRedraw();
+  assert.deepEqual(await user.page.locator(".stage .actions").evaluate(covered), []);
+  await user.page.keyboard.press("Escape");
+  await user.press("Crash");
+  for (const width of [1280, 390]) {
+    await user.page.setViewportSize({ width, height: 800 });
+    await user.waitUntilStill();
+    assert.deepEqual(await user.page.locator(".tool-hint").evaluate(covered), []);
+  }
+});
+
+test("an exercise has space for its editor, its verdict and its clients' history", async (t) => {
+  const user = await open(t, "p=code&scene=exercise-register");
+  const { page } = user;
+  await user.button(/^Show it/).first().click();
+  await page.getByText(/^Log of n\d/).waitFor();
+  await page.locator(".client-view .operation").first().waitFor();
+  assert.equal(await page.locator(".stage .actions").isVisible(), false);
+  const [editor, results] = await Promise.all([".code-field", ".code-results"]
+    .map((part) => page.locator(part).boundingBox()));
+  assert.ok(editor.height >= 13 * 19.5 && results.y + results.height <= 800);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a link with an impossible size opens its own protocol, and says how", async (t) => {
+  const user = await open(t, "p=pbft&n=7");
+  await user.page.getByRole("alert").getByText("with f = 2 instead").waitFor();
+  await user.heading(/PBFT/).waitFor();
+});
+
+test("the map has one start, and a path of pictures in which each follows the last", async (t) => {
+  const { page } = await open(t, "");
+  await page.getByRole("link", { name: "Map", exact: true }).click();
+  const regions = page.locator(".map-region:has(.region-picture)");
+  assert.match(await regions.first().innerText(), /Start here\s+Communication/);
+  const boxes = await Promise.all((await regions.all()).map((region) => region.boundingBox()));
+  assert.equal(boxes.length, 9);
+  boxes.slice(1).forEach(({ x, y, width }, last) =>
+    assert.ok(Math.abs(x - boxes[last].x) + Math.abs(y - boxes[last].y) < width + 60));
+});

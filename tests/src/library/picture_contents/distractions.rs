@@ -1,0 +1,90 @@
+//! Nothing in a picture misleads by its place or colour, or takes up space and says nothing.
+
+use crate::library::pictures::{STAGES, go_to, texts};
+use crate::library::stories_in_motion::story;
+use crate::support::random_commands::apply;
+use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_lab::{Command, Input, NodeId, Session, Time};
+
+/// The pictures of all steps.
+fn steps(session: &mut Session) -> Vec<Picture> {
+    let moments = session.story().expect("it is told").moments;
+    let picture = |time| {
+        go_to(session, time);
+        session.picture(STAGES[0])
+    };
+    moments.into_iter().map(picture).collect()
+}
+
+/// The colours of the boxes of these marks.
+fn colours(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<Colour> {
+    let shapes = picture.marks.iter().filter(|it| subject(it.subject)).flat_map(|it| &it.shapes);
+    let of_box = |shape: &Shape| match shape {
+        Shape::Box(.., paint) => [paint.fill, paint.stroke.map(|line| line.0)],
+        Shape::Path(..) | Shape::Text(..) | Shape::Sign(..) => [None; 2],
+    };
+    shapes.flat_map(of_box).flatten().collect()
+}
+
+#[test]
+fn a_story_shows_a_table_only_once_there_is_something_in_it() {
+    let Some(mut session) = story("raft", "first-leader") else { return };
+    let has_table = |it: &Picture| it.marks.iter().any(|mark| mark.subject == Subject::Figure);
+    let shown: Vec<bool> = steps(&mut session).iter().map(has_table).collect();
+    assert_eq!(shown[..4], [false, false, true, true]);
+}
+
+#[test]
+fn a_setting_is_a_banner_only_at_the_first_step() {
+    let Some(mut session) = story("commit", "blocked") else { return };
+    let (steps, is_premise) = (steps(&mut session), |it| it == Subject::Premise);
+    assert!(!colours(&steps[0], is_premise).is_empty());
+    assert_eq!(colours(&steps[1], is_premise), []);
+    assert_eq!(texts(&steps[0], is_premise), texts(&steps[1], is_premise));
+}
+
+#[test]
+fn the_label_of_a_crash_is_in_the_row_of_its_node() {
+    let Some(mut session) = story("commit", "blocked") else { return };
+    go_to(&mut session, Time(77_000));
+    apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(1) }));
+    let picture = session.picture(Point::new(940.0, 560.0));
+    let height = |wanted: &str| {
+        let lanes = picture.marks.iter().filter(|it| matches!(it.subject, Subject::InFigure(_)));
+        let found = lanes.flat_map(|mark| &mark.shapes).find_map(|shape| match shape {
+            Shape::Text(rect, text, ..) if text == wanted => Some(rect.centre().y),
+            _ => None,
+        });
+        found.expect(wanted)
+    };
+    let distance = |name| (height("crashed") - height(name)).abs();
+    assert!(distance("Airline") < distance("Coordinator").min(distance("Hotel")));
+}
+
+#[test]
+fn a_stale_read_is_not_green() {
+    let Some(mut session) = story("raft", "stale-leader-answers") else { return };
+    go_to(&mut session, Time(2_000_000));
+    let broken = session.properties().into_iter().find_map(|property| property.broken);
+    let broken = broken.expect("a read is stale");
+    apply(&mut session, Command::Seek(broken.moment));
+    session.set_focus("");
+    let of_clients = colours(&session.picture(STAGES[0]), |it| matches!(it, Subject::Client(_)));
+    assert!(of_clients.contains(&Colour::Warning), "{of_clients:?}");
+}
+
+#[test]
+fn a_member_that_suspects_another_does_not_have_the_colour_of_a_fault() {
+    let Some(mut session) = story("swim", "one-way-alone") else { return };
+    session.set_focus("news");
+    let mut suspecting = 0;
+    for picture in steps(&mut session) {
+        for node in (0..).map(NodeId).take(session.nodes()).map(Subject::Node) {
+            if texts(&picture, |it| it == node).iter().any(|text| text.starts_with("suspects")) {
+                assert!(!colours(&picture, |it| it == node).contains(&Colour::Warning));
+                suspecting += 1;
+            }
+        }
+    }
+    assert!(suspecting > 0);
+}

@@ -1,0 +1,102 @@
+//! While a story plays, its text is true of the picture, and there is time to read it.
+
+use crate::support::random_commands::{apply, open};
+use faultline_lab::drawing::Theme;
+use faultline_lab::film::{Film, FilmPart, FilmProgress};
+use faultline_lab::{Command, Session, StoryPhase, Tempo, Time, link, words};
+
+const FRAME_MS: u32 = 50;
+
+/// A story of the library that is told; `None` in a build without its protocol.
+pub(super) fn story(protocol: &str, rest_of_link: &str) -> Option<Session> {
+    words::id(&[protocol, "title"])?;
+    let scenario = link::decode(&format!("p={protocol}&scene={rest_of_link}"));
+    let mut session = open(&scenario.expect("it is in the library"));
+    session.tell_story();
+    Some(session)
+}
+
+/// Plays to the next stop. Returns each sentence with the milliseconds for which it was shown.
+fn travel(session: &mut Session) -> Vec<(String, u32)> {
+    let mut shown: Vec<(String, u32)> = Vec::new();
+    apply(session, Command::Continue);
+    while session.playing() {
+        for sentence in session.commentary().into_iter().flat_map(|it| it.sentences) {
+            if let Some(known) = shown.iter_mut().find(|known| known.0 == sentence) {
+                known.1 += FRAME_MS;
+            } else {
+                let past = session.events(0..session.event_count());
+                assert!(past.iter().any(|row| row.text == sentence), "too early: {sentence}");
+                shown.push((sentence, FRAME_MS));
+            }
+        }
+        session.tick(FRAME_MS.into());
+    }
+    assert_eq!(session.commentary(), None, "the run has arrived");
+    shown
+}
+
+#[test]
+fn a_burst_of_events_is_told_one_by_one_with_time_to_read() {
+    let Some(mut session) = story("raft", "figure-8-lost&t=56000") else { return };
+    let shown = travel(&mut session);
+    for event in ["votes for n1", "becomes the leader", "n1 to n2", "n1 and n4"] {
+        let is_readable = |(text, ms): &(String, u32)| text.contains(event) && *ms >= 1_500;
+        assert!(shown.iter().any(is_readable), "{event}: {shown:#?}");
+    }
+    assert_eq!(session.moment().time, Time(103_000));
+}
+
+#[test]
+fn a_fixed_speed_is_not_slowed_down() {
+    let Some(mut session) = story("raft", "figure-8-lost&t=56000") else { return };
+    apply(&mut session, Command::Tempo(Tempo::Fixed(0.25)));
+    apply(&mut session, Command::Continue);
+    session.tick(125.0);
+    assert_eq!(session.moment().time, Time(87_250));
+}
+
+#[test]
+fn the_first_step_waits_for_the_events_that_it_describes() {
+    let Some(mut session) = story("raft", "first-leader&t=100000") else { return };
+    assert!(session.commentary().is_some_and(|it| it.is_before_first_step));
+    apply(&mut session, Command::RunTo(Time(155_000)));
+    assert_eq!(session.commentary(), None);
+}
+
+#[test]
+fn a_film_tells_the_events_between_two_steps() {
+    let Some(session) = story("raft", "figure-8-lost&t=56000") else { return };
+    let scenario = session.scenario_at_moment();
+    let mut film = Film::begin(&scenario, FilmPart::FromHere, Theme::Light).expect("it opens");
+    loop {
+        match film.next_frame().expect("it goes on") {
+            FilmProgress::Frame(svg, _) if svg.contains("votes for n1") => {
+                assert!(!svg.contains("Five servers keep"));
+                break;
+            }
+            progress => assert_ne!(progress, FilmProgress::Ended, "the votes are not told"),
+        }
+    }
+}
+
+#[test]
+fn the_status_line_of_a_step_is_not_about_a_disk_that_is_not_drawn() {
+    let Some(mut session) = story("commit", "blocked") else { return };
+    let first = session.story().expect("it is told").moments[0];
+    apply(&mut session, Command::RunTo(first));
+    let is_about_disk = |row: faultline_lab::EventRow| row.text.contains("finished writing");
+    assert!(session.sentence().is_some_and(is_about_disk), "hosts still get the last event");
+    assert!(!session.status_line().is_some_and(is_about_disk));
+}
+
+#[test]
+fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
+    for back in [Command::RunTo(Time(169_500)), Command::GoToStep(1)] {
+        let Some(mut session) = story("raft", "first-leader") else { return };
+        apply(&mut session, Command::RunTo(Time(800_000)));
+        apply(&mut session, back);
+        assert_eq!(session.story().map(|story| story.state), Some(StoryPhase::Asks));
+        assert_eq!(session.story_end(), Some(Time(439_800)));
+    }
+}
