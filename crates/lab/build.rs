@@ -70,6 +70,7 @@ fn main() {
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, *id == ids[0], &protocols)).collect());
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
+    write("takeaways.txt", ids.iter().map(|id| takeaways(id, &protocols)).collect());
     // A course is read without its protocols, also in a build that lacks them.
     write("points.txt", library.entries().iter().map(|it| points(&it.id, &protocols)).collect());
     write("exercises.txt", exercises(&here.join("../code/src/exercises")));
@@ -208,6 +209,20 @@ fn titles(protocol: &str, is_first: bool, protocols: &Path) -> String {
 fn summaries(protocol: &str, protocols: &Path) -> String {
     let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
         format!("{protocol}\t{id}\t{}\n", text_of(text, "summary").replace('\n', " "))
+    };
+    scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
+}
+
+/// What they teach, for searching: a line has the full id, and then the questions with their
+/// explanations and the last step.
+fn takeaways(protocol: &str, protocols: &Path) -> String {
+    let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
+        let steps = text.get("steps").and_then(|it| it.as_array()).map_or(&[][..], Vec::as_slice);
+        let questions = steps.iter().filter_map(|step| step.get("question"));
+        let asked = questions.flat_map(|question| [question.get("text"), question.get("because")]);
+        let parts = asked.chain([steps.last().and_then(|step| step.get("text"))]);
+        let parts: Vec<&str> = parts.filter_map(|part| part?.as_str()).collect();
+        format!("{protocol}/{id}\t{}\n", parts.join(" ").replace('\n', " "))
     };
     scenarios(&protocols.join(protocol).join("scenarios")).iter().map(line).collect()
 }

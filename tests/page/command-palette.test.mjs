@@ -59,6 +59,17 @@ test("a phone has Find and Help, and Find searches all texts forgivingly", async
     assert.match(await user.scope.getByRole("listbox").getByRole("option").first().innerText(),
       first);
   }
+  for (const [query, answer] of [
+    ["N=5, R=2, W=3", /One is enough|Two of three/],
+    ["Explain why a Raft leader may not commit an entry from an earlier term, even though it is " +
+      "stored on a majority of the servers.", /Figure 8/],
+    ["In two-phase commit, the coordinator crashes after all participants have voted yes. " +
+      "What can the participants do?", /A crash after the votes/],
+  ]) {
+    await user.scope.getByRole("combobox", { name: /^Find a concept/ }).fill(query);
+    const found = await user.scope.getByRole("listbox").getByRole("option").allInnerTexts();
+    assert.match(found.slice(0, 5).join(" "), answer);
+  }
   assert.deepEqual(await axeViolations(user.page), []);
   assert.deepEqual(user.pageErrors, []);
 });

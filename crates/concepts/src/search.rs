@@ -6,15 +6,20 @@ use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// Only so many characters of a query count, and so many terms.
-const QUERY_MAX: usize = 200;
-const TERMS_MAX: usize = 10;
+const QUERY_MAX: usize = 600;
+const TERMS_MAX: usize = 40;
+/// A query with more terms than this is a whole question, and no text will have all of them.
+const KEYWORDS_MAX: usize = 4;
+/// In a text of so many characters, a term counts half as much as in a very short one.
+const LONG_TEXT: f64 = 3_000.0;
 /// What a result gains if its name has all of several terms: more than their mentions in a text.
 const NAMED_BONUS: usize = 20;
 /// The signs that make a formula of the words beside them.
 const OPERATORS: [char; 4] = ['+', '=', '<', '>'];
 /// The words of a question that say nothing about its subject.
 const FILLERS: &str = " a an and are can do does for how i in is it of on or the to what when \
-                       where which who why with ";
+                       where which who why with \
+                       be briefly describe explain has have if its that this whether ";
 
 /// The file `search.json`: the texts that the page does not have before they are opened.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -81,6 +86,13 @@ impl Searchable {
         [if self.is_concept { "" } else { &self.keywords }, &self.title].concat()
     }
 
+    /// How much it is about a term of a whole question; 0 if the term is not there.
+    fn weight(&self, term: &Term) -> f64 {
+        let [title, keywords, summary, text] = self.parts().map(|part| term.count(part) as f64);
+        let in_heading = (title + keywords).min(1.0) * 1.2 + summary.min(1.0);
+        in_heading.min(1.6) + text / (text + 0.5 + 1.5 * self.text.len() as f64 / LONG_TEXT)
+    }
+
     /// How well a term fits; 0 if it is not there.
     fn score(&self, term: &Term) -> usize {
         let scores = [[120, 80], [70, 45], [36, 24], [10, 2]];
@@ -110,7 +122,9 @@ impl Term {
     /// How often it is in a text as a whole word, with any ending.
     fn count(&self, text: &str) -> usize {
         let endings = [" ", "s ", "e ", "es ", "d ", "ed ", "ing "];
-        let has_ending = |rest: &&str| endings.iter().any(|ending| rest.starts_with(ending));
+        let is_whole = self.beginning.ends_with(' ');
+        let has_ending =
+            |rest: &&str| is_whole || endings.iter().any(|ending| rest.starts_with(ending));
         let rests = text.match_indices(&self.beginning).map(|(at, it)| &text[at + it.len()..]);
         rests.filter(has_ending).count()
     }
@@ -136,6 +150,14 @@ impl Query {
                 _ => phrases.push(word.to_owned()),
             }
         }
+        // The values in "N=5, R=2, W=3" are an example: any text about these variables will do.
+        if phrases.iter().filter_map(|phrase| variable_of(phrase)).count() > 1 {
+            for phrase in &mut phrases {
+                if let Some(variable) = variable_of(phrase) {
+                    *phrase = [variable, " "].concat();
+                }
+            }
+        }
         let is_filler = |word: &String| FILLERS.contains(&[" ", word, " "].concat());
         if !phrases.iter().all(is_filler) {
             phrases.retain(|word| !is_filler(word));
@@ -143,7 +165,9 @@ impl Query {
         let term = |word: &String| {
             let term = Term::new(word);
             let mut parts = all.iter().flat_map(Searchable::parts);
-            let is_known = parts.any(|part| part.contains(&term.beginning));
+            // Correcting every rare word of a whole question would be slow, and mostly wrong.
+            let is_known =
+                phrases.len() > KEYWORDS_MAX || parts.any(|part| part.contains(&term.beginning));
             if is_known { term } else { most_similar(word, all).map_or(term, Term::new) }
         };
         Self { terms: phrases.iter().take(TERMS_MAX).map(term).collect() }
@@ -155,6 +179,9 @@ impl Query {
     pub fn rank(&self, all: &[Searchable]) -> Vec<usize> {
         if self.terms.is_empty() {
             return (0..all.len()).collect();
+        }
+        if self.terms.len() > KEYWORDS_MAX {
+            return self.rank_for_question(all);
         }
         let rate = |(place, it): (usize, &Searchable)| {
             let scores: Vec<usize> = self.terms.iter().map(|term| it.score(term)).collect();
@@ -171,6 +198,27 @@ impl Query {
         rated.retain(|it| it.0 == most && 2 * most > self.terms.len());
         rated.sort_unstable();
         rated.into_iter().map(|(.., place)| place).collect()
+    }
+
+    /// Ranks in the manner of BM25: the fewer texts have a term, the more it counts. What scores
+    /// less than half of the best is left out.
+    fn rank_for_question(&self, all: &[Searchable]) -> Vec<usize> {
+        let mut scores = vec![0.0; all.len()];
+        for (place, term) in self.terms.iter().enumerate() {
+            if self.terms[..place].iter().any(|earlier| earlier.beginning == term.beginning) {
+                continue;
+            }
+            let weights: Vec<f64> = all.iter().map(|it| it.weight(term)).collect();
+            let texts = weights.iter().filter(|weight| **weight > 0.0).count();
+            let rarity = (1.0 + all.len() as f64 / texts.max(1) as f64).ln();
+            for (score, weight) in scores.iter_mut().zip(weights) {
+                *score += rarity * weight;
+            }
+        }
+        let best = scores.iter().copied().fold(0.0, f64::max);
+        let mut found: Vec<usize> = (0..all.len()).filter(|it| scores[*it] > best / 2.0).collect();
+        found.sort_by(|one, other| scores[*other].total_cmp(&scores[*one]));
+        found
     }
 
     /// The sentence of `text` that has the most of the terms that `shown` lacks, if any has one.
@@ -191,6 +239,12 @@ impl Query {
     fn count_in(&self, words: &str) -> usize {
         self.terms.iter().filter(|term| words.contains(&term.beginning)).count()
     }
+}
+
+/// The name in a phrase such as `n = 5`.
+fn variable_of(phrase: &str) -> Option<&str> {
+    let (name, value) = phrase.split_once(" = ")?;
+    value.bytes().all(|byte| byte.is_ascii_digit()).then_some(name)
 }
 
 /// The words and operators of a text in lower case, each between two spaces. Only the case of ASCII

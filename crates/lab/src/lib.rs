@@ -99,7 +99,7 @@ pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
-    missing_protocol, missing_protocol_in_json, protocol_count,
+    library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,
     protocol_title, protocols, rows as library, scenario as library_scenario,
 };
 pub use sources::scenario_file::ScenarioFile;

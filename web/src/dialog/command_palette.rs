@@ -27,9 +27,9 @@ const RESULTS_MAX: usize = 12;
 /// The texts of all concepts, once they are there.
 static TEXTS: OnceLock<SearchTexts> = OnceLock::new();
 
-/// Lists the stories with the summaries of all protocols, which are a chunk of their own.
-pub(crate) type ListStories = fn() -> Vec<LibraryRow>;
-static STORIES: ListStories = faultline_lab::library_with_summaries;
+/// Lists all stories with their summaries and takeaways, which are a chunk of their own.
+pub(crate) type ListStories = fn() -> Vec<(LibraryRow, &'static str)>;
+static STORIES: ListStories = faultline_lab::library_with_takeaways;
 
 chunk!(
     story_summaries,
@@ -292,17 +292,23 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
             action: UserAction::Request(ScenarioRequest::link(page.fragment())),
         }
     });
-    let rows = story_summaries::loaded().map_or_else(library, |list| list());
+    let titles = || library().into_iter().map(|row| (row, "")).collect();
+    let rows = story_summaries::loaded().map_or_else(titles, |list| list());
     let [title, summary] = ["page-playground", "page-playground-about"].map(words::plain);
-    let playgrounds = rows.chunk_by(|a, b| a.protocol == b.protocol).map(|rows| {
-        let action = UserAction::Request(ScenarioRequest::library(rows[0].protocol, SCENE));
-        PaletteEntry::in_group(&protocol_title(rows[0].protocol), &title, &summary, action)
+    let playgrounds = rows.chunk_by(|a, b| a.0.protocol == b.0.protocol).map(|rows| {
+        let action = UserAction::Request(ScenarioRequest::library(rows[0].0.protocol, SCENE));
+        PaletteEntry::in_group(&protocol_title(rows[0].0.protocol), &title, &summary, action)
     });
     let playgrounds: Vec<_> = playgrounds.collect();
-    let scenarios = rows.into_iter().map(|row| {
+    let scenarios = rows.into_iter().map(|(row, text)| {
         let action = UserAction::Request(ScenarioRequest::library(row.protocol, row.id));
         let protocol = protocol_title(row.protocol);
-        PaletteEntry::in_group(&protocol, &row.title, &row.summary, action)
+        let words = Searchable::new(&protocol, &row.title, &row.summary, text);
+        PaletteEntry {
+            text,
+            words,
+            ..PaletteEntry::in_group(&protocol, &row.title, &row.summary, action)
+        }
     });
     let theme = PaletteEntry::new(words::plain("page-find-theme"), UserAction::NextTheme);
     let offline = UserAction::ShowDialog(Some(Dialog::Offline));

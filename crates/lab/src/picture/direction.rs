@@ -66,7 +66,7 @@ impl<'a> Direction<'a> {
     }
 
     /// The same for a story that points at this on its way to the next step.
-    pub(crate) fn with_commentary(self, pointer: Option<&'a Pointer>) -> Self {
+    pub(crate) fn with_commentary(self, pointer: Option<&'a Remark>) -> Self {
         Self { remark: self.remark.or(pointer), ..self }
     }
 

@@ -46,7 +46,7 @@ impl Session {
     pub fn picture(&self, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        let pointer = self.commentary_pointer();
+        let pointer = self.commentary_pointer().map(picture::Remark::from);
         let direction = self.direction().with_commentary(pointer.as_ref());
         picture::lay_out(play, &self.scene(), &violations, size, direction)
     }

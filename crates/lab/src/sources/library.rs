@@ -48,6 +48,19 @@ pub fn library_with_summaries() -> Vec<LibraryRow> {
     rows
 }
 
+/// The same, each with what it teaches: its questions, their explanations, and its last step.
+#[doc(hidden)]
+#[must_use]
+pub fn library_with_takeaways() -> Vec<(LibraryRow, &'static str)> {
+    let lines: Vec<&str> =
+        include_str!(concat!(env!("OUT_DIR"), "/takeaways.txt")).lines().collect();
+    let with_takeaway = |row: LibraryRow| {
+        let name = [row.protocol, "/", row.id, "\t"].concat();
+        (row, lines.iter().find_map(|line| line.strip_prefix(&name)).unwrap_or_default())
+    };
+    library_with_summaries().into_iter().map(with_takeaway).collect()
+}
+
 /// The story to read after the one with this title: the next one in the path through its protocol,
 /// or the first one of the next protocol.
 pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {

@@ -37,7 +37,8 @@ fn candidates() -> (Vec<Candidate>, Vec<Searchable>) {
             let item = Item::concept(&concept.id).ok()?;
             Some((Candidate { item, title, summary }, Searchable::concept(concept, None)))
         });
-    let rows = story_summaries::loaded().map_or_else(library, |list| list());
+    let rows = story_summaries::loaded()
+        .map_or_else(library, |list| list().into_iter().map(|(row, _)| row).collect());
     let stories =
         rows.into_iter().filter(|row| is_listed(row.protocol, row.id)).filter_map(|row| {
             let item = Item::story(&[row.protocol, "/", row.id].concat()).ok()?;
