@@ -214,13 +214,17 @@ fn summaries(protocol: &str, protocols: &Path) -> String {
 }
 
 /// What they teach, for searching: a line has the full id, and then the questions with their
-/// explanations and the last step.
+/// explanations, the steps with a formula, and the last step.
 fn takeaways(protocol: &str, protocols: &Path) -> String {
     let line = |ScenarioFile { id, text, .. }: &ScenarioFile| {
         let steps = text.get("steps").and_then(|it| it.as_array()).map_or(&[][..], Vec::as_slice);
         let questions = steps.iter().filter_map(|step| step.get("question"));
         let asked = questions.flat_map(|question| [question.get("text"), question.get("because")]);
-        let parts = asked.chain([steps.last().and_then(|step| step.get("text"))]);
+        let mut texts = steps.iter().map(|step| step.get("text"));
+        let last = texts.next_back();
+        let formulas =
+            texts.filter(|it| it.and_then(|it| it.as_str()).is_some_and(|it| it.contains(" + ")));
+        let parts = asked.chain(formulas).chain(last);
         let parts: Vec<&str> = parts.filter_map(|part| part?.as_str()).collect();
         format!("{protocol}/{id}\t{}\n", parts.join(" ").replace('\n', " "))
     };

@@ -60,7 +60,7 @@ test("a phone has Find and Help, and Find searches all texts forgivingly", async
       first);
   }
   for (const [query, answer] of [
-    ["N=5, R=2, W=3", /One is enough|Two of three/],
+    ["N=5, R=2, W=3", /One is enough/],
     ["Explain why a Raft leader may not commit an entry from an earlier term, even though it is " +
       "stored on a majority of the servers.", /Figure 8/],
     ["In two-phase commit, the coordinator crashes after all participants have voted yes. " +

@@ -48,6 +48,15 @@ fn a_burst_of_events_is_told_one_by_one_with_time_to_read() {
 }
 
 #[test]
+fn a_step_recedes_when_only_heartbeats_have_followed_it_for_a_while() {
+    let Some(mut session) = story("raft", "first-leader&t=234000") else { return };
+    assert_eq!(session.commentary(), None);
+    apply(&mut session, Command::RunTo(Time(340_000)));
+    let said = session.commentary().and_then(|mut it| it.sentences.pop());
+    assert_eq!(said, Some(words::plain("story-routine")));
+}
+
+#[test]
 fn a_fixed_speed_is_not_slowed_down() {
     let Some(mut session) = story("raft", "figure-8-lost&t=56000") else { return };
     apply(&mut session, Command::Tempo(Tempo::Fixed(0.25)));

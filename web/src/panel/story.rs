@@ -147,6 +147,9 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
         // A step that was read leads back to its moment.
         false => html! { <button type="button" onclick={go_there}>{ marked(&step.text) }</button> },
     };
+    // A question that was skipped can no longer be answered here.
+    let is_live = |it: &&QuestionView| current || it.chosen.is_some() || it.outcome.is_some();
+    let question = step.question.as_ref().filter(is_live);
     let exercise = match (props.task.as_ref().filter(|_| current), &step.exercise) {
         (Some(task), _) => view_task(task, props.playing, place, &props.send),
         (None, Some(exercise)) => view_earlier_task(&exercise.text),
@@ -156,7 +159,7 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
         <li key={place} class={classes!(current.then_some("current"), question_class(step))}
             aria-current={current.then_some("step")}>
             { text }
-            { for step.question.iter().map(|question| view_question(props, story, question)) }
+            { for question.map(|question| view_question(props, story, question)) }
             { exercise }
         </li>
     }

@@ -177,7 +177,8 @@ request-field-transfer = server
 fact-field = { $node }: { $field } { $value }
 fact-role = role
 story-begins = The story is about to begin.
-story-goes-on = The run goes on.
+story-routine = Time passes, and the nodes go on exchanging their routine messages.
+story-time-passes = Time passes.
 fact-roles = { $count ->
     [one] one node is { $role }
    *[other] { $count } nodes are { $role }

@@ -4,16 +4,19 @@ use crate::Pointer;
 use crate::base::panels_and_rows::EventRow;
 use crate::catalogue::words;
 use crate::picture;
+use crate::run::scenario_run::mean_latency;
 use crate::scenario::story::Question;
 use crate::session::Session;
 use crate::session::navigation::STEP_AFTER_EVENT_MAX;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Record};
 
-/// How many sentences are shown at once.
+/// How many events are told at once.
 const SENTENCES_MAX: usize = 3;
 /// How many of the latest events are searched for them.
 const LOOKBACK: u32 = 2_000;
+/// For how many latencies a sentence is about what the picture shows.
+const RECENT_LATENCIES: u64 = 2;
 
 /// The text that takes the place of a step while the run is on its way to the next one.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,14 +45,13 @@ impl Session {
         let events = self.events_to_tell(since);
         let rows = events.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
         let mut sentences: Vec<String> = rows.map(|row| row.text).collect();
-        if sentences.is_empty() {
-            if !is_before_first_step && self.cursor.events <= since + LOOKBACK {
-                return None;
-            }
-            let id = if is_before_first_step { "story-begins" } else { "story-goes-on" };
-            sentences.push(words::plain(id));
+        let latest = events.last().map_or(step.at_us, |(_, record)| record.time);
+        if !self.is_recent(latest) {
+            sentences.push(words::plain(self.quiet_time_id(latest)));
+        } else if sentences.is_empty() && is_before_first_step {
+            sentences.push(words::plain("story-begins"));
         }
-        Some(Commentary { sentences, is_before_first_step })
+        (!sentences.is_empty()).then_some(Commentary { sentences, is_before_first_step })
     }
 
     /// The sentence below the picture. In a story it is only ever about an event that is drawn.
@@ -74,7 +76,26 @@ impl Session {
             return None;
         }
         let (_, latest) = self.events_to_tell(self.events_until_step(self.cursor.time)).pop()?;
-        Some(Pointer { on: vec![latest.node_id()?.to_string()], words: None })
+        let node = latest.node_id().filter(|_| self.is_recent(latest.time))?;
+        Some(Pointer { on: vec![node.to_string()], words: None })
+    }
+
+    /// Whether the messages that were sent at this time may still be on their way.
+    fn is_recent(&self, time: Time) -> bool {
+        let latency = mean_latency(self.branch_run().play.network()).max(STEP_AFTER_EVENT_MAX);
+        self.cursor.time.0.saturating_sub(time.0) <= RECENT_LATENCIES * latency.0
+    }
+
+    /// The id of the sentence for a stretch in which there has been nothing to tell since `time`.
+    fn quiet_time_id(&self, time: Time) -> &'static str {
+        let (log, end) = (self.branch_run().play.run.log(), self.cursor.events);
+        let first = self.moment_at(time).events.max(end.saturating_sub(LOOKBACK));
+        let is_routine = |record: &Record| {
+            record.kind() == EventKind::Send
+                && self.protocol.about.messages[usize::from(record.subkind())].routine
+        };
+        let has_routine = (first..end).filter_map(|event| log.get(event)).any(is_routine);
+        if has_routine { "story-routine" } else { "story-time-passes" }
     }
 
     /// Whether nothing happens any more before this time, which is only a moment away.
@@ -105,7 +126,7 @@ impl Session {
     }
 
     /// The latest events from number `since` on that deserve a sentence, in their order. Deliveries
-    /// are mentioned only if nothing else has happened.
+    /// are mentioned only if nothing else has happened lately.
     pub(super) fn events_to_tell(&self, since: u32) -> Vec<(u32, Record)> {
         let (play, end) = (&self.branch_run().play, self.cursor.events);
         let log = play.run.log();
@@ -133,8 +154,12 @@ impl Session {
                 break;
             }
         }
-        told.extend(delivery.filter(|_| told.is_empty()));
         told.reverse();
+        let is_latest = |(event, _): &(u32, Record)| {
+            told.last().is_none_or(|(other, record)| other < event && !self.is_recent(record.time))
+        };
+        let delivery = delivery.filter(is_latest);
+        told.extend(delivery);
         told
     }
 
