@@ -24,7 +24,7 @@ function covered(element) {
 }
 
 test("between two steps the story tells what has happened, and not what will", async (t) => {
-  const { page, pageErrors } = await open(t, "p=raft&scene=first-leader&t=200000");
+  const { page, pageErrors } = await open(t, "p=raft&scene=first-leader&t=178000");
   assert.match(await page.locator(".commentary").innerText(), /n4 .*becomes the leader/);
   assert.match(await page.locator(".receded").first().innerText(), /Each server waited/);
   await page.getByRole("slider", { name: "Timeline" }).press("Home");
@@ -63,7 +63,7 @@ test("an exercise has space for its editor, its verdict and its clients' history
 test("a link with an impossible size opens its own protocol, and says how", async (t) => {
   const user = await open(t, "p=pbft&n=7");
   await user.page.getByRole("alert").getByText("with f = 2 instead").waitFor();
-  await user.heading(/PBFT/).waitFor();
+  await user.heading(/Practical Byzantine/).waitFor();
 });
 
 test("the map has one start, and a path of pictures in which each follows the last", async (t) => {

@@ -305,7 +305,8 @@ impl CodePanel {
         if self.problem.is_none() {
             send.emit(UserAction::Do(Command::Pause));
             if is_at_start {
-                send.emit(UserAction::Do(Command::RunTo(Time::ZERO)));
+                // The nodes start one by one at time zero, and look crashed until they have.
+                send.emit(UserAction::Do(Command::RunTo(Time(1))));
             }
         }
     }

@@ -139,7 +139,7 @@ fn scroll_to_current(list: &NodeRef) {
 fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) -> Html {
     let current = place + 1 == story.steps.len();
     if let Some(commentary) = props.commentary.as_ref().filter(|_| current) {
-        return view_commentary(place, step, commentary);
+        return view_commentary(props, place, step, commentary);
     }
     let go_there = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::GoToStep(place)));
     let text = match current {
@@ -167,11 +167,13 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
 
 /// The step that the run has left recedes, and the events since then follow it. A question that the
 /// run is about to answer stays in sight.
-fn view_commentary(place: usize, step: &StepView, commentary: &Commentary) -> Html {
+fn view_commentary(props: &Props, place: usize, step: &StepView, commentary: &Commentary) -> Html {
     let step = Some(step).filter(|_| !commentary.is_before_first_step);
     let question = step.and_then(|step| step.question.as_ref()).filter(|it| it.outcome.is_none());
     let earlier = [step.map(|step| &step.text), question.map(|question| &question.text)];
-    let receded = |text: &String| html! { <p class="receded">{ marked(text) }</p> };
+    let receded = |text: &String| {
+        html! { <p class="receded">{ glossary::explain(text, &props.names) }</p> }
+    };
     html! {
         <li key={place} class="current" aria-current="step">
             { for earlier.into_iter().flatten().map(receded) }

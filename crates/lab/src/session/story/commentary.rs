@@ -46,7 +46,7 @@ impl Session {
         let rows = events.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
         let mut sentences: Vec<String> = rows.map(|row| row.text).collect();
         let latest = events.last().map_or(step.at_us, |(_, record)| record.time);
-        if !self.is_recent(latest) {
+        if latest < self.recent_from() {
             sentences.push(words::plain(self.quiet_time_id(latest)));
         } else if sentences.is_empty() && is_before_first_step {
             sentences.push(words::plain("story-begins"));
@@ -75,15 +75,16 @@ impl Session {
         if !(self.playing && self.is_between_stops()) {
             return None;
         }
-        let (_, latest) = self.events_to_tell(self.events_until_step(self.cursor.time)).pop()?;
-        let node = latest.node_id().filter(|_| self.is_recent(latest.time))?;
+        let recent = self.moment_at(self.recent_from()).events;
+        let since = self.events_until_step(self.cursor.time).max(recent);
+        let node = self.events_to_tell(since).pop()?.1.node_id()?;
         Some(Pointer { on: vec![node.to_string()], words: None })
     }
 
-    /// Whether the messages that were sent at this time may still be on their way.
-    fn is_recent(&self, time: Time) -> bool {
+    /// The earliest time whose messages may still be on their way.
+    fn recent_from(&self) -> Time {
         let latency = mean_latency(self.branch_run().play.network()).max(STEP_AFTER_EVENT_MAX);
-        self.cursor.time.0.saturating_sub(time.0) <= RECENT_LATENCIES * latency.0
+        Time(self.cursor.time.0.saturating_sub(RECENT_LATENCIES * latency.0))
     }
 
     /// The id of the sentence for a stretch in which there has been nothing to tell since `time`.
@@ -156,7 +157,8 @@ impl Session {
         }
         told.reverse();
         let is_latest = |(event, _): &(u32, Record)| {
-            told.last().is_none_or(|(other, record)| other < event && !self.is_recent(record.time))
+            told.last()
+                .is_none_or(|(other, record)| other < event && record.time < self.recent_from())
         };
         let delivery = delivery.filter(is_latest);
         told.extend(delivery);
