@@ -60,7 +60,12 @@ impl Auditor {
         problems.extend(wordless.chain(silent).map(|problem| (problem, String::new())));
         for sentence in &narration.sentences {
             self.shown.entry(sentence.id).or_insert_with(|| sentence.text.clone());
-            if ["-picture-", "  ", " .", " ,"].iter().any(|gap| sentence.text.contains(gap)) {
+            // A dot that begins a name, as in “.org”, does not end a sentence.
+            let mut after_dots = sentence.text.split(" .").skip(1);
+            let has_loose_dot = after_dots.any(|rest| !rest.starts_with(char::is_lowercase));
+            if has_loose_dot
+                || ["-picture-", "  ", " ,"].iter().any(|gap| sentence.text.contains(gap))
+            {
                 problems.push((format!("{} has a gap", sentence.id), sentence.text.clone()));
             }
         }
