@@ -67,7 +67,8 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         None => Button::new(Phrase::new("crash"), around.target_among(&servers), Action::Crash),
     };
     let restarted = |node| if node == BALANCER { "balancer-restarted" } else { "server-restarted" };
-    let sentences = says.finish(&restarted, rule("policy", config.policy as u64));
+    let rule = rule("policy", config.policy as u64).with("check", config.check);
+    let sentences = says.finish(&restarted, rule);
     Playground::new(sentences, controls, vec![request, fault], &goals)
 }
 

@@ -43,7 +43,7 @@ mail-says-chain-is-cut = { $nodes } is { $fault ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and there is no other route, so no handover between them can be confirmed. Senders can still give emails to their own server.
+    }, and there is no other route, so neither can get an email confirmed by the other. New emails would have to wait in a queue.
     .concept = partition
     .short = No other route
 mail-says-delivered = “{ $mail }” has reached the recipient’s inbox at { $node }, so no other server needs to keep it.

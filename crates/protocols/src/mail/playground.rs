@@ -39,9 +39,14 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         let stored =
             now.memory(server).map_or(&now.storages[server.index()].disk, |it| &it.durable);
         let stopped = counting(Sentence::trouble("stopped"), server, "queued", stored.queue.len());
-        if !says.stopped(&[server], &stopped) && server != first && blocked.is_empty() {
-            says.unreachable(&[server], NodeId(server.0 - 1), Sentence::trouble("chain-is-cut"));
-        }
+        says.stopped(&[server], &stopped);
+    }
+    let mut links =
+        servers.windows(2).filter(|pair| pair.iter().all(|id| now.around.is_running(*id)));
+    if blocked.is_empty()
+        && let Some(pair) = links.find(|pair| !now.around.connected(pair[0], pair[1]))
+    {
+        says.unreachable(&[pair[1]], pair[0], Sentence::trouble("chain-is-cut"));
     }
     says.add(outcome(now, OUTCOMES).map(|it| it.with("limit", config.give_up)));
     let controls = vec![

@@ -82,10 +82,10 @@ mapreduce-says-no-coordinator = { $nodes } is { $fault ->
     }
     .concept = mapreduce
     .short = No job can finish
-mapreduce-says-output-lost = The output of { $count ->
+mapreduce-says-output-lost = { $node } gave up the map output on { $worker } as lost, so it scheduled { $count ->
         [one] one finished map task
        *[other] { $count } finished map tasks
-    } was stored on { $worker }, where { $node } could no longer count on it, so it scheduled that work again.
+    } to run again.
     .concept = mapreduce
     .short = Lost map output is redone
 mapreduce-says-output-kept = { $node } did not repeat the finished map tasks of { $worker }, so reduce tasks may wait for output that no longer exists.

@@ -23,7 +23,7 @@ mutex-says-inside = { $node } is in the critical section, so { $waiting } { $wai
        *[other] have
     } to wait.
     .concept = mutual-exclusion
-    .short = Its turn, so others wait
+    .short = Others have to wait
 mutex-says-alone = { $node } is in the critical section, and no other server is waiting to enter.
     .concept = mutual-exclusion
 mutex-says-several = { $nodes } are in the critical section at the same time, so they can overwrite each other’s work.
@@ -69,7 +69,10 @@ mutex-says-server-away = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and cannot get a new turn. Other servers need only the coordinator’s grant, so they can go on unless that grant goes to an unreachable server.
+    }, and cannot get a new turn. That holds up no other server unless the grant goes to { $nodes ->
+        [one] it
+       *[other] one of them
+    }.
     .concept = partial-failure
     .short = Cannot take a turn
 mutex-says-ring-stopped = { $nodes } { $nodes ->

@@ -117,6 +117,7 @@ fn describe_outages(now: &Now<'_>, servers: &[NodeId], says: &mut Commentary<'_>
                     .claim(Claim::Cut(*id, next))
             }));
         }
+        Algorithm::Lamport if config.sabotage.skip_acknowledgements => {}
         Algorithm::Lamport | Algorithm::RicartAgrawala => {
             says.unreachable(servers, observer, Sentence::trouble("all-needed"));
         }

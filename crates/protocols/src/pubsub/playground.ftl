@@ -55,7 +55,7 @@ pubsub-says-subscriber-away = { $nodes } { $nodes ->
        *[cut] cut off from { $peer }
     }. { $level ->
         [0] The broker sends each event only once, so any event that does not arrive is missed for good.
-       *[other] The broker keeps any matching event in a queue until it is acknowledged, and the publisher does not have to wait.
+       *[other] The broker keeps any matching event in a queue until it is acknowledged, so it can still be delivered later.
     }
     .concept = publish-subscribe
     .short = { $level ->
@@ -101,7 +101,7 @@ pubsub-says-publisher-cut-off = { $nodes } is { $fault ->
        *[other] It gets no acknowledgement for a new event, so it has to keep sending it while the client waits.
     }
     .concept = partition
-    .short = Events are not acknowledged
+    .short = No contact with the broker
 pubsub-says-unwanted = { $node } processed event { $place }, which it had never asked for, because the broker ignores the filters.
     .concept = publish-subscribe
 pubsub-says-forgot-numbers = { $node } processed event { $place } twice. It kept the numbers of its events only in memory, so after a restart it did not recognise the copy.

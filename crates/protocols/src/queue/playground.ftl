@@ -62,7 +62,7 @@ queue-says-producer-cut-off = { $nodes } is { $fault ->
        *[cut] cut off from { $peer }
     }. { $level ->
         [0] It sends each payment only once, so one that does not get through is lost without anybody noticing.
-       *[other] It gets no confirmation for a new payment, so it has to keep sending it while the client waits.
+       *[other] A new payment cannot be confirmed, so the producer has to keep sending it while the client waits.
     }
     .concept = partition
     .short = Payments are not confirmed

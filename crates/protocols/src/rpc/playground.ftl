@@ -1,6 +1,9 @@
 # The texts of the playground.
 
-rpc-says-rule = { $keys ->
+rpc-says-rule = The timeout for a call is { $timeout }{ $pauses ->
+        [0] .
+       *[other] , and back-off adds a growing pause before each retry.
+    } { $keys ->
         [0] Idempotency keys are off, so the bank cannot tell a repeated call from a new one.
        *[other] Every call carries an idempotency key, and the bank does not pay again for a key that it remembers.
     }

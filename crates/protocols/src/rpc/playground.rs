@@ -53,7 +53,10 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         ("pay-twice", paid_twice(now).is_some()),
         ("recognise", now.last_note(&[note::RECOGNISES, note::HAS_CALL]).is_some()),
     ];
-    let sentences = says.finish(&restarted, rule("keys", config.keys.into()));
+    let rule = rule("keys", config.keys.into())
+        .with("timeout", config.timeout)
+        .with("pauses", u32::from(config.back_off));
+    let sentences = says.finish(&restarted, rule);
     Playground::new(sentences, controls, vec![pay], &goals)
 }
 

@@ -1,6 +1,9 @@
 # The texts of the playground.
 
-shop-says-rule = The timeout for a call between services is { $timeout }. { $breaker ->
+shop-says-rule = The gateway handles { $workers ->
+        [one] one request
+       *[other] up to { $workers } requests
+    } at a time, and the timeout for one step is { $timeout }. { $breaker ->
         [0] There is no circuit breaker to stop calls to a failed payment service.
         [one] The circuit breaker opens after one unanswered charge.
        *[other] The circuit breaker opens after { $breaker } unanswered charges in a row.
@@ -110,9 +113,9 @@ shop-says-no-payment = { $nodes } is { $fault ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so { $peer } cannot get a new charge confirmed, which an order needs. Browsing does not need this service.
+    }, so { $peer } gets no reply when it tries to charge a card. Browsing does not need this service.
     .concept = partial-failure
-    .short = No charge is confirmed
+    .short = New charges time out
 shop-says-no-database = { $nodes } is { $fault ->
         [down] down
        *[paused] paused
@@ -132,7 +135,7 @@ shop-says-database-cut-off = { $nodes } { $nodes ->
        *[other] those services
     } times out.
     .concept = partition
-    .short = Useless without the database
+    .short = Cannot reach the stock
 shop-says-unpaid = Order { $place } was completed without being paid, because the order service took the payment service’s silence for a success.
     .concept = saga
 shop-says-not-refunded = The customer paid for the cancelled order { $place }. The charge was not confirmed in time, and the order service skipped the refund.

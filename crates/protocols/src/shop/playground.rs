@@ -77,7 +77,9 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         LOGIN | CATALOGUE => "stateless-restarted",
         _ => "restarted",
     };
-    let rule = rule("breaker", config.breaker.unwrap_or(0).into()).with("timeout", config.timeout);
+    let rule = rule("breaker", config.breaker.unwrap_or(0).into())
+        .with("timeout", config.timeout)
+        .with_count("workers", config.workers);
     Playground::new(says.finish(&restarted, rule), controls, buttons, &goals)
 }
 

@@ -59,7 +59,7 @@ supervision-says-worker-stopped = { $nodes } { $nodes ->
     } { $fault ->
         [down] down
        *[paused] paused
-    }, so orders get no further than that. The supervisor restarts only actors whose failure is reported, and a machine that has stopped altogether cannot report anything.
+    }, so the chain of workers is broken there. The supervisor acts only on failure reports, and a machine that has stopped cannot send one.
     .concept = failure-detector
     .short = Orders get no further
 supervision-says-supervisor-stopped = { $nodes } is { $fault ->
