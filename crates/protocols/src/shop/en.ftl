@@ -219,7 +219,7 @@ shop-picture-calls-wait = { $count ->
    *[other] { $count } wait
     }
 shop-picture-is-door = the way in
-shop-picture-latest-order = last order
+shop-picture-latest-order = order { $number }
 shop-picture-needs-database = needs Database
 shop-picture-is-slow = slow
 shop-picture-trial = one trial

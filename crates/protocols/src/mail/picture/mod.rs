@@ -8,7 +8,7 @@ use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
 use alloc::vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase,
-    Row, Sign, Structure, Tint,
+    Row, Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeSpec};
 
@@ -64,6 +64,8 @@ fn queues(moment: &Moment<'_>) -> Illustration {
         card.rows = vec![Row::disk("queue", queue), Row::disk("inbox", inbox), retry];
         picture.cards.push(card);
     }
+    let links = moment.members.windows(2).map(|pair| Trace::line(pair[0].id, pair[1].id));
+    picture.traces = Some(links.collect());
     picture.structure = Structure::Tiers(moment.members.iter().map(|it| vec![it.id]).collect());
     picture.figure = Some(Figure::Lanes(timeline::with_attempts(moment)));
     picture.figure_place = FigurePlace::Below(LANES_SHARE);

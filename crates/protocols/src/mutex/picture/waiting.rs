@@ -201,6 +201,9 @@ pub(super) fn traces(moment: &Moment<'_>) -> Vec<Trace> {
 
 /// The link of a server to the coordinator. While none wants to enter, it counts their messages.
 fn spoke(moment: &Moment<'_>, server: NodeId) -> Trace {
+    if moment.memory(COORDINATOR).is_some() && holder(moment, COORDINATOR) == Some(server) {
+        return Trace::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
+    }
     let mut line = Trace::line(server, COORDINATOR);
     line.is_weak = moment.memory(COORDINATOR).is_none();
     if line.is_weak || requests(moment).next().is_some() || moment.config.nodes > SEVERAL {

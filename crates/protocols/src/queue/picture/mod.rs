@@ -11,7 +11,7 @@ use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated,
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
-    Sign, Tint, Trace,
+    Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeId, NodeSpec, Value};
 
@@ -24,7 +24,8 @@ type Moment<'a> = Illustrated<'a, MessageQueue>;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Choice)]
 pub(super) enum View {
-    /// The nodes above the numbers of payments that have come, wait and are done.
+    /// The nodes above the numbers of payments that have come, wait and are done. If there
+    /// can be dead letters, only the nodes, with each payment by name.
     Overview,
     /// Each payment from the producer to the ledger.
     Timeline,
@@ -45,7 +46,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Overview if moment.config.deliveries_max.is_some() => {
             let paid = log(recorded(moment), |it| it.payment.number, |it| cell(it.payment, true));
             let ledger = &mut picture.cards[moment.config.ledger().index()];
-            ledger.rows.push(Row::new(Phrase::default(), paid).on_disk());
+            ledger.rows.push(Row::disk("done", paid));
+            picture.structure = places_in_three_columns(moment);
             return picture;
         }
         View::Overview => {
@@ -69,6 +71,16 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Places => Figure::Tree(places::board(moment)),
     });
     picture
+}
+
+/// The producer is above the broker, because four columns would leave no space for messages.
+fn places_in_three_columns(moment: &Moment<'_>) -> Structure {
+    let count = moment.config.consumers as u8;
+    let middle = count.max(2);
+    let consumers = (0..count).map(|rank| [1, middle + 1 - count + 2 * rank]);
+    Structure::Places(
+        [[0, 0], [0, middle]].into_iter().chain(consumers).chain([[2, middle]]).collect(),
+    )
 }
 
 fn record<'a>(moment: &Moment<'a>) -> &'a BrokerRecord {

@@ -149,9 +149,15 @@ fn add_records(picture: &mut Illustration, moment: &Moment<'_>) {
         Payment::Charged => ("charged", Tint::Good),
         Payment::Returned => ("not-charged", Tint::Warning),
     });
+    // The two may be different orders, so each row has its number.
+    let order = order.zip(disk(DATABASE).orders.keys().next_back());
+    let payment = payment.zip(disk(PAYMENT).payments.keys().next_back());
     for (node, record) in [(DATABASE, order), (PAYMENT, payment)] {
         picture.cards[node.index()].rows.push(match record {
-            Some((id, tint)) => Row::disk("latest-order", Content::Words(Phrase::new(id), tint)),
+            Some(((id, tint), number)) => {
+                let label = Phrase::new("latest-order").with("number", *number);
+                Row::new(label, Content::Words(Phrase::new(id), tint)).on_disk()
+            }
             None => Row::disk("no-order", Content::Blank),
         });
     }
