@@ -7,3 +7,4 @@ bittorrent-picture-asked-for = asked for
 multipaxos-picture-applied-again = applied again
 multipaxos-picture-no-report = nothing
 multipaxos-picture-skipped = skipped, so still
+shop-picture-latest-order = last order
