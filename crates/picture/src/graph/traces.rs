@@ -20,15 +20,18 @@ pub(crate) fn draw(
     for trace in traces.iter().filter(|it| it.from != it.to) {
         let (way, is_replaced) = (way_of(trace, traces, nodes).0, is_replaced(flights, trace));
         let is_quiet = trace.tint == Tint::Quiet && trace.words.is_none();
+        let is_news = |it: &Flight| it.is_pointed || !it.kind.routine;
+        let gives_way = trace.is_arrow
+            && flights.iter().any(|it| it.joins(trace.from, trace.to) && is_news(it));
         if !(is_replaced || is_quiet && is_cut(run.scene, trace.from, trace.to)) {
             canvas.begin(Subject::Link(trace.from, trace.to));
             draw_line(canvas, trace, &way);
             if trace.words.is_some() {
                 canvas.keep_clear(&way);
             }
-        } else if colour_of(trace.tint).is_some() && !(is_quiet || trace.is_arrow || trace.is_weak)
-        {
-            // A link whose colour says something stays under the message.
+        } else if colour_of(trace.tint).is_some() && !(is_quiet || gives_way || trace.is_weak) {
+            // A link whose colour says something stays under the message, and so does such an
+            // arrow under a routine one.
             canvas.begin(Subject::Figure);
             draw_line(canvas, trace, &way);
         }

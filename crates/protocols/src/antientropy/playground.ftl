@@ -64,7 +64,7 @@ antientropy-says-away-and-ahead = { $nodes } { $nodes ->
         [0] down
         [1] paused
        *[2] cut off
-    }, with a version of key “{ $key }” that no other running site has. A site accepts a write without asking anyone, so the rest can get it only once contact is restored.
+    }, with a version of key “{ $key }” that no other running site has. Versions spread only through exchanges, so the rest cannot get it until contact is restored.
     .short = Has what the rest lack
     .concept = eventual-consistency
 antientropy-says-link-is-cut = Messages from { $node } to { $other } are lost, so exchanges between these two fail. Updates have to go through a third site.

@@ -3,7 +3,7 @@
 use super::protocol_info::{note, property};
 use super::{AntiEntropy, Item, Key, Request, Store, show};
 use crate::shared::consensus::ballot::Decree;
-use crate::shared::declare::outages::{Outage, newest_first, repair, violated_by, with_knob};
+use crate::shared::declare::outages::{Outage, newest_first, repair, violations, with_knob};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -26,11 +26,9 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     let outages = Outage::all(now.around, &sites);
     let of_outages = outages.iter().map(|outage| left_out(now, key, outage)).collect();
     let mut sentences = newest_first(now.around, &sites, of_request, of_outages);
-    let relapses = now.notes(&[note::TAKES_EARLIER]);
-    sentences.extend(violated_by(
-        now.around,
-        ("went-back", property::LATEST_TIMESTAMP_WINS),
-        &relapses,
+    sentences.extend(violations(
+        now,
+        &[("went-back", property::LATEST_TIMESTAMP_WINS, note::TAKES_EARLIER)],
     ));
     let exchanges = Sentence::normal(match (config.push, config.pull) {
         (true, true) => "both-ways",

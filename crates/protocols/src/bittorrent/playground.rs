@@ -4,8 +4,8 @@ use super::config::FIRST_SEED;
 use super::protocol_info::{note, property};
 use super::{BitTorrent, Disk, Message};
 use crate::shared::declare::outages::{
-    Outage, crash_or_restart, first_since_fault, naming, network_trouble, repair, sides, those,
-    violated_by, with_knob,
+    Outage, Reason, crash_or_restart, first_since_fault, naming, network_trouble, repair, sides,
+    those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -15,14 +15,20 @@ use faultline_kernel::{NodeId, Time};
 
 type Now<'a> = Situation<'a, BitTorrent>;
 
+const REASONS: &[Reason] = &[
+    ("kept-damaged", property::RIGHT_PIECES, note::KEEPS_DAMAGED),
+    ("asked-once", property::GETS_FILE, note::GOES_ON_WAITING),
+];
+
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let peers = now.node_ids();
     let lacking = those(&peers, &|peer| count(now, peer) < now.config.pieces.into());
     let all_sides = sides(now.around, &peers);
     let stranded = all_sides.iter().find_map(|side| stranded(now, side));
     let is_stuck = stranded.is_some();
-    let mut sentences = violations(now);
+    let mut sentences = violations(now, REASONS);
     sentences.extend(repair(now.around, &peers));
+    sentences.extend(stranded);
     for outage in Outage::all(now.around, &peers) {
         let is_seed_spared = outage.nodes.contains(&FIRST_SEED)
             && now.config.swarm
@@ -35,7 +41,6 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         };
         sentences.push(outage.sentence(id).claim_each(&peers, &|peer| holding(now, peer)));
     }
-    sentences.extend(stranded);
     sentences.extend(network_trouble(now.around, &peers));
     sentences.extend(progress(now, &lacking));
     sentences.extend(habits(now));
@@ -123,15 +128,4 @@ fn habits(now: &Now<'_>) -> Vec<Sentence> {
     };
     sentences.push(with_knob(Sentence::normal(id), "rarest_first", now.config.rarest_first.into()));
     sentences
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("kept-damaged", property::RIGHT_PIECES), note::KEEPS_DAMAGED),
-        (("asked-once", property::GETS_FILE), note::GOES_ON_WAITING),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }

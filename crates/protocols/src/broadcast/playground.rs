@@ -2,9 +2,7 @@
 
 use super::protocol_info::{note, property, role};
 use super::{Broadcast, Message, Request};
-use crate::shared::declare::outages::{
-    Outage, naming, newest_first, those, violated_by, with_knob,
-};
+use crate::shared::declare::outages::{Outage, naming, newest_first, those, violations, with_knob};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Noted, Phrase};
@@ -36,11 +34,9 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     let outages = Outage::all(now.around, &nodes);
     let of_outages = outages.iter().map(|outage| links_to(now, outage)).collect();
     let mut sentences = newest_first(now.around, &nodes, of_request, of_outages);
-    let repeats = now.notes(&[note::DELIVERS_AGAIN]);
-    sentences.extend(violated_by(
-        now.around,
-        ("delivered-twice", property::DELIVERED_ONCE),
-        &repeats,
+    sentences.extend(violations(
+        now,
+        &[("delivered-twice", property::DELIVERED_ONCE, note::DELIVERS_AGAIN)],
     ));
     let alone = those(&running, &|id| neighbours(now, id) == 0);
     if !alone.is_empty() {

@@ -4,7 +4,7 @@ use super::protocol_info::{note, property};
 use super::{ClientAnswer, Detector, Request};
 use crate::shared::declare::outages::{
     Cause, Outage, crash_or_restart, first_since_fault, naming, newest_first, request_since_fault,
-    those, violated_by, with_knob,
+    those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -21,8 +21,8 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     let outages = Outage::all(now.around, &nodes);
     let of_outages = outages.iter().flat_map(|outage| detection(now, outage)).collect();
     let mut sentences = newest_first(now.around, &nodes, Vec::from_iter(answer(now)), of_outages);
-    let stale = now.notes(&[note::ACCEPTS_OLD]);
-    sentences.extend(violated_by(now.around, ("counted-old", property::FRESH_HEARTBEATS), &stale));
+    sentences
+        .extend(violations(now, &[("counted-old", property::FRESH_HEARTBEATS, note::ACCEPTS_OLD)]));
     let mistakes = now.notes(&[note::TRUSTS_AGAIN]);
     let mistake = first_since_fault(now.around, &mistakes);
     sentences.extend(mistake.map(|noted| Sentence::trouble("was-wrong").reporting(noted)));

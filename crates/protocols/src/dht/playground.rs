@@ -5,7 +5,7 @@ use super::protocol_info::{note, property, role};
 use super::{Dht, Node, Purpose, Request, Ring, Stage};
 use crate::shared::consensus::ballot::Decree;
 use crate::shared::declare::outages::{
-    Outage, crash_or_restart, naming, newest_first, those, violated_by, with_knob,
+    Outage, Reason, crash_or_restart, naming, newest_first, those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -18,6 +18,12 @@ type Now<'a> = Situation<'a, Dht>;
 const KEYS: [&str; 8] = ["song", "film", "photo", "letter", "recipe", "poem", "map", "novel"];
 /// The number of nodes that a lookup has to ask for the goal `long-lookup`.
 const LONG_LOOKUP: u64 = 4;
+
+const REASONS: &[Reason] = &[
+    ("ignored-newcomer", property::ONE_RING, note::IGNORES_NEWCOMER),
+    ("kept-predecessor", property::ONE_RING, note::TRUSTS_PREDECESSOR),
+    ("asked-once", property::LOOKUPS_END, note::WAITS_ON),
+];
 
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let nodes = now.node_ids();
@@ -33,7 +39,7 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     }
     let of_request = lookup(now, &members).into_iter().chain(joining(now)).collect();
     let mut sentences = newest_first(now.around, &nodes, of_request, of_outages);
-    sentences.extend(violations(now));
+    sentences.extend(violations(now, REASONS));
     let routing =
         with_knob(Sentence::normal("routing"), "no_fingers", now.config.no_fingers.into());
     sentences.push(routing);
@@ -95,10 +101,10 @@ fn gap(now: &Now<'_>, outage: &Outage, members: &[NodeId]) -> Option<Sentence> {
     let is_neighbour = |away| {
         others.iter().any(|id| [successor(now, *id), predecessor(*id)].contains(&Some(away)))
     };
-    let sentence = match outage.only(&is_neighbour) {
-        Some(part) => part.sentence("gap-is-open"),
-        None if others.is_empty() => return None,
-        None => outage.sentence("bypassed"),
+    let sentence = match outage.nodes.iter().copied().any(is_neighbour) {
+        true => outage.sentence("gap-is-open"),
+        false if others.is_empty() => return None,
+        false => outage.sentence("bypassed"),
     };
     let sentence =
         sentence.claim_each(&others, &|id| Claim::Field(id, "predecessor", predecessor(id).into()));
@@ -150,16 +156,4 @@ fn joining(now: &Now<'_>) -> Option<Sentence> {
         None => Sentence::normal("joining").about(node),
     };
     Some(sentence.claim(Claim::Role(node, role::JOINING)))
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("ignored-newcomer", property::ONE_RING), note::IGNORES_NEWCOMER),
-        (("kept-predecessor", property::ONE_RING), note::TRUSTS_PREDECESSOR),
-        (("asked-once", property::LOOKUPS_END), note::WAITS_ON),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }

@@ -3,7 +3,9 @@
 use super::config::SEQUENCER;
 use super::protocol_info::{note, property, role};
 use super::{Content, Disk, MessageId, Multicast, Order};
-use crate::shared::declare::outages::{Cause, Outage, newest_first, those, violated_by, with_knob};
+use crate::shared::declare::outages::{
+    Cause, Outage, Reason, newest_first, those, violations, with_knob,
+};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -16,6 +18,14 @@ type Now<'a> = Situation<'a, Multicast>;
 
 /// How many of their last deliveries the servers are compared by.
 const COMPARED_MAX: usize = 16;
+
+const REASONS: &[Reason] = &[
+    ("delivered-twice", property::ONCE, note::DELIVERS_COPY),
+    ("skipped-earlier", property::FIFO_ORDER, note::SKIPS_MISSING),
+    ("ignored-cause", property::CAUSAL_ORDER, note::IGNORES_CAUSE),
+    ("skipped-number", property::TOTAL_ORDER, note::SKIPS_NUMBER),
+    ("ignored-proposals", property::TOTAL_ORDER, note::IGNORES_PROPOSALS),
+];
 
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let (servers, order) = (now.node_ids(), now.config.order);
@@ -32,7 +42,7 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
         && (order == Order::AgreedTimestamps || now.around.down.contains(&SEQUENCER));
     let of_request = Vec::from_iter(waiting.or_else(|| outcome(now, &servers)));
     let mut sentences = newest_first(now.around, &servers, of_request, of_outages);
-    sentences.extend(violations(now));
+    sentences.extend(violations(now, REASONS));
     sentences.push(with_knob(Sentence::normal("rule"), "order", order as u32));
     let controls = vec![
         Control::knob("order"),
@@ -143,18 +153,4 @@ fn outcome(now: &Now<'_>, servers: &[NodeId]) -> Option<Sentence> {
         sentence
             .claim_each(servers, &|it| Claim::Field(it, "balance", disk(now, it).balance.into())),
     )
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("delivered-twice", property::ONCE), note::DELIVERS_COPY),
-        (("skipped-earlier", property::FIFO_ORDER), note::SKIPS_MISSING),
-        (("ignored-cause", property::CAUSAL_ORDER), note::IGNORES_CAUSE),
-        (("skipped-number", property::TOTAL_ORDER), note::SKIPS_NUMBER),
-        (("ignored-proposals", property::TOTAL_ORDER), note::IGNORES_PROPOSALS),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }

@@ -5,7 +5,7 @@ use super::protocol_info::INFO;
 use super::protocol_info::{note, property};
 use super::{Disk, Node, Partitioning, Request, Router, Rule};
 use crate::shared::declare::outages::{
-    Outage, naming, newest_first, those, violated_by, with_knob,
+    Outage, Reason, naming, newest_first, those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -14,6 +14,12 @@ use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
 
 type Now<'a> = Situation<'a, Partitioning>;
+
+const REASONS: &[Reason] = &[
+    ("deleted-early", property::NEVER_LOST, note::DELETES_EARLY),
+    ("kept-copies", property::ONE_OWNER, note::KEEPS_COPIES),
+    ("not-found", property::FOUND, note::MISSES),
+];
 
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let (nodes, config) = (now.node_ids(), now.config);
@@ -26,7 +32,7 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     let outages = Outage::seen_from(ROUTER, now.around, &nodes);
     let of_outages = outages.iter().map(|outage| unavailable(now, outage)).collect();
     let mut sentences = newest_first(now.around, &nodes, of_request, of_outages);
-    sentences.extend(violations(now));
+    sentences.extend(violations(now, REASONS));
     let positions = config.ring.len() as u32 / config.servers;
     let rule = Sentence::normal(match config.rule {
         Rule::Modulo => "by-remainder",
@@ -144,16 +150,4 @@ fn change(now: &Now<'_>, router: &Router) -> Option<Sentence> {
     };
     let sentence = sentence.with("server", begun.value("server")).with("keys", now.config.keys);
     Some(sentence.with("joins", u32::from(begun.kind == note::ADDS)).claim(Claim::Noted(begun)))
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("deleted-early", property::NEVER_LOST), note::DELETES_EARLY),
-        (("kept-copies", property::ONE_OWNER), note::KEEPS_COPIES),
-        (("not-found", property::FOUND), note::MISSES),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }

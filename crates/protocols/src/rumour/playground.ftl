@@ -37,7 +37,7 @@ rumour-says-last-sites-ask = Only { $nodes } { $nodes ->
     .concept = rumour-mongering
 rumour-says-all-know = All { $sites } sites know the rumour. But no site can see that, so not all of them have stopped spreading it yet.
     .concept = rumour-mongering
-rumour-says-over = All { $sites } sites know the rumour, and none is spreading it any more. No site needed a list of who had heard it.
+rumour-says-over = All { $sites } sites know the rumour, and none is spreading it any more. To interfere while it spreads, go back to an earlier moment of the run.
     .concept = rumour-mongering
 rumour-says-died-out = The rumour has died out: no site is spreading it any more, although { $nodes } { $nodes ->
         [one] does

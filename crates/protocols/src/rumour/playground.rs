@@ -3,8 +3,8 @@
 use super::protocol_info::{note, property};
 use super::{Message, Request, Rumour, State};
 use crate::shared::declare::outages::{
-    Cause, Outage, crash_or_restart, has_healed, naming, network_trouble, repair, sides, those,
-    violated_by, with_knob,
+    Cause, Outage, Reason, crash_or_restart, has_healed, naming, network_trouble, repair, sides,
+    those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -29,9 +29,14 @@ struct Epidemic {
     is_alive: bool,
 }
 
+const REASONS: &[Reason] = &[
+    ("forgot", property::NEVER_FORGETS, note::IGNORES_DISK),
+    ("kept-interest", property::INTEREST_ENDS, note::KEEPS_INTEREST),
+];
+
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let epidemic = Epidemic::of(now);
-    let mut sentences = violations(now);
+    let mut sentences = violations(now, REASONS);
     sentences.extend(request(now, &epidemic));
     sentences.extend(restart(now).or_else(|| repair(now.around, &epidemic.sites)));
     for outage in Outage::all(now.around, &epidemic.sites) {
@@ -89,17 +94,6 @@ fn state_of(now: &Now<'_>, site: NodeId) -> Claim {
             Claim::Field(site, "knows", Value::Word(if knows(now, site) { "yes" } else { "no" }))
         }
     }
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("forgot", property::NEVER_FORGETS), note::IGNORES_DISK),
-        (("kept-interest", property::INTEREST_ENDS), note::KEEPS_INTEREST),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }
 
 /// What has come of telling the rumour to one more site.

@@ -3,8 +3,8 @@
 use super::protocol_info::{note, property};
 use super::{Opinion, Request, State, Swim, show};
 use crate::shared::declare::outages::{
-    Cause, Outage, crash_or_restart, first_since_fault, network_trouble, repair, those,
-    violated_by, with_knob,
+    Cause, Outage, Reason, crash_or_restart, first_since_fault, network_trouble, repair, those,
+    violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
@@ -19,12 +19,18 @@ type Now<'a> = Situation<'a, Swim>;
 /// The opinions on at most so many members are looked up for one sentence.
 const EXAMINED_MAX: usize = 16;
 
+const REASONS: &[Reason] = &[
+    ("spoke-for-another", property::OWN_INCARNATION, note::REFUTES_FOR_OTHER),
+    ("kept-silent", property::SUSPICION_REFUTED, note::DOES_NOT_REFUTE),
+    ("asked-nobody", property::INDIRECT_PROBES_FIRST, note::SUSPECTS),
+];
+
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let all = now.node_ids();
     let is_member = |id| now.memory(id).is_some_and(|node| node.is_member(id));
     let members = those(&all, &|id| now.around.is_running(id) && is_member(id));
     let outages = Outage::all(now.around, &all);
-    let mut sentences = violations(now);
+    let mut sentences = violations(now, REASONS);
     let change = now.note_since_fault(&[note::JOINS, note::LEAVES]).map(|noted| {
         Sentence::normal(if noted.kind == note::JOINS { "joins" } else { "left" }).reporting(noted)
     });
@@ -77,18 +83,6 @@ fn holds(now: &Now<'_>, holder: NodeId, about: NodeId) -> Claim {
 fn verdict(now: &Now<'_>, among: &[NodeId], about: NodeId) -> Option<(State, NodeId)> {
     let (newest, holder) = among.iter().map(|id| (opinion(now, *id, about), *id)).max()?;
     Some((newest.state(), holder))
-}
-
-fn violations(now: &Now<'_>) -> Vec<Sentence> {
-    let reasons = [
-        (("spoke-for-another", property::OWN_INCARNATION), note::REFUTES_FOR_OTHER),
-        (("kept-silent", property::SUSPICION_REFUTED), note::DOES_NOT_REFUTE),
-        (("asked-nobody", property::INDIRECT_PROBES_FIRST), note::SUSPECTS),
-    ];
-    reasons
-        .iter()
-        .filter_map(|&(it, kind)| violated_by(now.around, it, &now.notes(&[kind])))
-        .collect()
 }
 
 /// How far the other members have come in noticing an outage.

@@ -17,6 +17,7 @@ mod order;
 mod other_runs;
 mod outcomes;
 mod paxos;
+mod peer_playgrounds;
 mod premises;
 mod raft;
 mod replicas;

@@ -141,7 +141,10 @@ fn circle(
 /// All nodes, with the route of a recent search or else with what is news about their neighbours.
 fn ring(moment: &Moment<'_>, search: Option<&Search>, cards: &mut [Card]) -> KeyRing {
     let mut ring = circle(moment, &moment.node_ids(), search, cards);
-    let recent = search.filter(|search| moment.now.since(search.until) <= NEWS_LASTS);
+    let last_crash = moment.past.crashes().pop().map(|(time, _)| time);
+    let recent = search.filter(|search| {
+        moment.now.since(search.until) <= NEWS_LASTS && last_crash <= Some(search.until)
+    });
     if let Some(search) = recent {
         search.add_route(moment, &mut ring, cards);
         figures::add(moment, search, &mut ring);

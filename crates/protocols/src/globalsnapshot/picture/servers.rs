@@ -17,7 +17,7 @@ pub(super) fn illustrate(moment: &Moment<'_>, count: &Count<'_>) -> Illustration
         let caught =
             counted.and_then(|it| it.part).map(|part| u64::from(part.part() - part.balance));
         card.rows.extend([
-            Row::disk("balance", Content::plain(dollars(count.disks[server.index()].balance))),
+            Row::disk("balance-now", Content::plain(dollars(count.disks[server.index()].balance))),
             Row::disk("recorded", amount(counted.map(|it| it.balance), Tint::Good)),
             Row::disk("caught", amount(caught.filter(|caught| *caught > 0), MONEY)),
         ]);

@@ -2,9 +2,11 @@
 
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Noted, PastRequest, Phrase};
-use faultline_kernel::playground::{Action, Button, Circumstances, Claim, Fault, Sentence};
+use faultline_kernel::playground::{
+    Action, Button, Circumstances, Claim, Fault, Sentence, Situation,
+};
+use faultline_kernel::{NodeId, Protocol};
 
 /// Only the links among so many nodes are searched for a single cut.
 const SEARCHED_MAX: usize = 32;
@@ -188,15 +190,18 @@ pub(crate) fn newest_first(
     }
 }
 
-/// The sentence about a violation, if the last of these notes up to then gives its reason.
-pub(crate) fn violated_by(
-    around: &Circumstances<'_>,
-    (id, property): (&'static str, u8),
-    notes: &[Noted],
-) -> Option<Sentence> {
-    let time = around.violation_of(property)?.time;
-    let reason = notes.iter().rfind(|noted| noted.time <= time)?;
-    Some(Sentence::broken(id, property).reporting(*reason))
+/// The id of a sentence, the property whose violation it explains, and the kind of note that it
+/// reports as the reason.
+pub(crate) type Reason = (&'static str, u8, u8);
+
+/// The sentences about those violations that came after the note of their reason.
+pub(crate) fn violations<P: Protocol>(now: &Situation<'_, P>, reasons: &[Reason]) -> Vec<Sentence> {
+    let explain = |&(id, property, kind): &Reason| {
+        let time = now.around.violation_of(property)?.time;
+        let reason = now.notes(&[kind]).into_iter().rfind(|noted| noted.time <= time)?;
+        Some(Sentence::broken(id, property).reporting(reason))
+    };
+    reasons.iter().filter_map(explain).collect()
 }
 
 /// The button `crash`, or `restart` while the node is down.

@@ -1,0 +1,52 @@
+//! The pictures on which the playgrounds of protocols among peers open.
+
+use crate::library::pictures::{STAGES, go_to, texts};
+use faultline_lab::picture::{Colour, Shape};
+use faultline_lab::{Command, Input, NodeId, Session, Time, library_scenario};
+
+fn playground_at(protocol: &str, time_ms: u64) -> Option<Session> {
+    let mut session =
+        Session::open(library_scenario(protocol, "playground").ok()?).expect("it is sound");
+    while session.work(100_000) {}
+    go_to(&mut session, Time(time_ms * 1_000));
+    Some(session)
+}
+
+fn times_shown(session: &Session, part: &str) -> usize {
+    texts(&session.picture(STAGES[0]), |_| true).iter().filter(|text| text.contains(part)).count()
+}
+
+#[test]
+fn heartbeats_do_not_hide_the_tree_of_a_broadcast() {
+    let Some(mut session) = playground_at("broadcast", 700) else { return };
+    let is_branch = |shape: &&Shape| matches!(shape, Shape::Path(_, paint) if matches!(paint.stroke, Some((Colour::Good, _))));
+    let lines = [700, 715, 730, 745, 760].map(|time_ms| {
+        go_to(&mut session, Time(time_ms * 1_000));
+        session
+            .picture(STAGES[0])
+            .marks
+            .iter()
+            .flat_map(|mark| &mark.shapes)
+            .filter(is_branch)
+            .count()
+    });
+    assert!(lines.iter().all(|count| *count >= 7 && *count == lines[0]), "{lines:?}");
+}
+
+#[test]
+fn a_crash_takes_the_answer_of_an_earlier_lookup_off_the_ring() {
+    let Some(mut session) = playground_at("dht", 100) else { return };
+    assert_eq!(times_shown(&session, "Answer"), 1);
+    session.apply(Command::Intervene(Input::Crash { node: NodeId(0) })).expect("it can crash");
+    go_to(&mut session, Time(110_000));
+    assert_eq!(times_shown(&session, "Answer"), 0);
+}
+
+#[test]
+fn a_payment_to_a_crashed_server_stays_on_its_channel() {
+    let Some(mut session) = playground_at("globalsnapshot", 5) else { return };
+    let before = times_shown(&session, "$20 in transit");
+    session.apply(Command::Intervene(Input::Crash { node: NodeId(1) })).expect("it can crash");
+    go_to(&mut session, Time(60_000));
+    assert_eq!(times_shown(&session, "$20 in transit"), before + 1);
+}
