@@ -19,7 +19,10 @@ fn times_shown(session: &Session, part: &str) -> usize {
 #[test]
 fn heartbeats_do_not_hide_the_tree_of_a_broadcast() {
     let Some(mut session) = playground_at("broadcast", 700) else { return };
-    let is_branch = |shape: &&Shape| matches!(shape, Shape::Path(_, paint) if matches!(paint.stroke, Some((Colour::Good, _))));
+    let is_branch = |shape: &&Shape| match shape {
+        Shape::Path(_, paint) => matches!(paint.stroke, Some((Colour::Good, _))),
+        _ => false,
+    };
     let lines = [700, 715, 730, 745, 760].map(|time_ms| {
         go_to(&mut session, Time(time_ms * 1_000));
         session

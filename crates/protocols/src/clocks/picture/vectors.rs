@@ -41,7 +41,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         Some(missed) => missed_counters(&servers, &missed),
         None => two_posts(&servers, last(chat, 2)),
     };
-    let newest = chat.iter().max_by_key(|post| post.timestamps.wall);
+    let newest = chat.iter().max_by_key(|post| post.timestamps.hybrid);
     let way = |server: &NodeId| {
         let has_received = |post: &&Post| disk(moment, *server).posts.contains(post);
         let post = newest.filter(has_received).filter(|post| post.id.node != *server)?;
