@@ -86,7 +86,7 @@ test("quorums that need not overlap are accepted, with a caution", async (t) => 
   await page.locator(".setting .warning").getByText(await caution.innerText()).waitFor();
   assert.deepEqual(await enter(2, "7"), ["7", "2", "7"]);
   await page.getByText(/^To make this possible, .* is now 7/).waitFor();
-  assert.doesNotMatch(await caution.textContent(), /overlap|miss|guaranteed/);
+  assert.ok(await caution.isHidden());
   assert.deepEqual(user.pageErrors, []);
 });
 

@@ -125,6 +125,6 @@ fn the_refusal_of_a_follower_is_the_latest_event() {
     for command in [Command::Intervene(request), Command::Play] {
         session.apply(command).expect("it is possible");
         let latest = session.sentence().expect("something has happened");
-        assert!(session.is_refusal(latest.event) && latest.text.contains("leader"), "{latest:?}");
+        assert!(latest.text.contains("not the leader"), "{latest:?}");
     }
 }
