@@ -135,6 +135,7 @@ byzantine-picture-forgery = forged: “{ $order }”
 byzantine-picture-unchecked = not checked
 byzantine-picture-reports = What each loyal lieutenant has from whom
 byzantine-picture-majorities = What most reports say that each one said
+byzantine-picture-no-new-order = has no new order
 byzantine-picture-silent = silent
 byzantine-picture-himself = self
 byzantine-picture-focus = All generals

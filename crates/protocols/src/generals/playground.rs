@@ -1,9 +1,10 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
 use super::node_state::FIRST;
+use super::picture::newest_plan;
 use super::protocol_info::INFO;
 use super::protocol_info::{property, role};
-use super::{Generals, KnownPlan, Request};
+use super::{Generals, Request};
 use crate::shared::declare::fault_sentences::{first_violation, fresh_request, restarted, stopped};
 use alloc::vec;
 use faultline_kernel::illustration::Phrase;
@@ -19,7 +20,7 @@ const BOTH: [NodeId; 2] = [FIRST, SECOND];
 
 pub(super) fn playground(now: &Now<'_>) -> Playground {
     let around = now.around;
-    let attacks = |id| plan(now, id).is_some_and(|plan| plan.attacked == Some(true));
+    let attacks = |id| newest_plan(now, id).is_some_and(|plan| plan.attacked == Some(true));
     let is_joint = attacks(FIRST) && attacks(SECOND);
     let faults =
         [restarted(around, &BOTH, "restarted"), stopped(around, &BOTH, "stopped"), cut(now)];
@@ -53,17 +54,11 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     Playground::new(sentences.into_iter().flatten().collect(), controls, buttons, &goals)
 }
 
-/// What a general knows of the newest plan that either of them remembers.
-fn plan(now: &Now<'_>, id: NodeId) -> Option<KnownPlan> {
-    let known = |id| now.memory(id)?.plan;
-    let newest = BOTH.into_iter().filter_map(known).map(|plan| plan.attack_at).max()?;
-    known(id).filter(|plan| plan.attack_at == newest)
-}
-
 fn refusal(now: &Now<'_>) -> Option<Sentence> {
     let request = fresh_request(now.around)?;
     let id = INFO.answers[usize::from(request.answer?.1)].id;
-    let is_current = id == "not-first" || (id == "busy" && plan(now, FIRST)?.attacked.is_none());
+    let is_current =
+        id == "not-first" || (id == "busy" && newest_plan(now, FIRST)?.attacked.is_none());
     is_current.then(|| Sentence::trouble(id).about(request.node).claim(Claim::Request(request)))
 }
 
@@ -80,8 +75,8 @@ fn cut(now: &Now<'_>) -> Option<Sentence> {
 /// What a running general does about the newest plan, and why.
 fn general(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
     let node = now.memory(id).filter(|_| now.around.is_running(id))?;
-    let Some(known) = plan(now, id) else {
-        plan(now, NodeId(1 - id.0))?;
+    let Some(known) = newest_plan(now, id) else {
+        newest_plan(now, NodeId(1 - id.0))?;
         let older = node.plan.map(|plan| plan.attack_at.since(Time::ZERO));
         return Some(Sentence::normal("unaware").about(id).claim(Claim::Field(
             id,

@@ -9,10 +9,11 @@ use serde_json::json;
 
 #[test]
 fn a_node_that_misses_a_request_no_longer_shows_its_earlier_outcome() {
-    for (protocol, outcome) in [("commit", "booked"), ("byzantine", "attack")] {
+    let outcomes = [("commit", "booked"), ("byzantine", "attack"), ("generals", "attacks")];
+    for (protocol, outcome) in outcomes {
         let Ok(mut scenario) = library_scenario(protocol, "playground") else { continue };
         for input in [
-            json!({ "at_us": 100_000, "do": "cut", "groups": [["n4"]] }),
+            json!({ "at_us": 100_000, "do": "cut", "groups": [["n2"]] }),
             json!({ "at_us": 110_000, "do": "request", "node": "n1" }),
         ] {
             scenario.inputs.push(serde_json::from_value(input).expect("it is an input"));
@@ -21,7 +22,7 @@ fn a_node_that_misses_a_request_no_longer_shows_its_earlier_outcome() {
         let is_shown = [105_000, 250_000].map(|time| {
             go_to(&mut session, Time(time));
             let picture = session.picture(Point::new(900.0, 520.0));
-            texts(&picture, |it| it == Subject::Node(NodeId(3))).contains(&outcome)
+            texts(&picture, |it| it == Subject::Node(NodeId(1))).concat().contains(outcome)
         });
         assert_eq!(is_shown, [true, false], "{protocol}");
     }

@@ -89,6 +89,10 @@ fn card(moment: &Moment<'_>, general: NodeId) -> Card {
         card.tint = Some(tint(order));
         card.is_filled = true;
         card.status = reason(moment, general, order);
+    } else if known(moment, general).is_none() {
+        // His role would still say what he did about an earlier order.
+        let earlier = moment.memory(general).and_then(|node| node.known_order.as_ref());
+        card.status = earlier.map(|_| Phrase::new("no-new-order"));
     }
     card
 }

@@ -4,8 +4,8 @@ mod messengers;
 mod nights;
 mod timeline;
 
-use super::Generals;
 use super::protocol_info::note;
+use super::{Generals, KnownPlan};
 use faultline_kernel::illustration::{
     Card, Content, Illustrated, Illustration, Noted, Phrase, Row, Sign, Tint,
 };
@@ -45,7 +45,7 @@ fn generals(moment: &Moment<'_>) -> Illustration {
 }
 
 fn card(moment: &Moment<'_>, general: NodeId) -> Card {
-    let plan_of = |general| moment.memory(general)?.plan;
+    let plan_of = |general| newest_plan(moment, general);
     let plan = plan_of(general);
     let is_joined = plan_of(other(general)).is_some_and(|plan| plan.attacked == Some(true));
     let attack_tint = if is_joined { Tint::Good } else { Tint::Warning };
@@ -67,6 +67,12 @@ fn card(moment: &Moment<'_>, general: NodeId) -> Card {
         .with("wanted", moment.config.wanted[general.index()]);
     card.rows.push(Row::memory("confirmations", Content::plain(count)));
     card
+}
+
+/// What a general knows of the newest plan that either of them remembers.
+pub(super) fn newest_plan(moment: &Moment<'_>, general: NodeId) -> Option<KnownPlan> {
+    let newest = moment.nodes().filter_map(|(_, node, _)| Some(node?.plan?.attack_at)).max()?;
+    moment.memory(general)?.plan.filter(|plan| plan.attack_at == newest)
 }
 
 fn name(general: NodeId) -> Phrase {
