@@ -75,9 +75,10 @@ fn fit(
             candidates.extend(allowed.map(|value| (place, value)));
         }
     }
-    // The first knob is the size of the cluster, which changes only if nothing else helps.
+    // The size of the cluster changes only if nothing else helps.
+    let sizes: Vec<bool> = (0..values.len()).map(|place| is_size(protocol, place)).collect();
     let mut candidates = sorted_by_key(&candidates, |&(place, value)| {
-        [u64::from(place == 0), value.abs_diff(values[place]), u64::MAX - value]
+        [u64::from(sizes[place]), value.abs_diff(values[place]), u64::MAX - value]
     });
     candidates.dedup();
     candidates.into_iter().find_map(|(place, value)| {
@@ -85,6 +86,14 @@ fn fit(
         let helps = (protocol.members)(&values) != Err(contradiction);
         helps.then(|| fit(protocol, &values, &[fixed, &[place]].concat(), moves))?
     })
+}
+
+/// Whether a knob decides how many nodes there are, as the first one usually does.
+fn is_size(protocol: &ProtocolEntry, place: usize) -> bool {
+    let usual: Vec<u64> = protocol.knobs.iter().map(|knob| knob.default).collect();
+    let larger = with(&usual, place, protocol.knobs[place].max.min(usual[place].saturating_add(1)));
+    let members = (protocol.members)(&larger);
+    place == 0 || (members.is_ok() && members != (protocol.members)(&usual))
 }
 
 /// Keeps the sides of a partition when the cluster goes from `old` to `new` nodes. New nodes join
