@@ -116,12 +116,13 @@ export async function reachGoal(scope) {
   await bar(scope).getByText("Your goal: ").waitFor();
   await button(scope, "Crash").click();
   await scope.locator(".zoom-buttons").waitFor({ state: "attached" });
-  const next = button(scope, "Next milestone");
+  // A frame has no button for the next milestone.
+  const next = () => button(scope, "Crash").press("Shift+L");
   const leader = scope.locator('.node-button[aria-label*="leader" i]');
-  for (let marks = 0; marks < 20 && !(await leader.count()); marks++) await next.click();
+  for (let marks = 0; marks < 20 && !(await leader.count()); marks++) await next();
   await leader.click();
   const reached = bar(scope).getByText("Goal reached: ");
-  for (let marks = 0; marks < 20 && !(await reached.count()); marks++) await next.click();
+  for (let marks = 0; marks < 20 && !(await reached.count()); marks++) await next();
   await reached.waitFor();
 }
 

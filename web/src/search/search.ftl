@@ -40,7 +40,7 @@ page-break-random-stopped = { $count ->
     [one] Undecided: the search stopped after 1 random run.
    *[other] Undecided: the search stopped after { $count } random runs.
     }
-page-break-random-faults = Each run lasts { $seconds } simulated seconds. It has random requests and random faults in place of your own interventions. No disk is lost, and the faults stop before the run ends.
+page-break-random-faults = Each run lasts { $seconds } simulated seconds. It has random requests and random faults in place of your own interventions. No disk is lost, and the faults stop before the run ends. If the protocol assumes that every message arrives in time, none is lost or delayed.
 page-break-random-varies = The first { $count } runs use your settings. Later runs may also vary some settings that neither you nor the scenario has set.
 page-break-random-load = Besides these steps, clients send requests throughout this run.
 page-break-properties = What must hold in every run
