@@ -3,7 +3,7 @@
 //! A line is solid as far as its message has come. It begins with a knob, and ends with a head or
 //! a cross.
 
-use super::arrows::{State, Way};
+use super::way::{State, Way};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Role};

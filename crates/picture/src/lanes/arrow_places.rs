@@ -2,7 +2,7 @@
 //! walls and other arrows.
 
 use super::Diagram;
-use super::arrows::{State, Way};
+use super::way::{State, Way};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Paint, Role, Shape, Subject};

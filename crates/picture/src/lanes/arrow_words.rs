@@ -3,7 +3,7 @@
 
 use super::arrow_lines::CROSS;
 use super::arrow_places::{ON_STRANGER, Places, are_siblings};
-use super::arrows::{State, Way};
+use super::way::{State, Way};
 use super::{Diagram, draw_note, note_size};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;

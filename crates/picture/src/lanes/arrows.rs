@@ -2,17 +2,16 @@
 
 use super::arrow_lines::CROSS;
 use super::past::shows_kind;
-use super::{ARROWS_MAX, Diagram, faults, history, is_crossed, latest, periods};
-use crate::base::canvas::Canvas;
-use crate::base::geometry::{Point, Rect, float};
+use super::way::{State, Way};
+use super::{ARROWS_MAX, Diagram, faults, history, latest, periods};
+use crate::base::geometry::{Point, float};
 use crate::base::shapes::{Colour, Subject, colour_of};
 use crate::graph::message_words::{of_sending, words_and_colour};
 use crate::input::scene::{MessageState, SceneMessage};
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::{Arrow, ArrowEnd};
-use crate::input::target::{Part, Target};
 use faultline_kernel::illustration::{LaneArrow, LaneMessages, Lanes};
-use faultline_kernel::{ExchangeRole, MessageKind, NodeId, Time};
+use faultline_kernel::{NodeId, Time};
 use faultline_sim::FlightView;
 
 /// How far right of the line "now" the arrow of a message ends, however slow it is.
@@ -31,126 +30,6 @@ const IN_SIGHT_MIN: f32 = 16.0;
 const ONE_CROSS: f32 = 26.0;
 /// So few lost messages explain what follows, and do not recede.
 const CAUSES_MAX: usize = 3;
-
-/// An arrow in its place.
-pub(super) struct Way<'a> {
-    pub(super) link: Subject,
-    pub(super) ends: [Point; 2],
-    pub(super) colour: Colour,
-    /// What it says, and then the same in fewer words.
-    pub(super) words: Vec<String>,
-    /// The kind of its message. What clients ask and are told has none.
-    pub(super) kind: Option<&'a MessageKind>,
-    pub(super) state: State<'a>,
-    /// Whether it was sent before the left edge, where it begins on the lane of its sender.
-    pub(super) is_cut_off: bool,
-    /// Whether the step points at it, or it has led to what has just happened.
-    pub(super) is_pointed: bool,
-    /// Whether it recedes: it had ended at the step before, or it is routine beside an incident.
-    pub(super) is_old: bool,
-}
-
-pub(super) enum State<'a> {
-    /// It has arrived. The protocol may have given it its words.
-    Arrived {
-        has_own_words: bool,
-    },
-    Lost,
-    /// It has come as far as the line "now". Without an arrow it is a dot on a faint line.
-    Flying {
-        message: &'a SceneMessage,
-        now: f32,
-        has_arrow: bool,
-        has_dot: bool,
-        subject: Subject,
-    },
-}
-
-impl<'a> Way<'a> {
-    /// An arrow without words.
-    pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
-        let (is_cut_off, is_pointed, is_old) = (false, false, false);
-        let (words, kind) = (Vec::new(), None);
-        Self { link, ends, colour, words, kind, state, is_cut_off, is_pointed, is_old }
-    }
-
-    pub(super) fn length(&self) -> f32 {
-        (self.ends[1] - self.ends[0]).length().max(1.0)
-    }
-
-    /// Its point at a share of its way.
-    pub(super) fn at(&self, share: f32) -> Point {
-        self.ends[0].towards(self.ends[1], share)
-    }
-
-    pub(super) fn crosses(&self, rect: Rect) -> bool {
-        is_crossed(rect, self.ends)
-    }
-
-    /// How many lanes of others it has passed at a share of its way.
-    pub(super) fn lanes_passed(&self, diagram: &Diagram<'_>, share: f32) -> usize {
-        let (from, to) = (self.ends[0].y, self.at(share).y);
-        let between = from.min(to) + 2.0..from.max(to) - 2.0;
-        diagram.rows.lines().filter(|y| between.contains(y)).count()
-    }
-
-    /// The share of its way that its message has come.
-    pub(super) fn share_come(&self) -> f32 {
-        let State::Flying { now, .. } = self.state else { return 1.0 };
-        ((now - self.ends[0].x) / (self.ends[1].x - self.ends[0].x).max(0.001)).clamp(0.0, 1.0)
-    }
-
-    /// Its head or its cross.
-    pub(super) fn head(&self) -> Rect {
-        match self.state {
-            State::Lost => Rect::around(self.ends[1], Point::default()).grown(CROSS),
-            _ => Rect::around(self.at(1.0 - 7.0 / self.length()), Point::new(6.0, 6.0)),
-        }
-    }
-
-    /// Whether its message is a dot. At a step, when nothing moves, an arrow needs none.
-    pub(super) fn has_dot(&self) -> bool {
-        matches!(self.state, State::Flying { has_dot: true, .. })
-    }
-
-    /// Its message if that is in flight, or else its link.
-    pub(super) fn subject(&self) -> Subject {
-        if let State::Flying { subject, .. } = self.state { subject } else { self.link }
-    }
-
-    /// Begins a mark of it, which recedes if it is old.
-    pub(super) fn begin(&self, canvas: &mut Canvas, subject: Subject) {
-        canvas.begin(subject);
-        if let Some(mark) = canvas.picture.marks.last_mut() {
-            mark.is_dimmed = self.is_old;
-        }
-    }
-
-    /// Those of its words by which a target names it.
-    pub(super) fn words_named_by(&self, run: &ShownRun<'_>, target: Target<'_>) -> Option<&String> {
-        let is_on_link = matches!(self.subject(), Subject::Link(..) | Subject::Client(_));
-        let is_in_part = match (target.part, self.link) {
-            (Part::Way(_), Subject::Link(from, to)) => target.part.has_way((from, to)),
-            (Part::Figure(Some(node)), Subject::Link(from, _)) => is_on_link && node == from,
-            (Part::Figure(None), _) => is_on_link,
-            _ => false,
-        };
-        let is_deep = matches!(target.part, Part::Way(_));
-        self.words.iter().find(|words| is_in_part && run.is_named(&target, words, is_deep))
-    }
-
-    pub(super) fn is_lost(&self) -> bool {
-        matches!(self.state, State::Lost)
-    }
-
-    pub(super) fn is_routine(&self) -> bool {
-        self.kind.is_some_and(|kind| kind.routine)
-    }
-
-    pub(super) fn is_request(&self) -> bool {
-        self.kind.is_some_and(|kind| kind.exchange_role == ExchangeRole::Request)
-    }
-}
 
 /// What the protocol says of a message.
 pub(super) fn described<'a>(

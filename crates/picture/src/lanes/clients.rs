@@ -5,8 +5,8 @@
 //! of such a one is widened for its words, only where no durations can be read off, and never so
 //! far that two operations seem to overlap which do not. Its arrows stay at its true time.
 
-use super::arrows::{State, Way};
 use super::bars::DrawnBar;
+use super::way::{State, Way};
 use super::{Diagram, history, periods};
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;

@@ -1,6 +1,6 @@
 //! The lines of the lanes, and partitions.
 
-use super::arrows::Way;
+use super::way::Way;
 use super::{Diagram, EVENTS_MAX, cut_links, draw_note, history, note_size};
 use crate::base::canvas::{Canvas, pill_size};
 use crate::base::font::Font;

@@ -25,6 +25,7 @@ mod scale;
 mod step;
 mod table;
 mod violation;
+mod way;
 mod widths;
 
 use crate::base::canvas::{Align, Canvas};
@@ -36,7 +37,6 @@ use crate::graph::arrangement::{Arrangement, Detail};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::History;
 use crate::input::space_time::{ArrowEnd, SpaceTime};
-use arrows::Way;
 use aside::Aside;
 use axis::{Axis, Needed};
 use bars::DrawnBar;
@@ -48,6 +48,7 @@ use faultline_kernel::{NodeId, Time};
 use past::RecentPast;
 use periods::Period;
 use rows::Rows;
+use way::Way;
 
 /// How many things of each kind are drawn: the latest.
 const ARROWS_MAX: usize = 160;
