@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import { classicScript } from "../../packages/npm/scripts.mjs";
 import { temporaryFolder } from "./engines/programs.mjs";
 import { ENGINES, Tab, serveWatchedPage } from "./engines/tab.mjs";
-import { DIST, launch, serveHost, servePage } from "./harness.mjs";
+import { DIST, launch, listenFarAway, serveHost, servePage } from "./harness.mjs";
 import { LAB_PANELS, PageUser } from "./page-object.mjs";
 
 const UNDERLINE = ["text-decoration-line", "text-decoration-style"];
@@ -80,6 +80,19 @@ async function leavesWhileAFileArrives({ tab, site }) {
   });
   await tab.until(() => globalThis.hasBegun);
   await tab.goto(`${site}?autoplay=0`);
+}
+
+async function leavesWhileTheProgramArrives({ tab, site, t }) {
+  await tab.goto(await listenFarAway(t, async (request, response) => {
+    const answer = await fetch(new URL(request.url.replace(/^\/$/, ""), site));
+    const body = Buffer.from(await answer.arrayBuffer());
+    response.writeHead(answer.status, { "Content-Type": answer.headers.get("Content-Type") });
+    if (request.url.includes(".wasm")) response.write(body.subarray(0, body.length >> 1));
+    else response.end(body);
+  }));
+  await tab.until(() => document.querySelector("progress").value > 0);
+  await tab.goto(`${site}?autoplay=0`);
+  await tab.waitFor(".node-button");
 }
 
 async function opensASharedLink({ tab, site, shared }) {
@@ -194,6 +207,7 @@ const STAGES = {
   "a story plays to its question, which is answered": followsAStory,
   "a node is crashed, and Why? tells the cause": crashesANodeAndAsksWhy,
   "leaving the page while a file arrives is no error": leavesWhileAFileArrives,
+  "nor is leaving it while the program arrives": leavesWhileTheProgramArrives,
   "a link that Chromium has shared gives the same run": opensASharedLink,
   "so does one with a program, whose fault is found again": runsASharedProgram,
   "a concept has its text beside its run": readsAConcept,

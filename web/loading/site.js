@@ -195,22 +195,25 @@ function program() {
     show();
   }, SLOW_MS);
   addEventListener("DOMContentLoaded", show);
-  return load(programName, (content) => {
-    const counted = content.pipeThrough(new TransformStream({
-      transform(part, stream) {
-        bytes += part.length;
-        stream.enqueue(part);
-        show();
-      },
-      flush() {
+  return load(programName, (content) => new Promise((resolve, reject) => {
+    const reader = content.getReader();
+    // A failure rejects the promise and never reaches the `Response`, where Firefox would log it.
+    const counted = new ReadableStream({
+      pull: (stream) => reader.read().then(({ value }) => {
+        if (value) {
+          bytes += value.length;
+          stream.enqueue(value);
+          return show();
+        }
         clearTimeout(timer);
         // The compiler would blame the browser.
         if (bytes < Number(programBytes)) throw new Error("the program is cut off");
-      },
-    }));
+        stream.close();
+      }).catch(reject),
+    });
     const headers = { "Content-Type": "application/wasm" };
-    return WebAssembly.compileStreaming(new Response(counted, { headers }));
-  });
+    WebAssembly.compileStreaming(new Response(counted, { headers })).then(resolve, reject);
+  }));
 }
 
 /** From this very machine the plain program arrives sooner than the packed one is unpacked. */
