@@ -1,5 +1,7 @@
 //! Compiles the texts and the library at build time, so that the page needs no parser for them.
 
+#[path = "build/first_scenario.rs"]
+mod first_scenario;
 #[path = "src/course/outline.rs"]
 mod outline;
 #[path = "build/picture_kit.rs"]
@@ -68,6 +70,8 @@ fn main() {
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
+    let first = scenarios(&protocols.join(&ids[0]).join("scenarios")).into_iter().next();
+    write("first_scenario.rs", first_scenario::source(&ids[0], first, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, *id == ids[0], &protocols)).collect());
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     write("takeaways.txt", ids.iter().map(|id| takeaways(id, &protocols)).collect());
@@ -160,7 +164,8 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
         if in_chunks {
             statics += &format!(
                 "#[wasm_split_helpers::wasm_split({id}, fallible)]\n\
-                 fn {id}() -> Result<&'static ProtocolBundle, SplitLoaderError> {{ Ok(&{name}) }}\n"
+                 fn {id}() -> Result<&'static ProtocolBundle, SplitLoaderError> {{\n\
+                 crate::Scenario::enable_reading(); Ok(&{name}) }}\n"
             );
             arms += &format!("{id:?} => {id}().await.ok(),\n");
         } else {

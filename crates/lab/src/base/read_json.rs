@@ -1,15 +1,19 @@
 //! Reads the parts of a scenario. Every error names the key or the item that is wrong, however deep
 //! it lies.
 
+mod parser;
+
+pub(crate) use parser::{enable_parser, parse};
+
 use crate::Error;
 use crate::base::error::describe;
 use serde::de::value::StrDeserializer;
 use serde::de::{
-    Deserialize, DeserializeOwned, DeserializeSeed, Deserializer, Error as _, Expected,
-    IntoDeserializer, MapAccess, SeqAccess, Unexpected, Visitor,
+    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, Expected, IntoDeserializer,
+    MapAccess, SeqAccess, Unexpected, Visitor,
 };
 use serde::forward_to_deserialize_any;
-use serde_json::{Map, Value};
+use serde_json::Value;
 use std::fmt;
 
 /// Reads a text of JSON as a `T`. Enums are the names of their variants.
@@ -17,18 +21,12 @@ use std::fmt;
 /// # Errors
 /// If it is no JSON, or not of this type. The error names the key or the item that is wrong.
 pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
-    read(&parse(text)?)
+    read(&parser::parse_now(text)?)
 }
 
 /// Reads a value of JSON as a `T`.
 pub(crate) fn read<T: DeserializeOwned>(value: &Value) -> Result<T, Error> {
     T::deserialize(Reader(value))
-}
-
-/// Parses JSON. No key may stand twice in one object: of two values one would be lost.
-pub(crate) fn parse(text: &str) -> Result<Value, Error> {
-    let parsed: Result<UniqueKeys, _> = serde_json::from_str(text);
-    parsed.map(|value| value.0).map_err(|error| Error::new(error.to_string()))
 }
 
 struct Reader<'a>(&'a Value);
@@ -249,69 +247,6 @@ impl<'de> Deserializer<'de> for KeyText<'de> {
     forward_to_deserialize_any! {
         bool i8 i16 i32 i64 i128 u8 u16 u64 u128 f32 f64 char str string bytes byte_buf option unit
         unit_struct seq tuple tuple_struct map struct enum identifier ignored_any
-    }
-}
-
-/// A value of JSON in which no object has a key twice.
-struct UniqueKeys(Value);
-
-impl<'de> Deserialize<'de> for UniqueKeys {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(UniqueKeysVisitor).map(Self)
-    }
-}
-
-struct UniqueKeysVisitor;
-
-impl<'de> Visitor<'de> for UniqueKeysVisitor {
-    type Value = Value;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a value of JSON")
-    }
-
-    fn visit_unit<E>(self) -> Result<Value, E> {
-        Ok(Value::Null)
-    }
-
-    fn visit_bool<E>(self, value: bool) -> Result<Value, E> {
-        Ok(value.into())
-    }
-
-    fn visit_u64<E>(self, number: u64) -> Result<Value, E> {
-        Ok(number.into())
-    }
-
-    fn visit_i64<E>(self, number: i64) -> Result<Value, E> {
-        Ok(number.into())
-    }
-
-    fn visit_f64<E>(self, number: f64) -> Result<Value, E> {
-        Ok(number.into())
-    }
-
-    fn visit_str<E>(self, text: &str) -> Result<Value, E> {
-        Ok(text.into())
-    }
-
-    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Value, A::Error> {
-        let mut items = Vec::new();
-        while let Some(UniqueKeys(item)) = list.next_element()? {
-            items.push(item);
-        }
-        Ok(Value::Array(items))
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<Value, A::Error> {
-        let mut entries = Map::new();
-        while let Some(key) = object.next_key::<String>()? {
-            if entries.contains_key(&key) {
-                return Err(A::Error::custom(format!("the key “{key}” is there twice")));
-            }
-            let UniqueKeys(value) = object.next_value()?;
-            entries.insert(key, value);
-        }
-        Ok(Value::Object(entries))
     }
 }
 

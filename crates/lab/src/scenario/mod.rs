@@ -14,6 +14,7 @@ pub(crate) mod former_focuses;
 pub(crate) mod guest;
 pub(crate) mod input_validation;
 pub(crate) mod protocol_parts;
+mod reading;
 mod scenario_validation;
 pub(crate) mod scoped_network;
 pub(crate) mod sites;
@@ -24,7 +25,6 @@ pub(crate) mod swarm_validation;
 pub(crate) mod written;
 
 use crate::Error;
-use crate::base::read_json::{parse, read};
 use crate::base::scene::Moment;
 use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
@@ -33,7 +33,7 @@ pub use crate::scenario::guest::Attachment;
 use crate::scenario::guest::{Spelling, hooks_of};
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::staging::Staging;
-use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
+use crate::scenario::stored_positions::write_step_keys;
 use crate::scenario::story::Step;
 use crate::scenario::written::WrittenScenario;
 use faultline_kernel::{NodeId, RngVersion, Span, SpanRange, Time};
@@ -281,35 +281,6 @@ impl Scenario {
     #[must_use]
     pub fn is_swarm(&self) -> bool {
         self.time.is_some()
-    }
-
-    /// Reads a scenario and checks it.
-    ///
-    /// # Errors
-    /// What is wrong, and at which key. A scenario that is accepted cannot fail later.
-    pub fn from_json(text: &str) -> Result<Self, Error> {
-        if text.len() > JSON_BYTES_MAX {
-            return Err(Error::new(format!(
-                "the scenario has {} bytes; {JSON_BYTES_MAX} are allowed",
-                text.len()
-            )));
-        }
-        if !text.trim_start().starts_with('{') {
-            return Err(Error::new("this is no JSON object: a scenario file begins with {"));
-        }
-        Self::from_value(&parse(text)?)
-    }
-
-    /// Reads a scenario that was parsed, and checks it.
-    ///
-    /// # Errors
-    /// See [`Self::from_json`].
-    pub fn from_value(value: &Value) -> Result<Self, Error> {
-        let mut changed = read_step_keys(value)?;
-        if let Some(guest) = value.get("protocol").and_then(Value::as_str).and_then(hooks_of) {
-            (guest.respell)(changed.get_or_insert_with(|| value.clone()), Spelling::Ids)?;
-        }
-        read::<Self>(changed.as_ref().unwrap_or(value))?.checked()
     }
 
     /// Checks a scenario and sorts its inputs by time, as runs need them. Inputs with the same time

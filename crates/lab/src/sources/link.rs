@@ -246,6 +246,7 @@ static INFLATER: OnceLock<Inflate> = OnceLock::new();
 #[doc(hidden)]
 pub fn enable_reader() {
     INFLATER.get_or_init(|| inflate);
+    Scenario::enable_reading();
     Scenario::enable_checks();
 }
 
