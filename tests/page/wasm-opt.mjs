@@ -1,8 +1,9 @@
 // `node wasm-opt.mjs [--debug-names] FILE…` makes WebAssembly files small, each in its place.
 //
-// It does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects -Oz` does, and
-// orders the functions unless they keep their names. Binaryen is itself WebAssembly here, and
-// compiling it takes Node longer than optimising a chunk: so one process takes many files.
+// For the program it does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects
+// -Oz` does, and for most chunks a part of that. It orders the functions unless they keep their
+// names. Binaryen is itself WebAssembly here, and compiling it takes Node longer than optimising a
+// chunk: so one process takes many files.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -25,6 +26,17 @@ const FEATURES =
   binaryen.Features.ReferenceTypes |
   binaryen.Features.SignExt;
 
+/** These get every pass: the size of the first load and the speed of swarms matter most. */
+const FULLY_OPTIMISED = /(_bg|_swarms)\.wasm$/;
+/** The other chunks get nearly as small with these passes of `-Oz`, in a fraction of the time. */
+const CHUNK_PASSES = [
+  "duplicate-function-elimination", "remove-unused-module-elements", "memory-packing", "inlining",
+  "dce", "remove-unused-names", "remove-unused-brs", "merge-blocks", "optimize-instructions",
+  "optimize-added-constants", "simplify-locals", "vacuum", "coalesce-locals", "reorder-locals",
+  "code-folding", "merge-blocks", "remove-unused-brs", "optimize-instructions", "vacuum",
+  "duplicate-function-elimination", "remove-unused-module-elements",
+];
+
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 binaryen.setGenerateStackIR(true);
@@ -46,8 +58,10 @@ function changed(file, bytes, change) {
   return result;
 }
 
-for (const file of files) {
+/** Optimises a file in its place. */
+function optimise(file) {
   const optimised = changed(file, readFileSync(file), (module) => {
+    if (!FULLY_OPTIMISED.test(file)) return module.runPasses(CHUNK_PASSES);
     module.runPasses(["generate-global-effects"]);
     module.optimize();
   });
@@ -55,3 +69,5 @@ for (const file of files) {
   const keepsOrder = values["debug-names"];
   writeFileSync(file, keepsOrder ? optimised : changed(file, withNamesInOrder(optimised), order));
 }
+
+files.forEach(optimise);
