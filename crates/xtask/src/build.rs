@@ -23,6 +23,9 @@ const FINGERPRINT: &str = ".built-from";
 /// Our wasm-bindgen. It is not optimised: compiling it takes longer than all that it does.
 pub(crate) const BINDGEN: &str = "faultline-bindgen";
 
+/// The same without the splitter.
+pub(crate) const QUICK_BINDGEN: &str = "faultline-bindgen-quick";
+
 /// It writes the files with the texts about concepts.
 pub(crate) const CONCEPTS: &str = "faultline-concepts";
 

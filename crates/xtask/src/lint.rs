@@ -40,7 +40,12 @@ fn workspace_is_clean() -> Result<bool> {
 /// compiled for it.
 pub(crate) fn cargo_for_bindgen(command: &str) -> Command {
     let mut cargo = build::cargo_for_tools(command);
-    compiler_wrapper::put_between(cargo.args(["--bin", build::BINDGEN]));
+    compiler_wrapper::put_between(cargo.args([
+        "--bin",
+        build::BINDGEN,
+        "--bin",
+        build::QUICK_BINDGEN,
+    ]));
     cargo
 }
 

@@ -126,7 +126,7 @@ impl QuickPage {
         if is_same && !has_new_tools {
             return Ok(());
         }
-        let mut bindgen = build::tool(build::BINDGEN);
+        let mut bindgen = build::tool(build::QUICK_BINDGEN);
         reporting::run(bindgen.arg(compiled).arg(&self.bound).arg("page"), "wasm-bindgen")?;
         // The single file takes every program that it finds.
         if let Some(old) = self.program.take() {
@@ -188,7 +188,10 @@ fn new_version() -> String {
 
 fn cargo_for_tools() -> Command {
     let mut cargo = build::cargo_for_tools("build");
-    cargo.args(["--quiet", "--color=never"]);
+    cargo.args(["--quiet", "--color=never", "--no-default-features"]);
+    // With more jobs the tools would delay the page at first, and leave a core idle at the end.
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    cargo.arg(format!("--jobs={}", cores.div_ceil(2)));
     cargo
 }
 
