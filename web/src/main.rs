@@ -33,6 +33,11 @@ extern "C" {
 }
 
 fn main() {
+    // The native program is built only to be linted. With this, no machine code is made for it.
+    if cfg!(not(target_family = "wasm")) {
+        eprintln!("This program runs in a browser. Start it with `cargo xtask serve`.");
+        std::process::exit(1);
+    }
     std::panic::set_hook(Box::new(|panic| {
         // If the error screen is missing, there is no other way to report the panic.
         let _ = show_panic(&panic.to_string());

@@ -6,7 +6,8 @@
 //!
 //! It also leaves the unit tests of a library unoptimised. A library is compiled twice: for the
 //! laws and goldens, which replay millions of events, and with its own unit tests, which take
-//! seconds. Optimising the second would take minutes.
+//! seconds. Optimising the second would take minutes. Build scripts and examples would also get
+//! the level of their package, although they run for a moment or not at all.
 
 use crate::shell;
 use anyhow::Result;
@@ -16,11 +17,15 @@ use std::sync::OnceLock;
 
 /// Lets this command of cargo compile the crates of the workspace through xtask.
 pub(crate) fn put_between(cargo: &mut Command) {
-    // Asked only once, because the stage `lint` replaces the file of the running program.
-    static XTASK: OnceLock<Option<PathBuf>> = OnceLock::new();
-    if let Some(xtask) = XTASK.get_or_init(|| std::env::current_exe().ok()) {
+    if let Some(xtask) = xtask() {
         cargo.env("RUSTC_WORKSPACE_WRAPPER", xtask);
     }
+}
+
+/// The file of the running program. It is looked up once, because the stage `lint` replaces it.
+pub(crate) fn xtask() -> Option<&'static Path> {
+    static XTASK: OnceLock<Option<PathBuf>> = OnceLock::new();
+    XTASK.get_or_init(|| std::env::current_exe().ok()).as_deref()
 }
 
 /// Whether the first argument of xtask is the compiler, as it is when cargo calls it.
@@ -32,7 +37,7 @@ pub(crate) fn is_compiler(argument: &str) -> bool {
 pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
     let mut compiler = Command::new(clippy_beside(rustc));
     compiler.arg(rustc).args(arguments);
-    if compiles_unit_tests(arguments) {
+    if stays_unoptimised(arguments) {
         // Of two levels the last one counts.
         compiler.args(["-C", "opt-level=0", "-C", "codegen-units=16"]);
     }
@@ -46,9 +51,14 @@ fn clippy_beside(rustc: &str) -> PathBuf {
     rustc.with_file_name("clippy-driver").with_extension(rustc.extension().unwrap_or_default())
 }
 
-fn compiles_unit_tests(arguments: &[String]) -> bool {
-    arguments.iter().any(|argument| argument == "--test")
-        && arguments.iter().any(|argument| Path::new(argument).ends_with("src/lib.rs"))
+fn stays_unoptimised(arguments: &[String]) -> bool {
+    let has_tests = arguments.iter().any(|argument| argument == "--test");
+    let mut sources = arguments.iter().filter(|argument| argument.ends_with(".rs")).map(Path::new);
+    sources.any(|source| {
+        (has_tests && source.ends_with("src/lib.rs"))
+            || source.ends_with("build.rs")
+            || source.iter().any(|folder| folder == "examples")
+    })
 }
 
 #[cfg(test)]
@@ -56,11 +66,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_library_with_its_own_tests_is_left_unoptimised() {
-        let is_left = |line: &str| {
-            compiles_unit_tests(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())
-        };
+    fn only_unit_tests_build_scripts_and_examples_are_left_unoptimised() {
+        let is_left =
+            |line: &str| stays_unoptimised(&line.split(' ').map(str::to_owned).collect::<Vec<_>>());
         assert!(is_left("crates/lab/src/lib.rs --test -C opt-level=1"));
+        assert!(is_left("crates/lab/build.rs --crate-type bin -C opt-level=1"));
+        assert!(is_left("crates/check/examples/benchmark.rs --crate-type bin -C opt-level=2"));
         assert!(!is_left("crates/lab/src/lib.rs --crate-type lib -C opt-level=1"));
         assert!(!is_left("crates/check/tests/oracle.rs --test -C opt-level=2"));
         assert!(is_compiler("/opt/rust/bin/rustc") && is_compiler("rustc.exe"));

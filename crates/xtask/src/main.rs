@@ -8,6 +8,7 @@
     reason = "xtask measures real seconds; the rule is for what runs in virtual time"
 )]
 
+mod background_stages;
 mod bench;
 mod browser;
 mod build;

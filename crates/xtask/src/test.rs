@@ -1,8 +1,8 @@
 //! `cargo xtask test`: runs every check and counts what passed.
 
 use crate::{
-    bench, browser, build, compiler_wrapper, lint, new_protocol_check, paths, refused_env_vars,
-    released_programs, setup, shell, tidy,
+    background_stages, bench, browser, build, compiler_wrapper, lint, new_protocol_check, paths,
+    refused_env_vars, released_programs, setup, shell, tidy,
 };
 use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
@@ -22,6 +22,15 @@ impl TestCounts {
     /// One check that passed or failed.
     pub(crate) fn one(passed: bool) -> Self {
         Self { passed: u32::from(passed), failed: u32::from(!passed), skipped: 0 }
+    }
+
+    /// Reads the numbers in front of " passed", " failed" and the given word for skipped tests.
+    pub(crate) fn parse(text: &str, skipped: &str) -> Self {
+        let number = |name: &str| {
+            let before = text.split_once(name).map_or("", |(before, _)| before);
+            before.split_whitespace().next_back().and_then(|word| word.parse().ok()).unwrap_or(0)
+        };
+        Self { passed: number(" passed"), failed: number(" failed"), skipped: number(skipped) }
     }
 
     pub(crate) fn add(&mut self, other: Self) {
@@ -44,11 +53,33 @@ impl TestCounts {
     }
 }
 
+/// The line above the table of results.
+pub(crate) const TABLE_RULE: &str = "──\n";
+
+/// A row of that table.
+pub(crate) struct StageResult {
+    name: &'static str,
+    seconds: f64,
+    counts: TestCounts,
+}
+
+impl StageResult {
+    /// Runs a stage and times it. An error counts as one failed check.
+    pub(crate) fn of(name: &'static str, work: impl FnOnce() -> Result<TestCounts>) -> Self {
+        let started = Instant::now();
+        let counts = work().unwrap_or_else(|error| {
+            println!("error: {error:#}");
+            TestCounts::one(false)
+        });
+        Self { name, seconds: started.elapsed().as_secs_f64(), counts }
+    }
+}
+
 /// A stage: its name, a description, and a function that receives the test filters.
 type Stage = (&'static str, &'static str, fn(&[String]) -> Result<TestCounts>);
 
 /// The quickest stages come first. `unit` is built beside the page, and the next four stages reuse
-/// what these two builds have compiled.
+/// what these two builds have compiled. They run beside the last three: see [`background_stages`].
 const STAGES: [Stage; 10] = [
     ("tidy", "rules for the repository", |_| tidy::check()),
     ("format", "cargo fmt", |_| format()),
@@ -135,11 +166,28 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
             }
         });
     }
+    let results = run_stages(wanted, &tests);
+    let mut total = TestCounts::default();
+    print!("{TABLE_RULE}");
+    for StageResult { name, seconds, counts } in results {
+        println!("{name:>8} {seconds:7.1} s  {}", counts.summary());
+        total.add(counts);
+    }
+    println!("\n{}", total.summary());
+    Ok(total.exit_code())
+}
+
+fn run_stages(wanted: impl Fn(&str) -> bool, tests: &[String]) -> Vec<StageResult> {
     let wants_early_builds = NEED_EARLY_BUILDS.iter().all(|name| wanted(name));
     let mut early = wants_early_builds.then(|| build_early(wanted("no-std")));
-    let mut total = TestCounts::default();
-    let mut slow = Vec::new();
+    let mut in_background = background_stages::STAGES.to_vec();
+    in_background.retain(|name| wanted(name) && wanted("browser"));
+    let (mut results, mut background) = (Vec::new(), None);
     for (name, meaning, work) in STAGES.iter().filter(|(name, ..)| wanted(name)) {
+        if in_background.contains(name) {
+            background.get_or_insert_with(|| background_stages::start(in_background.clone()));
+            continue;
+        }
         if NEED_EARLY_BUILDS.contains(name)
             && let Some(builds) = early.take()
         {
@@ -147,18 +195,14 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
             let _ = builds.join();
         }
         println!("── {name}: {meaning}");
-        let started = Instant::now();
-        let count = work(&tests).unwrap_or_else(|error| {
-            println!("error: {error:#}");
-            TestCounts::one(false)
-        });
-        let seconds = started.elapsed().as_secs_f64();
-        slow.push(format!("{name:>8} {seconds:7.1} s  {}", count.summary()));
-        total.add(count);
+        results.push(StageResult::of(name, || work(tests)));
     }
-    println!("──\n{}\n", slow.join("\n"));
-    println!("{}", total.summary());
-    Ok(total.exit_code())
+    if let Some(stages) = background {
+        let (output, more) = stages.join().expect("it returns errors, and does not panic");
+        print!("{output}");
+        results.extend(more);
+    }
+    results
 }
 
 fn run_check(command: &mut Command) -> Result<TestCounts> {
@@ -270,11 +314,7 @@ pub(crate) fn parse_cargo_summary(line: &str) -> TestCounts {
     let Some((_, numbers)) = line.trim_start().split_once("test result: ") else {
         return TestCounts::default();
     };
-    let number = |name: &str| {
-        let before = numbers.split(name).next().unwrap_or("");
-        before.split_whitespace().next_back().and_then(|word| word.parse().ok()).unwrap_or(0)
-    };
-    TestCounts { passed: number(" passed"), failed: number(" failed"), skipped: number(" ignored") }
+    TestCounts::parse(numbers, " ignored")
 }
 
 /// `# pass 5`, one of the last lines of Node's test runner.
