@@ -2,7 +2,6 @@
 
 use super::schedule::MAP;
 use super::{Moment, about_task, coordinator, worker};
-use crate::mapreduce::Task;
 use crate::mapreduce::config::COORDINATOR;
 use crate::shared::declare::service_cards::cells;
 use alloc::vec::Vec;
