@@ -36,7 +36,7 @@ pub struct Direction<'a> {
     pub remark: Option<Remark<'a>>,
 }
 
-/// Points like a step, but while the run goes on. So it moves nothing and dims nothing.
+/// Points like a step, but while the run goes on. So it moves nothing.
 pub struct Remark<'a> {
     /// What it points at.
     pub targets: Vec<Target<'a>>,

@@ -49,9 +49,16 @@ impl Session {
         if latest < self.recent_from() {
             sentences.push(words::plain(self.quiet_time_id(latest)));
         } else if sentences.is_empty() && is_before_first_step {
-            sentences.push(words::plain("story-begins"));
+            sentences.push(self.opening_sentence());
         }
         (!sentences.is_empty()).then_some(Commentary { sentences, is_before_first_step })
+    }
+
+    /// A story that opens in the middle of its run begins with what has led to its picture.
+    fn opening_sentence(&self) -> String {
+        let latest = self.events_to_tell(0).pop().filter(|(_, record)| record.time > Time::ZERO);
+        let row = latest.and_then(|(event, _)| self.event_formatter().row(event));
+        row.map_or_else(|| words::plain("story-begins"), |row| row.text)
     }
 
     /// The sentence below the picture. In a story it is only ever about an event that is drawn.
