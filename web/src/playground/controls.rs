@@ -121,7 +121,11 @@ impl Controls {
     fn view_slider(&self, ctx: &Context<Self>, row: &SettingRow) -> Html {
         let moved = self.moved.as_ref().filter(|(moved, _)| moved.setting == row.setting);
         let value = moved.map_or(row.value, |(_, value)| *value);
-        let text = words::with_unit(value.to_string(), setting_field::unit(row));
+        let text = if row.unit == SettingUnit::Millis && value >= 10_000 {
+            faultline_lab::words::span(faultline_lab::Span::millis(value))
+        } else {
+            words::with_unit(value.to_string(), setting_field::unit(row))
+        };
         let when = |msg: fn(SettingRow, u64) -> Msg| {
             let row = row.clone();
             ctx.link().callback(move |event: Event| {

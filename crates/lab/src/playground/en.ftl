@@ -10,7 +10,7 @@ says-no-node-runs = Every node is down or paused, so nothing can happen until yo
 says-messages-are-held = The network is holding all messages, so each one arrives only when it is delivered on purpose.
     .concept = unreliable-network
 
-list-of-many = { $first } and { $count } others
+list-of-many = { $first } and { $count } more
 
 control-loss = Messages lost
 control-duplicates = Messages that arrive twice

@@ -5,8 +5,8 @@ use super::narration::Narration;
 use crate::{Pointer, Session};
 
 /// How long the run is slow for each character of a new sentence, and at most.
-const READING_MS_PER_CHAR: f64 = 30.0;
-const READING_MS_MAX: f64 = 5_000.0;
+const READING_MS_PER_CHAR: f64 = 25.0;
+const READING_MS_MAX: f64 = 3_500.0;
 /// How many nodes the picture points at. More would stress none of them.
 const POINTED_MAX: usize = 4;
 
@@ -33,11 +33,13 @@ impl Follower {
         if std::mem::replace(&mut self.last_fault, last_fault) != last_fault {
             self.read.clear();
         }
-        for sentence in &narration.sentences {
+        for (rank, sentence) in (1_u8..).zip(&narration.sentences) {
             if !self.read.contains(&sentence.id) {
                 self.read.push(sentence.id);
                 let length = f64::from(sentence.text.chars().count() as u32);
-                session.give_time_to_read((length * READING_MS_PER_CHAR).min(READING_MS_MAX));
+                let reading_ms = (length * READING_MS_PER_CHAR).min(READING_MS_MAX);
+                // If every sentence got its full time, the reader would wait too long for results.
+                session.give_time_to_read(reading_ms / f64::from(rank));
             }
         }
         for goal in &mut narration.goals {

@@ -5,7 +5,7 @@ balancer-says-rule = { $policy ->
         [1] The balancer’s policy is round robin: the servers in use take turns and get equal shares, however busy they are.
         [2] The balancer’s policy is to pick the server with the fewest requests that it knows of, so a busy server gets less work.
        *[3] The balancer’s policy is to draw two servers and pick the less busy one, which avoids most long queues without comparing all servers.
-    } { $check ->
+    } The more often requests come, the more likely each is to find its server busy. { $check ->
         [none] Health checks are off.
        *[other] The health check interval is { $check }.
     }

@@ -77,10 +77,10 @@ detector-knob-accept_old = count old heartbeats as well
 ## The picture
 
 detector-picture-focus = All nodes
-detector-picture-focus-heartbeats = The heartbeats of one node
-detector-picture-focus-silences = Silences and the timeout
-detector-picture-focus-numbers = Which heartbeats count
-detector-picture-focus-observer = What one node hears of the others
+detector-picture-focus-heartbeats = Heartbeats
+detector-picture-focus-silences = Silences
+detector-picture-focus-numbers = Heartbeat numbers
+detector-picture-focus-observer = One observer
 detector-picture-learned-timeout = How long { $observer } has not heard from { $node }, in ms (φ = { $phi } at { $timeout } ms)
 detector-picture-silent-for = silent for
 detector-picture-silence = { $silence } of { $timeout } ms

@@ -99,10 +99,10 @@ election-knob-skip_question = in the bully algorithm, servers lead without askin
 ## The picture
 
 election-picture-focus = The servers
-election-picture-focus-ring = The servers, without a table
-election-picture-focus-messages = Messages along the time
+election-picture-focus-ring = Servers only
+election-picture-focus-messages = Timeline
 election-picture-focus-leaders = Who leads when
-election-picture-focus-ways = The servers that each number has reached
+election-picture-focus-ways = Reach of each number
 election-picture-server = Server { $number }
 election-picture-follows = follows { $leader }
 election-picture-no-leader = no leader

@@ -150,11 +150,11 @@ partitioning-knob-send_once = the router repeats no message
 
 ## The picture
 
-partitioning-picture-focus = The keys and their servers
-partitioning-picture-focus-list = The list of servers
-partitioning-picture-focus-handover = Keys that move, along the time
-partitioning-picture-focus-parties = Keys that move, and who waits for them
-partitioning-picture-focus-queues = The queues of the servers
+partitioning-picture-focus = Keys and servers
+partitioning-picture-focus-list = Server list
+partitioning-picture-focus-handover = Moving keys
+partitioning-picture-focus-parties = Who waits for keys
+partitioning-picture-focus-queues = Queues
 
 partitioning-picture-router = Router
 partitioning-picture-server = Server { $letter }

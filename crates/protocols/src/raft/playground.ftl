@@ -110,7 +110,7 @@ raft-control-servers = Servers
 raft-control-heartbeat_ms = Time between heartbeats
 
 raft-button-write = Write x = { $value } at { $node }
-raft-button-write-at-old-leader = Write x = { $value } at { $node }, the old leader
+raft-button-write-at-old-leader = Write x = { $value } at old leader { $node }
 raft-button-read = Read x at { $node }
 
 raft-goal-new-leader = Get another server elected

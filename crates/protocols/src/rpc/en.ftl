@@ -107,11 +107,11 @@ rpc-knob-call_once = callers never call again
 
 ## The picture
 
-rpc-picture-focus = Queues, and calls over time
+rpc-picture-focus = Overview
 rpc-picture-focus-timeline = Each call and its reply
-rpc-picture-focus-waits = How long each order waited
-rpc-picture-focus-backlog = Unpaid orders over time
-rpc-picture-focus-orders = The calls and pauses of each order
+rpc-picture-focus-waits = Waiting times
+rpc-picture-focus-backlog = Unpaid orders
+rpc-picture-focus-orders = Retries of each order
 rpc-picture-client = Client { $client }
 rpc-picture-shop = { $number ->
     [none] Shop
