@@ -158,3 +158,15 @@ test("a frame has the playground only as far as its options allow", async (t) =>
   }
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("a shared run shows its goal as reached, but stores no progress", async (t) => {
+  const stored = (page) => page.evaluate(() => localStorage.getItem("faultline-progress"));
+  const sender = await open(t);
+  await sender.user.actOnNode("n1", "Crash");
+  await sender.user.leader("n1");
+  const fragment = new URL(await sender.user.link({ atThisMoment: true })).hash.slice(1);
+  assert.notEqual(await stored(sender.page), null);
+  const { page } = await open(t, { fragment, query: "autoplay=0" });
+  await page.getByText("1 of 3 done").waitFor();
+  assert.equal(await stored(page), null);
+});

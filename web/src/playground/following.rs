@@ -36,7 +36,7 @@ struct Followed {
     version: Option<(ViewVersion, bool)>,
     narration: Option<Rc<Narration>>,
     setup: Option<Rc<Setup>>,
-    /// The goals that this run has reached.
+    /// The goals that the reader has reached in this run.
     reached: Vec<&'static str>,
     /// The goals that were reached before the reader started again.
     ticked: Vec<&'static str>,
@@ -91,7 +91,7 @@ impl Followed {
         let narration = if is_pending { None } else { lab.follow(&mut self.follower) };
         let Some(mut narration) = narration else { return self.fall_silent() };
         for goal in &mut narration.goals {
-            if goal.is_reached && !self.reached.contains(&goal.id) {
+            if goal.is_reached && lab.is_readers_work() && !self.reached.contains(&goal.id) {
                 self.reached.push(goal.id);
                 reached_goals::note(lab, goal.id);
             }

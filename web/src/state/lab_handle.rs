@@ -32,6 +32,8 @@ struct LabState {
     planned: Cell<usize>,
     /// Whether the changed run is shown.
     shows_changed: Cell<bool>,
+    /// Whether the last change to the run was made by the reader, and not by a link or a host.
+    is_readers_work: Cell<bool>,
     painter: RefCell<Option<Painter>>,
     after_drawing: RefCell<Option<Callback<()>>>,
 }
@@ -67,6 +69,7 @@ impl LabHandle {
             earlier: RefCell::new(None),
             planned: Cell::new(0),
             shows_changed: Cell::new(false),
+            is_readers_work: Cell::new(false),
             painter: RefCell::new(None),
             after_drawing: RefCell::new(None),
         }))
@@ -93,6 +96,7 @@ impl LabHandle {
 
     /// Sends a command to the session.
     pub(crate) fn apply(&self, command: Command) -> Result<(), String> {
+        self.note_intervention(&command);
         let mut session = self.0.session.borrow_mut();
         session.apply(command).map_err(|error| error.to_string())
     }
@@ -100,6 +104,17 @@ impl LabHandle {
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
         self.0.session.borrow_mut().go_on(command, through)
+    }
+
+    fn note_intervention(&self, command: &Command) {
+        if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
+            self.0.is_readers_work.set(true);
+        }
+    }
+
+    /// Whether the reader has made the last change to the run.
+    pub(crate) fn is_readers_work(&self) -> bool {
+        self.0.is_readers_work.get()
     }
 
     /// Sends the commands that the view options ask for when the page opens.
@@ -118,7 +133,11 @@ impl LabHandle {
         handler: fn(&mut Session, Request) -> Reply,
         request: Request,
     ) -> Reply {
-        handler(&mut self.0.session.borrow_mut(), request)
+        let before = self.is_readers_work().then(|| self.read(Session::intervention_count));
+        let reply = handler(&mut self.0.session.borrow_mut(), request);
+        let is_unchanged = |before| before == self.read(Session::intervention_count);
+        self.0.is_readers_work.set(before.is_some_and(is_unchanged));
+        reply
     }
 
     /// What is going on at this moment. The next picture points at it.
@@ -151,6 +170,7 @@ impl LabHandle {
         OPENED.set(OPENED.get().wrapping_add(1));
         self.0.session.replace(session);
         self.0.earlier.take();
+        self.0.is_readers_work.set(false);
         self.0.shows_changed.set(false);
         self.clear_picture();
     }
@@ -158,6 +178,7 @@ impl LabHandle {
     /// Replaces the session by the same run with other settings, and keeps the run as it was: the
     /// story that the reader has left, or else the last run that was not made by settings alone.
     pub(crate) fn play_instead(&self, session: Session) {
+        self.0.is_readers_work.set(true);
         let planned = self.0.planned.replace(session.intervention_count());
         let before = self.0.session.replace(session);
         let mut earlier = self.0.earlier.borrow_mut();
