@@ -48,14 +48,16 @@ pub struct FigureStage {
 }
 
 /// Whether a story does without its figure for now: it is a table that has no column and no named
-/// row yet, and no step has pointed at it.
+/// row yet, and a later step introduces it.
 pub(crate) fn is_awaited(run: &ShownRun<'_>) -> bool {
     let Some(Figure::Grid(grid)) = &run.illustration.figure else { return false };
-    let reached = run.direction.steps.iter().filter(|step| step.at <= run.scene.moment.time);
+    let mut steps = run.direction.steps.iter();
+    let introduction =
+        steps.find(|step| step.targets.iter().any(|it| matches!(it.part, Part::Figure(_))));
     run.direction.has_story()
         && grid.columns.is_empty()
         && grid.rows.iter().all(|(name, _)| *name == Phrase::default())
-        && !reached.flat_map(|step| &step.targets).any(|it| matches!(it.part, Part::Figure(_)))
+        && introduction.is_some_and(|step| step.at > run.scene.moment.time)
 }
 
 /// Draws a figure beside or below the nodes, unless these would be left too little. Returns the
