@@ -227,6 +227,7 @@ fn hostile_queries_are_read_and_what_they_mean_is_told() {
         let options = ViewOptions::parse(query, query.len().is_multiple_of(2));
         assert!(options.class().len() < 500, "{}", options.class());
         assert_ne!(options.has_story(), options.class().contains("no-captions"));
+        assert!(options.has_tools() || !options.has_playground() || options.details);
         assert!(options.editable || !options.has_tools());
         assert!(options.speed.is_none_or(|speed| (0.000_1..=100.0).contains(&speed)));
         assert!(options.autoplay.is_none_or(|plays| plays == options.plays_without_reader()));
