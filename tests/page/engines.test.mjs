@@ -46,7 +46,6 @@ async function followsAStory({ tab, site }) {
   await tab.until(() =>
     /Right: |The answer is /.test(document.querySelector(".current").innerText));
   await tab.screenshot("story");
-  assert.deepEqual(await tab.style(".explain-button", ...UNDERLINE), ["underline", "dashed"]);
   assert.deepEqual(await tab.style(".word", ...UNDERLINE), ["underline", "dotted"]);
 }
 
@@ -57,6 +56,7 @@ async function crashesANodeAndAsksWhy({ tab, site }) {
   await tab.until(() =>
     /crashed/.test(document.querySelector("[data-node=n2]").getAttribute("aria-label")));
   await tab.click("button", "One step forward");
+  assert.deepEqual(await tab.style(".explain-button", ...UNDERLINE), ["underline", "dashed"]);
   await tab.click(".sentence-bar .explain-button");
   await tab.waitFor(".cause-chain li");
   await tab.screenshot("why");

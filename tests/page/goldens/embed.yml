@@ -17,12 +17,12 @@
     - button "Lose disk"
   - group "View":
     - button "Zoom in on the diagram"
-    - combobox "Picture":
-      - option "Servers and logs" [selected]
-      - option "What clients see"
-      - option "Logs and voters"
-      - option "Leaders and writes over time"
-      - option "Who voted for whom"
+  - tablist "Picture":
+    - tab "Servers and logs" [selected]
+    - tab "What clients see"
+    - tab "Logs and voters"
+    - tab "Leaders and writes over time"
+    - tab "Who voted for whom"
   - list "What the diagram says":
     - listitem: n1, term 1, follower, voted for, n4, timeout
     - listitem: n2, term 1, follower, voted for, n4, timeout
