@@ -82,7 +82,8 @@ test("each scenario of an older version is announced once, also if it plays", as
   const isAnnounced = async (title) => {
     await user.heading(title).waitFor();
     const text = await user.scope.getByRole("alert").innerText();
-    assert.equal(text.match(/made with version 1 of raft|run is different/g).length, 2, text);
+    const told = text.match(/made with version 1 of our simulation “Raft”|run is different/g);
+    assert.equal(told.length, 2, text);
   };
   await isAnnounced(/First/);
   await user.dropFile(older("Second"));
