@@ -26,7 +26,7 @@ function readDiagram(user) {
     };
     const timeLeft = (node) => {
       const [whole] = all("rect[fill='var(--line)']", node);
-      const share = whole?.nextSibling.width.baseVal.value / whole?.width.baseVal.value;
+      const share = 1 - whole?.nextSibling.width.baseVal.value / whole?.width.baseVal.value;
       return whole ? Math.round(100 * share) : null;
     };
     const nodes = all(".node").map((node) => {
