@@ -112,7 +112,7 @@ fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
 
 #[test]
 fn a_story_that_opens_late_begins_with_what_has_happened() {
-    let Some(session) = story("raft", "figure-8-lost") else { return };
+    let Some(session) = story("rumour", "forgets") else { return };
     let said = session.commentary().expect("the first step is yet to come").sentences;
     let past = session.events(0..session.event_count());
     assert!(past.iter().any(|row| row.text == said[0]), "{said:?}");
