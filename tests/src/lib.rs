@@ -17,6 +17,8 @@ mod engine;
 #[cfg(test)]
 mod explore;
 #[cfg(all(test, not(feature = "selection")))]
+mod problems;
+#[cfg(all(test, not(feature = "selection")))]
 mod protocols;
 #[cfg(all(test, not(feature = "selection")))]
 mod swarm;

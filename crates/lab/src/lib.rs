@@ -25,6 +25,7 @@ pub mod explore;
 mod export;
 pub mod code;
 pub mod recording;
+pub mod problem;
 mod former_names;
 
 pub use analysis::many_runs;

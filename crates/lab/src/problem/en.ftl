@@ -1,0 +1,36 @@
+## Answers
+
+problem-yes = Yes
+problem-no = No
+problem-none = none
+problem-list = { $first } and { $last }
+problem-labelled-answer = { $label }: { $answer }
+problem-answer-to-question = { $label } { $answer }
+problem-solution-title = Worked solution: { $kind }
+problem-hint = { $shape ->
+    [number] A whole number.
+    [vector] { $count } numbers, separated by commas or spaces.
+    [numbers] The numbers in order, or “none”.
+    [set] All that apply, or “none”.
+    [order] In order, from first to last.
+   *[choice] Choose one.
+}
+
+## Reading what was typed
+
+# Both are lists in lower case, separated by commas.
+problem-words-for-none = none, nothing, nobody, no one, empty, empty set, none of them, nil
+problem-joining-words = and, then
+problem-empty = { $shape ->
+    [choice] Choose an answer first.
+    [set] Enter an answer first. If nothing applies, enter “none”.
+   *[other] Enter an answer first.
+}
+problem-too-long = An answer can have at most { $max } characters.
+problem-not-a-number = “{ $word }” is not a whole number.
+problem-one-number = Enter just one number.
+problem-one-choice = Choose just one answer.
+problem-wrong-count = This needs { $count } numbers, but you entered { $found }.
+problem-repeated = { $item } appears twice. Name it only once.
+problem-backward-arrow = Write the order from first to last, with commas or arrows to the right.
+problem-unknown-item = “{ $word }” is not one of these: { $known }.

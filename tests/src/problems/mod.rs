@@ -1,0 +1,6 @@
+//! Problems with variants. Each kind has a solver here that follows the textbook's rule, sees only
+//! what the student is given, and does not use the simulator.
+
+mod harness;
+
+mod paxos_value;
