@@ -1,7 +1,7 @@
 //! The knobs, the members with their names, and when the clients ask what.
 
 use crate::Setup;
-use crate::limits::{NODES_MAX, REQUESTS_MAX};
+use crate::limits::{EXERCISE_FUEL_MAX, NODES_MAX, REQUESTS_MAX};
 use crate::transcript::Transcript;
 use faultline_foreign::{
     ConsistencyModel, Demands, Plan, Requests, ServiceKind, Topology, Workload, WorkloadKind,
@@ -24,8 +24,29 @@ const MODEL_CHOICES: &[&str] = ConsistencyModel::NAMES.split_at(6).0;
 
 /// The values of the knob `exercise`. Scenarios store a place in this list, so it only grows at its
 /// end.
-pub const EXERCISE_CHOICES: [&str; 7] =
-    ["none", "echo", "unique-ids", "broadcast", "partitions", "counter", "register"];
+const RULE_CHOICES: [&str; 9] = [
+    "none",
+    "echo",
+    "unique-ids",
+    "broadcast",
+    "partitions",
+    "counter",
+    "register",
+    "assignment",
+    "assignment-with-services",
+];
+
+/// The first values of the knob `exercise`: none, and the built-in exercises.
+pub const EXERCISE_CHOICES: [&str; 7] = *RULE_CHOICES.first_chunk().expect("the list is longer");
+
+/// The unit of the knob `fuel_millions`.
+const FUEL_UNIT: u64 = 1_000_000;
+
+/// The value of the knob `exercise` in a teacher's own assignment.
+#[must_use]
+pub fn assignment_rules(has_services: bool) -> u64 {
+    EXERCISE_CHOICES.len() as u64 + u64::from(has_services)
+}
 
 /// The knobs of a run, and the services that its program names.
 #[derive(Clone, Debug)]
@@ -40,8 +61,11 @@ pub struct Config {
     pub time_limit: Time,
     /// What a search may do.
     pub faults: Faults,
-    /// The exercise that it belongs to, from 0. In one there are no services, and fuel is limited.
+    /// The exercise that it belongs to, from 0. A teacher's own comes after the built-in ones.
     pub exercise: Option<usize>,
+    /// How much fuel a node may use in an exercise, from its start to its crash.
+    pub(crate) fuel_max: u64,
+    pub(crate) allows_services: bool,
     pub(crate) clients: u32,
     /// How many requests they make in a second, together.
     rate: u64,
@@ -62,7 +86,7 @@ pub struct Faults {
     pub crashes: bool,
 }
 
-const KNOBS: [Knob; 17] = [
+const KNOBS: [Knob; 18] = [
     Knob::count("nodes", 1, 5, NODES_MAX),
     Knob::count("workload", 0, 0, WorkloadKind::ALL.len() as u64 - 1),
     Knob::count("clients", 1, 3, 8),
@@ -76,10 +100,11 @@ const KNOBS: [Knob; 17] = [
     Knob::count("messages_per_operation_max", 0, 0, 100_000),
     Knob::millis("stable_latency_max_ms", 0, 0, 60_000),
     Knob::count("faults", 0, 1, 3),
-    Knob::count("exercise", 0, 0, EXERCISE_CHOICES.len() as u64 - 1),
+    Knob::count("exercise", 0, 0, RULE_CHOICES.len() as u64 - 1),
     Knob::count("consistency_model", 0, 0, MODEL_CHOICES.len() as u64 - 1),
     Knob::count("max_txn_length", 1, 4, 16),
     Knob::count("max_writes_per_key", 1, 16, 256),
+    Knob::count("fuel_millions", 1, EXERCISE_FUEL_MAX / FUEL_UNIT, 300),
 ];
 
 impl ProtocolConfig for Setup {
@@ -88,7 +113,7 @@ impl ProtocolConfig for Setup {
         ("workload", WorkloadKind::NAMES),
         ("topology", &Topology::NAMES),
         ("faults", &["none", "partitions", "crashes", "all"]),
-        ("exercise", &EXERCISE_CHOICES),
+        ("exercise", &RULE_CHOICES),
         ("consistency_model", MODEL_CHOICES),
     ];
 
@@ -128,6 +153,7 @@ impl Config {
         let workload = WorkloadKind::ALL[knob("workload") as usize];
         let (topology, key_count) = (Topology::ALL[knob("topology") as usize], knob("key_count"));
         let exercise = (knob("exercise") as usize).checked_sub(1);
+        let allows_services = exercise.is_none() || knob("exercise") == assignment_rules(true);
         let mut plan = Plan::of(workload);
         plan.key_count = key_count;
         plan.max_txn_length = knob("max_txn_length");
@@ -143,6 +169,8 @@ impl Config {
             time_limit: Time::ZERO + Span::millis(knob("time_limit_ms")),
             faults: Faults { partitions: knob("faults") & 1 > 0, crashes: knob("faults") & 2 > 0 },
             exercise,
+            fuel_max: knob("fuel_millions") * FUEL_UNIT,
+            allows_services,
             clients: knob("clients") as u32,
             rate: knob("rate"),
             rest: Span::millis(knob("rest_ms")),
@@ -157,7 +185,7 @@ impl Config {
                 WorkloadKind::Echo => 100,
                 _ => knob("availability_percent"),
             },
-            services: if exercise.is_some() { Vec::new() } else { services_in(program) },
+            services: if allows_services { services_in(program) } else { Vec::new() },
         };
         match config.request_count() {
             0 => Err("rate and time_limit_ms leave no time for a request"),

@@ -72,10 +72,11 @@ code-knob-availability_percent = percent of requests that must succeed
 code-knob-messages_per_operation_max = messages allowed for each request, or 0 for any
 code-knob-stable_latency_max_ms = time allowed until all have a message, or 0 for any
 code-knob-faults = faults that a search tries (0: none, 1: partitions, 2: crashes, 3: all)
-code-knob-exercise = exercise whose rules hold (0: none, 1: echo, 2: unique-ids, 3: broadcast, 4: partitions, 5: counter, 6: register)
+code-knob-exercise = exercise whose rules hold (0: none, 1: echo, 2: unique-ids, 3: broadcast, 4: partitions, 5: counter, 6: register, 7: assignment, 8: assignment-with-services)
 code-knob-consistency_model = model that transactions must satisfy (0: strict-serializable, 1: serializable, 2: snapshot-isolation, 3: repeatable-read, 4: read-committed, 5: read-uncommitted)
 code-knob-max_txn_length = most reads and writes in a transaction
 code-knob-max_writes_per_key = writes to a key of kafka or of transactions before it is replaced
+code-knob-fuel_millions = fuel of a node in an exercise or assignment, in millions
 
 ## The picture
 

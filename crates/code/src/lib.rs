@@ -31,7 +31,7 @@ mod service;
 mod shown;
 mod transcript;
 
-pub use config::{Config, EXERCISE_CHOICES, Faults};
+pub use config::{Config, EXERCISE_CHOICES, Faults, assignment_rules};
 pub use disk::Disk;
 pub use hosts::{has_host, set_host, set_host_of_thread, try_host};
 pub use message::NoRequest;

@@ -3,8 +3,7 @@
 use crate::Code;
 use crate::disk::{Disk, Write};
 use crate::limits::{
-    EXERCISE_FUEL_MAX, LINES_PER_WINDOW_MAX, RUN_BYTES_MAX, TIMEOUTS_PER_WINDOW_MAX, TIMERS_MAX,
-    WINDOW,
+    LINES_PER_WINDOW_MAX, RUN_BYTES_MAX, TIMEOUTS_PER_WINDOW_MAX, TIMERS_MAX, WINDOW,
 };
 use crate::message::{Envelope, Remark, Timer, send};
 use crate::protocol_info::note;
@@ -148,7 +147,7 @@ impl Server {
             return Err(Remark::new(&reason, outcome.acts.iter().find_map(line_of)));
         }
         self.fuel += outcome.fuel;
-        let is_spent = setup.config.exercise.is_some() && self.fuel > EXERCISE_FUEL_MAX;
+        let is_spent = setup.config.exercise.is_some() && self.fuel > setup.config.fuel_max;
         outcome.acts.iter().try_for_each(|act| self.carry_out(act, later, cx))?;
         if is_spent {
             let reason = "Too much work: it has used up the fuel that an exercise allows. \

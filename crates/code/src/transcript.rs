@@ -274,9 +274,9 @@ impl Transcript {
             Some(to) => Act::Send(to, envelope),
             None if dest == SET_UP_CLIENT => Act::SetUp(envelope),
             None if ServiceKind::named(&dest).is_some() => {
-                let reason = match self.config.exercise {
-                    Some(_) => "but an exercise has no services",
-                    None => "which is there only if its name stands in quotes in the program",
+                let reason = match self.config.allows_services {
+                    false => "but an exercise has no services",
+                    true => "which is there only if its name stands in quotes in the program",
                 };
                 fail(&format!("No receiver: it sends to {dest}, {reason}."), line)
             }

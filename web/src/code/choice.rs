@@ -1,5 +1,6 @@
 //! Which program goes with which workload.
 
+use super::open_exercise::OpenExercise;
 use crate::base::lab::{Scenario, Session};
 use faultline_lab::code::{self, Exercise, WorkloadKind};
 use faultline_lab::{Error, library_scenario};
@@ -13,17 +14,14 @@ pub(super) fn starter(workload: WorkloadKind) -> String {
 }
 
 /// The starting code of an exercise, or else of a workload.
-pub(super) fn start_of(exercise: Option<Exercise>, workload: WorkloadKind) -> String {
-    exercise.and_then(|it| it.scenario().ok()).map_or_else(|| starter(workload), |it| it.program)
+pub(super) fn start_of(exercise: Option<&OpenExercise>, workload: WorkloadKind) -> String {
+    exercise.and_then(OpenExercise::starting_code).unwrap_or_else(|| starter(workload))
 }
 
-/// The workload and the exercise of a program that is kept under this subject.
-pub(super) fn of_subject(subject: &str) -> (Option<WorkloadKind>, Option<Exercise>) {
+/// The workload of a program that is kept under this subject, if the subject tells.
+pub(super) fn of_subject(subject: &str) -> Option<WorkloadKind> {
     let exercise = Exercise::all().find(|it| it.scene() == subject);
-    (
-        exercise.map(|it| it.workload().into()).or_else(|| WorkloadKind::named(subject).ok()),
-        exercise,
-    )
+    exercise.map(|it| it.workload().into()).or_else(|| WorkloadKind::named(subject).ok())
 }
 
 /// The run with another workload, and with the kinds of faults that are worth trying for it.

@@ -74,6 +74,27 @@ page-code-check-fails = Not solved yet: your program fails run { $run } of { $co
 page-code-check-passed = Solved: your program passes every run of the check.
 page-code-next = Next exercise: { $title }
 
+page-code-assignment-runs = Press Check to test your program and put it into your receipt. Each run that it passes earns points:
+page-code-assignment-hidden = { $points ->
+        [one] Your teacher will also test it in hidden runs, which are worth 1 more point.
+       *[other] Your teacher will also test it in hidden runs, which are worth { $points } more points.
+    }
+page-code-assignment-run = { $points ->
+        [one] Run { $run } (1 point). { $what }
+       *[other] Run { $run } ({ $points } points). { $what }
+    }
+page-code-assignment-kept = { $count ->
+        [one] Your program passes { $passed } of 1 run, and goes into your receipt.
+       *[other] Your program passes { $passed } of { $count } runs, and goes into your receipt.
+    }
+page-code-assignment-not-kept = { $count ->
+        [one] Your program fails the run. Your receipt keeps the best program that you have checked.
+       *[other] Your program passes { $passed } of { $count } runs. Your receipt keeps the best program that you have checked.
+    }
+page-code-assignment-passed = Passed
+page-code-assignment-failed = Failed
+page-code-assignment-show = Show run { $run }
+
 page-code-log = Log of all nodes
 page-code-log-of = Log of { $node }
 page-code-log-empty = nothing from console.log so far

@@ -1,5 +1,7 @@
 //! Exercises in the panel: their list, the text of the open one, and *Check*.
 
+use super::assignment::{self, Attempt};
+use super::open_exercise::OpenExercise;
 use super::panel::{CodePanel, Msg};
 use super::search::WORK_MS;
 use crate::actions::scenario_request::ScenarioRequest;
@@ -9,7 +11,6 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::state::progress;
 use faultline_lab::code::{CheckResult, Exercise, ExerciseCheck, PROTOCOL};
-use faultline_lab::course::Progress;
 use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -19,34 +20,57 @@ use yew::prelude::*;
 pub(super) enum Checking {
     #[default]
     Idle,
-    Running(Box<ExerciseCheck>, Rc<str>),
+    Running(Box<ExerciseCheck>, Exercise, Rc<str>),
+    /// That of an assignment, while it runs and afterwards.
+    Assignment(Box<Attempt>),
     Passed,
     /// It has ended with this sentence. It is about the run that is shown.
     Failed(String),
 }
 
 impl Checking {
-    pub(super) fn begin(exercise: Exercise, program: &Rc<str>) -> Self {
-        match ExerciseCheck::begin(exercise, program) {
-            Ok(check) => Self::Running(Box::new(check), Rc::clone(program)),
-            Err(reason) => Self::Failed(reason.to_string()),
-        }
+    pub(super) fn begin(exercise: &OpenExercise, program: &Rc<str>) -> Self {
+        let begun = match exercise {
+            OpenExercise::BuiltIn(it) => ExerciseCheck::begin(*it, program)
+                .map(|check| Self::Running(Box::new(check), *it, Rc::clone(program))),
+            OpenExercise::Assignment(it) => {
+                Attempt::begin(it, program).map(Box::new).map(Self::Assignment)
+            }
+        };
+        begun.unwrap_or_else(|reason| Self::Failed(reason.to_string()))
+    }
+
+    fn attempt(&self) -> Option<&Attempt> {
+        if let Self::Assignment(attempt) = self { Some(attempt) } else { None }
+    }
+
+    pub(super) fn has_passed(&self) -> bool {
+        matches!(self, Self::Passed) || self.attempt().is_some_and(Attempt::has_passed)
+    }
+
+    /// The run of an assignment with this index, if it has failed.
+    pub(super) fn failed_run(&self, place: usize) -> Option<Box<Scenario>> {
+        self.attempt()?.check.failed_run(place).map(Box::new)
     }
 
     pub(super) fn is_at_work(&self) -> bool {
         matches!(self, Self::Running(..))
+            || self.attempt().is_some_and(|it| !it.check.is_finished())
     }
 
     /// Works for a slice. Returns the run that has failed, and notes a pass in the progress.
-    pub(super) fn work(&mut self, exercise: Exercise) -> Option<Box<Scenario>> {
+    pub(super) fn work(&mut self) -> Option<Box<Scenario>> {
+        if let Self::Assignment(attempt) = self {
+            return attempt.work().map(Box::new);
+        }
         let began = now_ms();
-        while let Self::Running(check, program) = self
+        while let Self::Running(check, exercise, program) = self
             && now_ms() - began < WORK_MS
         {
             match check.step() {
                 Ok(None) => {}
                 Ok(Some(CheckResult::Passed)) => {
-                    progress::change(|progress| progress.note_passed(exercise, program));
+                    progress::change(|progress| progress.note_passed(*exercise, program));
                     *self = Self::Passed;
                 }
                 Ok(Some(CheckResult::Failed(run))) => {
@@ -60,10 +84,16 @@ impl Checking {
     }
 
     /// How far it is, or how it has ended. `next` is offered after a pass.
-    pub(super) fn view(&self, next: Option<Exercise>, send: &Callback<UserAction>) -> Html {
+    pub(super) fn view(
+        &self,
+        next: Option<Exercise>,
+        link: &Scope<CodePanel>,
+        send: &Callback<UserAction>,
+    ) -> Html {
         let (text, running) = match self {
             Self::Idle => (String::new(), None),
-            Self::Running(check, _) => (about_run("page-code-check-run", check), Some(check)),
+            Self::Assignment(attempt) => return attempt.view(link),
+            Self::Running(check, ..) => (about_run("page-code-check-run", check), Some(check)),
             Self::Passed => (words::plain("page-code-check-passed"), None),
             Self::Failed(text) => (text.clone(), None),
         };
@@ -92,10 +122,6 @@ fn about_run(word: &str, check: &ExerciseCheck) -> String {
     let place = check.passed().min(count - 1);
     let what = runs[place].summary.as_str();
     words::say(word, &[("run", (place + 1).into()), ("count", count.into()), ("what", what.into())])
-}
-
-fn is_solved(progress: &Progress, exercise: Exercise) -> bool {
-    progress.standing(&exercise.into()).is_done
 }
 
 fn open_button(exercise: Exercise, text: String, send: &Callback<UserAction>) -> Html {
@@ -129,7 +155,8 @@ pub(super) fn List(ListProps { send }: &ListProps) -> Html {
     let progress = progress::use_progress();
     let row = |it: Exercise| {
         let open = open_button(it, it.title().to_owned(), send);
-        html! { <li>{ open }{ " " }{ solved_mark(is_solved(&progress, it)) }</li> }
+        let is_solved = OpenExercise::BuiltIn(it).is_solved(&progress);
+        html! { <li>{ open }{ " " }{ solved_mark(is_solved) }</li> }
     };
     html! {
         <ol class="code-files code-exercises" aria-label={words::plain("page-code-exercises")}>
@@ -140,12 +167,12 @@ pub(super) fn List(ListProps { send }: &ListProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(super) struct TaskProps {
-    pub(super) exercise: Exercise,
+    pub(super) exercise: OpenExercise,
 }
 
 /// What an exercise demands, the messages to answer, and the hint.
 #[component]
-pub(super) fn Task(&TaskProps { exercise }: &TaskProps) -> Html {
+pub(super) fn Task(TaskProps { exercise }: &TaskProps) -> Html {
     let (text, progress) = (exercise.text(), progress::use_progress());
     let message = |[request, reply]: &[String; 2]| {
         html! { <tr><td>{ request }</td><td>{ reply }</td></tr> }
@@ -156,17 +183,20 @@ pub(super) fn Task(&TaskProps { exercise }: &TaskProps) -> Html {
             <details class="code-exercise" open=true>
                 <summary>
                     { words::plain("page-code-task") }{ " " }
-                    { solved_mark(is_solved(&progress, exercise)) }
+                    { solved_mark(exercise.is_solved(&progress)) }
                 </summary>
                 <div role="region" tabindex="0" aria-label={words::plain("page-code-task")}>
                     { paragraphs(&text.task) }
-                    <table>
+                    <table hidden={text.messages.is_empty()}>
                         <tr>{ for titles.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
                         { for text.messages.iter().map(message) }
                     </table>
+                    if let OpenExercise::Assignment(it) = exercise {
+                        { assignment::view_grading(it) }
+                    }
                 </div>
             </details>
-            <details class="code-exercise">
+            <details class="code-exercise" hidden={text.hint.is_empty()}>
                 <summary>{ words::plain("page-code-hint") }</summary>
                 <div role="region" tabindex="0" aria-label={words::plain("page-code-hint")}>
                     { paragraphs(&text.hint) }

@@ -1,6 +1,7 @@
 //! The user's programs: those that the browser keeps, and files.
 
 use super::kept;
+use super::open_exercise::subject_title;
 use super::panel::{CodePanel, Msg};
 use super::store::Entry;
 use crate::base::words;
@@ -61,7 +62,7 @@ fn view_entry(link: &Scope<CodePanel>, id: &str, entry: &Entry, is_open: bool, a
     let date = js_sys::Date::new(&JsValue::from_f64(entry.changed_ms as f64));
     let date = String::from(date.to_locale_string("default", &JsValue::UNDEFINED));
     let lines = words::say("page-code-lines", &[("count", entry.text.lines().count().into())]);
-    let name = [&*entry.subject, &lines, &date].join(" · ");
+    let name = [subject_title(&entry.subject), &lines, &date].join(" · ");
     let onclick = |msg: fn(String) -> Msg| {
         let id = id.to_owned();
         link.callback(move |_: MouseEvent| msg(id.clone()))

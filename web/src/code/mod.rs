@@ -2,11 +2,13 @@
 //!
 //! All of it is the chunk `code_panel`. This file is the border: the pages call nothing else.
 
+mod assignment;
 mod editor;
 mod exercise;
 mod files;
 mod kept;
 mod log;
+mod open_exercise;
 mod panel;
 mod reference;
 mod search;

@@ -3,6 +3,7 @@
 mod programs;
 
 use super::exercise::Checking;
+use super::open_exercise::{OpenExercise, subject_title};
 use super::search::Searching;
 use super::verdict::Verdict;
 use super::{HAS_CHANGES, Props, choice, files, kept};
@@ -11,7 +12,7 @@ use crate::actions::user_actions::{LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session, Time};
 use crate::base::words;
 use crate::opening::local_files;
-use faultline_lab::code::{self, Exercise, Finding, WorkloadKind};
+use faultline_lab::code::{self, Finding, WorkloadKind};
 use faultline_lab::{Error, Moment};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -34,7 +35,7 @@ pub(super) struct CodePanel {
     pub(super) running: Rc<str>,
     pub(super) workload: Option<WorkloadKind>,
     /// The exercise that the run belongs to, and its check.
-    pub(super) exercise: Option<Exercise>,
+    pub(super) exercise: Option<OpenExercise>,
     pub(super) checking: Checking,
     pub(super) shows_exercises: bool,
     /// Whether the program came with a link or a file, and that is still said.
@@ -89,6 +90,8 @@ pub(super) enum Msg {
     Search,
     /// Begins the check of the exercise, or stops it.
     Check,
+    /// Shows the run with this index, which the check of an assignment has failed.
+    ShowRun(usize),
     ShowExercises(bool),
     /// It is time for the next slice of work.
     Work,
@@ -117,8 +120,9 @@ impl Component for CodePanel {
         let mut panel = Self::default();
         panel.follow_run(ctx);
         panel.text = Rc::clone(&panel.running);
+        let is_unchanged = panel.is_unchanged(ctx);
         // On a narrow window an exercise begins with its task.
-        panel.is_expanded = panel.exercise.is_some() && ctx.props().lab.read(choice::is_of_library);
+        panel.is_expanded = panel.exercise.is_some() && is_unchanged;
         if ctx.props().editable {
             panel.drops = Some(files::listen_for_drops(ctx.link()));
             panel.open_own_code(ctx);
@@ -126,7 +130,7 @@ impl Component for CodePanel {
         let is_ours = |it: WorkloadKind| *choice::starter(it) == *panel.running;
         panel.is_foreign = kept::read(|store| store.open_id().is_none())
             && !WorkloadKind::ALL.iter().copied().any(is_ours)
-            && !ctx.props().lab.read(choice::is_of_library);
+            && !is_unchanged;
         panel
     }
 
@@ -158,6 +162,7 @@ impl Component for CodePanel {
                 }
             }
             Msg::Check => self.check(ctx),
+            Msg::ShowRun(place) => self.show_failure(ctx, self.checking.failed_run(place)),
             Msg::ShowExercises(shown) => self.shows_exercises = shown,
             Msg::Work => self.work(ctx),
             Msg::Visit(visit) => self.visit(ctx, visit),
@@ -177,7 +182,8 @@ impl Component for CodePanel {
             }
             Msg::CloseNotice => self.is_foreign = false,
             Msg::Save => {
-                let saved = local_files::save(&(self.subject() + ".js"), &self.text);
+                let name = local_files::file_name(subject_title(&self.subject()), ".js");
+                let saved = local_files::save(&name, &self.text);
                 self.problem = saved.is_none().then(|| words::plain("page-cannot-save"));
             }
             Msg::OpenFile(Ok(text)) => self.open_file(ctx, text),
@@ -185,7 +191,8 @@ impl Component for CodePanel {
             Msg::OpenKept(id) => self.open_kept(ctx, &id),
             Msg::BeginAnew => {
                 kept::begin_anew();
-                self.replace_text(ctx, choice::start_of(self.exercise, self.workload()), None);
+                let text = choice::start_of(self.exercise.as_ref(), self.workload());
+                self.replace_text(ctx, text, None);
             }
             Msg::Delete(id) if self.deleting.as_ref() == Some(&id) => {
                 kept::change(|store| store.delete(&id));
@@ -232,7 +239,8 @@ impl CodePanel {
 
     /// What the program is kept under.
     fn subject(&self) -> String {
-        self.exercise.map_or_else(|| self.workload().name().to_owned(), Exercise::scene)
+        let of_exercise = self.exercise.as_ref().map(OpenExercise::subject);
+        of_exercise.unwrap_or_else(|| self.workload().name().to_owned())
     }
 
     fn keep(&self) {
@@ -250,7 +258,8 @@ impl CodePanel {
             }
             let had_changes = self.has_changes();
             self.running = code::program(session).unwrap_or_default().into();
-            (self.workload, self.exercise) = (code::workload_kind(session), Exercise::of(session));
+            (self.workload, self.exercise) =
+                (code::workload_kind(session), OpenExercise::of(session));
             (self.verdict, self.goal, self.led_to) = (Verdict::default(), None, None);
             if !matches!(self.search, Searching::Asked) {
                 self.search = Searching::Idle;
@@ -316,7 +325,7 @@ impl CodePanel {
             return;
         }
         self.stand_still(ctx);
-        if let Some(exercise) = self.exercise.filter(|_| self.problem.is_none()) {
+        if let Some(exercise) = self.exercise.as_ref().filter(|_| self.problem.is_none()) {
             self.checking = Checking::begin(exercise, &self.text);
         }
     }
@@ -335,16 +344,21 @@ impl CodePanel {
                 self.goal.into_iter().for_each(|visit| self.visit(ctx, visit));
             }
         } else if let Some(found) = match self.exercise {
-            Some(exercise) => self.checking.work(exercise),
+            Some(_) => self.checking.work(),
             None => lab.read(|session| self.search.work(session)),
         } {
-            self.shows_finding = true;
-            send.emit(UserAction::Do(Command::Pause));
-            send.emit(UserAction::PlayInstead(found));
-        } else if matches!(self.checking, Checking::Passed) {
+            self.show_failure(ctx, Some(found));
+        } else if self.checking.has_passed() {
             // The picture shows the solution at work.
             send.emit(UserAction::Do(Command::Play));
         }
+    }
+
+    fn show_failure(&mut self, ctx: &Context<Self>, run: Option<Box<Scenario>>) {
+        let Some(run) = run else { return };
+        self.shows_finding = true;
+        ctx.props().send.emit(UserAction::Do(Command::Pause));
+        ctx.props().send.emit(UserAction::PlayInstead(run));
     }
 
     /// Goes to a moment. What was not played yet is played first.

@@ -29,15 +29,15 @@ impl CodePanel {
         let files = self.shows_files.then(|| files::view(link, self.deleting.as_deref()));
         let task = words::plain(&["page-code-task-", self.workload().name()].concat());
         // A course has its own way on.
-        let next = self.exercise.filter(|_| !course_place::is_in_item());
-        let next = next.and_then(|it| Exercise::all().nth(it.number()));
+        let next = self.exercise.as_ref().filter(|_| !course_place::is_in_item());
+        let next = next.and_then(|it| Exercise::all().nth(it.built_in()?.number()));
         html! {
             <section {class} aria-label={words::plain("page-own-code")}>
                 <div class="code-story">{ props.story.clone() }</div>
                 <div class="code-head">
                     { for props.editable.then(|| self.view_choices(ctx)) }
                     if self.shows_exercises { <exercise::List send={props.send.clone()} /> }
-                    if let Some(exercise) = self.exercise {
+                    if let Some(exercise) = self.exercise.clone() {
                         <exercise::Task {exercise} />
                     } else {
                         <p class="code-task">{ task }</p>
@@ -52,7 +52,7 @@ impl CodePanel {
                 { view_reminder() }
                 <div class="code-results">
                     <div>{ log::view_message(link, props) }</div>
-                    { self.checking.view(next, &props.send) }
+                    { self.checking.view(next, link, &props.send) }
                     { self.view_search() }
                     { self.verdict.view(link, self.workload()) }
                 </div>

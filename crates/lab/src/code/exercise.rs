@@ -66,7 +66,7 @@ impl Exercise {
     #[must_use]
     pub fn of(session: &Session) -> Option<Self> {
         let config = entry::config(session.opened_scenario())?;
-        config.exercise.map(Self).filter(|it| config.workload() == it.workload())
+        Self::all().nth(config.exercise?).filter(|it| config.workload() == it.workload())
     }
 
     /// Its name, such as `unique-ids`.
@@ -195,9 +195,19 @@ impl ExerciseCheck {
     /// # Errors
     /// If the program is too long, the protocol is not loaded, or there is no engine.
     pub fn begin(exercise: Exercise, program: &str) -> Result<Self, Error> {
+        Self::of_runs(exercise.runs(program)?)
+    }
+
+    /// The same for any runs of a program.
+    pub(crate) fn of_runs(runs: Vec<Scenario>) -> Result<Self, Error> {
         // In a run, an engine that does not work would look like a wrong program.
         faultline_code::try_host().map_err(Error::new)?;
-        Ok(Self { runs: exercise.runs(program)?, passed: 0, playing: None })
+        Ok(Self { runs, passed: 0, playing: None })
+    }
+
+    /// Continues after a failed run as if it had passed.
+    pub(crate) fn skip_run(&mut self) {
+        (self.passed, self.playing) = (self.passed + 1, None);
     }
 
     /// All its runs.

@@ -40,7 +40,7 @@ impl AnswerKey {
     /// Plays the story as far as its questions need. A concept has no key.
     pub(super) fn of(item: &Item, budget: &mut Budget) -> Result<Option<Self>, Error> {
         let Some(story) = item.scenario()? else { return Ok(None) };
-        if item.exercise().is_some() {
+        if item.exercise().is_some() || item.assignment().is_some() {
             faultline_code::try_host().map_err(Error::new)?;
         }
         let questions = story.steps.iter().filter_map(|step| step.question.as_ref());

@@ -1,11 +1,11 @@
 //! A course as a file and as a link. Files are read as scenario files are, in TOML or JSON.
 
 use super::envelope::{self, Contents};
-use super::{Course, FORMAT, Item, check_item_count, distinct};
+use super::{Assignment, Course, FORMAT, Item, check_item_count, distinct};
 use crate::base::error::quoted;
 use crate::base::read_json::parse;
 use crate::base::typography::find_name;
-use crate::code::Exercise;
+use crate::code::{self, Exercise};
 use crate::sources::scenario_file::plain_key;
 use crate::sources::{library, link};
 use crate::{Error, ScenarioFile, decode_text, nearest_first};
@@ -13,7 +13,8 @@ use serde_json::{Map, Value};
 
 const RECORD_PREFIX: &str = "k1=";
 const COURSE_KEYS: [&str; 4] = ["format", "title", "summary", "items"];
-const ITEM_KEYS: [&str; 7] = ["story", "concept", "exercise", "goal", "link", "scenario", "note"];
+const ITEM_KEYS: [&str; 8] =
+    ["story", "concept", "exercise", "goal", "link", "scenario", "assignment", "note"];
 
 /// The courses that come with the program, by their ids in links.
 const READY: [(&str, &str); 1] =
@@ -92,6 +93,7 @@ enum Source {
     Named(Item),
     Link(String),
     Scenario(ScenarioFile),
+    Assignment(Value),
 }
 
 impl CourseFile {
@@ -147,6 +149,7 @@ impl CourseFile {
             Source::Named(_) => None,
             Source::Link(text) => library::missing_protocol(text),
             Source::Scenario(file) => file.missing_protocol(),
+            Source::Assignment(_) => library::if_missing(code::PROTOCOL, None),
         };
         distinct(self.written.items.iter().filter_map(needed))
     }
@@ -164,6 +167,9 @@ impl CourseFile {
                 Source::Scenario(file) => {
                     file.scenario().and_then(Item::own).map_err(|error| error.within("scenario"))
                 }
+                Source::Assignment(table) => Assignment::from_value(table)
+                    .map(Item::from)
+                    .map_err(|error| error.within("assignment")),
             };
             Ok(item.map_err(|error| error.within(place).within("items"))?.with_note(note))
         };
@@ -180,7 +186,7 @@ impl CourseFile {
 }
 
 /// A table whose keys are spelled as we do, and are all known.
-fn table(value: &Value, known: &[&str]) -> Result<Map<String, Value>, Error> {
+pub(super) fn table(value: &Value, known: &[&str]) -> Result<Map<String, Value>, Error> {
     let entries = value.as_object().ok_or_else(|| Error::new("it has no keys and values"))?;
     let mut table = Map::new();
     for (written, value) in entries.iter().filter(|(_, value)| !value.is_null()) {
@@ -197,7 +203,7 @@ fn table(value: &Value, known: &[&str]) -> Result<Map<String, Value>, Error> {
     Ok(table)
 }
 
-fn text(table: &Map<String, Value>, key: &str) -> Result<String, Error> {
+pub(super) fn text(table: &Map<String, Value>, key: &str) -> Result<String, Error> {
     match table.get(key) {
         None => Ok(String::new()),
         // Windows keeps its line ends in a text of several lines.
@@ -230,7 +236,7 @@ fn read_item(value: &Value) -> Result<WrittenItem, Error> {
     let item = table(value, &ITEM_KEYS)?;
     let mut sources = item.iter().filter(|(key, _)| *key != "note");
     let (Some((key, value)), None) = (sources.next(), sources.next()) else {
-        let keys = "story, concept, exercise, goal, link and scenario";
+        let keys = "story, concept, exercise, assignment, goal, link and scenario";
         return Err(Error::new(format!("an item has exactly one of {keys}")));
     };
     let source = read_source(key, value).map_err(|error| error.within(key.as_str()))?;
@@ -239,6 +245,7 @@ fn read_item(value: &Value) -> Result<WrittenItem, Error> {
 
 fn read_source(key: &str, value: &Value) -> Result<Source, Error> {
     match (key, value) {
+        ("assignment", _) => Ok(Source::Assignment(value.clone())),
         ("scenario", Value::Object(_)) => {
             Ok(Source::Scenario(ScenarioFile::of_value(value.clone())))
         }
@@ -270,7 +277,7 @@ impl Course {
         item.map_or_else(|| link.clone(), |item| format!("{link}&item={}", item + 1))
     }
 
-    /// The course as JSON, which is also a file.
+    /// The course as JSON, which is also a file. It has no hidden runs and no solutions.
     #[must_use]
     pub fn to_json(&self) -> String {
         let item = |item: &Item| {
@@ -285,9 +292,16 @@ impl Course {
         object([("format", FORMAT.into()), title, summary, items]).to_string()
     }
 
-    /// The course as a file that is easy to edit. Own stories stand in it as links.
+    /// The course as a file that is easy to edit. Own stories stand in it as links. It has no
+    /// hidden runs and no solutions.
     #[must_use]
     pub fn to_toml(&self) -> String {
+        self.for_students().to_teachers_toml()
+    }
+
+    /// The same with the hidden runs and solutions of its assignments.
+    #[must_use]
+    pub fn to_teachers_toml(&self) -> String {
         // A string of JSON is one of TOML, but for this character.
         let line = |key: &str, value: Value| match value == "" {
             true => String::new(),
@@ -297,6 +311,11 @@ impl Course {
         toml += &line("title", self.title().into());
         toml += &line("summary", self.summary().into());
         for item in &self.items {
+            if let Some(assignment) = item.assignment() {
+                let note = line("note", item.note().into());
+                toml.extend(["\n[[items]]\n", &note, &assignment.to_toml()]);
+                continue;
+            }
             let (key, value) = source_of(item);
             toml +=
                 &["\n[[items]]\n", &line(key, value), &line("note", item.note().into())].concat();
@@ -306,6 +325,9 @@ impl Course {
 }
 
 fn source_of(item: &Item) -> (&'static str, Value) {
+    if let Some(assignment) = item.assignment() {
+        return ("assignment", assignment.for_students().to_value());
+    }
     if let Some(exercise) = item.exercise() {
         return ("exercise", exercise.name().into());
     }

@@ -1,6 +1,7 @@
 //! The grade of one receipt.
 
 use super::answer_key::AnswerKey;
+use super::assignment::ProgramGrade;
 use super::marking::Marking;
 use super::record::Record;
 use super::{Course, Item, Receipt};
@@ -41,7 +42,7 @@ pub struct Grade {
 }
 
 /// The grade of an item.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct ItemGrade {
     /// The [key](Item::key) of the item.
@@ -53,6 +54,9 @@ pub struct ItemGrade {
     /// Whether it was read to its end, with every question answered and every task solved.
     #[serde(rename = "done")]
     pub is_done: bool,
+    /// The runs of the program for an assignment, or for an exercise that it fails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub program: Option<ProgramGrade>,
     /// For each question whether its answer is right; `None` if it has none that matches.
     pub answers: Vec<Option<bool>>,
     /// For each task whether the replay solves it; `None` if it has no solution that matches.
@@ -107,12 +111,16 @@ impl Grade {
         record: &Record,
         events_left: &mut u32,
     ) {
+        if let Some(assignment) = item.assignment() {
+            return self.add_assignment(assignment, record);
+        }
+        let mut program = None;
         let (answers, tasks) = key.map_or_else(Default::default, |key| {
             let outline = item.outline();
             let mut marking = Marking { grade: self, key, outline, record, events_left };
             marking.note_version();
             match (item.exercise(), item.goal_id()) {
-                (Some(exercise), _) => (Vec::new(), vec![marking.program(exercise)]),
+                (Some(exercise), _) => (Vec::new(), vec![marking.program(exercise, &mut program)]),
                 (None, Some(goal)) => (Vec::new(), vec![marking.goal(goal)]),
                 (None, None) => (marking.answers(), marking.tasks()),
             }
@@ -124,6 +132,6 @@ impl Grade {
         self.score += score;
         self.done += usize::from(is_done);
         let (key, max) = (item.key().to_owned(), item.points());
-        self.items.push(ItemGrade { key, score, max, is_done, answers, tasks });
+        self.items.push(ItemGrade { key, score, max, is_done, program, answers, tasks });
     }
 }

@@ -1,16 +1,19 @@
 //! An item of a course: a story of the library, a concept page, an exercise, a goal of a
 //! playground, or a scenario of the lecturer.
 
+use super::assignment::{Assignment, LINK_PREFIX};
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
 use super::outline::Outline;
 use super::recognition;
 use crate::base::error::quoted;
+use crate::base::read_json::parse;
 use crate::base::typography::is_same_name;
 use crate::catalogue::protocol_catalogue;
-use crate::code::Exercise;
+use crate::code::{self, Exercise};
 use crate::playground::{SCENE, goals_of};
 use crate::sources::{library, link};
 use crate::{Error, Scenario, nearest_first};
+use std::sync::Arc;
 
 /// How many characters the id of a concept has at most.
 const CONCEPT_CHARS_MAX: usize = 60;
@@ -25,6 +28,7 @@ pub struct Item {
     title: String,
     note: String,
     outline: Outline,
+    pub(super) assignment: Option<Arc<Assignment>>,
     own: Option<Box<Scenario>>,
     /// The link that has made `own` of a scenario of the library. A course keeps it as it is.
     short_link: Option<String>,
@@ -44,6 +48,8 @@ pub enum ItemKind {
     Exercise,
     /// One of the things to try in a playground.
     Goal,
+    /// A teacher's own programming assignment.
+    Assignment,
 }
 
 /// The [key](Item::key) of a goal.
@@ -184,6 +190,9 @@ impl Item {
     /// # Errors
     /// What is wrong with the link.
     pub fn from_link(text: &str) -> Result<Self, Error> {
+        if let Some(json) = text.strip_prefix(LINK_PREFIX) {
+            return Assignment::from_value(&parse(json)?).map(Self::from);
+        }
         if let Some(named) = Self::named_by_link(text) {
             return named;
         }
@@ -200,6 +209,9 @@ impl Item {
     /// The protocol that has to be loaded before [`Self::from_link`] can read this link.
     #[must_use]
     pub fn missing_protocol(link: &str) -> Option<&'static str> {
+        if link.starts_with(LINK_PREFIX) {
+            return library::if_missing(code::PROTOCOL, None);
+        }
         library::missing_protocol(link).filter(|_| Self::named_by_link(link).is_none())
     }
 
@@ -228,9 +240,10 @@ impl Item {
         }
     }
 
-    fn new(kind: ItemKind, key: String, title: &str) -> Self {
+    pub(super) fn new(kind: ItemKind, key: String, title: &str) -> Self {
         let (title, note) = (title.to_owned(), String::new());
-        Self { kind, key, title, note, outline: Outline::default(), own: None, short_link: None }
+        let (outline, assignment, own, short_link) = Default::default();
+        Self { kind, key, title, note, outline, assignment, own, short_link }
     }
 
     /// The same item with a remark of the lecturer.
@@ -291,6 +304,9 @@ impl Item {
     /// The protocol of its scenario, if it has one.
     #[must_use]
     pub fn protocol(&self) -> Option<&'static str> {
+        if self.assignment.is_some() {
+            return Some(code::PROTOCOL);
+        }
         let named =
             self.goal_name().unwrap_or(&self.key).split_once('/').map(|(protocol, _)| protocol);
         let protocol = self.own.as_ref().map(|own| own.protocol.as_str()).or(named)?;
@@ -308,17 +324,21 @@ impl Item {
     pub fn tasks(&self) -> usize {
         self.outline.tasks.len()
             + usize::from(matches!(self.kind, ItemKind::Exercise | ItemKind::Goal))
+            + usize::from(self.assignment.is_some())
     }
 
-    /// One for each question and each task.
+    /// One for each question and each task, or those of the runs of an assignment.
     #[must_use]
     pub fn points(&self) -> usize {
-        self.questions() + self.tasks()
+        self.assignment().map_or_else(|| self.questions() + self.tasks(), Assignment::points)
     }
 
     /// The link that opens it outside any course, without the `#`.
     #[must_use]
     pub fn fragment(&self) -> String {
+        if let Some(assignment) = self.assignment() {
+            return link::encode(&assignment.scenario());
+        }
         let (protocol, id) = self.key.split_once('/').unwrap_or_default();
         match (&self.own, self.kind) {
             (Some(own), _) => link::encode(own),
@@ -331,6 +351,9 @@ impl Item {
     /// The link of which [`Self::from_link`] makes an item with this key in every release.
     #[must_use]
     pub fn link(&self) -> String {
+        if let Some(assignment) = self.assignment() {
+            return assignment.for_students().link();
+        }
         match self.goal_id() {
             Some(id) => format!("{}&goal={id}", self.fragment()),
             None => self.short_link.clone().unwrap_or_else(|| self.fragment()),
@@ -343,6 +366,7 @@ impl Item {
     /// If its protocol is not loaded.
     pub fn scenario(&self) -> Result<Option<Scenario>, Error> {
         match self.kind {
+            ItemKind::Assignment => Ok(self.assignment().map(Assignment::scenario)),
             ItemKind::Story | ItemKind::Exercise => library::find(&self.key).map(Some),
             ItemKind::Goal => library::scenario(self.protocol().unwrap_or(""), SCENE).map(Some),
             ItemKind::Concept | ItemKind::Own => Ok(self.own.as_deref().cloned()),

@@ -9,7 +9,7 @@ use super::grade::SolvedTask;
 use super::outline::{Outline, of_text};
 use super::reached_goal::Rejection;
 use super::record::{Record, StoredSolution};
-use super::{Grade, TASK_EVENTS_MAX};
+use super::{Grade, ProgramGrade, TASK_EVENTS_MAX};
 use crate::Scenario;
 use crate::code::{CheckResult, Exercise, ExerciseCheck};
 use crate::export_text::shortened;
@@ -17,7 +17,7 @@ use crate::export_text::shortened;
 /// How many solutions to tasks that a story no longer has are tried on those that it has.
 const EARLIER_SOLUTIONS_MAX: usize = 4;
 /// How many characters of a finding a note has. A program can write its own.
-const FINDING_CHARS_MAX: usize = 300;
+pub(super) const FINDING_CHARS_MAX: usize = 300;
 
 /// The marking of the next item of a grade.
 pub(super) struct Marking<'a> {
@@ -110,8 +110,12 @@ impl Marking<'_> {
     }
 
     /// Whether the program that is stored for an exercise passes its check; `None` if there is
-    /// none, or it is unmatched.
-    pub(super) fn program(&mut self, exercise: Exercise) -> Option<bool> {
+    /// none, or it is unmatched. A run that fails is put into `failure`.
+    pub(super) fn program(
+        &mut self,
+        exercise: Exercise,
+        failure: &mut Option<ProgramGrade>,
+    ) -> Option<bool> {
         let (stored, item) = (self.record.program.as_ref()?, self.item());
         if stored.text.is_empty() {
             self.unmatched(1, "solution", "the receipt has no program for it.");
@@ -126,6 +130,7 @@ impl Marking<'_> {
                 return Some(true);
             }
             Ok(CheckResult::Failed(run)) => {
+                *failure = Some(ProgramGrade::of_exercise(&run));
                 format!("Run {}: {}", run.number, shortened(&run.finding.text, FINDING_CHARS_MAX))
             }
             Err(error) => format!("It cannot be checked: {error}."),

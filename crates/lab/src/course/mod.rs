@@ -10,6 +10,7 @@
 //! Nothing here is in the first load of the page. It **never** knows whether a concept exists.
 
 mod answer_key;
+mod assignment;
 mod envelope;
 mod file;
 mod grade;
@@ -32,6 +33,9 @@ mod library_tests;
 
 pub use crate::session::story::results::Solution;
 pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};
+pub use assignment::{
+    Assignment, AssignmentCheck, AssignmentSpec, ProgramGrade, RunGrade, RunOutcome, RunSpec,
+};
 pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
 pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
@@ -140,7 +144,7 @@ impl Course {
         distinct(self.items.iter().filter_map(Item::protocol))
     }
 
-    /// The highest score: one point for each question and each task.
+    /// The highest score: the sum of the [points](Item::points) of its items.
     #[must_use]
     pub fn points(&self) -> usize {
         self.items.iter().map(Item::points).sum()
@@ -181,6 +185,7 @@ fn check_items(items: &[Item]) -> Result<(), Error> {
     for (place, item) in items.iter().enumerate() {
         if let Some(first) = items[..place].iter().position(|other| other.key() == item.key()) {
             let same = match item.kind() {
+                ItemKind::Assignment => "it has the same title and the same visible runs as",
                 ItemKind::Own => "it has the same title and the same run as",
                 ItemKind::Story | ItemKind::Concept | ItemKind::Exercise | ItemKind::Goal => {
                     "it is the same as"
@@ -191,7 +196,9 @@ fn check_items(items: &[Item]) -> Result<(), Error> {
         let checked = check_length(item.note(), TEXT_CHARS_MAX);
         checked.map_err(|error| error.within("note").within(place))?;
     }
-    let counted = |it: &Item| if it.is_of_library() { LIBRARY_STORY_POINTS } else { it.points() };
+    let counted = |it: &Item| {
+        if it.is_of_library() { LIBRARY_STORY_POINTS } else { it.questions() + it.tasks() }
+    };
     match items.iter().map(counted).sum::<usize>() {
         points if points <= POINTS_MAX => Ok(()),
         points => Err(Error::new(format!(

@@ -1,5 +1,6 @@
 //! What a student has done, in all courses and in the library, and how a course stands by it.
 
+use super::assignment::RunPoints;
 use super::envelope::{self, Contents, JSON_BYTES_MAX};
 use super::item::goal_key;
 use super::reached_goal::ReachedGoal;
@@ -67,6 +68,8 @@ pub struct ItemStanding {
     /// How many more were solved, but their solutions could not be kept. They have to be solved
     /// again for a receipt.
     pub lost: usize,
+    /// The points of an assignment, which replace the one point of its task.
+    pub(super) run_points: Option<RunPoints>,
 }
 
 impl Standing {
@@ -77,7 +80,8 @@ impl Standing {
         let was_done = |it: &&ItemStanding| {
             it.has_ended && it.answered == it.questions && it.solved + it.lost == it.tasks
         };
-        let lost: usize = self.items.iter().map(|item| item.lost).sum();
+        let lost = |item: &ItemStanding| item.run_points.map_or(item.lost, |points| points.lost);
+        let lost: usize = self.items.iter().map(lost).sum();
         (self.items.iter().filter(was_done).count(), self.score + lost)
     }
 }
@@ -86,13 +90,13 @@ impl ItemStanding {
     /// One point for each right first answer and each solved task.
     #[must_use]
     pub fn score(&self) -> usize {
-        self.right + self.solved
+        self.run_points.map_or(self.right + self.solved, |points| points.score)
     }
 
     /// The highest score.
     #[must_use]
     pub fn max(&self) -> usize {
-        self.questions + self.tasks
+        self.run_points.map_or(self.questions + self.tasks, |points| points.max)
     }
 }
 
@@ -116,7 +120,8 @@ impl Progress {
     /// Notes that a program has passed the check of an exercise, and returns whether that was new.
     /// It takes the place of an earlier one.
     pub fn note_passed(&mut self, exercise: Exercise, program: &str) -> bool {
-        let program = Some(StoredProgram { version: exercise.version(), text: program.to_owned() });
+        let (version, text) = (exercise.version(), program.to_owned());
+        let program = Some(StoredProgram { version, text, ..StoredProgram::default() });
         let record = Record { ended: true, program, ..Record::default() };
         self.add(&exercise.key(), &record, Origin::Reader)
     }
@@ -173,6 +178,9 @@ impl Progress {
     /// How an item stands.
     #[must_use]
     pub fn standing(&self, item: &Item) -> ItemStanding {
+        if let Some(assignment) = item.assignment() {
+            return self.assignment_standing(assignment);
+        }
         let (questions, tasks) = (item.questions(), item.tasks());
         let Some(record) = self.results.get(item.key()) else {
             return ItemStanding { questions, tasks, ..ItemStanding::default() };
@@ -210,6 +218,7 @@ impl Progress {
             tasks,
             solved,
             lost,
+            run_points: None,
         }
     }
 
@@ -306,7 +315,7 @@ impl Course {
             done: items.iter().filter(|item| item.is_done).count(),
             count: items.len(),
             score: items.iter().map(ItemStanding::score).sum(),
-            max: self.points(),
+            max: items.iter().map(ItemStanding::max).sum(),
             next: unread.or_else(|| items.iter().position(|item| !item.is_done)),
             items,
         }

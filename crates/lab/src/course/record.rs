@@ -31,15 +31,25 @@ pub(super) struct Record {
     pub(super) goal: Option<ReachedGoal>,
 }
 
-/// The program that has passed the check of an exercise.
+/// The program that has passed the check of an exercise, or the best one for an assignment.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct StoredProgram {
-    /// That of the exercise.
+    /// That of the exercise; in an assignment, that of the protocol.
     pub(super) version: u32,
     /// Empty if it could not be kept.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub(super) text: String,
+    /// In an assignment: a bit for each visible run that it has passed in the student's browser.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(super) runs: u32,
+    /// What those runs were worth. It only decides which of two programs a merge keeps.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(super) points: usize,
+}
+
+fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
+    *number == T::default()
 }
 
 /// A first answer, by [its number](super::identity::StoryIdentity::numbers).
@@ -179,7 +189,7 @@ impl Record {
                 self.goal = Some(other.clone());
             }
         }
-        let worth = |it: &StoredProgram| (!it.text.is_empty(), it.version);
+        let worth = |it: &StoredProgram| (!it.text.is_empty(), it.version, it.points);
         let (own, other) = (self.program.as_ref(), other.program.as_ref());
         if other.is_some() && (is_of_reader || other.map(worth) > own.map(worth)) {
             self.program = other.cloned();

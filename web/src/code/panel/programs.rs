@@ -1,19 +1,26 @@
 //! Which program the editor gets: the user's latest, one that was kept, or that of a file.
 
 use super::CodePanel;
+use crate::code::open_exercise::OpenExercise;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
-use crate::state::progress;
 use faultline_lab::code::WorkloadKind;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl CodePanel {
+    /// Whether the run is an unchanged one of the library, or has an assignment's starting code.
+    pub(super) fn is_unchanged(&self, ctx: &Context<Self>) -> bool {
+        match &self.exercise {
+            Some(OpenExercise::Assignment(it)) => *it.spec().code == *self.running,
+            _ => ctx.props().lab.read(choice::is_of_library),
+        }
+    }
+
     /// Shows what the user has made of the program. A run of the library, as it is, gives way to
     /// the code that was written last; any other link keeps its own.
     pub(super) fn open_own_code(&mut self, ctx: &Context<Self>) {
-        let is_start =
-            ctx.props().lab.read(|it| choice::is_of_library(it) && !it.opens_at_a_moment());
+        let is_start = self.is_unchanged(ctx) && ctx.props().lab.read(|it| !it.opens_at_a_moment());
         // A page around this one can read the run, so there only the user runs what was kept.
         let is_framed = host_results::host().is_some();
         // The plain link leads to this workload, and stands for all of them.
@@ -21,7 +28,7 @@ impl CodePanel {
             !is_framed && self.exercise.is_none() && self.workload() == WorkloadKind::Broadcast;
         let fits = |it: &str| it == self.subject() || is_any && WorkloadKind::named(it).is_ok();
         // Progress may have come from another browser, with the program that has passed.
-        let passed = || Some((self.subject(), progress::current().program(self.exercise?)?.into()));
+        let passed = || Some((self.subject(), self.exercise.as_ref()?.handed_in()?));
         match is_start.then(|| kept::open_latest(fits).or_else(passed)).flatten() {
             Some((_, text)) if is_framed => self.text = text.into(),
             Some((subject, text)) => {
@@ -55,9 +62,10 @@ impl CodePanel {
         if let Some((_, entry)) = entry
             && let Some(text) = kept::change(|store| store.open(id))
         {
-            let (workload, exercise) = choice::of_subject(&entry.subject);
+            let workload = choice::of_subject(&entry.subject);
+            let is_free = self.exercise.is_none() && WorkloadKind::named(&entry.subject).is_ok();
             // What was written for an exercise stays with it, and elsewhere a copy is changed.
-            if exercise != self.exercise {
+            if !is_free && entry.subject != self.subject() {
                 kept::begin_anew();
             }
             self.replace_text(ctx, text, workload);

@@ -98,7 +98,7 @@ pub(super) fn without_unit(number: &str, key: &str, key_with_unit: &str) -> Erro
 }
 
 /// Whether a word says on or off.
-pub(super) fn switch(text: &str) -> Option<bool> {
+pub(crate) fn switch(text: &str) -> Option<bool> {
     match &*text.trim().to_ascii_lowercase() {
         "on" | "true" | "yes" | "1" => Some(true),
         "off" | "false" | "no" | "0" => Some(false),
@@ -107,7 +107,7 @@ pub(super) fn switch(text: &str) -> Option<bool> {
 }
 
 /// Digits, which may be grouped by underscores as in TOML.
-pub(super) fn whole_number(text: &str) -> Option<u64> {
+pub(crate) fn whole_number(text: &str) -> Option<u64> {
     let digits: String = text.trim().chars().filter(|letter| *letter != '_').collect();
     digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse().ok())?
 }
