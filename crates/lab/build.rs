@@ -78,7 +78,7 @@ fn main() {
     // A course is read without its protocols, also in a build that lacks them.
     write("points.txt", library.entries().iter().map(|it| points(&it.id, &protocols)).collect());
     write("exercises.txt", exercises(&here.join("../code/src/exercises")));
-    write("problem_texts.txt", problem_texts(&here.join("src/problem")));
+    write_problem_texts(&here.join("src/problem"), write);
     questions::write(&ids, &here, write);
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
@@ -94,14 +94,15 @@ fn main() {
 }
 
 /// The texts of problems: those that all share, and the files of the kinds.
-fn problem_texts(folder: &Path) -> String {
+fn write_problem_texts(folder: &Path, write: impl Fn(&str, String)) {
     let kinds = folder.join("kinds");
     rerun_if_changed(&kinds);
     let entries = fs::read_dir(kinds).into_iter().flatten().flatten();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "ftl"));
     files.push(folder.join("en.ftl"));
-    words::write(&words::read(&files, |_| true))
+    write("problem_texts.txt", words::write(&words::read(&files, |_| true)));
+    write("problem_titles.txt", words::write(&words::read(&files, |id| id.ends_with("-title"))));
 }
 
 /// Below this line of a protocol's texts stand those that its usual picture does not need.

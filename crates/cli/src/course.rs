@@ -135,7 +135,7 @@ fn check_concepts(course: &Course) -> Result<(), CliError> {
     Ok(())
 }
 
-fn write(file: &str, bytes: &[u8]) -> Result<(), CliError> {
+pub(crate) fn write(file: &str, bytes: &[u8]) -> Result<(), CliError> {
     std::fs::write(file, bytes)
         .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?;
     print_to_stderr(&format!("{file}: {} kB", bytes.len().div_ceil(1_000)));

@@ -11,6 +11,7 @@ pub mod option_values;
 mod check;
 mod course;
 mod draw;
+mod exam;
 mod exercise;
 mod explore;
 mod explainer;
@@ -26,6 +27,7 @@ pub mod out;
 mod page;
 mod parallel;
 mod picture_warnings;
+mod problem;
 mod progress;
 mod row_format;
 mod row_output;
@@ -69,6 +71,8 @@ faultline link decode LINK               turn a link into a scenario file
 faultline serve [--port N]               serve the page on this machine
 faultline open SCENARIO [-o FILE.html]   show a scenario, a course, a recording or a trace in the
                                          browser, or write one HTML file that does
+faultline problem [KIND [NUMBER]]        list the kinds of problem, show one, or check an answer
+faultline exam KIND... -o FILE.html      write exam sheets in several versions, and their key
 faultline course COURSE [--link] [--html FILE] [--scorm FILE]
                                          check and list a course, or write it as a link, as one HTML
                                          file or as a package for a learning platform
@@ -88,7 +92,7 @@ Exit code: 0 success; 1 a property broke, a history is not linearizable, or a te
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 17] = [
+const COMMANDS: [&str; 19] = [
     "list",
     "run",
     "story",
@@ -100,6 +104,8 @@ const COMMANDS: [&str; 17] = [
     "link",
     "serve",
     "open",
+    "problem",
+    "exam",
     "course",
     "grade",
     "exercise",
@@ -152,6 +158,8 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("link") => link::main(parser, out),
         Some("serve") => serve::main(parser, out),
         Some("open") => open::main(parser, out),
+        Some("problem") => problem::main(parser, out),
+        Some("exam") => exam::main(parser, out),
         Some("course") => course::main(parser, out),
         Some("grade") => grade::main(parser, out),
         Some("exercise") => exercise::main(parser, out),

@@ -34,3 +34,19 @@ problem-wrong-count = This needs { $count } numbers, but you entered { $found }.
 problem-repeated = { $item } appears twice. Name it only once.
 problem-backward-arrow = Write the order from first to last, with commas or arrows to the right.
 problem-unknown-item = “{ $word }” is not one of these: { $known }.
+
+## Exam sheets
+
+problem-exam-untitled = Exam
+problem-exam-version = Version { $number }
+problem-exam-name = Name
+problem-exam-id = Student id
+problem-exam-problem = { $number }. { $title }
+problem-exam-key-heading = Answer key: { $title }
+problem-exam-recipe =
+    To make these sheets again, use the code { $code } and these problems in this order: { $kinds }.
+    Anyone who has the code can also make this key.
+problem-exam-problem-count = An exam needs between 1 and { $max } problems.
+problem-exam-version-count = An exam needs between 1 and { $max } versions.
+problem-exam-no-code = An exam needs a code, which decides its variants.
+problem-exam-too-long = The title and the code can each have at most { $max } characters.

@@ -50,6 +50,17 @@ pub fn graded_seed(identity: &[&str]) -> u64 {
     digest.value() | (1 << 63)
 }
 
+/// Reads the number of a practice variant.
+///
+/// # Errors
+/// If the text is not such a number.
+pub fn practice_number(text: &str) -> Result<u32, Error> {
+    let number = text.trim().parse().ok().filter(|it| (1..=PRACTICE_NUMBER_MAX).contains(it));
+    number.ok_or_else(|| {
+        Error::new(format!("practice variants are numbered from 1 to {PRACTICE_NUMBER_MAX}"))
+    })
+}
+
 impl PartialEq for Kind {
     fn eq(&self, other: &Self) -> bool {
         (self.id, self.version) == (other.id, other.version)
@@ -75,6 +86,31 @@ impl Kind {
             let newest = newest.version;
             Error::new(format!("`{id}` has no version {version}; the newest here is {newest}"))
         })
+    }
+
+    /// The kind with this name: its id, or `ID@VERSION`.
+    ///
+    /// # Errors
+    /// If there is no such kind or version.
+    pub fn named(name: &str) -> Result<&'static Self, Error> {
+        match name.split_once('@').map(|(id, version)| (id, version.parse())) {
+            Some((id, Ok(version))) => Self::find(id, Some(version)),
+            _ => Self::find(name, None),
+        }
+    }
+
+    /// The kinds in a list of names, which commas separate.
+    ///
+    /// # Errors
+    /// If one of them does not exist.
+    pub fn list(names: &str) -> Result<Vec<&'static Self>, Error> {
+        names.split(',').map(str::trim).filter(|name| !name.is_empty()).map(Self::named).collect()
+    }
+
+    /// The name of exactly this version: `ID@VERSION`.
+    #[must_use]
+    pub fn name(&self) -> String {
+        format!("{}@{}", self.id, self.version)
     }
 
     /// Its title: the message `problem-ID-title`.

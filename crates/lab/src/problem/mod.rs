@@ -5,17 +5,23 @@
 //! `kinds/paxos_value.rs` is a short example.
 
 mod answer;
+mod exam;
 mod given;
 mod kind;
 mod kinds;
+mod offers;
 mod random;
 mod reading;
 mod script;
 mod texts;
 
 pub use answer::{ANSWER_CHARS_MAX, Answer, Item, Part, Shape};
+pub use exam::{Exam, Paper};
 pub use given::{Cell, Figure, Given, Layout, Table};
-pub use kind::{Kind, PRACTICE_NUMBER_MAX, graded_seed, kinds, kinds_in_all_versions};
+pub use kind::{
+    Kind, PRACTICE_NUMBER_MAX, graded_seed, kinds, kinds_in_all_versions, practice_number,
+};
+pub use offers::kinds_for_concept;
 pub use reading::Unreadable;
 
 use crate::Scenario;

@@ -5,7 +5,7 @@ use crate::base::markup::{self, Paragraph, Style};
 use crate::{Question, Scenario};
 
 /// A text as paragraphs. `lead` is HTML with which the first one begins.
-pub(super) fn paragraphs(lead: &str, text: &str) -> String {
+pub(crate) fn paragraphs(lead: &str, text: &str) -> String {
     let mut paragraphs: Vec<String> = markup::parse(text).into_iter().map(inline).collect();
     match paragraphs.first_mut() {
         Some(first) => first.insert_str(0, lead),

@@ -10,7 +10,7 @@
 //! # Ok::<(), faultline_lab::Error>(())
 //! ```
 
-mod html;
+pub(crate) mod html;
 #[cfg(test)]
 mod tests;
 
@@ -126,16 +126,7 @@ impl Handout {
     /// The handout as one HTML file, which has no script and loads nothing.
     #[must_use]
     pub fn html(&self) -> String {
-        format!(
-            "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-             <meta http-equiv=\"Content-Security-Policy\" \
-             content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
-             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-             <title>{}</title>\n<style>\n{STYLES}</style>\n</head>\n\
-             <body>\n<main class=\"handout\">\n{}</main>\n</body>\n</html>\n",
-            xml_text(self.heading()),
-            self.body()
-        )
+        document(self.heading(), "", &self.body())
     }
 
     /// The content alone, for an element of the class `handout` in a page that has [`STYLES`].
@@ -211,4 +202,17 @@ impl UnfinishedStory {
         });
         stage + &view.unwrap_or_default()
     }
+}
+
+/// An HTML file that looks like a handout.
+pub(crate) fn document(title: &str, more_styles: &str, body: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" \
+         content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <title>{}</title>\n<style>\n{STYLES}{more_styles}</style>\n</head>\n\
+         <body>\n<main class=\"handout\">\n{body}</main>\n</body>\n</html>\n",
+        xml_text(title),
+    )
 }

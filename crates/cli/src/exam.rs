@@ -1,0 +1,55 @@
+//! `faultline exam`: writes exam sheets in several versions, and their key.
+
+use crate::course;
+use crate::option_values::{number, text};
+use crate::out::{CliError, ExitStatus, Out, unexpected};
+use faultline_lab::problem::{Exam, Kind, Paper};
+use lexopt::{Arg, Parser, ValueExt};
+use std::hash::{BuildHasher, RandomState};
+
+const HELP: &str = "\
+faultline exam KIND... -o FILE.html [options]
+
+Writes exam sheets to FILE.html and their answer key to FILE.key.html; print both from a browser.
+Every version has its own variant of each problem. faultline problem lists the kinds, and a kind
+that is named twice gives two problems.
+
+  --output FILE       where the sheets go; -o is short for it
+  --versions N        how many versions, up to 100 (default 2)
+  --title TEXT        the heading of each sheet
+  --code TEXT         decides the variants, so the same code gives the same exam again. Without it
+                      a random code is used. It is printed on the key, but not on the sheets
+
+Exit code: 0 success; 2 bad input.
+";
+
+pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
+    let (mut kinds, mut versions) = (Vec::new(), 2);
+    let (mut file, mut title, mut code) = (None, None, None);
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
+            Arg::Long("output") | Arg::Short('o') => file = Some(text(parser)?),
+            Arg::Long("versions") => versions = number(parser, "--versions")?,
+            Arg::Long("title") => title = Some(text(parser)?),
+            Arg::Long("code") => code = Some(text(parser)?),
+            Arg::Value(name) => kinds.extend(Kind::list(&name.string()?)?),
+            other => return Err(unexpected(other, HELP)),
+        }
+    }
+    if kinds.is_empty() {
+        return Err(CliError::missing("at least one kind of problem", "exam"));
+    }
+    let no_file = || CliError::missing("-o FILE.html", "exam");
+    let file = file.ok_or_else(no_file)?;
+    let is_html = |ending: &str| ["html", "htm"].contains(&ending.to_lowercase().as_str());
+    let (stem, ending) = file.rsplit_once('.').filter(|it| is_html(it.1)).ok_or_else(no_file)?;
+    let code = code.unwrap_or_else(|| Exam::code_from(RandomState::new().hash_one(0)));
+    let versions = usize::try_from(versions).unwrap_or(usize::MAX);
+    let mut exam = Exam::new(&title.unwrap_or_default(), kinds, versions, &code)?;
+    while exam.work()? {}
+    course::write(&file, exam.html(Paper::Sheets).as_bytes())?;
+    course::write(&format!("{stem}.key.{ending}"), exam.html(Paper::Key).as_bytes())?;
+    out.line(&format!("{} with the code {code}", course::counted(versions, "version")))?;
+    Ok(ExitStatus::Success)
+}
