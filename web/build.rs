@@ -16,6 +16,7 @@ fn main() {
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];
     let playground = [here.join("src/playground/playground.ftl")];
+    let problem = [here.join("src/problem/problem.ftl")];
     let concepts = [here.join("src/concepts/concepts.ftl")];
     let search = [here.join("src/search/search.ftl")];
     let courses = [here.join("src/course/courses.ftl")];
@@ -28,6 +29,7 @@ fn main() {
         ("dialogs", &dialogs[..]),
         ("handling", &handling[..]),
         ("playground", &playground[..]),
+        ("problem", &problem[..]),
         ("concepts", &concepts[..]),
         ("search", &search[..]),
         ("courses", &courses[..]),

@@ -18,6 +18,7 @@ mod code;
 mod playground;
 mod dialog;
 mod search;
+mod problem;
 mod course;
 mod pages;
 

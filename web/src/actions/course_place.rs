@@ -17,6 +17,8 @@ thread_local! {
 
 /// The link that opens the files in [`DROPPED`].
 pub(crate) const DROPPED_LINK: &str = "courses&page=dropped";
+/// The link to the list of practice problems.
+pub(crate) const PRACTICE_LINK: &str = "practice";
 /// The link to the list of all courses.
 pub(crate) const COURSES_LINK: &str = "courses";
 

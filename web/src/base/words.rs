@@ -114,6 +114,7 @@ mod tests {
         let dialogs = table(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
         let handling = table(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
         let playground = table(include_str!(concat!(env!("OUT_DIR"), "/playground.txt")));
+        let problem = table(include_str!(concat!(env!("OUT_DIR"), "/problem.txt")));
         let concepts = table(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
         let search = table(include_str!(concat!(env!("OUT_DIR"), "/search.txt")));
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
@@ -122,6 +123,7 @@ mod tests {
         let later = [
             &search,
             &playground,
+            &problem,
             &code,
             &evidence,
             &courses,

@@ -12,6 +12,7 @@ pub(crate) mod loader;
 pub(crate) mod mount_page;
 pub(crate) mod page_url;
 pub(crate) mod persistence;
+pub(crate) mod printing;
 pub(crate) mod tab_title;
 pub(crate) mod theme;
 pub(crate) mod viewport_observer;

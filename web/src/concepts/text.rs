@@ -14,6 +14,7 @@ use crate::glossary;
 use crate::widgets::shared_widgets::playground_button;
 use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
+use faultline_lab::problem::kinds_for_concept;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -77,6 +78,7 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             <div class="depth-text">{ paragraphs(shown, concept) }</div>
             { view_misconceptions(text) }
             { view_questions(text) }
+            { view_problems(concept) }
             { view_scenarios(concept) }
             { view_systems(text) }
             { view_terms(concept) }
@@ -144,6 +146,26 @@ fn view_questions(text: &Text) -> Html {
             <h2>{ words::plain("page-questions") }</h2>
             { for text.questions.iter().map(item) }
         </section>
+    }
+}
+
+/// Links to the kinds of problem that practise the concept.
+fn view_problems(concept: &ConceptSummary) -> Html {
+    let kinds = kinds_for_concept(&concept.id);
+    let link = |(id, title): &(&str, String)| {
+        html! {
+            <li><a href={["#", course_place::PRACTICE_LINK, "=", id].concat()}>
+                <small>{ words::plain("page-concept-problem") }</small><b>{ title }</b>
+            </a></li>
+        }
+    };
+    html! {
+        if !kinds.is_empty() {
+            <section>
+                <h2>{ words::plain("page-concept-problems") }</h2>
+                <ul class="scenario-cards">{ for kinds.iter().map(link) }</ul>
+            </section>
+        }
     }
 }
 

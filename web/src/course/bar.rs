@@ -24,6 +24,7 @@ pub(super) fn view(send: &Callback<UserAction>) -> Html {
         (Some(_), Screen::Item(open, index)) => {
             html! { <Bar {open} {index} send={send.clone()} /> }
         }
+        (Some(_), Screen::Practice(page)) => page.view_bar(send),
         (None, screen) => view_way_back(&screen, send),
         (Some(_), _) => Html::default(),
     }

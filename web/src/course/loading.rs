@@ -2,12 +2,13 @@
 
 use super::files::{NamedFile, named};
 use super::parts::item_title;
+use super::practice;
 use super::screen::{Screen, Visit};
 use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
 use super::{progress_file, results};
 use crate::actions::concepts_page::ConceptsPage;
-use crate::actions::course_place::{self, DROPPED_LINK};
+use crate::actions::course_place::{self, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{link, load_protocol};
@@ -106,6 +107,7 @@ async fn open(
             Screen::Item(open, index) => {
                 ScenarioRequest::link(open.items()[*index].fragment()).source
             }
+            Screen::Practice(page) => page.source(),
             _ => Source::ConceptsPage(ConceptsPage::Course),
         };
         let shown = ScenarioRequest { source, ..request.clone() };
@@ -131,7 +133,7 @@ async fn open(
 async fn load_for(screen: &Screen) -> Result<(), Problem> {
     available(results::load().await)?;
     match screen {
-        Screen::List | Screen::Overview(_) => {}
+        Screen::List | Screen::Practice(_) | Screen::Overview(_) => {}
         Screen::Item(open, _) => {
             if open.items().iter().any(|item| item.concept_id().is_some()) {
                 // Without the map a concept is named by its id.
@@ -163,6 +165,9 @@ pub(super) async fn load_protocols(protocols: Vec<&'static str>) -> Result<(), P
 
 async fn of_link(text: &str, is_by_host: bool) -> Result<Target, Problem> {
     let fragment = link::clean(text)?;
+    if fragment.starts_with(PRACTICE_LINK) {
+        return Ok(Screen::Practice(practice::Page::load(&fragment).await?).into());
+    }
     let part = |start: &str| fragment.split('&').find(|part| part.starts_with(start));
     let value = |start: &str| part(start).map(|part| &part[start.len()..]);
     let open = match part("k1=").or_else(|| part("course=")) {

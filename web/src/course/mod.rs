@@ -13,6 +13,7 @@ mod list;
 mod loading;
 mod overview;
 mod parts;
+mod practice;
 mod progress_file;
 mod screen;
 mod shelf;

@@ -4,9 +4,10 @@ use super::files::NamedFile;
 use super::list::CourseList;
 use super::overview::Overview;
 use super::parts::{item_title, link_to};
+use super::practice;
 use super::shelf::OpenCourse;
 use super::tools::{Draft, course_tools};
-use crate::actions::course_place::{self, COURSES_LINK, CoursePlace};
+use crate::actions::course_place::{self, COURSES_LINK, CoursePlace, PRACTICE_LINK};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -25,6 +26,7 @@ use yew::prelude::*;
 pub(super) enum Screen {
     /// All courses that this browser knows.
     List,
+    Practice(practice::Page),
     Overview(OpenCourse),
     /// The item with this index.
     Item(OpenCourse, usize),
@@ -48,7 +50,7 @@ impl Screen {
     /// The course that it is about.
     pub(super) fn course(&self) -> Option<&OpenCourse> {
         match self {
-            Self::List | Self::Editor(_) => None,
+            Self::List | Self::Practice(_) | Self::Editor(_) => None,
             Self::Overview(open) | Self::Item(open, _) => Some(open),
             Self::Share(open) | Self::Grades(open, _) => Some(open),
         }
@@ -62,6 +64,7 @@ impl Screen {
     /// The title of the tab.
     pub(super) fn title(&self) -> String {
         let (part, open) = match self {
+            Self::Practice(page) => return page.title(),
             Self::List => return words::plain("page-courses"),
             Self::Editor(_) => return words::plain("page-course-editor"),
             Self::Overview(open) => return open.title().to_owned(),
@@ -74,6 +77,7 @@ impl Screen {
 
     fn fragment(&self) -> String {
         match self {
+            Self::Practice(page) => page.fragment(),
             Self::List => COURSES_LINK.to_owned(),
             Self::Overview(open) => open.address().to_owned(),
             Self::Item(open, index) => open.item_link(*index),
@@ -85,6 +89,9 @@ impl Screen {
 
     /// The link and the title of what follows an item: the next one, or at last the overview.
     fn next(&self) -> Option<[String; 2]> {
+        if let Self::Practice(page) = self {
+            return page.next();
+        }
         let Self::Item(open, index) = self else { return None };
         Some(match open.items().get(index + 1) {
             Some(item) => [open.item_link(index + 1), item_title(item)],
@@ -125,6 +132,7 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     let Some(Visit { screen, notice, .. }) = Visit::open() else { return HtmlAroundRun::default() };
     let (send, is_embedded) = (props.send.clone(), page_url::view_options().embed);
     let content = match &screen {
+        Screen::Practice(page) => page.view(send),
         Screen::List => html! { <CourseList {send} /> },
         Screen::Overview(open) => html! { <Overview open={open.clone()} {is_embedded} {send} /> },
         _ => course_tools::loaded().map(|tools| (tools.view)(&screen, send)).unwrap_or_default(),
@@ -168,14 +176,17 @@ fn CoursePage(props: &CoursePageProps) -> Html {
 
 fn view_header(props: &PlaceProps<'_>, screen: &Screen) -> Html {
     let send = props.send;
-    let courses = link_to(COURSES_LINK, "", words::plain("page-courses"), send);
+    let list = match screen {
+        Screen::Practice(_) => link_to(PRACTICE_LINK, "", words::plain("page-practice"), send),
+        _ => link_to(COURSES_LINK, "", words::plain("page-courses"), send),
+    };
     let course = screen.course().map(|open| link_to(open.address(), "", open.title(), send));
     html! {
         <header class="header-bar">
             <a class="brand" href="#" aria-label={words::plain("page-brand")}>{ logo() }
                 <span class="brand-name">{ words::plain("page-brand") }</span>
             </a>
-            <div class="breadcrumb">{ courses }{ for course }</div>
+            <div class="breadcrumb">{ list }{ for course }</div>
             { find_button(send) }
             <button type="button" onclick={send.reform(|_| UserAction::OpenLab)}>
                 { words::plain("page-open-lab") }

@@ -2,7 +2,7 @@
 
 use super::Modal;
 use crate::actions::concepts_page::ConceptsPage;
-use crate::actions::course_place::COURSES_LINK;
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::early_keys;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
@@ -319,9 +319,13 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         let words = Searchable::new("", &name, &summary, "");
         PaletteEntry { summary, words, ..PaletteEntry::new(name, action) }
     };
+    let practice = page(PRACTICE_LINK, ["page-practice", "page-practice-about"]);
     let courses = page(COURSES_LINK, ["page-courses", "page-courses-about"]);
     let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
-    concepts.chain(playgrounds).chain(scenarios).chain([courses, own_code, offline, theme])
+    concepts
+        .chain(playgrounds)
+        .chain(scenarios)
+        .chain([courses, practice, own_code, offline, theme])
 }
 
 /// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.

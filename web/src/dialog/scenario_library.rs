@@ -2,7 +2,7 @@
 
 use super::Modal;
 use super::draft_list::DraftList;
-use crate::actions::course_place::COURSES_LINK;
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{LibraryRow, library, protocol_title};
@@ -159,6 +159,7 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
             </button>
         }
     });
+    let practice = |_| UserAction::Request(ScenarioRequest::link(PRACTICE_LINK.to_owned()));
     let courses = |_| UserAction::Request(ScenarioRequest::link(COURSES_LINK.to_owned()));
     let own_code = |_| UserAction::Request(ScenarioRequest::link(code::LINK.to_owned()));
     html! {
@@ -166,6 +167,10 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
             <button type="button" onclick={send.reform(courses)}>
                 <b>{ words::plain("page-courses") }</b>
                 <small>{ words::plain("page-courses-about") }</small>
+            </button>
+            <button type="button" onclick={send.reform(practice)}>
+                <b>{ words::plain("page-practice") }</b>
+                <small>{ words::plain("page-practice-about") }</small>
             </button>
             <button type="button" onclick={send.reform(own_code)}>
                 <b>{ words::plain("page-own-code") }</b>

@@ -1,7 +1,7 @@
 //! Opening a scenario. Its protocol, the reader of files and the page of swarms are chunks of the
 //! program, which may have to be loaded first. Meanwhile the current run goes on.
 
-use crate::actions::course_place::COURSES_LINK;
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{NodeId, Scenario, link, load_protocol, missing_protocol, protocol_title};
@@ -227,7 +227,8 @@ impl Source {
     fn is_about_courses(&self) -> bool {
         match self {
             Self::Link(text) => {
-                link::is_course(text) || text.trim_start_matches('#').starts_with(COURSES_LINK)
+                let begins = |link: &str| text.trim_start_matches('#').starts_with(link);
+                link::is_course(text) || begins(COURSES_LINK) || begins(PRACTICE_LINK)
             }
             Self::File(bytes) => {
                 scenario_files::loaded().is_some_and(|it| (it.is_about_courses)(bytes))

@@ -11,7 +11,7 @@ const SIZE_MIN: Point = Point::new(200.0, 100.0);
 
 /// The size of an element. The component is drawn again when that changes.
 #[hook]
-pub(super) fn use_size(element: &NodeRef) -> Point {
+pub(crate) fn use_size(element: &NodeRef) -> Point {
     let size = use_state_eq(|| SIZE_MIN);
     let setter = size.setter();
     use_effect_with(element.clone(), move |element| {

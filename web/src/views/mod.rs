@@ -4,7 +4,7 @@
 
 mod client_view;
 mod comparison;
-mod element_size;
+pub(crate) mod element_size;
 pub(crate) mod evidence;
 mod log_view;
 pub(crate) mod lower_view;

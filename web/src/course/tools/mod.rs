@@ -60,7 +60,7 @@ fn view(screen: &Screen, send: Callback<UserAction>) -> Html {
         Screen::Grades(open, files) => {
             html! { <grades::Grades open={open.clone()} files={Given(Rc::clone(files))} {send} /> }
         }
-        Screen::List | Screen::Overview(_) | Screen::Item(..) => Html::default(),
+        _ => Html::default(),
     }
 }
 

@@ -1,24 +1,12 @@
 //! Puts a handout together, and prints or saves it.
 
-use super::{call, pause_if_due};
+use super::pause_if_due;
 use crate::base::lab::Scenario;
 use crate::base::words;
-use crate::browser::mount_page::add_styles;
+use crate::browser::printing::print;
 use crate::opening::local_files;
-use faultline_lab::handout::{self, Handout};
-use gloo::events::EventListener;
-use gloo::utils::{document, document_element, window};
+use faultline_lab::handout::Handout;
 use std::rc::Rc;
-use std::sync::Once;
-use wasm_bindgen::JsValue;
-
-/// While there is a handout in the document, it is all that is printed, and it is never shown.
-const PRINT_STYLES: &str = "
-@media screen { .handout { display: none; } }
-@media print {
-  :root:has(> .handout) { height: auto; color-scheme: light; background: #fff; }
-  :root:has(> .handout) > body { display: none; }
-}";
 
 /// The handout that the user has asked for.
 pub(in crate::dialog) struct HandoutOrder {
@@ -52,27 +40,4 @@ pub(super) async fn make(order: HandoutOrder) -> Result<String, String> {
             .ok_or_else(|| words::plain("page-cannot-save"))?;
     }
     Ok(String::new())
-}
-
-/// The page's policy allows no frame with styles of its own, so the page itself is printed.
-fn print(body: &str) -> Result<(), JsValue> {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| {
-        // Without them the handout is ugly, and still says everything.
-        let _ = add_styles(&[handout::STYLES, PRINT_STYLES].concat());
-    });
-    remove_printed();
-    let printed = document().create_element("div")?;
-    printed.set_class_name("handout");
-    // The lab has escaped all texts.
-    printed.set_inner_html(body);
-    document_element().append_child(&printed)?;
-    EventListener::once(&window(), "afterprint", |_| remove_printed()).forget();
-    call(&window(), "print", &[]).map(|_| ())
-}
-
-fn remove_printed() {
-    if let Ok(Some(printed)) = document().query_selector(":root > .handout") {
-        let _ = document_element().remove_child(&printed);
-    }
 }

@@ -1,0 +1,42 @@
+//! Prints a handout or an exam.
+
+use super::mount_page::add_styles;
+use faultline_lab::handout;
+use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
+use js_sys::{Array, Function, Reflect};
+use std::sync::Once;
+use wasm_bindgen::{JsCast, JsValue};
+
+/// While there is a handout in the document, it is all that is printed, and it is never shown.
+const PRINT_STYLES: &str = "
+@media screen { .handout { display: none; } }
+@media print {
+  :root:has(> .handout) { height: auto; color-scheme: light; background: #fff; }
+  :root:has(> .handout) > body { display: none; }
+}";
+
+/// The page's policy allows no frame with styles of its own, so the page itself is printed.
+pub(crate) fn print(body: &str) -> Result<(), JsValue> {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| {
+        // Without them the handout is ugly, and still says everything.
+        let _ = add_styles(&[handout::STYLES, PRINT_STYLES].concat());
+    });
+    remove_printed();
+    let printed = document().create_element("div")?;
+    printed.set_class_name("handout");
+    // The lab has escaped all texts.
+    printed.set_inner_html(body);
+    document_element().append_child(&printed)?;
+    EventListener::once(&window(), "afterprint", |_| remove_printed()).forget();
+    // A binding of `web_sys` would add to the script of the first load.
+    let print: Function = Reflect::get(&window(), &"print".into())?.unchecked_into();
+    Reflect::apply(&print, &window(), &Array::new()).map(|_| ())
+}
+
+fn remove_printed() {
+    if let Ok(Some(printed)) = document().query_selector(":root > .handout") {
+        let _ = document_element().remove_child(&printed);
+    }
+}

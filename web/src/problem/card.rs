@@ -1,0 +1,214 @@
+//! One problem: what is given on one side, and the question with its fields on the other.
+
+use super::field::Field;
+use super::given::{FigureView, view_table};
+use crate::actions::keyboard_shortcuts::focus;
+use crate::base::words;
+use crate::glossary::marked;
+use faultline_lab::problem::{Answer, Given, Part, Problem, Unreadable};
+use gloo::utils::document;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How much a student is told about an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Feedback {
+    /// Only that it was recorded.
+    Hidden,
+    /// Whether it is right, and if it is, why.
+    Verdict,
+    /// Also the right answer and its explanation, even before the student has answered.
+    Solution,
+}
+
+/// What [`ProblemCard`] is given. Another problem needs another `key`.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    /// Its protocol is loaded.
+    pub(crate) problem: Rc<Problem>,
+    /// The answer that was submitted, if any.
+    pub(crate) answer: Option<Answer>,
+    pub(crate) feedback: Feedback,
+    /// Whether no further answer is taken.
+    pub(crate) is_closed: bool,
+    /// Called with each submitted answer that can be read.
+    pub(crate) on_answer: Callback<Answer>,
+    /// Buttons and remarks below the feedback.
+    #[prop_or_default]
+    pub(crate) children: Html,
+}
+
+pub(crate) struct ProblemCard {
+    /// What is in the field of each part.
+    typed: Vec<String>,
+    /// The part that was used last, to which a click on the picture goes.
+    active: usize,
+    unreadable: Option<(usize, Unreadable)>,
+    was_submitted: bool,
+    outcome: NodeRef,
+}
+
+pub(crate) enum Msg {
+    Type(usize, String),
+    Focus(usize),
+    /// The item with this id was clicked in the picture.
+    Pick(String),
+    Submit,
+}
+
+impl Component for ProblemCard {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (typed, outcome) = (submitted_texts(ctx.props()), NodeRef::default());
+        Self { typed, active: 0, unreadable: None, was_submitted: false, outcome }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let props = ctx.props();
+        let closes = props.is_closed && !old.is_closed;
+        if closes || props.answer != old.answer || props.problem != old.problem {
+            (self.typed, self.active, self.unreadable) = (submitted_texts(props), 0, None);
+            self.was_submitted |= closes;
+        }
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let Props { problem, is_closed, on_answer, .. } = ctx.props();
+        match msg {
+            _ if *is_closed => return false,
+            Msg::Focus(index) => self.active = index,
+            Msg::Type(index, text) => {
+                (self.typed[index], self.active, self.unreadable) = (text, index, None);
+            }
+            Msg::Pick(id) => {
+                let typed = &mut self.typed[self.active];
+                *typed = problem.parts[self.active].shape.toggled(typed, &id);
+                self.unreadable = None;
+            }
+            Msg::Submit => {
+                self.was_submitted = true;
+                match problem.read(&self.typed) {
+                    Ok(answer) => on_answer.emit(answer),
+                    Err(unreadable) => self.unreadable = Some(unreadable),
+                }
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { problem, answer, feedback, is_closed, children, .. } = ctx.props();
+        let onsubmit = ctx.link().callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Submit
+        });
+        let is_hidden = *feedback == Feedback::Hidden;
+        let submit = if is_hidden { "page-problem-submit" } else { "page-problem-check" };
+        // A verdict is about the fields as they were submitted.
+        let is_current = is_hidden || *is_closed || problem.read(&self.typed).ok() == *answer;
+        let outcome = view_outcome(problem, answer.as_ref().filter(|_| is_current), *feedback);
+        html! {
+            <div class="problem-card">
+                <div class="problem-given">
+                    <p>{ marked(&problem.statement) }</p>
+                    { for problem.given.iter().map(|given| self.view_given(ctx, given)) }
+                </div>
+                <div class="problem-answer">
+                    <h2 id="problem-question">{ marked(&problem.question) }</h2>
+                    <form {onsubmit}>
+                        { for (0..problem.parts.len()).map(|index| self.view_field(ctx, index)) }
+                        <button type="submit" class="primary-button" hidden={*is_closed}>
+                            { words::plain(submit) }
+                        </button>
+                    </form>
+                    <div class="problem-outcome" role="status" tabindex="-1" ref={&self.outcome}>
+                        { outcome }
+                    </div>
+                    { children.clone() }
+                </div>
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if !std::mem::take(&mut self.was_submitted) {
+            return;
+        }
+        if self.unreadable.is_some() {
+            focus(document().query_selector(".problem-field.unreadable input").ok().flatten());
+        } else if ctx.props().is_closed {
+            // The button that had the focus is gone.
+            focus(self.outcome.cast());
+        }
+    }
+}
+
+impl ProblemCard {
+    fn view_given(&self, ctx: &Context<Self>, given: &Given) -> Html {
+        let figure = match given {
+            Given::Table(table) => return view_table(table),
+            Given::Figure(figure) => figure.clone(),
+        };
+        let shape = &ctx.props().problem.parts[self.active].shape;
+        let chosen = shape.read(&self.typed[self.active]).unwrap_or_default();
+        let on_pick = (!ctx.props().is_closed).then(|| ctx.link().callback(Msg::Pick));
+        html! { <FigureView {figure} items={shape.items().to_vec()} {chosen} {on_pick} /> }
+    }
+
+    fn view_field(&self, ctx: &Context<Self>, index: usize) -> Html {
+        let Props { problem, answer, feedback, is_closed, .. } = ctx.props();
+        let (part, typed) = (&problem.parts[index], &self.typed[index]);
+        let submitted = answer.as_ref().map(|answer| answer.part(index));
+        let is_judged =
+            *feedback != Feedback::Hidden && part.shape.read(typed).ok().as_deref() == submitted;
+        let field = Field {
+            index,
+            part,
+            typed,
+            is_closed: *is_closed,
+            is_right: submitted.filter(|_| is_judged).map(|it| it == part.right),
+            unreadable: self.unreadable.as_ref().filter(|it| it.0 == index).map(|it| &it.1),
+            on_type: ctx.link().callback(move |text| Msg::Type(index, text)),
+            on_focus: ctx.link().callback(move |_| Msg::Focus(index)),
+        };
+        field.view()
+    }
+}
+
+/// The submitted answer as it was understood, with one text for each field.
+fn submitted_texts(Props { problem, answer, .. }: &Props) -> Vec<String> {
+    let text = |(index, part): (usize, &Part)| {
+        answer.as_ref().map(|answer| part.shape.show(answer.part(index))).unwrap_or_default()
+    };
+    problem.parts.iter().enumerate().map(text).collect()
+}
+
+fn view_outcome(problem: &Problem, answer: Option<&Answer>, feedback: Feedback) -> Html {
+    let with_answer = |id, answer| words::say(id, &[("answer", problem.show(answer).into())]);
+    let right_answer = problem.right_answer();
+    let (class, heading, is_explained) = match (answer, feedback) {
+        (None, Feedback::Hidden | Feedback::Verdict) => return Html::default(),
+        (None, Feedback::Solution) => ("", with_answer("page-problem-answer", &right_answer), true),
+        (Some(answer), Feedback::Hidden) => {
+            ("", with_answer("page-problem-recorded", answer), false)
+        }
+        (Some(answer), _) if problem.is_right(answer) => {
+            ("is-right", words::plain("page-problem-right"), true)
+        }
+        (Some(_), Feedback::Verdict) => ("is-wrong", words::plain("page-problem-wrong"), false),
+        (Some(_), Feedback::Solution) => {
+            ("is-wrong", with_answer("page-problem-corrected", &right_answer), true)
+        }
+    };
+    html! {
+        <div {class}>
+            <b>{ heading }</b>
+            if is_explained {
+                <p>{ marked(&problem.explanation) }</p>
+            }
+        </div>
+    }
+}
