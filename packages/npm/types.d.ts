@@ -85,6 +85,8 @@ export interface Progress {
   max: number;
   /** The item that is shown, from 1. */
   item: number | null;
+  /** Set for graded homework, whose points come from the receipt. */
+  graded?: boolean;
   /** What `resume` takes. */
   record: string;
 }
@@ -138,7 +140,7 @@ export declare class FaultLineElement extends HTMLElement {
   /** The answers and tasks of the story that is shown. */
   getResults(): Promise<Results>;
   /** From now on the host keeps the reader's progress, and the browser's storage does not. */
-  resume(saved?: { record?: string; name?: string }): Promise<void>;
+  resume(saved?: { record?: string; name?: string; student?: string }): Promise<void>;
   /** Sends any message, such as one of a later release, and gives the fields of its answer. */
   request(type: string, fields?: Record<string, unknown>): Promise<Record<string, unknown>>;
 }

@@ -4,7 +4,7 @@ use crate::file_kind::{self, Kind};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{page, scenario_source};
-use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, scorm_package};
+use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, Mode, scorm_package};
 use faultline_lab::{Error, Scenario, link, nearest_first};
 use lexopt::{Arg, Parser, ValueExt};
 
@@ -15,6 +15,8 @@ Checks a course, and lists its items with their questions, tasks and points. Wit
 that instead of listing.
 
   --link              print the end of its link: append it to the address of the page
+  --solutions         release the solutions of graded homework: print their link, or put them
+                      into the file of --html or --scorm
   --html FILE         write one HTML file that opens the course, from disk and without a network
   --scorm FILE        write a package of SCORM 1.2, a zip file for a learning platform
 
@@ -38,12 +40,14 @@ pub(crate) enum CourseOrScenario {
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut html, mut scorm, mut as_link) = (None, None, None, false);
+    let mut with_solutions = false;
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
                 return out.help(&format!("{HELP}\n{COURSE_HELP}"));
             }
             Arg::Long("link") => as_link = true,
+            Arg::Long("solutions") => with_solutions = true,
             Arg::Long("html") => html = Some(text(parser)?),
             Arg::Long("scorm") => scorm = Some(text(parser)?),
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
@@ -52,6 +56,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let course = find(&name.ok_or_else(|| CliError::missing("a course", "course"))?)?;
     check_concepts(&course)?;
+    let course = if with_solutions { solutions_of(course)? } else { course };
+    as_link |= with_solutions && html.is_none() && scorm.is_none();
     if let Some(file) = &html {
         write(file, page::single_file_with(&course.link(None), "", course.title())?.as_bytes())?;
     }
@@ -64,6 +70,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         list(&course, out)?;
     }
     Ok(ExitStatus::Success)
+}
+
+fn solutions_of(course: Course) -> Result<Course, CliError> {
+    match course.mode() {
+        Mode::Practice => Err(CliError::bad_input(
+            "--solutions: this course already shows its solutions; to hide them, write \
+             mode = \"graded\" below its title",
+        )),
+        _ => Ok(course.with_mode(Mode::Solutions)),
+    }
 }
 
 /// Finds a course: a file, a link, or the id of a ready one.
@@ -144,10 +160,13 @@ pub(crate) fn write(file: &str, bytes: &[u8]) -> Result<(), CliError> {
 
 fn list(course: &Course, out: &mut Out) -> Result<(), CliError> {
     out.line(course.title())?;
+    if course.mode() == Mode::Graded {
+        out.line("Graded: students get no feedback until you hand out the link of --solutions.")?;
+    }
     for (place, item) in course.items().iter().enumerate() {
         let name = match item.kind() {
             ItemKind::Concept => format!("the concept {}", item.title()),
-            ItemKind::Story | ItemKind::Exercise | ItemKind::Goal => {
+            ItemKind::Story | ItemKind::Exercise | ItemKind::Goal | ItemKind::Problem => {
                 format!("{} ({})", item.title(), item.key())
             }
             _ => format!("{} (own)", item.title()),

@@ -6,7 +6,7 @@ use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::parallel;
 use crate::progress::{Count, Progress};
-use faultline_lab::course::{FileKind, Gradebook, Receipt, is_ignored_file};
+use faultline_lab::course::{FileKind, Gradebook, Receipt, Roster, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -23,12 +23,14 @@ which answers are right, and every solution is replayed under the rules of its t
 stand anywhere in a file of text or HTML. Several folders, or single files, may be given.
 
   --out FILE, -o FILE write the table to a file, which Excel opens as it is
+  --roster FILE       your list of students, as CSV from a spreadsheet, Moodle or Canvas; a receipt
+                      that was made for another student's id earns nothing for its problems
   --json              one JSON object in place of CSV, with each question and task
   --threads N         use at most this many cores; without it all
 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
-solution fails, or work does not match the course as it is now: the table has all the rest; 2 bad
-input, or there is no file to grade.
+solution fails, a receipt is flagged, or work does not match the course as it is now: the table has
+all the rest; 2 bad input, or there is no file to grade.
 ";
 
 /// How many files and folders are looked at.
@@ -46,12 +48,14 @@ struct Found {
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
     let mut thread_count = cores();
+    let mut roster = None;
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
                 return out.help(&format!("{HELP}\n{COURSE_HELP}"));
             }
             Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
+            Arg::Long("roster") => roster = Some(text(parser)?),
             Arg::Long("json") => as_json = true,
             Arg::Long("threads") => thread_count = threads(parser)?,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
@@ -72,7 +76,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let progress = Progress::new(|_| "finding the right answers".to_owned());
     let mut book = Gradebook::new(course)?;
     drop(progress);
-    let own_files = [Some(&name), file.as_ref()].map(|it| fs::canonicalize(it?).ok());
+    book.set_roster(roster.as_deref().map(|it| read_roster(it, file.as_deref())).transpose()?);
+    let own_files =
+        [Some(&name), file.as_ref(), roster.as_ref()].map(|it| fs::canonicalize(it?).ok());
     let mut found = files_in(&folders, &mut book)?;
     found.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
     if found.is_empty() {
@@ -90,6 +96,15 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     out.end(ExitStatus::Success)?;
     name_other_files(&found, &book);
     Ok(summarise(&book))
+}
+
+fn read_roster(file: &str, table: Option<&str>) -> Result<Roster, CliError> {
+    let refused = |reason: String| CliError::bad_input(format!("{file}: {reason}"));
+    let bytes = read(Path::new(file)).map_err(|it| refused(format!("cannot be read: {it}")))?;
+    if table.is_some_and(|table| fs::canonicalize(table).ok() == fs::canonicalize(file).ok()) {
+        return Err(refused("the grades would overwrite the roster; name another file".to_owned()));
+    }
+    Roster::from_bytes(&bytes).map_err(|error| refused(error.to_string()))
 }
 
 /// Says what a file is that could not be graded, if another command reads it.
@@ -205,6 +220,19 @@ fn summarise(book: &Gradebook) -> ExitStatus {
         let solutions = counted(grade.failed, "solution");
         print_to_stderr(&format!("{}: {}: the replay refutes {solutions}", grade.file, grade.name));
     }
+    let flagged: Vec<_> = grades.iter().filter(|grade| grade.is_flagged).collect();
+    for grade in &flagged {
+        print_to_stderr(&format!("{}: flagged: {}", grade.file, grade.notes.join(" ")));
+    }
+    match book.roster().map(|roster| roster.without_receipt(&grades)) {
+        Some(missing) if !missing.is_empty() => {
+            print_to_stderr(&format!("no receipt from: {}", missing.join("; ")));
+        }
+        None if book.course().has_problems() => {
+            print_to_stderr("add --roster FILE to check every id against your list of students");
+        }
+        _ => {}
+    }
     let unmatched = grades.iter().filter(|grade| grade.unmatched > 0).count();
     if unmatched > 0 {
         let receipts = counted(unmatched, "receipt");
@@ -216,6 +244,6 @@ fn summarise(book: &Gradebook) -> ExitStatus {
         failing.len(),
         counted(refused.len(), "file"),
     ));
-    let is_sound = refused.is_empty() && failing.is_empty() && unmatched == 0;
+    let is_sound = refused.is_empty() && failing.is_empty() && flagged.is_empty() && unmatched == 0;
     if is_sound { ExitStatus::Success } else { ExitStatus::Broken }
 }

@@ -14,7 +14,7 @@ use crate::host_message::{
 };
 use crate::host_message_handler::field;
 use faultline_lab::course::{
-    Course, NAME_CHARS_MAX, Progress, QuestionResult, StoryResult, TaskResult,
+    Course, Mode, NAME_CHARS_MAX, Progress, QuestionResult, StoryResult, StudentId, TaskResult,
 };
 use faultline_lab::export_text::{plain_line, shortened};
 use serde::Serialize;
@@ -29,7 +29,7 @@ pub const RESULT_FEATURES: &[&str] = &["resume", "getResults"];
 pub enum ResultRequest {
     /// From now on the host keeps the reader's progress, in place of the browser.
     Resume {
-        /// The record of the latest `progress`; `None` for a new reader.
+        /// The record of the latest `progress`; `None` for a new reader without an id.
         record: Option<Progress>,
         /// The reader's name, for receipts.
         name: Option<String>,
@@ -65,8 +65,13 @@ pub fn read_fields(look: HostFieldReader) -> Option<ReadResultRequest> {
 fn resume(look: HostFieldReader) -> Result<ResultRequest, String> {
     let given = |name| Ok::<_, String>(text(look, name)?.filter(|text| !text.trim().is_empty()));
     let record = given("record")?.map(|record| Progress::from_text(&record)).transpose();
+    let mut record = record.map_err(|error| format!("record: {error}"))?;
+    if let Some(student) = given("student")? {
+        let id = StudentId::new(&student).map_err(|error| format!("student: {error}"))?;
+        record.get_or_insert_default().set_platform_student(id);
+    }
     Ok(ResultRequest::Resume {
-        record: record.map_err(|error| format!("record: {error}"))?,
+        record,
         name: given("name")?.map(|name| shortened(plain_line(&name).trim(), NAME_CHARS_MAX)),
     })
 }
@@ -175,6 +180,9 @@ pub struct CourseReport {
     pub item: Option<usize>,
     /// What `resume` takes.
     pub record: String,
+    /// Whether it is graded homework, whose points come from the receipt.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub graded: bool,
 }
 
 impl ResultMessage {
@@ -201,10 +209,11 @@ impl ResultMessage {
             title: course.title().to_owned(),
             done,
             count: standing.count,
-            score,
+            score: if course.mode() == Mode::Graded { 0 } else { score },
             max: standing.max,
             item: item.map(|item| item + 1),
             record: course.compact_record(progress),
+            graded: !course.mode().is_practice(),
         })
     }
 }

@@ -5,7 +5,7 @@ use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The parsers, as `tests/fuzz/targets` has them.
-const TARGETS: [&str; 10] = [
+const TARGETS: [&str; 11] = [
     "link",
     "scenario",
     "toml",
@@ -14,6 +14,7 @@ const TARGETS: [&str; 10] = [
     "query",
     "arguments",
     "course",
+    "roster",
     "receipt",
     "trace",
 ];

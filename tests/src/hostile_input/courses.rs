@@ -4,12 +4,16 @@ use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
 use crate::support::damaged_input;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::KeyedRng;
-use faultline_lab::course::{Course, CourseFile, FileKind, Gradebook, Progress, Receipt};
+use faultline_lab::course::{
+    Course, CourseFile, FileKind, Gradebook, Progress, Receipt, Roster, StudentId,
+};
 use faultline_lab::{Command, Input, NodeId, Time};
 use serde_json::{Value, json};
 
 const COURSE: &str = include_str!("../../courses/course.toml");
 const RECEIPT: &str = include_str!("../../courses/receipts/ann.txt");
+const HOMEWORK: &str = "title = 'T'\nmode = 'graded'\nid_hint = 'x'\n\
+    items = [{ problem = 'paxos-value', version = 1, seed = 2 }, { problem = 'paxos-value' }]";
 
 fn read(text: &str) -> Option<Course> {
     CourseFile::from_bytes(text.as_bytes()).and_then(|file| file.course()).ok()
@@ -20,7 +24,13 @@ fn a_damaged_course_is_read_or_refused() {
     let course = read(COURSE).expect("it is sound");
     let short =
         "title = 'T'\nitems = ['cap', { story = 'raft/split-vote', note = 'x' }, '#c=term']";
-    let corpus = [COURSE.to_owned(), course.to_json(), course.link(Some(1)), short.to_owned()];
+    let corpus = [
+        COURSE.to_owned(),
+        course.to_json(),
+        course.link(Some(1)),
+        short.to_owned(),
+        HOMEWORK.to_owned(),
+    ];
     check_mutations("courses", 31, PLAY_BYTES_MAX, mutate_texts(&corpus), |text| {
         let Some(course) = read(text) else { return false };
         assert_eq!(read(&course.to_json()).as_ref(), Some(&course), "what we write we read");
@@ -67,4 +77,27 @@ fn a_forged_receipt_is_graded_or_refused() {
     assert!(solves(&honest.to_string()));
     let forge = |rng: &mut KeyedRng| Value::to_string(&damaged_input::tree(&honest, &honest, rng));
     check_mutations("forged receipts", 33, PLAY_BYTES_MAX, forge, solves);
+}
+
+#[test]
+fn a_damaged_roster_or_file_name_is_read_or_refused() {
+    let (course, mut progress) = (read(HOMEWORK).expect("it is sound"), Progress::default());
+    progress.set_student(&course, StudentId::new("701").expect("it is an id"));
+    let receipt = Receipt::new(&course, "Ann", &progress).expect("it has a name").to_text();
+    // The first line is also the name of the file.
+    let corpus = [
+        "ostbyann_LATE_11_9001_a.txt\nStudent,ID,SIS Login ID\n\"Østby, Ann\",11,ann@example.edu",
+        "Ann Østby_11_assignsubmission_file/a.txt\r\nName;Vorname;Id\r\nØstby;Ann;=\"0701\"\r\n",
+    ];
+    let corpus = corpus.map(str::to_owned);
+    check_mutations("rosters", 39, PLAY_BYTES_MAX, mutate_texts(&corpus), |text| {
+        let mut book = Gradebook::new(course.clone()).expect("its protocol is there");
+        book.set_roster(Roster::from_bytes(text.as_bytes()).ok());
+        // Grading takes much longer than reading, so only a sample is graded.
+        if text.len() % 8 == 0 {
+            book.add(text.lines().next().unwrap_or(""), receipt.as_bytes());
+            assert_eq!(book.to_csv().lines().count(), 2);
+        }
+        book.roster().is_some()
+    });
 }

@@ -1,6 +1,7 @@
 //! Where in a course the page is. `course/` says what that means; the rest of the page only keeps
 //! its address, and leads on to what follows it.
 
+use super::user_actions::{Dialog, Tab, UserAction};
 use js_sys::Array;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -28,6 +29,8 @@ pub(crate) struct CoursePlace {
     pub(crate) fragment: String,
     /// The link and the title of what follows an item.
     pub(crate) next: Option<[String; 2]>,
+    /// Whether it is a student's view of graded homework.
+    pub(crate) is_graded: bool,
     /// What it shows. The type is in the chunk of courses, and so is the code that drops it.
     pub(crate) screen: Box<dyn Any>,
     /// Its item, for the same reason without its type; `()` on a page about courses.
@@ -69,4 +72,22 @@ pub(crate) fn is_in_item() -> bool {
 /// The link and the title of what follows the open item.
 pub(crate) fn next() -> Option<[String; 2]> {
     open()?.next.clone()
+}
+
+/// Whether graded homework is open, or the reader has only followed a link out of it. The page then
+/// shows no right answers.
+pub(crate) fn is_graded() -> bool {
+    open().or_else(|| LAST.with_borrow(Clone::clone)).is_some_and(|place| place.is_graded)
+}
+
+/// Whether an action would give away an answer of graded homework.
+pub(crate) fn withholds(action: &UserAction, waits_for_answer: bool) -> bool {
+    match action {
+        // These offer handouts with answers, films of the whole story, and ready solutions.
+        UserAction::ShowDialog(Some(Dialog::Share | Dialog::Search))
+        | UserAction::OpenTab(Some(Tab::Story)) => is_graded(),
+        // A clicker leaves an open question to the run.
+        UserAction::TurnPage(true) => waits_for_answer && is_graded(),
+        _ => false,
+    }
 }

@@ -43,6 +43,9 @@ fn view_way_back(screen: &Screen, send: &Callback<UserAction>) -> Html {
     html! {
         <nav class="course-bar" aria-label={words::plain("page-course")}>
             { link_to(&link, "course-title", text, send) }
+            if course_place::is_graded() {
+                <small>{ words::plain("page-graded-still-open") }</small>
+            }
             { for leave }
         </nav>
     }

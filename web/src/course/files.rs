@@ -17,7 +17,14 @@ pub(super) struct NamedFile {
 /// The files of a list.
 pub(super) fn named(files: &Array) -> Vec<NamedFile> {
     let files = files.iter().filter_map(|file| file.dyn_into::<File>().ok());
-    files.map(|file| NamedFile { name: file.name(), blob: file.into() }).collect()
+    files.map(|file| NamedFile { name: path_of(&file), blob: file.into() }).collect()
+}
+
+/// The name of a file, with its folders if a folder was chosen. Moodle names those after students.
+fn path_of(file: &File) -> String {
+    let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok();
+    let within_folder = |path: String| Some(path.split_once('/')?.1.to_owned());
+    path.and_then(|path| within_folder(path.as_string()?)).unwrap_or_else(|| file.name())
 }
 
 /// Bytes as the browser handles files; `None` if it refuses.

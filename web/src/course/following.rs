@@ -31,8 +31,7 @@ pub(super) fn was_drawn(send: &Callback<UserAction>) {
     tab_title::set(&visit.screen.title());
     PAGE.set(send.clone());
     if is_new {
-        let is_followed = matches!(visit.screen, Screen::Item(..) | Screen::Overview(_));
-        course_place::LAST.set(place.filter(|_| is_followed));
+        course_place::LAST.set(place.filter(|_| visit.screen.is_for_students()));
         set_beyond_story(Some(turn_page));
         arrive(&visit);
     }

@@ -42,6 +42,9 @@ pub(super) fn HandIn(Props { open, send }: &Props) -> Html {
                 <span>{ words::plain("page-receipt-name") }</span>
                 <input type="text" autocomplete="name" value={name} {oninput} />
             </label>
+            if let Some(id) = progress.student(open).filter(|_| open.has_problems()) {
+                <p>{ words::say("page-id-receipt", &[("id", id.as_str().into())]) }</p>
+            }
             <p class="warning" role="status">{ problem.unwrap_or_default() }</p>
             <button type="button" {disabled} {onclick}>
                 { words::plain("page-receipt-save") }

@@ -6,7 +6,7 @@ use super::practice;
 use super::screen::{Screen, Visit};
 use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
-use super::{progress_file, results};
+use super::{progress_file, results, teacher};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
@@ -19,7 +19,7 @@ use crate::concepts::visits;
 use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
-use faultline_lab::course::{Course, CourseFile, FileKind, Item, Receipt};
+use faultline_lab::course::{CourseFile, FileKind, Item, Receipt};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Once;
@@ -65,7 +65,11 @@ pub(super) async fn load(
         words::add(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
         crate::dialog::add_texts();
         // Without them the page is ugly, and still says everything.
-        let _ = add_styles(concat!(include_str!("bar.css"), include_str!("pages.css")));
+        let _ = add_styles(concat!(
+            include_str!("bar.css"),
+            include_str!("pages.css"),
+            include_str!("homework.css")
+        ));
     });
     super::tools::remember_open_run();
     match open(request, load_swarm_page).await {
@@ -101,6 +105,9 @@ async fn open(
             return Ok((file, outcome));
         }
     };
+    if let Some(overview) = teacher::redirect(&screen) {
+        (screen, notice) = (overview, Some(words::plain("page-graded-only-teacher")));
+    }
     load_for(&screen).await?;
     loop {
         let source = match &screen {
@@ -212,7 +219,7 @@ async fn by_address(address: &str, is_by_host: bool) -> Result<OpenCourse, Probl
     let id = address.strip_prefix("course=").unwrap_or_default();
     match Shelf::Own.find(id).or_else(|| Shelf::Opened.find(id)) {
         Some((_, entry)) => {
-            let course = Course::new(&entry.title, &entry.summary, items_of(&entry).await?)?;
+            let course = entry.to_course(items_of(&entry).await?)?;
             Ok(OpenCourse::new(course))
         }
         None if id.len() == ID_CHARS && id.bytes().all(|it| it.is_ascii_hexdigit()) => {
@@ -235,6 +242,9 @@ async fn items_of(entry: &Entry) -> Result<Vec<Item>, Problem> {
 async fn read(file: CourseFile, is_by_host: bool) -> Result<OpenCourse, Problem> {
     load_protocols(file.missing_protocols()).await?;
     let open = OpenCourse::new(file.course()?);
+    if !is_by_host && file.is_source_file() {
+        teacher::remember(&open);
+    }
     if !is_by_host && open.shared_link().starts_with("k1=") {
         shelf::remember(&open);
     }

@@ -18,6 +18,8 @@ mod progress_file;
 mod screen;
 mod shelf;
 mod story_results;
+mod student_id;
+mod teacher;
 mod tools;
 
 use crate::actions::concepts_page::ConceptsPage;

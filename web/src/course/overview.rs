@@ -6,10 +6,12 @@ use super::parts::{
 };
 use super::progress_file::ProgressCard;
 use super::shelf::{Entry, OpenCourse, Shelf, editor_link};
+use super::student_id::StudentIdBox;
+use super::teacher;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::progress::use_progress;
-use faultline_lab::course::{Item, ItemStanding, Standing};
+use faultline_lab::course::{Item, ItemStanding, Mode, Standing};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -30,7 +32,17 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
         link_to(&open.item_link(index), "button primary-button", text, send)
     });
     let items = open.items().iter().zip(&standing.items).enumerate();
-    let row = |(index, (item, standing))| view_item(item, standing, &open.item_link(index), send);
+    let shows_score = open.mode() != Mode::Graded;
+    let row = |(index, (item, standing))| {
+        view_item(item, standing, shows_score, &open.item_link(index), send)
+    };
+    let summary = if shows_score { standing_text(&standing) } else { done_text(&standing) };
+    let about_mode = match open.mode() {
+        Mode::Graded => Some(words::plain("page-graded-about")),
+        Mode::Solutions => Some(words::plain("page-graded-released")),
+        _ => None,
+    };
+    let has_tools = !is_embedded && teacher::has_tools(open);
     html! {
         <>
             <div class="course-head">
@@ -40,10 +52,16 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
             </div>
             <div class="course-columns">
                 <div>
+                    if let Some(about) = about_mode {
+                        <p class="course-mode">{ about }</p>
+                    }
+                    if open.has_problems() {
+                        <StudentIdBox open={open.clone()} />
+                    }
                     <p class="course-standing">
                         <progress max={standing.count.to_string()} value={standing.done.to_string()}
                             aria-hidden="true"></progress>
-                        { standing_text(&standing) }
+                        { summary }
                     </p>
                     <ol class="course-items" aria-label={words::plain("page-course-items")}>
                         { for items.map(row) }
@@ -52,7 +70,7 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
                 <div class="course-cards">
                     <HandIn open={open.clone()} send={send.clone()} />
                     <ProgressCard open={open.clone()} send={send.clone()} />
-                    { for (!is_embedded).then(|| view_teaching(open, send)) }
+                    { for has_tools.then(|| view_teaching(open, send)) }
                 </div>
             </div>
         </>
@@ -61,14 +79,19 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
 
 /// How many items are done, and the score if there are points to win.
 pub(super) fn standing_text(standing: &Standing) -> String {
-    let counts = [("done", standing.done.into()), ("count", standing.count.into())];
-    let done = words::say("page-library-count", &counts);
+    let done = done_text(standing);
     if standing.max == 0 { done } else { [done, points(standing.score, standing.max)].join(" · ") }
+}
+
+fn done_text(standing: &Standing) -> String {
+    let counts = [("done", standing.done.into()), ("count", standing.count.into())];
+    words::say("page-library-count", &counts)
 }
 
 fn view_item(
     item: &Item,
     standing: &ItemStanding,
+    shows_score: bool,
     link: &str,
     send: &Callback<UserAction>,
 ) -> Html {
@@ -87,7 +110,9 @@ fn view_item(
             </div>
             <div class="course-item-state">
                 <b>{ state.unwrap_or_default() }</b>
-                <small hidden={!has_score}>{ points(standing.score(), standing.max()) }</small>
+                if shows_score {
+                    <small hidden={!has_score}>{ points(standing.score(), standing.max()) }</small>
+                }
             </div>
         </li>
     }
@@ -100,7 +125,11 @@ fn view_teaching(open: &OpenCourse, send: &Callback<UserAction>) -> Html {
             let open = open.clone();
             let copy = send.reform(move |()| {
                 let id = Shelf::new_id();
-                Shelf::Own.write(&id, &Entry::of(&open).text_now());
+                let mut entry = Entry::of(&open);
+                if entry.mode == Mode::Solutions {
+                    entry.mode = Mode::Graded;
+                }
+                Shelf::Own.write(&id, &entry.text_now());
                 request(&editor_link(&id))
             });
             button("page-course-copy", "", copy)
@@ -113,5 +142,8 @@ fn view_teaching(open: &OpenCourse, send: &Callback<UserAction>) -> Html {
             { edit }
         </div>
     };
-    card("page-course-teaching", content)
+    let remark = (open.mode() == Mode::Graded).then(|| {
+        html! { <p class="secondary-text">{ words::plain("page-graded-tools-hidden") }</p> }
+    });
+    card("page-course-teaching", html! { <>{ content }{ for remark }</> })
 }

@@ -52,6 +52,15 @@ pub(super) fn button(word: &str, class: &'static str, on_press: Callback<()>) ->
 
 /// A button that lets the user choose a file, or `multiple` files.
 pub(super) fn file_button(word: &str, multiple: bool, chosen: Callback<Vec<NamedFile>>) -> Html {
+    picker(word, multiple, false, chosen)
+}
+
+/// A button that lets the user choose all files in a folder and its subfolders.
+pub(super) fn folder_button(word: &str, chosen: Callback<Vec<NamedFile>>) -> Html {
+    picker(word, true, true, chosen)
+}
+
+fn picker(word: &str, multiple: bool, is_folder: bool, chosen: Callback<Vec<NamedFile>>) -> Html {
     let onchange = move |event: Event| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
         let files = input.files().map(|files| named(&Array::from(&files))).unwrap_or_default();
@@ -64,7 +73,8 @@ pub(super) fn file_button(word: &str, multiple: bool, chosen: Callback<Vec<Named
     html! {
         <label class="button">
             { words::plain(word) }
-            <input class="visually-hidden" type="file" {multiple} {onchange} />
+            <input class="visually-hidden" type="file" {multiple} {onchange}
+                webkitdirectory={is_folder} />
         </label>
     }
 }
@@ -101,6 +111,12 @@ pub(super) fn item_title(item: &Item) -> String {
 pub(super) fn item_details(item: &Item) -> String {
     if item.exercise().is_some() {
         return words::plain("page-course-exercise");
+    }
+    if let Some(kind) = item.problem_kind() {
+        return words::say(
+            "page-course-problem",
+            &[("protocol", protocol_title(kind.protocol).into())],
+        );
     }
     if let Some(protocol) = item.goal_name().and(item.protocol()) {
         return words::say("page-course-goal", &[("protocol", protocol_title(protocol).into())]);

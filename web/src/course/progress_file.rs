@@ -83,22 +83,9 @@ pub(super) fn ProgressCard(Props { open, send }: &Props) -> Html {
     };
     let begun =
         open.clone().filter(|it| it.items().iter().any(|it| progress.standing(it).is_begun));
-    let start_again = begun.filter(|_| keeper() != Keeper::Host).map(|open| {
-        let forget = ask(false).reform(move |()| {
-            progress::change(|progress| {
-                progress.forget(&open);
-                true
-            });
-        });
-        match *is_asking == Some(true) {
-            true => html! {
-                <>
-                    { button("page-progress-forget", "delete", forget) }
-                    { button("page-drafts-keep", "keep", ask(false)) }
-                </>
-            },
-            false => button("page-progress-again", "", ask(true)),
-        }
+    let start_again = begun.filter(|_| keeper() != Keeper::Host).map(|open| match *is_asking {
+        Some(true) => view_forgetting(open, ask(false)),
+        _ => button("page-progress-again", "", ask(true)),
     });
     let (class, kept) = match keeper() {
         Keeper::Browser => ("secondary-text", "page-progress-in-browser"),
@@ -122,4 +109,17 @@ pub(super) fn ProgressCard(Props { open, send }: &Props) -> Html {
         </>
     };
     card("page-progress", content)
+}
+
+/// The buttons that confirm *Start again* and that take it back.
+fn view_forgetting(open: OpenCourse, close: Callback<()>) -> Html {
+    let word =
+        if open.mode().is_practice() { "page-progress-forget" } else { "page-graded-forget" };
+    let forget = close.reform(move |()| {
+        progress::change(|progress| {
+            progress.forget(&open);
+            true
+        });
+    });
+    html! { <>{ button(word, "delete", forget) }{ button("page-drafts-keep", "keep", close) }</> }
 }

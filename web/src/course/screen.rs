@@ -15,6 +15,7 @@ use crate::browser::page_url;
 use crate::concepts::{HtmlAroundRun, PlaceProps};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::{find_button, help_button, logo, theme_button};
+use faultline_lab::course::Mode;
 use gloo::utils::document;
 use std::any::Any;
 use std::cell::Cell;
@@ -54,6 +55,11 @@ impl Screen {
             Self::Overview(open) | Self::Item(open, _) => Some(open),
             Self::Share(open) | Self::Grades(open, _) => Some(open),
         }
+    }
+
+    /// Whether a student who follows the course comes here.
+    pub(super) fn is_for_students(&self) -> bool {
+        matches!(self, Self::Overview(_) | Self::Item(..))
     }
 
     /// The index of its item.
@@ -123,7 +129,9 @@ impl Visit {
             Screen::Item(open, index) => Box::new(open.items()[*index].clone()),
             _ => Box::new(()),
         };
-        Rc::new(CoursePlace { fragment, next, item, screen: Box::new(self) })
+        let is_graded = self.screen.is_for_students()
+            && self.screen.course().is_some_and(|open| open.mode() == Mode::Graded);
+        Rc::new(CoursePlace { fragment, next, is_graded, item, screen: Box::new(self) })
     }
 }
 

@@ -5,7 +5,7 @@ use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
 use crate::base::sort::sorted_by_key;
 use crate::browser::browser_storage::{local_storage, save_work};
-use faultline_lab::course::{Course, Item};
+use faultline_lab::course::{Course, Item, Mode};
 use gloo::events::{EventListener, EventListenerOptions};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -111,6 +111,10 @@ pub(super) struct Entry {
     pub(super) title: String,
     pub(super) summary: String,
     pub(super) items: Vec<StoredItem>,
+    #[serde(default, skip_serializing_if = "Mode::is_practice")]
+    pub(super) mode: Mode,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub(super) id_hint: String,
 }
 
 /// An item as it is stored.
@@ -133,8 +137,16 @@ impl Entry {
             title: course.title().to_owned(),
             summary: course.summary().to_owned(),
             items: course.items().iter().map(StoredItem::of).collect(),
+            mode: course.mode(),
+            id_hint: course.id_hint().to_owned(),
             ..Self::default()
         }
+    }
+
+    /// Its course, given the items that it names.
+    pub(super) fn to_course(&self, items: Vec<Item>) -> Result<Course, faultline_lab::Error> {
+        let course = Course::new(&self.title, &self.summary, items)?;
+        course.with_mode(self.mode).with_id_hint(&self.id_hint)
     }
 
     /// `None` if the text is damaged, or that of a later release.

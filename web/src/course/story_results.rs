@@ -5,7 +5,7 @@ use crate::base::lab::Session;
 use crate::opening::host_results;
 use crate::state::lab_handle::opened_runs;
 use crate::state::{progress, shown_run};
-use faultline_lab::course::StoryResult;
+use faultline_lab::course::{Item, StoryResult};
 use faultline_lab::swarm::SwarmSession;
 use faultline_wasm::result_message::changes;
 use std::cell::{Cell, RefCell};
@@ -58,10 +58,17 @@ fn has_changed(session: Opened, revision: u32) -> bool {
 
 fn note(result: Option<StoryResult>) {
     let Some(result) = result else { return };
-    let told = TOLD.replace(Some(result.clone())).filter(|told| told.key == result.key);
-    changes(told.as_ref(), &result).iter().for_each(host_results::tell);
-    // A story that is being written changes its key with its title, and no list shows them.
-    if !result.key.starts_with("own/") || course_place::open().is_some() {
+    let now = host_results::as_told(result.clone());
+    let told = TOLD.replace(Some(now.clone())).filter(|told| told.key == result.key);
+    changes(told.as_ref(), &now).iter().for_each(host_results::tell);
+    let is_graded_item = course_place::open().is_some_and(|place| {
+        place.is_graded
+            && place.item.downcast_ref::<Item>().is_some_and(|it| it.key() == result.key)
+    });
+    if is_graded_item {
+        progress::change(|progress| progress.note_graded(&result));
+    } else if !result.key.starts_with("own/") || course_place::open().is_some() {
+        // A story that is being written changes its key with its title, and no list shows them.
         progress::change(|progress| progress.note(&result));
     }
 }

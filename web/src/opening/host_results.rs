@@ -3,6 +3,7 @@
 use crate::actions::course_place;
 use crate::opening::frame::post;
 use crate::state::{progress, shown_run};
+use faultline_lab::course::StoryResult;
 use faultline_wasm::host_message::{MessageToHost, OutgoingMessage};
 use faultline_wasm::host_message_handler as handler;
 use faultline_wasm::result_message::{self, ResultMessage, ResultRequest};
@@ -22,6 +23,11 @@ pub(crate) fn tell(message: &ResultMessage) {
     }
 }
 
+/// What the host may learn of a result.
+pub(crate) fn as_told(result: StoryResult) -> StoryResult {
+    if course_place::is_graded() { result.without_key() } else { result }
+}
+
 /// Carries out a message of the host and answers it; `false` if it is not about results.
 pub(super) fn answer(message: &JsValue) -> bool {
     let kind = js_sys::Reflect::get(message, &"type".into()).ok().and_then(|it| it.as_string());
@@ -36,7 +42,8 @@ pub(super) fn answer(message: &JsValue) -> bool {
             handler::write(&OutgoingMessage::new(MessageToHost::Reply, id))
         }
         Ok((id, ResultRequest::GetResults)) => {
-            result_message::write(&ResultMessage::results(shown_run::result().as_ref()), id)
+            let result = shown_run::result().map(as_told);
+            result_message::write(&ResultMessage::results(result.as_ref()), id)
         }
         Ok(_) => return false,
         Err(refusal) => handler::write(&refusal),

@@ -193,7 +193,9 @@ fn question_class(step: &StepView) -> Option<&'static str> {
 
 fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> Html {
     let open = question.chosen.is_none() && story.state == StoryPhase::Asks;
-    let right = question.outcome.as_ref().map(|(right, _)| *right);
+    let is_graded = course_place::is_graded();
+    let outcome = question.outcome.as_ref().filter(|_| !is_graded);
+    let right = outcome.map(|(right, _)| *right);
     let answer = |(place, text): (usize, &String)| {
         let class = match (right, question.chosen) {
             (Some(right), _) if right == place => Some("right"),
@@ -210,7 +212,7 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
             </button>
         }
     };
-    let verdict = question.outcome.as_ref().map(|(right, because)| {
+    let verdict = outcome.map(|(right, because)| {
         let word =
             if question.chosen == Some(*right) { "page-story-right" } else { "page-story-wrong" };
         let answer = TextArgument::from(unmarked(&question.answers[*right]));
@@ -220,11 +222,15 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
             </p>
         }
     });
+    let remark = question.chosen.map_or("page-graded-first-counts", |_| "page-graded-recorded");
     html! {
         <div class="question" role="group" aria-label={unmarked(&question.text)}>
             <p class="question-text">{ marked(&question.text) }</p>
             <div class="answers">{ for question.answers.iter().enumerate().map(answer) }</div>
             { for verdict }
+            if is_graded {
+                <p class="verdict" role="status">{ words::plain(remark) }</p>
+            }
         </div>
     }
 }

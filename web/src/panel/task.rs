@@ -41,7 +41,9 @@ pub(super) fn view_task(
     };
     let left = task.interventions_left.filter(|_| !is_done);
     let left = left.map(|left| words::say("page-story-left", &[("count", left.into())]));
-    let hint = words::say("page-task-hint", &[("hint", task.hint.as_str().into())]);
+    let hint = if course_place::is_graded() { "" } else { task.hint.as_str() };
+    let (has_hint, hint) =
+        (!hint.is_empty(), words::say("page-task-hint", &[("hint", hint.into())]));
     // A frame has no header with *Share*, and no address that its reader could copy.
     // In a course the solution is homework, and a link would pass it on.
     let is_shared = is_done && !course_place::is_in_item();
@@ -60,7 +62,7 @@ pub(super) fn view_task(
             <p class="secondary-text" hidden={left.is_none()}>{ left.unwrap_or_default() }</p>
             <div class="verdict" role="status" hidden={verdict.is_empty()}>
                 <p><b>{ words::plain(verdict) }</b>{ " " }{ marked(&task.explanation) }</p>
-                <p hidden={task.hint.is_empty()}>{ marked(&hint) }</p>
+                <p hidden={!has_hint}>{ marked(&hint) }</p>
             </div>
             <button type="button" hidden={label.is_none()} {onclick}>
                 { label.unwrap_or_default() }

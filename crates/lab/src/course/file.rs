@@ -1,7 +1,8 @@
 //! A course as a file and as a link. Files are read as scenario files are, in TOML or JSON.
 
 use super::envelope::{self, Contents};
-use super::{Assignment, Course, FORMAT, Item, check_item_count, distinct};
+use super::problem_item::{PROBLEM_OPTIONS, WrittenProblem};
+use super::{Assignment, Course, FORMAT, Item, Mode, check_item_count, distinct};
 use crate::base::error::quoted;
 use crate::base::read_json::parse;
 use crate::base::typography::find_name;
@@ -12,9 +13,20 @@ use crate::{Error, ScenarioFile, decode_text, nearest_first};
 use serde_json::{Map, Value};
 
 const RECORD_PREFIX: &str = "k1=";
-const COURSE_KEYS: [&str; 4] = ["format", "title", "summary", "items"];
-const ITEM_KEYS: [&str; 8] =
-    ["story", "concept", "exercise", "goal", "link", "scenario", "assignment", "note"];
+const COURSE_KEYS: [&str; 6] = ["format", "title", "summary", "items", "mode", "id_hint"];
+const ITEM_KEYS: [&str; 11] = [
+    "story",
+    "concept",
+    "exercise",
+    "goal",
+    "link",
+    "scenario",
+    "assignment",
+    "note",
+    "problem",
+    "version",
+    "seed",
+];
 
 /// The courses that come with the program, by their ids in links.
 const READY: [(&str, &str); 1] =
@@ -80,6 +92,8 @@ struct WrittenCourse {
     title: String,
     summary: String,
     items: Vec<WrittenItem>,
+    mode: Mode,
+    id_hint: String,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -92,6 +106,7 @@ struct WrittenItem {
 enum Source {
     Named(Item),
     Link(String),
+    Problem(WrittenProblem),
     Scenario(ScenarioFile),
     Assignment(Value),
 }
@@ -142,11 +157,17 @@ impl CourseFile {
         self.item
     }
 
+    /// Whether it is a teacher's own file, rather than a link such as students get.
+    #[must_use]
+    pub fn is_source_file(&self) -> bool {
+        self.file.is_some()
+    }
+
     /// The protocols that have to be loaded before [`Self::course`] is called.
     #[must_use]
     pub fn missing_protocols(&self) -> Vec<&'static str> {
         let needed = |item: &WrittenItem| match &item.source {
-            Source::Named(_) => None,
+            Source::Named(_) | Source::Problem(_) => None,
             Source::Link(text) => library::missing_protocol(text),
             Source::Scenario(file) => file.missing_protocol(),
             Source::Assignment(_) => library::if_missing(code::PROTOCOL, None),
@@ -159,10 +180,12 @@ impl CourseFile {
     /// # Errors
     /// What is wrong, with its line and its item.
     pub fn course(&self) -> Result<Course, Error> {
-        let WrittenCourse { title, summary, items } = &self.written;
+        let WrittenCourse { title, summary, items, mode, id_hint } = &self.written;
+        let with_options = |course: Course| course.with_mode(*mode).with_id_hint(id_hint);
         let item = |(place, WrittenItem { source, note }): (usize, &WrittenItem)| {
             let item = match source {
                 Source::Named(item) => Ok(item.clone()),
+                Source::Problem(problem) => Ok(problem.item()),
                 Source::Link(text) => Item::from_link(text).map_err(|error| error.within("link")),
                 Source::Scenario(file) => {
                     file.scenario().and_then(Item::own).map_err(|error| error.within("scenario"))
@@ -177,9 +200,11 @@ impl CourseFile {
         match &self.file {
             Some(file) => items
                 .and_then(|items| Course::new(title, summary, items))
+                .and_then(with_options)
                 .map_err(|error| file.with_position(error)),
             None => items
                 .and_then(|items| Course::of_any_length(title, summary, items))
+                .and_then(with_options)
                 .map_err(|error| error.within("the link")),
         }
     }
@@ -224,8 +249,16 @@ fn read_course(value: &Value) -> Result<WrittenCourse, Error> {
     let items = items.ok_or_else(|| Error::new("a course needs a list of them").within("items"))?;
     check_item_count(items.len()).map_err(|error| error.within("items"))?;
     let item = |(place, item)| read_item(item).map_err(|it| it.within(place).within("items"));
-    let items = items.iter().enumerate().map(item).collect::<Result<_, _>>()?;
-    Ok(WrittenCourse { title: text(&course, "title")?, summary: text(&course, "summary")?, items })
+    let mut items: Vec<WrittenItem> =
+        items.iter().enumerate().map(item).collect::<Result<_, _>>()?;
+    let problems = items.iter_mut().filter_map(|item| match &mut item.source {
+        Source::Problem(problem) => Some(problem),
+        _ => None,
+    });
+    WrittenProblem::assign_seeds(problems.collect());
+    let (title, summary) = (text(&course, "title")?, text(&course, "summary")?);
+    let mode = Mode::named(&text(&course, "mode")?).map_err(|error| error.within("mode"))?;
+    Ok(WrittenCourse { title, summary, items, mode, id_hint: text(&course, "id_hint")? })
 }
 
 fn read_item(value: &Value) -> Result<WrittenItem, Error> {
@@ -234,12 +267,17 @@ fn read_item(value: &Value) -> Result<WrittenItem, Error> {
         return Ok(WrittenItem { source: read_source(key, value)?, note: String::new() });
     }
     let item = table(value, &ITEM_KEYS)?;
-    let mut sources = item.iter().filter(|(key, _)| *key != "note");
+    let is_option = |key: &str| key == "note" || PROBLEM_OPTIONS.contains(&key);
+    let mut sources = item.iter().filter(|(key, _)| !is_option(key));
     let (Some((key, value)), None) = (sources.next(), sources.next()) else {
-        let keys = "story, concept, exercise, assignment, goal, link and scenario";
+        let keys = "story, concept, problem, exercise, assignment, goal, link and scenario";
         return Err(Error::new(format!("an item has exactly one of {keys}")));
     };
-    let source = read_source(key, value).map_err(|error| error.within(key.as_str()))?;
+    let source = match PROBLEM_OPTIONS.iter().find(|option| item.contains_key(**option)) {
+        _ if key == "problem" => Source::Problem(WrittenProblem::read(&text(&item, key)?, &item)?),
+        Some(option) => return Err(Error::new("only a problem has this key").within(*option)),
+        None => read_source(key, value).map_err(|error| error.within(key.as_str()))?,
+    };
     Ok(WrittenItem { source, note: text(&item, "note")? })
 }
 
@@ -285,11 +323,14 @@ impl Course {
                 Some(own) => ("scenario", parse(&own.to_json()).expect("it was just written")),
                 None => source_of(item),
             };
-            object([(key, value), ("note", item.note().into())])
+            let [version, seed] = item.problem_options();
+            object([(key, value), version, seed, ("note", item.note().into())])
         };
         let items = ("items", self.items.iter().map(item).collect());
         let (title, summary) = (("title", self.title().into()), ("summary", self.summary().into()));
-        object([("format", FORMAT.into()), title, summary, items]).to_string()
+        let (mode, hint) =
+            (("mode", self.mode.written().into()), ("id_hint", self.id_hint().into()));
+        object([("format", FORMAT.into()), title, summary, mode, hint, items]).to_string()
     }
 
     /// The course as a file that is easy to edit. Own stories stand in it as links. It has no
@@ -310,6 +351,8 @@ impl Course {
         let mut toml = line("format", FORMAT.into());
         toml += &line("title", self.title().into());
         toml += &line("summary", self.summary().into());
+        toml += &line("mode", self.mode.written().into());
+        toml += &line("id_hint", self.id_hint().into());
         for item in &self.items {
             if let Some(assignment) = item.assignment() {
                 let note = line("note", item.note().into());
@@ -317,8 +360,9 @@ impl Course {
                 continue;
             }
             let (key, value) = source_of(item);
-            toml +=
-                &["\n[[items]]\n", &line(key, value), &line("note", item.note().into())].concat();
+            toml.extend(["\n[[items]]\n", &line(key, value)]);
+            toml.extend(item.problem_options().map(|(key, value)| line(key, value)));
+            toml += &line("note", item.note().into());
         }
         toml
     }
@@ -330,6 +374,9 @@ fn source_of(item: &Item) -> (&'static str, Value) {
     }
     if let Some(exercise) = item.exercise() {
         return ("exercise", exercise.name().into());
+    }
+    if let Some(kind) = item.problem_kind() {
+        return ("problem", kind.id.into());
     }
     if let Some(name) = item.goal_name() {
         return ("goal", name.into());

@@ -4,7 +4,7 @@ use super::answer_key::AnswerKey;
 use super::assignment::ProgramGrade;
 use super::marking::Marking;
 use super::record::Record;
-use super::{Course, Item, Receipt};
+use super::{Course, Item, ProblemGrade, Receipt, StudentId};
 use crate::export_text::plain_line;
 use serde::Serialize;
 
@@ -36,6 +36,17 @@ pub struct Grade {
     pub items: Vec<ItemGrade>,
     /// What the lecturer should know, in sentences.
     pub notes: Vec<String>,
+    /// The id for which the receipt was made, if the course has problems.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub id: Option<StudentId>,
+    /// Who handed it in, according to the roster or the platform's name for the file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub student: Option<String>,
+    /// Whether it may be another student's work. The notes say why.
+    #[serde(rename = "flagged", skip_serializing_if = "std::ops::Not::not")]
+    pub is_flagged: bool,
+    #[serde(skip)]
+    pub(super) place_in_roster: Option<usize>,
     /// The solutions that hold, to find them in other receipts.
     #[serde(skip)]
     pub(super) solved: Vec<SolvedTask>,
@@ -61,6 +72,9 @@ pub struct ItemGrade {
     pub answers: Vec<Option<bool>>,
     /// For each task whether the replay solves it; `None` if it has no solution that matches.
     pub tasks: Vec<Option<bool>>,
+    /// The student's variant and answer, if the item is a problem that was answered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub problem: Option<ProblemGrade>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -88,12 +102,19 @@ impl Grade {
             unmatched: 0,
             items: Vec::new(),
             notes: Vec::new(),
+            id: receipt.student.clone().filter(|_| course.has_problems()),
+            student: None,
+            is_flagged: false,
+            place_in_roster: None,
             solved: Vec::new(),
         };
         let (untouched, mut events_left) = (Record::default(), RECEIPT_EVENTS_MAX);
         for (item, key) in course.items().iter().zip(keys) {
             let record = receipt.results.get(item.key()).unwrap_or(&untouched);
-            grade.add_item(item, key.as_ref(), record, &mut events_left);
+            match item.problem {
+                Some(_) => grade.add_problem(item, record),
+                None => grade.add_item(item, key.as_ref(), record, &mut events_left),
+            }
         }
         let is_explanation = grade.failed + grade.unmatched > 0;
         if let Some(release) = receipt.other_release().filter(|_| is_explanation) {
@@ -102,6 +123,11 @@ impl Grade {
         // The reason why a solution fails may quote it.
         grade.notes.iter_mut().for_each(|note| *note = plain_line(note));
         grade
+    }
+
+    pub(super) fn flag(&mut self, note: &str) {
+        self.is_flagged = true;
+        self.notes.push(plain_line(note));
     }
 
     fn add_item(
@@ -132,6 +158,15 @@ impl Grade {
         self.score += score;
         self.done += usize::from(is_done);
         let (key, max) = (item.key().to_owned(), item.points());
-        self.items.push(ItemGrade { key, score, max, is_done, program, answers, tasks });
+        self.items.push(ItemGrade {
+            key,
+            score,
+            max,
+            is_done,
+            program,
+            answers,
+            tasks,
+            problem: None,
+        });
     }
 }

@@ -1,7 +1,8 @@
 //! The grades of all receipts of a course, what the receipts have in common, and their table.
 
 use super::answer_key::{AnswerKey, Budget};
-use super::{Course, Grade, Receipt, outline};
+use super::students::check_owners;
+use super::{Course, Grade, Receipt, Roster, StudentId, outline};
 use crate::Error;
 use crate::base::error::quoted;
 use crate::export_text::csv_cell;
@@ -19,6 +20,7 @@ pub struct Gradebook {
     keys: Vec<Option<AnswerKey>>,
     grades: Vec<Grade>,
     refused: Vec<RefusedFile>,
+    roster: Option<Roster>,
 }
 
 /// A file that could not be graded.
@@ -61,7 +63,23 @@ impl Gradebook {
         let mut budget = Budget::default();
         let keys = course.items().iter().map(|item| AnswerKey::of(item, &mut budget));
         let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Self { course, keys, grades: Vec::new(), refused: Vec::new() })
+        Ok(Self { course, keys, grades: Vec::new(), refused: Vec::new(), roster: None })
+    }
+
+    /// Checks the ids of all receipts against a roster, including those that are graded already.
+    pub fn set_roster(&mut self, roster: Option<Roster>) {
+        self.roster = roster;
+    }
+
+    /// The roster, if there is one.
+    #[must_use]
+    pub fn roster(&self) -> Option<&Roster> {
+        self.roster.as_ref()
+    }
+
+    /// Whether the grades say who handed in each receipt.
+    fn names_students(&self) -> bool {
+        self.course.has_problems() || self.roster.is_some()
     }
 
     /// The course.
@@ -130,7 +148,12 @@ impl Gradebook {
     #[must_use]
     pub fn grades(&self) -> Vec<Grade> {
         let mut sorted = self.grades.clone();
-        sorted.sort_by_cached_key(|grade| (grade.name.to_lowercase(), grade.file.clone()));
+        if self.names_students() {
+            check_owners(&mut sorted, self.roster());
+        }
+        sorted.sort_by_cached_key(|grade| {
+            (grade.student.as_ref().unwrap_or(&grade.name).to_lowercase(), grade.file.clone())
+        });
         let mut sharing: BTreeMap<Shared, Vec<&Grade>> = BTreeMap::new();
         for grade in &sorted {
             Shared::all(grade).for_each(|shared| sharing.entry(shared).or_default().push(grade));
@@ -146,7 +169,8 @@ impl Gradebook {
     /// A row for each receipt, after one with the names of the columns (RFC 4180).
     #[must_use]
     pub fn to_csv(&self) -> String {
-        let mut csv = "name,score,max,done,items,failed,unmatched".to_owned();
+        let mut csv = if self.names_students() { "student,id,flagged," } else { "" }.to_owned();
+        csv += "name,score,max,done,items,failed,unmatched";
         let graded = || self.course.items().iter().enumerate().filter(|(_, it)| it.points() > 0);
         for (place, item) in graded() {
             csv.extend([",", &csv_cell(&format!("{} {}", place + 1, item.title()))]);
@@ -155,6 +179,11 @@ impl Gradebook {
         for grade in self.grades() {
             let Grade { score, max, done, failed, unmatched, .. } = grade;
             let counts = [score, max, done, grade.items.len(), failed, unmatched];
+            if self.names_students() {
+                let student = csv_cell(grade.student.as_ref().unwrap_or(&grade.name));
+                let id = csv_cell(grade.id.as_ref().map_or("", StudentId::as_str));
+                csv += &format!("{student},{id},{},", u8::from(grade.is_flagged));
+            }
             csv += &csv_cell(&grade.name);
             for number in counts.into_iter().chain(graded().map(|it| grade.items[it.0].score)) {
                 csv += &format!(",{number}");
@@ -205,11 +234,17 @@ impl Shared {
                 format!("Item {} is solved at the same microsecond as by", item + 1),
             ),
         };
-        let more = named.len().checked_sub(NAMED_MAX).filter(|more| *more > 0);
-        let more = more.map(|more| format!(" and {more} more")).unwrap_or_default();
-        let first = named[..named.len().min(NAMED_MAX)].join("; ");
-        (!named.is_empty()).then(|| format!("{start} {first}{more}."))
+        first_few(named.into_iter()).map(|named| format!("{start} {named}."))
     }
+}
+
+/// The first names, and how many more there are; `None` if there is none.
+pub(super) fn first_few<'a>(mut names: impl Iterator<Item = &'a str>) -> Option<String> {
+    let first: Vec<&str> = names.by_ref().take(NAMED_MAX).collect();
+    (!first.is_empty()).then(|| match names.count() {
+        0 => first.join("; "),
+        more => format!("{} and {more} more", first.join("; ")),
+    })
 }
 
 fn other_names<'a>(others: impl Iterator<Item = &'a &'a Grade>, own: &Grade) -> Vec<&'a str> {

@@ -4,6 +4,7 @@
 use super::assignment::{Assignment, LINK_PREFIX};
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
 use super::outline::Outline;
+use super::problem_item::ProblemItem;
 use super::recognition;
 use crate::base::error::quoted;
 use crate::base::read_json::parse;
@@ -32,6 +33,7 @@ pub struct Item {
     own: Option<Box<Scenario>>,
     /// The link that has made `own` of a scenario of the library. A course keeps it as it is.
     short_link: Option<String>,
+    pub(super) problem: Option<ProblemItem>,
 }
 
 /// What an item is.
@@ -50,6 +52,8 @@ pub enum ItemKind {
     Goal,
     /// A teacher's own programming assignment.
     Assignment,
+    /// A problem of which each student gets a different variant.
+    Problem,
 }
 
 /// The [key](Item::key) of a goal.
@@ -217,6 +221,9 @@ impl Item {
 
     /// The item of a link that can be read without a protocol.
     pub(super) fn named_by_link(text: &str) -> Option<Result<Self, Error>> {
+        if let Some(problem) = Self::problem_by_key(text) {
+            return Some(problem);
+        }
         let fragment = match link::clean(text) {
             Ok(fragment) if fragment.is_empty() => Err(Error::new("the link is empty")),
             other => other,
@@ -242,8 +249,8 @@ impl Item {
 
     pub(super) fn new(kind: ItemKind, key: String, title: &str) -> Self {
         let (title, note) = (title.to_owned(), String::new());
-        let (outline, assignment, own, short_link) = Default::default();
-        Self { kind, key, title, note, outline, assignment, own, short_link }
+        let (outline, assignment, own, short_link, problem) = Default::default();
+        Self { kind, key, title, note, outline, assignment, own, short_link, problem }
     }
 
     /// The same item with a remark of the lecturer.
@@ -309,6 +316,7 @@ impl Item {
         }
         let named =
             self.goal_name().unwrap_or(&self.key).split_once('/').map(|(protocol, _)| protocol);
+        let named = self.problem_kind().map(|kind| kind.protocol).or(named);
         let protocol = self.own.as_ref().map(|own| own.protocol.as_str()).or(named)?;
         protocol_catalogue::entry(protocol).map(|entry| entry.id)
     }
@@ -316,7 +324,7 @@ impl Item {
     /// How many questions it has.
     #[must_use]
     pub fn questions(&self) -> usize {
-        self.outline.questions.len()
+        self.outline.questions.len() + usize::from(self.problem.is_some())
     }
 
     /// How many tasks it has.
@@ -333,7 +341,7 @@ impl Item {
         self.assignment().map_or_else(|| self.questions() + self.tasks(), Assignment::points)
     }
 
-    /// The link that opens it outside any course, without the `#`.
+    /// The link that opens it outside any course, without the `#`. A problem has only its key.
     #[must_use]
     pub fn fragment(&self) -> String {
         if let Some(assignment) = self.assignment() {
@@ -343,6 +351,7 @@ impl Item {
         match (&self.own, self.kind) {
             (Some(own), _) => link::encode(own),
             (None, ItemKind::Concept) => format!("c={id}"),
+            (None, ItemKind::Problem) => self.key.clone(),
             (None, ItemKind::Goal) => link::library_link(self.protocol().unwrap_or(""), SCENE),
             (None, _) => link::library_link(protocol, id),
         }
@@ -360,7 +369,7 @@ impl Item {
         }
     }
 
-    /// Its scenario; `None` for a concept.
+    /// Its scenario; `None` for a concept or a problem.
     ///
     /// # Errors
     /// If its protocol is not loaded.
@@ -369,6 +378,7 @@ impl Item {
             ItemKind::Assignment => Ok(self.assignment().map(Assignment::scenario)),
             ItemKind::Story | ItemKind::Exercise => library::find(&self.key).map(Some),
             ItemKind::Goal => library::scenario(self.protocol().unwrap_or(""), SCENE).map(Some),
+            ItemKind::Problem => Ok(None),
             ItemKind::Concept | ItemKind::Own => Ok(self.own.as_deref().cloned()),
         }
     }

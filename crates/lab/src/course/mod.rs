@@ -1,5 +1,5 @@
-//! Courses: stories, concept pages, exercises and goals in a lecturer's order, what a student has
-//! done in them, and the grading of that. `docs/courses.md` describes the formats.
+//! Courses: stories, concept pages, problems, exercises and goals in a lecturer's order, what a
+//! student has done in them, and the grading of that. `docs/courses.md` describes the formats.
 //!
 //! ```text
 //! Session ──► StoryResult ──► Progress ──► Receipt ──► Gradebook ──► Grade
@@ -19,7 +19,10 @@ mod identity;
 mod item;
 mod mail;
 mod marking;
+mod mode;
 mod outline;
+mod problem_answers;
+mod problem_item;
 mod progress;
 mod reached_goal;
 mod receipt;
@@ -27,6 +30,7 @@ mod recognition;
 mod record;
 mod scorm;
 mod story_result;
+mod students;
 
 #[cfg(test)]
 mod library_tests;
@@ -40,11 +44,14 @@ pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
 pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
 pub use item::{Item, ItemKind};
+pub use mode::Mode;
+pub use problem_answers::ProblemGrade;
 pub use progress::{COMPACT_CHARS_MAX, ItemStanding, Progress, Standing};
 pub use receipt::{NAME_CHARS_MAX, Receipt};
 pub use record::SOLUTION_INPUTS_MAX;
 pub use scorm::scorm_package;
 pub use story_result::{QuestionResult, StoryResult, TaskResult};
+pub use students::{Roster, STUDENT_ID_CHARS_MAX, StudentId};
 
 use crate::Error;
 use crate::base::sort::sorted_by_key;
@@ -74,6 +81,8 @@ pub struct Course {
     title: String,
     summary: String,
     items: Vec<Item>,
+    mode: Mode,
+    id_hint: String,
 }
 
 impl Course {
@@ -95,7 +104,7 @@ impl Course {
     }
 
     /// A course that came in a link stays readable if a later release compresses it less well.
-    fn of_any_length(title: &str, summary: &str, items: Vec<Item>) -> Result<Self, Error> {
+    fn of_any_length(title: &str, summary: &str, mut items: Vec<Item>) -> Result<Self, Error> {
         let title = plain_line(title).trim().to_owned();
         if title.is_empty() {
             return Err(Error::new("a course needs one").within("title"));
@@ -104,7 +113,42 @@ impl Course {
         check_length(summary, TEXT_CHARS_MAX).map_err(|error| error.within("summary"))?;
         check_items(&items).map_err(|error| error.within("items"))?;
         let id = identity::of_course(&in_order_of_keys(&items));
-        Ok(Self { id, title, summary: summary.trim().to_owned(), items })
+        items.iter_mut().for_each(|item| item.join_course(&id));
+        let (mode, id_hint) = Default::default();
+        Ok(Self { id, title, summary: summary.trim().to_owned(), items, mode, id_hint })
+    }
+
+    /// The same course in another mode. It keeps its [id](Self::id).
+    #[must_use]
+    pub fn with_mode(self, mode: Mode) -> Self {
+        Self { mode, ..self }
+    }
+
+    /// What it tells students about their answers.
+    #[must_use]
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    /// The same course with a sentence that tells students which id to enter.
+    ///
+    /// # Errors
+    /// If the sentence is longer than a title may be.
+    pub fn with_id_hint(self, hint: &str) -> Result<Self, Error> {
+        check_length(hint, TITLE_CHARS_MAX).map_err(|error| error.within("id_hint"))?;
+        Ok(Self { id_hint: plain_line(hint).trim().to_owned(), ..self })
+    }
+
+    /// Which id students should enter. It may be empty.
+    #[must_use]
+    pub fn id_hint(&self) -> &str {
+        &self.id_hint
+    }
+
+    /// Whether it has problems, for which each student needs an id.
+    #[must_use]
+    pub fn has_problems(&self) -> bool {
+        self.items.iter().any(|item| item.kind() == ItemKind::Problem)
     }
 
     /// Sixteen hexadecimal digits that stand for its items. Their order, their notes, the title
@@ -187,6 +231,7 @@ fn check_items(items: &[Item]) -> Result<(), Error> {
             let same = match item.kind() {
                 ItemKind::Assignment => "it has the same title and the same visible runs as",
                 ItemKind::Own => "it has the same title and the same run as",
+                ItemKind::Problem => "it has the same kind and the same seed as",
                 ItemKind::Story | ItemKind::Concept | ItemKind::Exercise | ItemKind::Goal => {
                     "it is the same as"
                 }

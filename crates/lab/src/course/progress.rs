@@ -5,7 +5,7 @@ use super::envelope::{self, Contents, JSON_BYTES_MAX};
 use super::item::goal_key;
 use super::reached_goal::ReachedGoal;
 use super::record::{Origin, Record, StoredProgram, StoredSolution};
-use super::{Course, Item, StoryResult};
+use super::{Course, Item, StoryResult, StudentId};
 use crate::base::read_json::read;
 use crate::code::Exercise;
 use crate::{Error, Session};
@@ -23,6 +23,12 @@ pub(super) const INTERVENTION_BYTES: usize = 60;
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress {
     pub(super) results: BTreeMap<String, Record>,
+    /// The id that the student has entered, for each course with problems.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) students: BTreeMap<String, StudentId>,
+    /// The id that a learning platform has given. It holds for every course.
+    #[serde(skip)]
+    pub(super) platform_student: Option<StudentId>,
 }
 
 /// How a course stands.
@@ -107,13 +113,20 @@ impl Progress {
     /// Whether nothing was done.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.results.is_empty()
+        self.results.is_empty() && self.students.is_empty()
     }
 
     /// Adds what was done in a story, and returns whether that was new. First answers stay, and a
     /// solved task stays solved.
     pub fn note(&mut self, result: &StoryResult) -> bool {
         let record = Record::of(result);
+        record != Record::default() && self.add(&result.key, &record, Origin::Reader)
+    }
+
+    /// The same in graded homework, whose first answers no course [forgets](Self::forget).
+    pub fn note_graded(&mut self, result: &StoryResult) -> bool {
+        let mut record = Record::of(result);
+        record.graded = !record.answers.is_empty();
         record != Record::default() && self.add(&result.key, &record, Origin::Reader)
     }
 
@@ -155,6 +168,9 @@ impl Progress {
         for (key, record) in &other.results {
             merged.add(key, record, Origin::Elsewhere);
         }
+        for (course, id) in &other.students {
+            merged.students.entry(course.clone()).or_insert_with(|| id.clone());
+        }
         // Only forged files are so large, and the sum of two could not be read again.
         let is_new = merged != *self && merged.within_limit().to_json().len() <= RESULTS_BYTES_MAX;
         if is_new {
@@ -163,16 +179,30 @@ impl Progress {
         is_new
     }
 
-    fn add(&mut self, key: &str, other: &Record, origin: Origin) -> bool {
+    pub(super) fn add(&mut self, key: &str, other: &Record, origin: Origin) -> bool {
         let own = self.results.entry(key.to_owned()).or_default();
         let before = own.clone();
         own.add(other, origin);
         *own != before
     }
 
-    /// Removes what was done in the items of a course.
+    /// Removes what was done in the items of a course, except first answers in graded homework.
     pub fn forget(&mut self, course: &Course) {
-        self.results.retain(|key, _| course.position(key).is_none());
+        let is_practice = course.mode().is_practice();
+        let own_variant = self.variant_key(course.id());
+        for item in course.items() {
+            let Some(Record { mut answers, mut variants, graded, .. }) =
+                self.results.remove(item.key())
+            else {
+                continue;
+            };
+            answers.retain(|_, _| graded || !is_practice);
+            variants.retain(|key, _| Some(key) != own_variant.as_ref() || !is_practice);
+            let kept = Record { answers, variants, graded, ..Record::default() };
+            if kept != Record::default() {
+                self.results.insert(item.key().to_owned(), kept);
+            }
+        }
     }
 
     /// How an item stands.
@@ -180,6 +210,9 @@ impl Progress {
     pub fn standing(&self, item: &Item) -> ItemStanding {
         if let Some(assignment) = item.assignment() {
             return self.assignment_standing(assignment);
+        }
+        if item.problem.is_some() {
+            return self.problem_standing(item);
         }
         let (questions, tasks) = (item.questions(), item.tasks());
         let Some(record) = self.results.get(item.key()) else {
@@ -243,7 +276,13 @@ impl Progress {
     /// If the text has none of them, or is damaged.
     pub fn from_text(text: &str) -> Result<Self, Error> {
         let opened = envelope::open(text)?;
-        read(&opened.ok_or_else(|| Error::new("it has neither saved progress nor a receipt"))?.json)
+        let json =
+            opened.ok_or_else(|| Error::new("it has neither saved progress nor a receipt"))?.json;
+        let mut progress: Self = read(&json)?;
+        if let Some((course, id)) = json["course"].as_str().zip(json["student"].as_str()) {
+            progress.students.insert(course.to_owned(), StudentId::new(id)?);
+        }
+        Ok(progress)
     }
 
     /// The same for a file.
@@ -266,6 +305,7 @@ impl Progress {
     pub(super) fn within(&self, course: &Course) -> Self {
         let mut part = self.clone();
         part.results.retain(|key, _| course.position(key).is_some());
+        part.students.retain(|id, _| id == course.id());
         part
     }
 
@@ -331,6 +371,7 @@ impl Course {
         if whole.len() <= COMPACT_CHARS_MAX {
             return whole;
         }
+        part = part.without_other_variants(self);
         for item in &self.items {
             part.results
                 .get_mut(item.key())

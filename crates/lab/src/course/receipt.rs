@@ -3,7 +3,7 @@
 
 use super::envelope::{self, Contents, Opened};
 use super::record::Record;
-use super::{Course, Progress, TITLE_CHARS_MAX};
+use super::{Course, Progress, StudentId, TITLE_CHARS_MAX};
 use crate::Error;
 use crate::base::read_json::read;
 use crate::base::typography::is_invisible;
@@ -24,6 +24,9 @@ pub struct Receipt {
     #[serde(default)]
     title: String,
     name: String,
+    /// The id from which the variants of its problems were drawn.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) student: Option<StudentId>,
     #[serde(default)]
     release: String,
     pub(super) results: BTreeMap<String, Record>,
@@ -42,8 +45,9 @@ impl Receipt {
             course: course.id().to_owned(),
             title: course.title().to_owned(),
             name: checked_name(name)?,
+            student: progress.student(course).filter(|_| course.has_problems()).cloned(),
             release: RELEASE.to_owned(),
-            results: progress.within(course).within_limit().results,
+            results: progress.within(course).without_other_variants(course).within_limit().results,
         })
     }
 
@@ -92,14 +96,16 @@ impl Receipt {
         &self.title
     }
 
-    /// The receipt as a text to save or to paste. Its first two lines are for people alone.
+    /// The receipt as a text to save or to paste. Its first lines are for people alone.
     #[must_use]
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).expect("a receipt can be written as JSON");
         // Neither a tag nor an envelope may seem to begin in them.
         let shown = |text: &str| text.replace('<', "‹").replace("BEGIN", "Begin");
         let (title, name) = (shown(&self.title), shown(&self.name));
-        format!("Course: {title}\nName: {name}\n\n{}\n", Contents::Receipt.seal(&json, "\n"))
+        let id = self.student.as_ref().map(|id| format!("Id: {}\n", shown(id.as_str())));
+        let id = id.unwrap_or_default();
+        format!("Course: {title}\nName: {name}\n{id}\n{}\n", Contents::Receipt.seal(&json, "\n"))
     }
 
     /// A name for its file.

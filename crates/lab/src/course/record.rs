@@ -1,6 +1,7 @@
 //! What is stored of one item, in the browser and in receipts, and how two such records merge.
 
 use super::outline::Outline;
+use super::problem_answers::ProblemAnswer;
 use super::reached_goal::ReachedGoal;
 use super::{Solution, StoryResult};
 use crate::base::read_json::read;
@@ -29,6 +30,12 @@ pub(super) struct Record {
     pub(super) program: Option<StoredProgram>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) goal: Option<ReachedGoal>,
+    /// The first answers to a problem, by a digest of the course and the student's id.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) variants: BTreeMap<String, ProblemAnswer>,
+    /// Whether its answers were given in graded homework. No other course forgets them then.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) graded: bool,
 }
 
 /// The program that has passed the check of an exercise, or the best one for an assignment.
@@ -166,6 +173,10 @@ impl Record {
     pub(super) fn add(&mut self, other: &Self, origin: Origin) {
         let is_of_reader = origin == Origin::Reader;
         self.ended |= other.ended;
+        self.graded |= other.graded;
+        for (variant, answer) in &other.variants {
+            self.variants.entry(variant.clone()).or_insert_with(|| answer.clone());
+        }
         for (id, other) in &other.answers {
             let own = self.answers.entry(id.clone()).or_insert(*other);
             let is_newer = is_of_reader || other.version > own.version;

@@ -73,6 +73,13 @@ impl StoryResult {
         }
     }
 
+    /// The same result without the right answers, for graded homework.
+    #[must_use]
+    pub fn without_key(mut self) -> Self {
+        self.questions.iter_mut().for_each(|question| question.right = None);
+        self
+    }
+
     fn new(
         scenario: &Scenario,
         reading: Reading<'_>,

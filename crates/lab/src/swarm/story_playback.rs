@@ -174,7 +174,9 @@ impl SwarmSession {
         self.has_story() && self.left_story_at().is_none()
     }
 
-    fn waits_for_answer(&self) -> bool {
+    /// Whether the swarm waits for an answer to a question of its story.
+    #[must_use]
+    pub fn waits_for_answer(&self) -> bool {
         self.question_slice() == Some(self.cursor)
     }
 

@@ -73,6 +73,8 @@ fn main() -> io::Result<()> {
     let inside = Receipt::from_bytes(receipt.as_bytes()).expect("it is sound");
     let inside = serde_json::to_string(&inside).expect("a receipt is JSON");
     write(&folder.join("receipt"), [receipt.to_owned(), inside].iter())?;
+    let rosters = ["ann_11_9001_a.txt\nname;id\nAnn;701", "Ann_11_assignsubmission_file_\nid\n701"];
+    write(&folder.join("roster"), rosters.map(str::to_owned).iter())?;
     let queries = ["?embed=1&controls=play&theme=dark&panels=events,captions&speed=1%2F50&t=700"];
     write(&folder.join("query"), queries.map(str::to_owned).iter())?;
     let arguments = "--seed\n7\n--until=1.5s\n--seeds\n1..=9\n--set\nservers=3\n--set=batch=on\n";

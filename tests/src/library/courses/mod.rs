@@ -3,8 +3,10 @@
 mod editions;
 mod files;
 mod grading;
+mod homework;
 mod mail;
 mod progress;
+mod rosters;
 mod stored;
 
 use super::receipts::read_to_the_end;

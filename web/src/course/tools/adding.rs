@@ -1,4 +1,4 @@
-//! Finds the stories, the pages of concepts, the exercises and the goals that a course can have.
+//! Finds the stories, concepts, problems, exercises and goals that a course can have.
 
 use crate::base::lab::{library, protocol_title};
 use crate::base::words;
@@ -9,6 +9,7 @@ use faultline_concepts::search::{Query, Searchable};
 use faultline_lab::code::Exercise;
 use faultline_lab::course::Item;
 use faultline_lab::is_listed;
+use faultline_lab::problem::kinds;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -56,7 +57,12 @@ fn candidates() -> (Vec<Candidate>, Vec<Searchable>) {
         let words = Searchable::new(&item_details(&item), &title, "", "");
         (Candidate { item, title, summary }, words)
     });
-    concepts.chain(stories).chain(exercises).chain(goals).unzip()
+    let problems = kinds().map(|kind| {
+        let (item, title, summary) = (Item::problem(kind, 0), kind.title(), kind.summary());
+        let words = Searchable::new(&item_details(&item), &title, &summary, "");
+        (Candidate { item, title, summary }, words)
+    });
+    concepts.chain(stories).chain(exercises).chain(goals).chain(problems).unzip()
 }
 
 /// A text field and what matches its text. Enter adds the first that the course lacks.
@@ -68,6 +74,8 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
     use_effect_with((), |()| spawn_local(async move { loaded.set(story_summaries::load().await) }));
     let listed = use_memo(*has_summaries, |_| candidates());
     let (candidates, all) = &*listed;
+    // With a new seed, a problem differs from those of its kind in this course and in any other.
+    let add = add.reform(|item: Item| item.with_seed(1 + (js_sys::Math::random() * 1e6) as u32));
     let is_asked = !query.trim().is_empty();
     let found = if is_asked { Query::new(&query, all).rank(all) } else { Vec::new() };
     let shown = || found.iter().take(RESULTS_MAX).map(|place| &candidates[*place]);
@@ -85,6 +93,11 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
         let item = item.clone();
         view_choice(title, &details, is_in(candidate), add.reform(move |()| item.clone()))
     };
+    let problems = candidates.iter().filter(|it| it.item.problem_kind().is_some());
+    let problem_row = |Candidate { item, title, summary }: &Candidate| {
+        let item = item.clone();
+        view_choice(title, summary, false, add.reform(move |()| item.clone()))
+    };
     let set_query = query.setter();
     let content = html! {
         <>
@@ -99,6 +112,11 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
                 { words::plain("page-course-nothing-found") }
             </p>
             { words::and_more(found.len().saturating_sub(RESULTS_MAX)) }
+            <details class="course-problem-kinds">
+                <summary>{ words::plain("page-course-problem-kinds") }</summary>
+                <p class="secondary-text">{ words::plain("page-course-problem-about") }</p>
+                <ul class="course-choices">{ for problems.map(problem_row) }</ul>
+            </details>
         </>
     };
     card("page-course-add", content)

@@ -12,7 +12,7 @@ use crate::browser::persistence::UnlessPersistent;
 use crate::course::parts::{item_details, item_title, request, typed};
 use crate::course::screen::{Screen, Visit};
 use crate::course::shelf::{OpenCourse, Shelf, StoredItem};
-use faultline_lab::course::{Course, ITEMS_MAX, Item};
+use faultline_lab::course::{Course, ITEMS_MAX, Item, Mode};
 use gloo::utils::document;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -41,6 +41,8 @@ pub(super) struct Editor {
 pub(super) enum Msg {
     Title(String),
     Summary(String),
+    Mode(Mode),
+    IdHint(String),
     Note(usize, String),
     Add(Box<Item>),
     /// Moves an item up, or else down.
@@ -72,6 +74,8 @@ impl Component for Editor {
         match msg {
             Msg::Title(title) => self.draft.entry.title = title,
             Msg::Summary(summary) => self.draft.entry.summary = summary,
+            Msg::Mode(mode) => self.draft.entry.mode = mode,
+            Msg::IdHint(hint) => self.draft.entry.id_hint = hint,
             Msg::Note(place, note) => {
                 self.draft
                     .entry
@@ -149,6 +153,7 @@ impl Component for Editor {
                             <textarea rows="2" value={entry.summary.clone()}
                                 oninput={link.callback(|it| Msg::Summary(typed(&it)))} />
                         </label>
+                        { self.view_homework_options(ctx) }
                         { self.view_items(ctx) }
                     </div>
                     <div class="course-cards">
@@ -171,7 +176,7 @@ impl Editor {
         if entry.title.trim().is_empty() || entry.items.is_empty() {
             return Err(words::plain("page-course-incomplete"));
         }
-        Course::new(&entry.title, &entry.summary, items).map_err(|error| refused(error.to_string()))
+        entry.to_course(items).map_err(|error| refused(error.to_string()))
     }
 
     /// Writes only over what this tab has read or written itself. Where it finds anything else, the
@@ -233,6 +238,29 @@ impl Editor {
             self.say("page-course-removed", &item, place);
             self.removed = Some((place, item, stored));
             self.focus = Some("course-restore".to_owned());
+        }
+    }
+
+    fn view_homework_options(&self, ctx: &Context<Self>) -> Html {
+        let (link, Draft { entry, items, .. }) = (ctx.link(), &self.draft);
+        let checked = !entry.mode.is_practice();
+        let other = if checked { Mode::Practice } else { Mode::Graded };
+        html! {
+            <>
+                <label class="checkbox-row">
+                    <input type="checkbox" {checked}
+                        onchange={link.callback(move |_| Msg::Mode(other))} />
+                    { words::plain("page-graded-choice") }
+                </label>
+                if items.iter().any(|item| item.problem_kind().is_some()) {
+                    <label class="course-field">
+                        <span>{ words::plain("page-id-hint") }</span>
+                        <input type="text" value={entry.id_hint.clone()}
+                            placeholder={words::plain("page-id-hint-example")}
+                            oninput={link.callback(|it| Msg::IdHint(typed(&it)))} />
+                    </label>
+                }
+            </>
         }
     }
 

@@ -1,14 +1,16 @@
 //! Grades the receipts of a course, a few at a time, and shows the table.
 
-use super::Given;
+use super::{Given, roster};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::clock::{end_of_task, now_ms};
 use crate::course::files::{NamedFile, named};
-use crate::course::parts::{button, file_button, item_title, save};
+use crate::course::parts::{button, file_button, folder_button, item_title, save};
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
-use faultline_lab::course::{Course, Grade, Gradebook, ItemGrade, RefusedFile, is_ignored_file};
+use faultline_lab::course::{
+    Course, Grade, Gradebook, ItemGrade, RefusedFile, Roster, is_ignored_file,
+};
 use js_sys::Array;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -92,6 +94,9 @@ pub(super) struct Grades {
 
 pub(super) enum Msg {
     Add(Vec<NamedFile>),
+    /// Reads a roster, or removes it.
+    ChooseRoster(Option<NamedFile>),
+    UseRoster(Result<Roster, String>),
     Save,
     Clear,
     Redraw,
@@ -106,14 +111,27 @@ impl Component for Grades {
         let goes_on = with_grading(|it| it.open.shared_link() == open.shared_link()) == Some(true);
         let problem = if goes_on { None } else { begin(open).err() };
         TABLE.set(Some(ctx.link().clone()));
-        add(files.0.take());
+        add_with_roster(ctx, files.0.take());
         Self { problem }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Props { open, send, .. } = ctx.props();
         match msg {
-            Msg::Add(files) => add(files),
+            Msg::Add(files) => add_with_roster(ctx, files),
+            Msg::ChooseRoster(None) => _ = with_grading(|it| it.book.set_roster(None)),
+            Msg::ChooseRoster(Some(file)) => {
+                let link = ctx.link().clone();
+                spawn_local(
+                    async move { link.send_message(Msg::UseRoster(roster::read(file).await)) },
+                );
+            }
+            Msg::UseRoster(Ok(roster)) => {
+                if with_grading(|it| it.book.set_roster(Some(roster))).is_some() {
+                    self.problem = None;
+                }
+            }
+            Msg::UseRoster(Err(reason)) => self.problem = Some(reason),
             Msg::Save => {
                 let csv = with_grading(|grading| grading.book.to_csv_file()).unwrap_or_default();
                 save(&file_name(open.title(), ".grades.csv"), &csv, send);
@@ -160,9 +178,11 @@ impl Component for Grades {
                     <p>{ words::plain("page-grades-drop") }</p>
                     <div class="course-buttons">
                         { file_button("page-grades-choose", true, link.callback(Msg::Add)) }
+                        { folder_button("page-grades-choose-folder", link.callback(Msg::Add)) }
                         { for (!is_empty).then_some(clear) }
                     </div>
                 </div>
+                { for view_roster(ctx, &grades) }
                 <p role="status">{ status }</p>
                 { view_refused(&refused) }
                 { view_table(open, &grades) }
@@ -170,6 +190,20 @@ impl Component for Grades {
             </div>
         }
     }
+}
+
+/// Grades files, one of which may be the roster.
+fn add_with_roster(ctx: &Context<Grades>, mut files: Vec<NamedFile>) {
+    let is_wanted = ctx.props().open.has_problems();
+    if let Some(place) = files.iter().position(roster::is_roster).filter(|_| is_wanted) {
+        ctx.link().send_message(Msg::ChooseRoster(Some(files.remove(place))));
+    }
+    add(files);
+}
+
+fn view_roster(ctx: &Context<Grades>, grades: &[Grade]) -> Option<Html> {
+    let choose = ctx.props().open.has_problems().then(|| ctx.link().callback(Msg::ChooseRoster))?;
+    with_grading(|grading| roster::view(grading.book.roster(), grades, &choose))
 }
 
 fn view_refused(refused: &[RefusedFile]) -> Html {
@@ -197,8 +231,16 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
     };
     let row = |grade: &Grade| {
         html! {
-            <tr class={classes!((grade.failed > 0).then_some("failed"))}>
-                <th scope="row">{ &grade.name }<small>{ &grade.file }</small></th>
+            <tr class={classes!((grade.failed > 0 || grade.is_flagged).then_some("failed"))}>
+                <th scope="row">
+                    { grade.student.as_ref().unwrap_or(&grade.name) }
+                    if let Some(id) = &grade.id {
+                        <small>
+                            { words::say("page-id-in-table", &[("id", id.as_str().into())]) }
+                        </small>
+                    }
+                    <small>{ &grade.file }</small>
+                </th>
                 <td><b>{ of(grade.score, grade.max) }</b></td>
                 <td class="course-remarks warning">
                     { for grade.notes.iter().map(|note| html! { <p>{ note }</p> }) }

@@ -5,6 +5,7 @@ mod adding;
 mod editor;
 mod grades;
 mod own_stories;
+mod roster;
 mod sharing;
 
 use super::screen::Screen;

@@ -8,12 +8,13 @@ use crate::course::files::blob;
 use crate::course::loading::load_protocols;
 use crate::course::parts::{button, card, link_button, save};
 use crate::course::shelf::{self, OpenCourse};
+use crate::course::teacher;
 use crate::dialog::handout::HandoutButtons;
 use crate::dialog::qr_code::QrCode;
 use crate::dialog::share::{CopyField, iframe_html};
 use crate::opening::local_files::{file_name, save_blob};
 use crate::opening::single_file;
-use faultline_lab::course::scorm_package;
+use faultline_lab::course::{Course, Mode, scorm_package};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -27,7 +28,10 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
     // Its receipts are graded by the course as it is now, whatever becomes of it in the editor.
-    use_effect_with(open.clone(), |open| shelf::remember(open));
+    use_effect_with(open.clone(), |open| {
+        shelf::remember(open);
+        teacher::remember(open);
+    });
     let fragment = open.shared_link();
     let url = page_url::share_url(fragment, "");
     let frame = iframe_html(&page_url::share_url(fragment, page_url::EMBED), open.title());
@@ -58,9 +62,22 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
                 <div class="course-cards">
                     { card("page-course-as-link", links) }
                     { card("page-course-homework", homework) }
+                    if open.mode() == Mode::Graded {
+                        { card("page-graded-solutions", view_solutions(open)) }
+                    }
                 </div>
                 { card("page-course-as-file", view_files(open, send)) }
             </div>
+        </>
+    }
+}
+
+fn view_solutions(course: &Course) -> Html {
+    let url = page_url::share_url(&course.clone().with_mode(Mode::Solutions).link(None), "");
+    html! {
+        <>
+            <p class="secondary-text">{ words::plain("page-graded-solutions-about") }</p>
+            <CopyField label={words::plain("page-graded-solutions-link")} text={url} rows=3 />
         </>
     }
 }
@@ -72,12 +89,13 @@ fn view_length(length: usize) -> Html {
 }
 
 fn view_files(open: &OpenCourse, send: &Callback<UserAction>) -> Html {
+    let about = if open.mode() == Mode::Graded { "page-graded-file-" } else { "page-course-file-" };
     let row = |name: &str, save: fn(&OpenCourse, &Callback<UserAction>)| {
         let (open, send, word) = (open.clone(), send.clone(), ["page-course-file-", name].concat());
         html! {
             <li>
                 { button(&word, "", Callback::from(move |()| save(&open, &send))) }
-                <p class="secondary-text">{ words::plain(&[&word, "-about"].concat()) }</p>
+                <p class="secondary-text">{ words::plain(&[about, name, "-about"].concat()) }</p>
             </li>
         }
     };

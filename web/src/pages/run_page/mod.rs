@@ -171,6 +171,7 @@ impl Component for RunPage {
             {
                 self.warn(words::plain("recording-cannot-branch"));
             }
+            Msg::UserAction(action) if self.withholds(&action) => {}
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::OverlayStatus(status) => self.show_chunk_status(status),
             Msg::NoPlayground(run) => self.own_run.failed_for = run,

@@ -2,7 +2,9 @@
 
 use super::RunPage;
 use crate::actions::course_place;
+use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
+use crate::base::words;
 use crate::browser::tab_title;
 use crate::pages::page::Page;
 use crate::pages::page_turn::scroll_text;
@@ -19,6 +21,16 @@ impl RunPage {
             Ok(false) => self.leave_story(forward),
             Err(error) => self.warn(error.to_string()),
         }
+    }
+
+    /// Refuses an action that would give away an answer of graded homework, and says so.
+    pub(super) fn withholds(&mut self, action: &UserAction) -> bool {
+        let waits = self.place.is_none() && self.lab.read(Session::waits_for_answer);
+        let is_withheld = course_place::withholds(action, waits);
+        if is_withheld {
+            self.warn(words::plain("page-graded-withheld"));
+        }
+        is_withheld
     }
 
     /// Pauses the run when its slide is left, and lets it go on when the slide is back.

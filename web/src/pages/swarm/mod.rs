@@ -220,6 +220,11 @@ impl Component for SwarmPage {
             Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
                 self.warn(words::plain("page-only-shows"));
             }
+            Msg::UserAction(action)
+                if course_place::withholds(&action, self.swarm.waits_for_answer()) =>
+            {
+                self.warn(words::plain("page-graded-withheld"));
+            }
             Msg::UserAction(action) => self.act(action, &ctx.props().view_options),
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }

@@ -18,6 +18,7 @@
  * @property {number} max
  * @property {number | null} item
  * @property {string} record
+ * @property {boolean} [graded]
  */
 /** @typedef {Record<string, string | number>} Values values of the data model, by their names */
 
@@ -188,7 +189,8 @@ function send(message) {
 
 function resume() {
   hasResumed = false;
-  send({ type: "resume", id: RESUME_ID, record: kept.record, name: get("cmi.core.student_name") });
+  const [name, student] = [get("cmi.core.student_name"), get("cmi.core.student_id")];
+  send({ type: "resume", id: RESUME_ID, record: kept.record, name, student });
 }
 
 function load() {
@@ -198,21 +200,32 @@ function load() {
 
 /** @param {Progress} progress */
 function report(progress) {
-  const { done, count, score, max, item, record } = progress;
+  const { done, count, item, record } = progress;
   latest = progress;
   Object.assign(kept, { record, item: String(item ?? "") });
   if (!isGraded || hasUnreadRecord) return;
   isComplete ||= done === count;
+  // The points of graded homework come from the receipt, so not even a retry sends a score.
+  if (progress.graded) delete saved["cmi.core.score.raw"];
+  save({
+    "cmi.suspend_data": record,
+    "cmi.core.lesson_location": kept.item,
+    ...(progress.graded ? {} : prepareScore(progress)),
+    "cmi.core.lesson_status": isComplete ? "completed" : "incomplete",
+  });
+}
+
+/**
+ * Sets the range of the score, and returns the score to be saved.
+ * @param {Progress} progress
+ * @returns {Values}
+ */
+function prepareScore({ done, count, score, max }) {
   // A platform need not have these two.
   set("cmi.core.score.min", 0);
   set("cmi.core.score.max", 100);
   const share = max > 0 ? score / max : done / count;
-  save({
-    "cmi.suspend_data": record,
-    "cmi.core.lesson_location": kept.item,
-    "cmi.core.score.raw": Math.round(share * 10_000) / 100,
-    "cmi.core.lesson_status": isComplete ? "completed" : "incomplete",
-  });
+  return { "cmi.core.score.raw": Math.round(share * 10_000) / 100 };
 }
 
 /** @param {Values} values */

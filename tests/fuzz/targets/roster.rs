@@ -1,0 +1,17 @@
+//! The bytes of a roster, whose first line also serves as the name of a submitted file.
+
+#![no_main]
+
+use faultline_lab::course::{Course, Gradebook, Item, Progress, Receipt, Roster, StudentId};
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let items = faultline_lab::problem::kinds().take(1).map(|kind| Item::problem(kind, 1));
+    let course = Course::new("Homework", "", items.collect()).expect("it is sound");
+    let mut progress = Progress::default();
+    progress.set_student(&course, StudentId::new("701").expect("it is an id"));
+    let receipt = Receipt::new(&course, "Ann", &progress).expect("it has a name").to_text();
+    let mut book = Gradebook::new(course).expect("its protocols are there");
+    book.set_roster(Roster::from_bytes(bytes).ok());
+    book.add(String::from_utf8_lossy(bytes).lines().next().unwrap_or(""), receipt.as_bytes());
+    assert_eq!(book.to_csv().lines().count(), 2);
+});

@@ -1,0 +1,71 @@
+# The texts of graded homework, problems in courses, student ids and rosters.
+
+page-graded-about =
+    This homework is graded. Your first answer to each question counts, and you will see your score
+    when your teacher releases the solutions. When you have finished, save your receipt and hand it in.
+page-graded-released =
+    Your teacher has released the solutions. Open an item to see the right answer and why it is right.
+page-graded-recorded = Your first answer has been recorded.
+page-graded-first-counts = This question is graded, and only your first answer counts.
+page-graded-withheld = This is not available while graded homework is open.
+page-graded-still-open = Answers stay hidden while this homework is open.
+page-graded-only-teacher =
+    Only the teacher can share or grade this homework. If you are the teacher, drop the course file on
+    this page first. To continue from your own receipt, use “Open progress…”.
+page-graded-tools-hidden = Students who open your link do not see these tools.
+page-graded-forget = Start again, but keep my first answers
+page-graded-choice = Graded homework: hide feedback and scores until I release the solutions
+page-graded-solutions = After the deadline
+page-graded-solutions-link = Link that releases the solutions
+page-graded-solutions-about =
+    Keep this link to yourself until all receipts are in. It shows students their score and the
+    solutions to their own problems.
+page-graded-file-toml-about =
+    Keep this file for grading, and do not give it to students: it unlocks the teacher’s tools.
+page-graded-file-html-about = One HTML file for your students, which opens without a network.
+page-graded-file-scorm-about =
+    A zip file for a learning platform that takes SCORM 1.2. The platform only learns who has finished,
+    so collect the receipts for the points.
+
+page-course-problem = { $protocol } · Problem
+page-course-problem-kinds = Problems with a variant for each student
+page-course-problem-about = You can add the same kind of problem more than once.
+
+page-id = Your student ID
+page-id-about =
+    Your problems are generated from your ID. Please check it carefully, because answers for another ID
+    earn no points.
+page-id-about-change =
+    Another ID gives you different problems, which you will have to answer. Your answers so far are kept
+    in case you change back.
+page-id-about-solutions = Enter the ID that you used for the homework. It is at the top of your receipt.
+page-id-missing = Please enter your ID first.
+page-id-confirm = Use this ID
+page-id-cancel = Cancel
+page-id-shown = Your student ID is { $id }.
+page-id-change = Correct my ID
+page-id-receipt = This receipt is for the student ID { $id }. Check that this is yours.
+page-id-hint = Which ID should students enter?
+page-id-hint-example = For example: Enter the number on your student card.
+page-id-in-table = ID { $id }
+
+page-roster = Roster
+page-roster-about =
+    Add your list of students to check that every receipt was made for the ID of the student who handed
+    it in. A CSV file from a spreadsheet, Moodle or Canvas will do.
+page-roster-choose = Choose a roster…
+page-roster-remove = Remove the roster
+page-roster-refused = “{ $file }” cannot be used as the roster: { $reason }
+page-roster-size = { $count ->
+    [one] IDs are checked against a roster of 1 student.
+   *[other] IDs are checked against a roster of { $count } students.
+}
+page-roster-missing = { $count ->
+    [one] 1 student has not handed in a receipt
+   *[other] { $count } students have not handed in a receipt
+}
+page-roster-flagged = { $count ->
+    [one] 1 receipt is flagged. Its notes say why.
+   *[other] { $count } receipts are flagged. Their notes say why.
+}
+page-grades-choose-folder = Choose a folder…
