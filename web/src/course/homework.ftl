@@ -28,6 +28,8 @@ page-graded-file-scorm-about =
     so collect the receipts for the points.
 
 page-course-problem = { $protocol } · Problem
+page-course-problem-once = You can answer only once. If your answer cannot be read, you can correct it.
+page-course-problem-play = Play the worked solution
 page-course-problem-kinds = Problems with a variant for each student
 page-course-problem-about = You can add the same kind of problem more than once.
 

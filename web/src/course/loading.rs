@@ -111,7 +111,7 @@ async fn open(
     load_for(&screen).await?;
     loop {
         let source = match &screen {
-            Screen::Item(open, index) => {
+            Screen::Item(open, index) if open.items()[*index].problem_kind().is_none() => {
                 ScenarioRequest::link(open.items()[*index].fragment()).source
             }
             Screen::Practice(page) => page.source(),
@@ -141,7 +141,11 @@ async fn load_for(screen: &Screen) -> Result<(), Problem> {
     available(results::load().await)?;
     match screen {
         Screen::List | Screen::Practice(_) | Screen::Overview(_) => {}
-        Screen::Item(open, _) => {
+        Screen::Item(open, index) => {
+            if let Some(kind) = open.items()[*index].problem_kind() {
+                crate::problem::prepare();
+                load_protocols(vec![kind.protocol]).await?;
+            }
             if open.items().iter().any(|item| item.concept_id().is_some()) {
                 // Without the map a concept is named by its id.
                 glossary::fetch().await;

@@ -14,6 +14,7 @@ mod loading;
 mod overview;
 mod parts;
 mod practice;
+mod problem_page;
 mod progress_file;
 mod screen;
 mod shelf;

@@ -5,6 +5,7 @@ use super::list::CourseList;
 use super::overview::Overview;
 use super::parts::{item_title, link_to};
 use super::practice;
+use super::problem_page::ProblemPage;
 use super::shelf::OpenCourse;
 use super::tools::{Draft, course_tools};
 use crate::actions::course_place::{self, COURSES_LINK, CoursePlace, PRACTICE_LINK};
@@ -143,6 +144,9 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
         Screen::Practice(page) => page.view(send),
         Screen::List => html! { <CourseList {send} /> },
         Screen::Overview(open) => html! { <Overview open={open.clone()} {is_embedded} {send} /> },
+        Screen::Item(open, index) => {
+            html! { <ProblemPage open={open.clone()} index={*index} {send} /> }
+        }
         _ => course_tools::loaded().map(|tools| (tools.view)(&screen, send)).unwrap_or_default(),
     };
     let header = if is_embedded { Html::default() } else { view_header(props, &screen) };
