@@ -22,6 +22,11 @@ pub(crate) fn command(program: &str) -> Command {
     let mut command =
         Command::new(if cfg!(windows) && program == "npm" { "npm.cmd" } else { program });
     command.current_dir(paths::root()).env("PATH", path_with_tools());
+    // With huge pages for its allocator, the compiler takes about a tenth less time.
+    let has_huge_pages = std::path::Path::new("/sys/kernel/mm/transparent_hugepage").exists();
+    if has_huge_pages && std::env::var_os("MALLOC_CONF").is_none() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 
