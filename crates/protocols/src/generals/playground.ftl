@@ -49,7 +49,7 @@ generals-says-stayed = { $node } stayed in his camp, because he had not received
     .concept = two-generals
 generals-says-risk = Any messenger may be captured. { $messengers ->
         [one] Each message has only one, so a single capture ends the exchange.
-       *[other] A message is lost only if all { $messengers } of its messengers are, which is less likely but still possible.
+       *[other] A general sends { $messengers } copies of each message, and the other misses it only if every copy is lost, which is less likely but still possible.
     }
     .concept = unreliable-network
 generals-says-last-message = A joint attack takes { $count ->

@@ -29,7 +29,7 @@ multipaxos-says-read-unchecked = { $node } answered { $key } = { $value } from i
     .concept = linearizability
 multipaxos-says-read-nothing = The read at { $node } found no value, because no write of { $key } had been applied there.
     .concept = state-machine
-multipaxos-says-refused = { $node } turned the request away because it was not the leader. Only a leader may assign commands to slots.
+multipaxos-says-refused = { $node } turned the request away because it was not the leader when the request arrived. Only a leader may assign commands to slots.
     .short = Turned the client away
     .concept = multi-paxos
 multipaxos-says-old-leader = { $node } still thinks that it leads with ballot { $ballot }. It has not heard that a quorum has promised a higher ballot to another server.

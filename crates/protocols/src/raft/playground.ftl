@@ -61,7 +61,7 @@ raft-says-stepped-down = { $node } stepped down as leader when it learned from {
 
 ## Requests and logs
 
-raft-says-not-the-leader = { $node } turned the client away, because it was not the leader. Only the leader handles requests.
+raft-says-not-the-leader = { $node } turned the client away, because it was not the leader when the request arrived. The client has to ask again.
     .short = Refused the request
     .concept = raft
 raft-says-write-is-copied = { $node } has added { $key } = { $value } to its log. It answers the client only once it knows that { $needed } of { $servers } servers have stored the entry.

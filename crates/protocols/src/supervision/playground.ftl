@@ -79,7 +79,7 @@ supervision-says-unsupervised = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. That does not stop a running actor, but if it fails, the supervisor cannot complete its restart.
+    }. While that lasts, the supervisor cannot complete a restart there.
     .concept = supervision
     .short = Out of the supervisor’s reach
 supervision-says-no-root = { $nodes } is { $fault ->
