@@ -27,6 +27,8 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await page.locator(".highlights .lit").waitFor({ state: "attached" });
   await user.actOnNode("n1", "Crash");
   assert.match(await situation.innerText(), /n1 crashes.*n1, the leader of term 1, is down/s);
+  await page.getByText("Now send a request").waitFor();
+  assert.equal(await page.title(), "Raft · Faultline");
   await page.locator(".going-on [aria-live]").getByText(/is down/).waitFor();
   const leader = await user.leader("n1");
   assert.match(await situation.innerText(), new RegExp(`${leader} has won the election`));
@@ -53,10 +55,12 @@ test("a slider keeps the focus and the playing state, and a button plays the run
   await user.node("n7").waitFor();
   assert.ok(await user.button("Play").isVisible());
   await user.press(/^Write x/);
-  await situation.getByText(/x = \d/).waitFor();
+  await situation.getByRole("listitem").getByText(/asks.*write x/).waitFor();
+  await situation.locator("p").getByText(/x = \d/).waitFor();
   await slider.press("ArrowLeft");
   await user.node("n7").waitFor({ state: "detached" });
   assert.equal(await slider.inputValue(), "6");
+  await page.getByText("“Servers” changed from 7 to 6").waitFor();
   await user.press("Pause");
   await page.getByRole("tab", { selected: true }).press("ArrowRight");
   await page.keyboard.press("Enter");

@@ -4,7 +4,9 @@ use crate::base::lab::protocol_title;
 
 /// Names the tab after a scenario, or after its protocol if it has no title.
 pub(crate) fn name_run(protocol: &str, title: &str) {
-    set(&if title.is_empty() { protocol_title(protocol) } else { title.to_owned() });
+    // All playgrounds have the same title, which would not tell their tabs apart.
+    let is_general = title.is_empty() || title == crate::base::words::plain("page-playground");
+    set(&if is_general { protocol_title(protocol) } else { title.to_owned() });
 }
 
 /// Names the tab after what it shows.

@@ -3,7 +3,7 @@
 use super::setting_field::unit;
 use crate::base::lab::{Scenario, Session};
 use crate::base::words;
-use faultline_lab::settings::{Setting, SettingRow, SettingUnit};
+use faultline_lab::settings::{Setting, SettingChoice, SettingRow, SettingUnit};
 
 /// A sentence for each knob that has given way in the changed scenario, except those that the user
 /// has in sight, and one about lost interventions. Of a rule that is now broken, the caution tells.
@@ -11,13 +11,9 @@ pub(crate) fn describe(session: &Session, changed: &Scenario, in_sight: &[Settin
     let sentence = |row: SettingRow| {
         let Setting::Knob(id) = row.setting else { return None };
         let value = changed.config.get(id).copied().filter(|value| *value != row.value)?;
-        let (name, value) = match (session.setting_choice(row.setting), row.unit) {
-            (Some(choice), _) => (choice.name, choice.options.get(value as usize)?.clone()),
-            (None, SettingUnit::Switch) => {
-                (row.name, words::plain(if value == 0 { "setting-off" } else { "setting-on" }))
-            }
-            (None, _) => (row.name.clone(), words::with_unit(value.to_string(), unit(&row))),
-        };
+        let choice = session.setting_choice(row.setting);
+        let value = value_text(&row, choice.as_ref(), value);
+        let name = choice.map_or(row.name, |choice| choice.name);
         Some(words::say("page-settings-moved", &[("name", name.into()), ("value", value.into())]))
     };
     let [knobs, _] = session.knob_settings();
@@ -25,4 +21,18 @@ pub(crate) fn describe(session: &Session, changed: &Scenario, in_sight: &[Settin
     let lost = session.intervention_count().saturating_sub(changed.inputs.len());
     let lost = (lost > 0).then(|| words::say("page-settings-removed", &[("count", lost.into())]));
     moved.filter_map(sentence).chain(lost).collect()
+}
+
+/// A value of a setting, as its field shows it.
+pub(crate) fn value_text(row: &SettingRow, choice: Option<&SettingChoice>, value: u64) -> String {
+    match (choice.and_then(|choice| choice.options.get(value as usize)), row.unit) {
+        (Some(option), _) => option.clone(),
+        (None, SettingUnit::Switch) => {
+            words::plain(if value == 0 { "setting-off" } else { "setting-on" })
+        }
+        (None, SettingUnit::Millis) if value >= 10_000 => {
+            faultline_lab::words::span(faultline_lab::Span::millis(value))
+        }
+        (None, _) => words::with_unit(value.to_string(), unit(row)),
+    }
 }

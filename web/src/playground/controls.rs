@@ -30,7 +30,7 @@ pub(super) struct Controls {
     /// The slider that is being moved, with a value that the run does not have yet.
     moved: Option<(SettingRow, u64)>,
     rest: Option<Timeout>,
-    /// What else the last change has changed, and the epoch of the run that it led to.
+    /// What the last change has changed, and the epoch of the run that it led to.
     side_effects: (u32, Vec<String>),
 }
 
@@ -92,7 +92,8 @@ impl Controls {
         match lab.read(|session| session.with_setting(row, value)) {
             Ok(scenario) => {
                 let in_sight: Vec<_> = setup.controls.iter().map(|it| it.row.setting).collect();
-                let texts = lab.read(|it| side_effects::describe(it, &scenario, &in_sight));
+                let mut texts = vec![lab.read(|session| describe_replay(session, row, value))];
+                texts.extend(lab.read(|it| side_effects::describe(it, &scenario, &in_sight)));
                 self.side_effects = (setup.epoch + 1, texts);
                 send.emit(UserAction::PlayInstead(Box::new(scenario)));
             }
@@ -121,11 +122,7 @@ impl Controls {
     fn view_slider(&self, ctx: &Context<Self>, row: &SettingRow) -> Html {
         let moved = self.moved.as_ref().filter(|(moved, _)| moved.setting == row.setting);
         let value = moved.map_or(row.value, |(_, value)| *value);
-        let text = if row.unit == SettingUnit::Millis && value >= 10_000 {
-            faultline_lab::words::span(faultline_lab::Span::millis(value))
-        } else {
-            words::with_unit(value.to_string(), setting_field::unit(row))
-        };
+        let text = side_effects::value_text(row, None, value);
         let when = |msg: fn(SettingRow, u64) -> Msg| {
             let row = row.clone();
             ctx.link().callback(move |event: Event| {
@@ -144,4 +141,12 @@ impl Controls {
             </label>
         }
     }
+}
+
+fn describe_replay(session: &Session, row: &SettingRow, value: u64) -> String {
+    let choice = session.setting_choice(row.setting);
+    let text = |value| side_effects::value_text(row, choice.as_ref(), value).into();
+    let name = row.name.as_str().into();
+    let arguments = [("name", name), ("before", text(row.value)), ("after", text(value))];
+    words::say("page-playground-replayed", &arguments)
 }

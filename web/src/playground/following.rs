@@ -111,6 +111,7 @@ impl Followed {
     fn fall_silent(&mut self) -> bool {
         let Some(narration) = self.narration.as_mut().map(Rc::make_mut) else { return false };
         narration.faults.clear();
+        narration.request = None;
         !std::mem::take(&mut narration.sentences).is_empty()
     }
 }

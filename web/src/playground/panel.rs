@@ -40,6 +40,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
     let shown = shown.filter(|_| options.has_tools());
     let buttons = shown.iter().flat_map(|(narration, _)| &narration.buttons);
     let buttons: Html = buttons.map(|button| view_button(props, button)).collect();
+    let needs_request = shown.as_ref().is_some_and(|(narration, _)| narration.needs_request);
     let experiments = shown.map(|(narration, setup)| {
         html! {
             <div class="experiments">
@@ -58,6 +59,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
             <section class="playground-buttons" hidden={!options.has_tools()}
                 aria-label={words::plain("page-playground-buttons")}>
                 { buttons }
+                <p hidden={!needs_request}>{ words::plain("page-playground-needs-request") }</p>
             </section>
         </>
     }

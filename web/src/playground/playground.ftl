@@ -9,3 +9,5 @@ page-playground-open = Not done yet
 page-playground-again = Start again
 page-playground-search = Can this break?
 page-playground-details = All settings and details
+page-playground-needs-request = Now send a request to see what has changed.
+page-playground-replayed = The run was replayed from its start, with “{ $name }” changed from { $before } to { $after }.

@@ -14,6 +14,8 @@ use yew::prelude::*;
 
 /// How long a situation must last before a screen reader is told of it, in milliseconds.
 const SETTLED_MS: u32 = 1_200;
+/// How many of the latest faults and requests are listed.
+const INPUTS_MAX: usize = 2;
 
 #[derive(Clone, Properties, PartialEq)]
 pub(super) struct Props {
@@ -36,7 +38,9 @@ pub(super) fn Sentences(props: &Props) -> Html {
         });
     });
     let announced = use_announcement(props.narration.clone(), props.actions);
-    let Narration { faults, sentences, .. } = &*props.narration;
+    let Narration { faults, request, sentences, .. } = &*props.narration;
+    let inputs: Vec<&EventRow> = faults.iter().chain(request).collect();
+    let inputs = &inputs[inputs.len().saturating_sub(INPUTS_MAX)..];
     let tone = match sentences.iter().map(|sentence| sentence.tone).max() {
         Some(Tone::Broken) => "is-broken",
         Some(Tone::Trouble) => "is-trouble",
@@ -56,8 +60,8 @@ pub(super) fn Sentences(props: &Props) -> Html {
             <h2 id="going-on-title">{ words::plain("page-playground-going-on") }</h2>
             <section class={classes!("situation", tone)} aria-labelledby="going-on-title"
                 tabindex="0">
-                <ul class="latest-faults" hidden={faults.is_empty()}>
-                    { for faults.iter().map(fault) }
+                <ul class="latest-faults" hidden={inputs.is_empty()}>
+                    { for inputs.iter().copied().map(fault) }
                 </ul>
                 <div class="situation-text">
                     { for sentences.iter().map(|it| view_sentence(props, it)) }

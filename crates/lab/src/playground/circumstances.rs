@@ -66,6 +66,23 @@ impl<'a> RunAt<'a> {
         self.latest(EventKind::Input, INPUTS_READ_MAX).into_iter().filter_map(fault).collect()
     }
 
+    /// The event of the latest request that is not part of a steady load, unless a fault came
+    /// after it.
+    pub(super) fn request_since_fault(self) -> Option<u32> {
+        let requests = self.latest(EventKind::Request, INPUTS_READ_MAX);
+        let (event, _) = requests.into_iter().rfind(|(_, record)| record.mark().is_some())?;
+        self.faults().last().is_none_or(|(fault, ..)| *fault < event).then_some(event)
+    }
+
+    /// Whether there was a fault, before which the last request had been answered.
+    pub(super) fn is_idle_since_fault(self) -> bool {
+        let Some((fault, time, _)) = self.faults().pop() else { return false };
+        let subject = &ViewSubject::default();
+        let past = PastOfRun { play: self.play, events: self.moment.events, subject };
+        self.latest(EventKind::Request, 1).iter().all(|(request, _)| *request < fault)
+            && past.requests().pop().is_none_or(|it| it.answer.is_some_and(|end| end.0 <= time))
+    }
+
     /// The event of the latest request, if that did not reach its node.
     pub(super) fn failed_request(self) -> Option<(u32, &'a Record)> {
         self.latest(EventKind::Request, 1).pop().filter(|(_, record)| {

@@ -3,8 +3,11 @@
 use super::circumstances::RunAt;
 use crate::catalogue::words::word;
 use faultline_kernel::illustration::Phrase;
-use faultline_kernel::playground::{Claim, Sentence, Tone};
+use faultline_kernel::playground::{Claim, Fault, Sentence, Tone};
 use faultline_sim::{Condition, RequestFate};
+
+/// Only so many nodes are searched for one that is cut off.
+const SEARCHED_MAX: usize = 32;
 
 /// The sentences of a protocol together with the common ones, the most important first.
 pub(super) fn around(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
@@ -16,13 +19,58 @@ pub(super) fn around(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
     sentences.extend(request_to_crashed_node(run));
     match nothing_runs(run) {
         Some(sentence) => sentences.push(sentence),
-        None => sentences.extend(others),
+        None => sentences.extend(led_by_last_fault(run, others)),
     }
     let network = run.play.network();
     if network.holding() {
         sentences.push(Sentence::normal("messages-are-held").claim(Claim::HoldsMessages));
     }
     sentences
+}
+
+/// After a fault, its sentence comes before good news about earlier work, which would read as its
+/// result. A cut on which the protocol has nothing to say yet gets a sentence too.
+fn led_by_last_fault(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
+    let last = run.faults().pop().filter(|_| run.request_since_fault().is_none());
+    let Some((_, time, fault)) = last else { return own };
+    let is_earlier = |claim: &Claim| match claim {
+        Claim::Noted(noted) => noted.time < time,
+        Claim::Request(request) => request.asked < time,
+        _ => false,
+    };
+    let mut sentences = own;
+    let Some(place) = sentences.iter().position(tells_of_fault) else {
+        let cut = unexplained_cut(run).filter(|_| fault == Fault::Cut);
+        let place = sentences.len().min(1);
+        sentences.splice(place..place, cut);
+        return sentences;
+    };
+    if sentences[..place].iter().all(|it| it.claims.iter().any(is_earlier)) {
+        sentences[..=place].rotate_right(1);
+    }
+    sentences
+}
+
+fn tells_of_fault(sentence: &Sentence) -> bool {
+    sentence.tone == Tone::Trouble
+        || sentence.claims.iter().any(|claim| match claim {
+            Claim::Down(_) | Claim::Paused(_) | Claim::HasCrashed(_) => true,
+            Claim::Cut(..) | Claim::Disconnected(..) => true,
+            Claim::Reaches(_, nodes, count) => *count < nodes.len(),
+            _ => false,
+        })
+}
+
+/// Names the node that is cut off from most others.
+fn unexplained_cut(run: RunAt<'_>) -> Option<Sentence> {
+    let world = run.play.run.view();
+    let nodes = || world.members().iter().map(|member| member.id);
+    let beyond = |from| nodes().filter(move |to| world.network().is_cut(from, *to));
+    let node = nodes().take(SEARCHED_MAX).max_by_key(|node| beyond(*node).count())?;
+    let others: Vec<_> = beyond(node).collect();
+    let sentence = Sentence::trouble("cut-loses-messages").about(node);
+    let sentence = sentence.with_nodes("others", &others);
+    (!others.is_empty()).then(|| sentence.claim_each(&others, &|other| Claim::Cut(node, other)))
 }
 
 /// The first violation, from which the later ones usually follow.

@@ -1,12 +1,16 @@
 //! Keeps a playing run in step with its reader: the picture points at what the first sentence is
-//! about, and time slows down while a new sentence is read.
+//! about, time slows down while a new sentence is read, and it speeds up until a fault
+//! has a result.
 
 use super::narration::Narration;
 use crate::{Pointer, Session};
+use faultline_kernel::playground::Tone;
 
 /// How long the run is slow for each character of a new sentence, and at most.
 const READING_MS_PER_CHAR: f64 = 25.0;
 const READING_MS_MAX: f64 = 3_500.0;
+/// How long the run is fast at most while a fault has had no result. Some faults never have one.
+const WAITING_MS_MAX: f64 = 6_000.0;
 /// How many nodes the picture points at. More would stress none of them.
 const POINTED_MAX: usize = 4;
 
@@ -18,6 +22,8 @@ pub struct Follower {
     /// The last fault, and the ids of the sentences since then. Each slows the run down only once.
     last_fault: Option<u32>,
     read: Vec<&'static str>,
+    /// The ids of the sentences that are shown.
+    shown: Vec<&'static str>,
     reached: Vec<&'static str>,
 }
 
@@ -29,10 +35,17 @@ impl Follower {
             *self = Self { protocol: session.protocol(), ..Self::default() };
         }
         let mut narration = session.point_at_narration()?;
+        let shown: Vec<&'static str> = narration.sentences.iter().map(|it| it.id).collect();
         let last_fault = narration.faults.last().map(|fault| fault.event);
         if std::mem::replace(&mut self.last_fault, last_fault) != last_fault {
-            self.read.clear();
+            // A sentence that stays on the screen need not be read again.
+            self.read.retain(|id| self.shown.contains(id) && shown.contains(id));
+            let is_in_trouble = narration.sentences.iter().any(|it| it.tone == Tone::Trouble);
+            session.shorten_wait(if is_in_trouble { WAITING_MS_MAX } else { 0.0 });
+        } else if shown.first() != self.shown.first() || narration.request.is_some() {
+            session.shorten_wait(0.0);
         }
+        self.shown = shown;
         for (rank, sentence) in (1_u8..).zip(&narration.sentences) {
             if !self.read.contains(&sentence.id) {
                 self.read.push(sentence.id);

@@ -22,6 +22,11 @@ const FAULTS_MAX: usize = 2;
 pub struct Narration {
     /// The latest faults and repairs, the oldest first.
     pub faults: Vec<EventRow>,
+    /// The latest request that is not part of a steady load, unless a fault came after it.
+    pub request: Option<EventRow>,
+    /// Whether the system has had no work since the last fault, so that it takes a new request to
+    /// see what the fault does to the clients.
+    pub needs_request: bool,
     /// One to three sentences about the situation and its reason, the most important first.
     pub sentences: Vec<SentenceRow>,
     /// What the reader can do with one click.
@@ -139,7 +144,10 @@ impl RunAt<'_> {
         let (faults, formatter) = (self.faults(), EventFormatter { about, play: self.play });
         let faults = faults[faults.len().saturating_sub(FAULTS_MAX)..].iter();
         let sentences = sentences.into_iter().take(SENTENCES_MAX);
+        let offers_request = buttons.iter().any(|it| matches!(it.action, Action::Request(_)));
         Some(Narration {
+            request: self.request_since_fault().and_then(|event| formatter.row(event)),
+            needs_request: offers_request && self.is_idle_since_fault(),
             faults: faults.filter_map(|(event, ..)| formatter.row(*event)).collect(),
             sentences: sentences.map(|sentence| self.sentence_row(sentence)).collect(),
             buttons: buttons.into_iter().filter_map(|button| self.button_row(button)).collect(),

@@ -11,6 +11,9 @@ const ROUTINE_SPEEDUP: f64 = 4.0;
 /// The slowdown while a new sentence is read. Most sentences hold for at least one latency.
 const READING_SLOWDOWN: f64 = 3.0;
 
+/// The speedup while the reader waits for the nodes to notice a fault.
+const WAITING_SPEEDUP: f64 = 2.5;
+
 /// How long a time without messages takes at most, in seconds.
 const QUIET_SECONDS_MAX: f64 = 0.45;
 
@@ -52,6 +55,8 @@ pub(crate) struct PlaybackClock {
     quiet: f64,
     /// For how many more seconds a new sentence is being read.
     reading: f64,
+    /// For how many more seconds after the reading the reader waits for the result of a fault.
+    pub(super) waiting: f64,
 }
 
 impl PlaybackClock {
@@ -81,6 +86,8 @@ impl PlaybackClock {
             self.speed = slow * factor / READING_SLOWDOWN;
             return elapsed * self.speed;
         }
+        self.waiting -= elapsed * factor;
+        let factor = if self.waiting > 0.0 { factor * WAITING_SPEEDUP } else { factor };
         if around.traffic != TrafficLevel::Idle {
             self.quiet = 0.0;
             let hurry = if around.traffic == TrafficLevel::Routine { ROUTINE_SPEEDUP } else { 1.0 };

@@ -25,6 +25,11 @@ impl Session {
         (*branch == self.current && *events == self.cursor.events).then_some(remark)
     }
 
+    /// Speeds the run up for so many milliseconds of the reader's time, once all has been read.
+    pub(crate) fn shorten_wait(&mut self, milliseconds: f64) {
+        self.playback_clock.waiting = milliseconds / 1_000.0;
+    }
+
     /// Slows the run down for so many milliseconds of the reader's time.
     pub(crate) fn give_time_to_read(&mut self, milliseconds: f64) {
         self.playback_clock.linger(milliseconds / 1_000.0);

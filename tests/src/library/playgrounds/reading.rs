@@ -12,8 +12,12 @@ const LEADER: NodeId = NodeId(0);
 
 /// Raft's playground, playing on after its first leader has had this fault.
 fn raft_after(fault: Input) -> Option<Session> {
-    let mut session = open(&library_scenario("raft", SCENE).ok()?);
-    go_to(&mut session, Time(100_000));
+    playing_after("raft", Time(100_000), fault)
+}
+
+fn playing_after(protocol: &str, time: Time, fault: Input) -> Option<Session> {
+    let mut session = open(&library_scenario(protocol, SCENE).ok()?);
+    go_to(&mut session, time);
     session.apply(Command::Intervene(fault)).expect("it is possible");
     session.apply(Command::Play).expect("it can play");
     Some(session)
@@ -61,4 +65,46 @@ fn a_goal_stays_reached_but_the_words_of_another_moment_are_not_drawn() {
     go_to(&mut session, Time(50_000));
     assert!(!has_words(&session));
     assert_eq!(follower.follow(&mut session).map(|narration| narration.goals), Some(later));
+}
+
+#[test]
+fn the_reader_soon_sees_the_nodes_notice_a_crash() {
+    for protocol in ["detector", "swim", "primarybackup", "mapreduce"] {
+        let crash = Input::Crash { node: NodeId(1) };
+        let Some(mut session) = playing_after(protocol, Time(40_000), crash) else { continue };
+        let mut follower = Follower::default();
+        for _ in 0..(10_000.0 / FRAME_MS) as u32 {
+            follower.follow(&mut session);
+            session.tick(FRAME_MS);
+        }
+        // Their timeouts are about 150 ms, counted from the last message before the crash.
+        assert!(session.scene().moment.time > Time(150_000), "{protocol}");
+    }
+}
+
+#[test]
+fn a_fault_is_explained_before_the_work_that_preceded_it() {
+    let crash = Input::Crash { node: NodeId(1) };
+    let Some(mut session) = playing_after("chain", Time(30_000), crash) else { return };
+    go_to(&mut session, Time(70_000));
+    let narration = session.narration().expect("it has a playground");
+    assert!(narration.sentences[0].text.contains("n2"), "{}", narration.text());
+}
+
+#[test]
+fn a_cut_is_explained_before_the_protocol_notices_it() {
+    let cut = Input::cut(&[vec![NodeId(3)]]);
+    let Some(session) = playing_after("election", Time(10_000), cut) else { return };
+    let narration = session.narration().expect("it has a playground");
+    assert!(narration.sentences.iter().any(|it| it.id == "cut-loses-messages"), "{narration:?}");
+}
+
+#[test]
+fn an_idle_system_asks_for_a_request_and_then_names_it() {
+    let Some(mut session) = raft_after(Input::Crash { node: NodeId(2) }) else { return };
+    let idle = session.narration().expect("it has a playground");
+    assert!(idle.needs_request && idle.request.is_none());
+    session.apply(Command::Intervene(idle.buttons[0].input.clone())).expect("it is offered");
+    let busy = session.narration().expect("it has a playground");
+    assert!(!busy.needs_request && busy.request.is_some_and(|it| it.text.contains("write x")));
 }
