@@ -11,7 +11,8 @@ fn main() {
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets this variable"));
     let files = ["src/base/page.ftl", "src/pages/swarm/swarm.ftl"].map(|file| here.join(file));
     // What a part of the page needs that is loaded later stands in a file of its own.
-    let settings = [here.join("src/panel/settings.ftl")];
+    let settings =
+        ["settings.ftl", "story_editor/editor.ftl"].map(|file| here.join("src/panel").join(file));
     let lower_view = [here.join("src/views/lower_view.ftl")];
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];

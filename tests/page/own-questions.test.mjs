@@ -34,7 +34,7 @@ test("a question gets five answers, and its reader sees marks but no HTML", asyn
   const conditions = editor.getByLabel("is right if");
   await conditions.first().selectOption({ label: "never: it is a wrong answer" });
   await conditions.nth(2).focus();
-  await conditions.nth(2).selectOption({ label: "this run has shown it by now" });
+  await conditions.nth(2).selectOption({ label: "at least one node is leader" });
   await user.press("Share it");
   const link = await user.page.getByRole("textbox", { name: "Link" }).inputValue();
 

@@ -1,6 +1,7 @@
 // Writing a story about a run, reading it, and sharing it.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { axeViolations, launch, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
@@ -113,3 +114,54 @@ test("a changed setting says what it does to interventions and to the story", as
   await user.page.getByRole("dialog").getByText("You have changed the settings").waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
+
+for (const [width, height, hasTouch] of [[1280, 800, false], [390, 844, true]]) {
+  test(`a teacher points at the picture, names a node and sets a task: ${width}`, async (t) => {
+    const site = await servePage(t);
+    const options = { story: true, viewport: { width, height }, hasTouch };
+    const user = await PageUser.open(t, browser, site, options);
+    const { page } = user;
+    const editor = page.getByRole("region", { name: "Story", exact: true });
+    const picture = page.locator(".scene > .picture");
+    await user.press("Stories");
+    await user.press(/^Write your own story/);
+    await editor.waitFor();
+    const leader = await user.leader();
+    await editor.getByText("Name and place the nodes").click();
+    await editor.getByLabel(`Name of ${leader}`).fill("c1");
+    await editor.getByText("Choose another name.").waitFor();
+    await editor.getByLabel(`Name of ${leader}`).fill("Oslo");
+    await user.press("Add a step at this moment");
+    await page.keyboard.type("Oslo has won the election.");
+
+    await user.press("Point at something");
+    await user.waitForRedraw();
+    const box = await picture.locator(".layer-nodes").getByText(/leader/).first().boundingBox();
+    const centre = [box.x + box.width / 2, box.y + box.height / 2];
+    await (hasTouch ? page.touchscreen.tap(...centre) : page.mouse.click(...centre));
+    await editor.getByText(/^Points at “.*leader.*” on Oslo/).waitFor();
+    await page.keyboard.type("Elected");
+    await picture.getByText("Elected", { exact: true }).waitFor();
+
+    // A second target, without a pointer.
+    for (const key of ["Tab", "Enter", "Tab"]) await page.keyboard.press(key);
+    await page.locator("select:focus").selectOption({ label: "all messages from Oslo" });
+    for (const key of ["Tab", "Enter", "Enter"]) await page.keyboard.press(key);
+    await user.press("Set a task");
+    await page.keyboard.type("Make a client wait.");
+    await editor.getByLabel(/^Hint/).fill("Cut Oslo off.");
+    await editor.getByText("Limit what the reader may do").click();
+    await editor.getByLabel("partition the network").check();
+    await editor.getByLabel("View for this step").selectOption({ index: 2 });
+    assert.deepEqual(await axeViolations(page), []);
+
+    await user.press("Share it");
+    const [file] = await Promise.all([page.waitForEvent("download"), user.press("Save as a file")]);
+    const { names, steps: [step] } = JSON.parse(await readFile(await file.path(), "utf8"));
+    assert.deepEqual(names, { [leader]: "Oslo" });
+    assert.match(step.point.on.join(" "), new RegExp(`^${leader}#\\S+ ${leader}>\\*$`));
+    assert.deepEqual([step.point.words, step.exercise.using], ["Elected", ["cut"]]);
+    assert.ok(step.focus && step.exercise.hint);
+    assert.deepEqual(user.pageErrors, []);
+  });
+}

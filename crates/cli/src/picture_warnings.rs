@@ -9,7 +9,7 @@ const SLICE_EVENTS: u32 = 100_000;
 
 /// Warns if the scenario asks for an unknown view.
 pub(crate) fn of_view(scenario: &Scenario) -> Result<(), CliError> {
-    if !scenario.is_swarm() && !scenario.staging.focus().is_empty() {
+    if !scenario.is_swarm() && scenario.staging.has_focus() {
         Session::open(scenario.clone())?.view_warning().inspect(|text| print_to_stderr(text));
     }
     Ok(())

@@ -14,7 +14,7 @@ const SCENARIO_KEYS: &str = "format protocol version title known_as summary seed
 /// The type of the table under a key, and all of its own keys.
 fn table_under(key: &str) -> Option<(&'static str, &'static str)> {
     Some(match key {
-        "steps" => ("WrittenStep", "at_us text point? question? exercise?"),
+        "steps" => ("WrittenStep", "at_us text point? focus? question? exercise?"),
         "point" => ("Pointer", "on words?"),
         "question" => ("WrittenQuestion", "text known_as answers because"),
         "answers" => ("WrittenAnswer", "text known_as if?"),

@@ -37,6 +37,8 @@ pub use catalogue::words;
 pub use export::{drawing, single_file};
 pub use export::{film, handout};
 pub use forms::settings;
+#[doc(hidden)]
+pub use forms::story::authoring;
 pub use search::chaos;
 #[doc(hidden)]
 pub use search::random_question;

@@ -23,5 +23,7 @@ mod reader_input;
 mod receipts;
 mod stories;
 mod stories_in_motion;
+#[cfg(not(feature = "selection"))]
+mod story_editor;
 mod tasks;
 mod views;

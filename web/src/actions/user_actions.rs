@@ -3,6 +3,7 @@
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
 use crate::browser::page_url::{ShownControls, ViewOptions};
+use faultline_lab::OpenView;
 
 /// Something the user does.
 #[derive(Clone, PartialEq, Debug)]
@@ -146,6 +147,15 @@ pub(crate) enum LowerView {
     Chart,
     /// Another run at the same time.
     Comparison,
+}
+
+impl From<OpenView> for LowerView {
+    fn from(view: OpenView) -> Self {
+        match view {
+            OpenView::Logs => Self::Logs,
+            OpenView::SpaceTime => Self::SpaceTime,
+        }
+    }
 }
 
 /// A dialog.

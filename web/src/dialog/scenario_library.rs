@@ -108,6 +108,7 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
     html! {
         <Modal title={words::plain("page-library")} send={props.send.clone()}>
             { view_ways_on(&rows, &progress, &props.send) }
+            { props.editable.then(|| view_new_story(&rows, props)) }
             { view_reminder(&progress) }
             { for props.editable.then(|| html! { <DraftList send={props.send.clone()} /> }) }
             <nav class="library" aria-label={words::plain("page-library")}>
@@ -133,6 +134,29 @@ fn view_own_runs(send: &Callback<UserAction>, protocol: &'static str) -> Html {
                 { words::plain("page-library-own-run") }
             </button>
         </>
+    }
+}
+
+/// The button that opens the editor on a new run of the open protocol, or else of the first one.
+fn view_new_story(rows: &[LibraryRow], props: &Props) -> Html {
+    let open = rows.iter().find(|row| row.protocol == props.open_scenario.0);
+    let Some(protocol) = open.or(rows.first()).map(|row| row.protocol) else {
+        return Html::default();
+    };
+    let send = props.send.clone();
+    let onclick = move |_: MouseEvent| {
+        let mut request = ScenarioRequest::library(protocol, NO_SCENE);
+        request.opens_editor = true;
+        send.emit(UserAction::ShowDialog(None));
+        send.emit(UserAction::Request(request));
+    };
+    html! {
+        <div class="ways-on">
+            <button type="button" {onclick}>
+                <b>{ words::plain("page-new-story") }</b>
+                <small>{ words::plain("page-new-story-about") }</small>
+            </button>
+        </div>
     }
 }
 

@@ -203,7 +203,7 @@ impl Source {
         // The first load has the figure of the usual picture only, no premise, and no code for a
         // pattern of places, in which the first node has one too.
         if let Ok(scenario) = &scenario
-            && (!scenario.staging.focus().is_empty()
+            && (scenario.staging.has_focus()
                 || scenario.has_premise()
                 || scenario.staging.place(NodeId(0)).is_some())
             && !load_protocol(&scenario.protocol).await

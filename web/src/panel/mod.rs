@@ -11,7 +11,6 @@ mod node_group_form;
 pub(crate) mod properties;
 mod recording;
 pub(crate) mod request_form;
-mod question_form;
 mod rule_search;
 pub(crate) mod setting_field;
 pub(crate) mod settings;

@@ -1,4 +1,4 @@
-# The texts of the settings, of many runs, and of the story editor. They are loaded with them.
+# The texts of the settings and of many runs. They are loaded with them.
 page-settings-of = Only { $part }
 page-settings-protocol = Protocol
 page-settings-network = Network
@@ -19,47 +19,6 @@ page-settings-removed = { $count ->
    *[other] { $count } interventions have been removed, because they were about servers
 } that do not exist any more.
 page-settings-back = Back to the run as it was
-page-write-about = The story waits at each step until its reader goes on. Go to a moment and add a step there.
-page-write-doubt = You have changed the settings since you wrote these steps. Read the story again: what they say may not happen any more.
-page-write-kept = This browser keeps what you write. You find it again under Stories.
-page-write-at-risk = The browser may delete drafts, for example after a week without a visit. Save a copy with “Share it”.
-page-write-copied = This draft was changed in another tab, or was written about another run. Both versions are kept under Stories.
-page-write-refused = Not saved: the storage of this browser is switched off or full.
-page-write-too-many = Not saved: this browser has { $count } drafts already. Delete one under Stories.
-page-write-too-large = Not saved: the story and its run are larger than a megabyte.
-page-write-rescue = Keep it as a file or a link
-page-write-too-long = A story has at most { $count } steps.
-page-write-title = Title
-page-write-summary = What it is about, or the question that it answers
-page-write-add = Add a step at this moment
-page-write-go = Go there
-page-write-here = Move to this moment
-page-write-remove = Remove
-page-write-text = What there is to say
-page-write-question = Ask a question
-page-write-no-question = Remove the question
-page-write-exercise = Set a task
-page-write-no-exercise = Remove the task
-page-write-asks = Question about what happens next
-page-write-asked = Question
-page-write-answer = Answer
-page-write-add-answer = Add another answer
-page-write-remove-answer = Remove answer { $number }
-page-write-marks = An empty line begins a paragraph. Write *emphasis* between asterisks and `code` between backticks.
-page-write-yes = Yes
-page-write-no = No
-page-write-if = is right if
-page-write-decide = The run decides which answer is right. Play on until it is known, and then choose below the right answer what decides it.
-page-write-if-no-other = no other answer is right
-page-write-if-as-now = this run has shown it by now
-page-write-if-never = never: it is a wrong answer
-page-write-if-run = The whole run
-page-write-if-at = { $fact }, at { $time }
-page-write-because = Why it is so
-page-write-exercise-text = What the reader has to bring about
-page-write-goal = It is done when
-page-write-read = Read the story
-page-write-share = Share it
 page-many-runs-opened = This is the run with { $value } (“{ $metric }”).
 page-many-runs-about = Every run draws other random numbers. What is done to this run (crashes, partitions, requests) is done to each of them. If the leader crashes here, the leader of each run crashes. Change a setting and measure again to compare.
 page-many-runs-length = Length of each run

@@ -13,7 +13,7 @@ use crate::base::lab::{NodeId, Scenario, Session, link, load_protocol};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
-use crate::state::lab_handle::LabHandle;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::story_drafts;
 use faultline_lab::Error;
 use faultline_lab::settings::{Setting, SettingRow, SettingScope};
@@ -29,6 +29,8 @@ pub(crate) struct SettingsProps {
     pub(crate) epoch: u32,
     /// How many interventions the run has.
     pub(crate) interventions: usize,
+    /// For the story editor: what the run shows while it is paused.
+    pub(crate) paused_at: Option<ViewVersion>,
     pub(crate) selection: Option<Selection>,
     /// Which of the panels of this chunk is shown.
     pub(crate) tab: Tab,
@@ -60,6 +62,7 @@ pub(crate) fn add_styles_and_texts() {
     STYLES_AND_TEXTS.call_once(|| {
         // Without them the forms are ugly, and still work.
         let _ = mount_page::add_styles(include_str!("settings.css"));
+        let _ = mount_page::add_styles(include_str!("story_editor/editor.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/settings.txt")));
     });
 }

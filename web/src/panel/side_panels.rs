@@ -66,7 +66,8 @@ fn SidePanels(props: &Props) -> Html {
         let (lab, send) = (lab.clone(), send.clone());
         let epoch = view_version.epoch;
         let interventions = lab.read(Session::intervention_count);
-        (part.view)(SettingsProps { lab, epoch, interventions, selection, tab, send })
+        let paused_at = (tab == Tab::Story && !lab.read(Session::playing)).then_some(view_version);
+        (part.view)(SettingsProps { lab, epoch, interventions, paused_at, selection, tab, send })
     });
     let settings_shown = settings.is_some().then_some("shown");
     // What waits for each node needs the space.

@@ -6,6 +6,7 @@ use crate::base::view_options::ViewOptions;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use faultline_lab::Error;
+use faultline_lab::authoring::{self, Presentation};
 use faultline_lab::playground::{Follower, Narration};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -163,6 +164,26 @@ impl LabHandle {
     /// Puts a node back where it was before the reader moved it.
     pub(crate) fn put_node_back(&self, node: NodeId) {
         self.place_node(node, self.read(|session| session.home_place(node)));
+    }
+
+    /// Sets the names, the view and the premise of the run.
+    pub(crate) fn present(&self, presentation: Presentation) -> Result<(), Error> {
+        presentation.apply_to(&mut self.0.session.borrow_mut())
+    }
+
+    /// Makes the picture follow a draft, or the run's own story again. Returns whether that is new.
+    pub(crate) fn preview(&self, draft: Option<&StoryDraft>) -> bool {
+        if let Some(earlier) = self.0.earlier.borrow_mut().as_mut() {
+            authoring::preview(earlier, None);
+        }
+        authoring::preview(&mut self.0.session.borrow_mut(), draft)
+    }
+
+    /// Makes a step of a draft point at the first of these targets that the picture finds.
+    pub(crate) fn point_at(&self, draft: &mut StoryDraft, step: usize, targets: &[String]) {
+        if let Some(size) = self.with_painter(|painter| painter.viewport.picture_size()) {
+            authoring::point_at(&mut self.0.session.borrow_mut(), draft, step, targets, size);
+        }
     }
 
     /// Replaces the session by that of another scenario.

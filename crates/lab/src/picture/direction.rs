@@ -24,6 +24,10 @@ impl From<Pointer> for Remark {
 #[derive(Clone, Copy)]
 pub(crate) struct Direction<'a> {
     pub(super) scenario: &'a Scenario,
+    /// The scenario whose steps count. It is another one while an author writes new steps.
+    story: &'a Scenario,
+    /// The id of the view.
+    view: &'a str,
     is_told: bool,
     /// Whether the run is that of its story, whose steps say where to look.
     is_followed: bool,
@@ -50,6 +54,8 @@ impl<'a> Direction<'a> {
         let (is_at_answer, is_untouched) = (near.is_some(), time.is_some());
         Self {
             scenario,
+            story: scenario,
+            view: scenario.view_and_subject().0,
             is_told,
             is_followed,
             step: step.or(near),
@@ -58,6 +64,11 @@ impl<'a> Direction<'a> {
             selected: None,
             remark: None,
         }
+    }
+
+    /// The same steps in this view, with the places, subject and premise of this scenario.
+    pub(crate) fn staged_by(self, scenario: &'a Scenario, view: &'a str) -> Self {
+        Self { scenario, view, ..self }
     }
 
     /// The same for a reader who has selected this node, and whose playground points at this.
@@ -72,35 +83,35 @@ impl<'a> Direction<'a> {
 
     /// The view, and what the scenario and the reader say about its subject.
     pub(crate) fn view_and_hints(self) -> (&'a str, SubjectHints) {
-        let (view, named) = self.scenario.view_and_subject();
+        let (_, named) = self.scenario.view_and_subject();
         let nodes_of = |pointer: &'a Pointer| pointer.targets().flat_map(|it| it.part.nodes());
-        let steps = (0..self.scenario.steps.len()).filter(|_| self.is_told);
-        let mentions = steps.filter_map(|step| self.scenario.pointer(step)).flat_map(nodes_of);
+        let steps = (0..self.story.steps.len()).filter(|_| self.is_told);
+        let mentions = steps.filter_map(|step| self.story.pointer(step)).flat_map(nodes_of);
         let pointed = by_frequency(mentions);
         let has_subject = !(named.is_empty() && pointed.is_empty());
         let hints = SubjectHints {
             selected: self.selected,
             pointed_now: self
                 .step
-                .and_then(|step| self.scenario.pointer(step))
+                .and_then(|step| self.story.pointer(step))
                 .into_iter()
                 .flat_map(nodes_of)
                 .next(),
             follows_story: self.is_told
-                && !self.scenario.steps.is_empty()
+                && !self.story.steps.is_empty()
                 && self.is_untouched
                 && (has_subject || self.is_followed),
             named,
             pointed,
         };
-        (view, hints)
+        (self.view, hints)
     }
 
     /// The same as plain data, for a run with so many nodes.
     pub(super) fn for_layout(self, view: &'a str, nodes: usize) -> layout::Direction<'a> {
-        let Self { scenario, is_told, is_followed, step, is_at_answer, .. } = self;
+        let Self { scenario, story, is_told, is_followed, step, is_at_answer, .. } = self;
         let plain_step = |(index, step): (usize, &Step)| {
-            let pointer = scenario.pointer(index);
+            let pointer = story.pointer(index);
             layout::Step {
                 at: step.at_us,
                 targets: pointer.into_iter().flat_map(Pointer::targets).collect(),
@@ -113,7 +124,7 @@ impl<'a> Direction<'a> {
             has_premise: scenario.has_premise(),
             pattern: scenario.staging.pattern(nodes).unwrap_or_default(),
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
-            steps: scenario.steps.iter().enumerate().map(plain_step).collect(),
+            steps: story.steps.iter().enumerate().map(plain_step).collect(),
             is_told,
             is_followed,
             step,

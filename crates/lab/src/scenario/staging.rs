@@ -17,12 +17,12 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// How many characters the name of a node or of a focus has at most.
-const NAME_CHARS_MAX: usize = 24;
+pub(crate) const NAME_CHARS_MAX: usize = 24;
 /// How many nodes a scenario can name as its subject.
-const SUBJECT_MAX: usize = 8;
+pub(crate) const SUBJECT_MAX: usize = 8;
 /// How many settings a premise names at most, and those that are no knobs.
-const PREMISE_MAX: usize = 4;
-const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
+pub(crate) const PREMISE_MAX: usize = 4;
+pub(crate) const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
 
 /// How a scenario is presented. Its files have the keys of this in the steps, in the tables
 /// `names`, `places` and `moved_from`, and as `focus`, `subject`, `premise` and `known_as`.
@@ -34,15 +34,15 @@ pub struct Staging {
     /// Only the steps that have anything.
     steps: Vec<(StepKey, StepStaging)>,
     /// All three by the ids of nodes. As values they share the code of the other tables.
-    pub(super) names: BTreeMap<String, Value>,
+    pub(crate) names: BTreeMap<String, Value>,
     pub(super) places: BTreeMap<String, Value>,
     /// For a node that was moved when all had a place, the one that it had before: an empty list if
     /// it had none.
     pub(crate) moved_from: BTreeMap<String, Value>,
     pub(crate) focus: String,
     /// The nodes that the view is about, the most important first.
-    pub(super) subject: Vec<NodeId>,
-    pub(super) premise: Vec<String>,
+    pub(crate) subject: Vec<NodeId>,
+    pub(crate) premise: Vec<String>,
     /// The title by which courses know the story; empty if that is its own.
     pub(crate) known_as: String,
 }
@@ -54,6 +54,8 @@ pub(crate) type StepKey = (Time, usize);
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct StepStaging {
     pub(crate) point: Option<Pointer>,
+    /// The id of its own view, which is empty for the usual one.
+    pub(crate) focus: Option<String>,
     pub(crate) task: TaskRules,
     /// The `known_as` of its question, and then that of each answer. Empty texts stand for those
     /// that have none, and the list is empty if all are.
@@ -86,6 +88,16 @@ impl Staging {
     #[must_use]
     pub fn focus(&self) -> &str {
         &self.focus
+    }
+
+    /// Whether it or one of its steps is shown in a view other than the usual one.
+    #[must_use]
+    pub fn has_focus(&self) -> bool {
+        !self.focus.is_empty() || self.views_of_steps().any(|view| !view.is_empty())
+    }
+
+    pub(crate) fn views_of_steps(&self) -> impl Iterator<Item = &str> {
+        self.steps.iter().filter_map(|(_, step)| step.focus.as_deref())
     }
 
     /// The knobs and other settings that its picture states.
@@ -155,7 +167,7 @@ impl Staging {
     pub(crate) fn drop_known_as_of_steps(&mut self) {
         self.steps.retain_mut(|(_, step)| {
             step.known_as.clear();
-            step.point.is_some() || step.task != TaskRules::default()
+            step.point.is_some() || step.focus.is_some() || step.task != TaskRules::default()
         });
     }
 
@@ -172,7 +184,7 @@ impl Staging {
         }
     }
 
-    pub(super) fn check_premise(&self, protocol: &ProtocolEntry) -> Result<(), Error> {
+    pub(crate) fn check_premise(&self, protocol: &ProtocolEntry) -> Result<(), Error> {
         if self.premise.len() > PREMISE_MAX {
             return Err(Error::new(format!("at most {PREMISE_MAX} are allowed")));
         }
@@ -183,7 +195,7 @@ impl Staging {
         }
     }
 
-    pub(super) fn check(&self, members: usize) -> Result<(), Error> {
+    pub(crate) fn check(&self, members: usize) -> Result<(), Error> {
         if !self.focus.is_empty() {
             check_line(&self.focus, NAME_CHARS_MAX).map_err(|error| error.within("focus"))?;
         }
@@ -250,12 +262,13 @@ fn check_place(place: &Value) -> Result<(), Error> {
     }
 }
 
+/// Whether a character is a control, breaks the line, or turns the direction of the text.
+pub(crate) fn is_control(it: char) -> bool {
+    it.is_control() || matches!(it, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
+
 /// Checks a text that stands in a picture or within a sentence.
 pub(super) fn check_line(text: &str, chars_max: usize) -> Result<(), Error> {
-    // The others break the line, or turn the direction of the text around them.
-    let is_control = |it: char| {
-        it.is_control() || matches!(it, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-    };
     match text.chars().count() {
         count if count > chars_max => {
             Err(Error::new(format!("it has {count} characters; {chars_max} are allowed")))
@@ -307,6 +320,14 @@ impl Scenario {
     pub(crate) fn staging_of(&self, step: usize) -> Option<&StepStaging> {
         let key = key_of(&self.steps, step)?;
         self.staging.steps.iter().find(|(known, _)| *known == key).map(|(_, staging)| staging)
+    }
+
+    /// Gives another view to a step that has its own.
+    pub(crate) fn replace_view_of_step(&mut self, step: usize, view: &str) {
+        let key = key_of(&self.steps, step);
+        if let Some((_, staging)) = self.staging.steps.iter_mut().find(|it| Some(it.0) == key) {
+            staging.focus = Some(view.to_owned());
+        }
     }
 
     /// Replaces what the steps have beside their fields, in their order.

@@ -7,6 +7,7 @@ pub(crate) mod task_rules;
 
 use crate::scenario::expectation::Expectation;
 use crate::scenario::input_validation::check_time;
+use crate::scenario::staging::{NAME_CHARS_MAX, check_line};
 use crate::{Error, Scenario};
 use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
@@ -118,6 +119,11 @@ pub(crate) fn check_steps(
         check_step(step, next, about, members).map_err(|error| error.within(place))?;
         if let Some(pointer) = scenario.pointer(place) {
             pointer.check(members).map_err(|error| error.within("point").within(place))?;
+        }
+        let view = scenario.staging_of(place).and_then(|staging| staging.focus.as_deref());
+        if let Some(view) = view.filter(|view| !view.is_empty()) {
+            check_line(view, NAME_CHARS_MAX)
+                .map_err(|error| error.within("focus").within(place))?;
         }
         if let Some(staging) = scenario.staging_of(place).filter(|_| step.exercise.is_some()) {
             let checked = staging.task.check(step.at_us, members);

@@ -108,6 +108,8 @@ pub(crate) struct WrittenStep {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     point: Option<Pointer>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    focus: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     question: Option<WrittenQuestion>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     exercise: Option<WrittenExercise>,
@@ -230,11 +232,12 @@ impl From<Scenario> for WrittenScenario {
 
 impl WrittenStep {
     pub(crate) fn split(self) -> (Step, StepStaging) {
-        let Self { at_us, text, point, question, exercise } = self;
+        let Self { at_us, text, point, focus, question, exercise } = self;
+        let focus = focus.map(|id| id.to_ascii_lowercase());
         let (exercise, task) = exercise.map(WrittenExercise::split).unzip();
         let (question, known_as) = question.map(WrittenQuestion::split).unzip();
         let task = task.unwrap_or_default();
-        let mut staging = StepStaging { point, task, known_as: Vec::new() };
+        let mut staging = StepStaging { point, focus, task, known_as: Vec::new() };
         staging.set_known_as(known_as.unwrap_or_default());
         (Step { at_us, text, question, exercise }, staging)
     }
@@ -243,7 +246,7 @@ impl WrittenStep {
         let Step { at_us, text, question, exercise } = step;
         let exercise = exercise.map(|exercise| WrittenExercise::join(exercise, staging.task));
         let question = question.map(|question| WrittenQuestion::join(question, staging.known_as));
-        Self { at_us, text, point: staging.point, question, exercise }
+        Self { at_us, text, point: staging.point, focus: staging.focus, question, exercise }
     }
 }
 

@@ -9,6 +9,7 @@ mod long_tasks;
 mod navigation;
 mod picture_targets;
 mod playback_clock;
+mod presentation;
 mod refusals;
 mod remark;
 pub(crate) mod run_until;
@@ -79,6 +80,8 @@ pub struct Session {
     selected: Option<NodeId>,
     /// What the playground points at, with the branch and the number of events at which it does.
     remark: Option<(usize, u32, Remark)>,
+    /// The steps that an author is writing. They direct the picture in place of the story.
+    preview: Option<Box<Scenario>>,
 }
 
 impl Session {
@@ -116,6 +119,7 @@ impl Session {
             story,
             selected: None,
             remark: None,
+            preview: None,
         };
         session.difference = session.difference.take().or_else(|| session.view_warning());
         session.branch_run_mut().play.run.record_clients();

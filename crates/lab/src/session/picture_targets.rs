@@ -33,14 +33,17 @@ impl Session {
     /// A warning if the scenario asks for a view that its protocol does not have.
     #[must_use]
     pub fn view_warning(&self) -> Option<String> {
-        let wanted = Some(self.focus()).filter(|view| !view.is_empty())?;
+        let views = [self.scenario.view_and_subject().0].into_iter();
+        let is_unknown =
+            |view: &&str| !view.is_empty() && self.focuses().iter().all(|(id, _)| id != view);
+        let wanted = views.chain(self.scenario.staging.views_of_steps()).find(is_unknown)?;
         let known: Vec<&str> =
             self.focuses().iter().map(|(id, _)| *id).filter(|id| !id.is_empty()).collect();
         let arguments = [("view", wanted.into()), ("nearest", nearest(wanted, &known).into())];
-        (!known.contains(&wanted)).then(|| words::say("lab-unknown-view", &arguments))
+        Some(words::say("lab-unknown-view", &arguments))
     }
 
-    fn picture_with_targets(&self, size: Point) -> (Picture, Vec<PossibleTarget>) {
+    pub(crate) fn picture_with_targets(&self, size: Point) -> (Picture, Vec<PossibleTarget>) {
         let violations: Vec<u32> = self.broken().iter().map(|(_, broken)| broken.event).collect();
         picture::with_targets(
             &self.branch_run().play,

@@ -6,14 +6,13 @@ use crate::base::panels_and_rows::{
 };
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::words;
-use crate::picture::{self, Direction, Picture, Point};
+use crate::picture::{self, Picture, Point};
 use crate::run::branch_run::BranchRun;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
 use crate::run::node_names::NodeNames;
 use crate::run::node_table::NodeTable;
 use crate::run::{inspector, scene_builder, view_subject};
-use crate::scenario::former_focuses;
 use crate::session::Session;
 use faultline_kernel::illustration::ViewSubject;
 use faultline_kernel::{NodeId, Span, Time};
@@ -46,15 +45,10 @@ impl Session {
     pub fn picture(&self, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        let pointer = self.commentary_pointer().map(picture::Remark::from);
+        let pointer = self.commentary_pointer().filter(|_| self.preview.is_none());
+        let pointer = pointer.map(picture::Remark::from);
         let direction = self.direction().with_commentary(pointer.as_ref());
         picture::lay_out(play, &self.scene(), &violations, size, direction)
-    }
-
-    pub(super) fn direction(&self) -> Direction<'_> {
-        let rests_at = self.follows_story().then_some(self.cursor.time);
-        Direction::new(&self.scenario, self.has_story(), rests_at)
-            .with_reader(self.selected, self.remark())
     }
 
     /// What the view is about at this moment.
@@ -82,22 +76,6 @@ impl Session {
             Some((focus.strip_prefix('-').or(focus.is_empty().then_some(""))?, words::plain(id)))
         };
         words::ids().filter_map(focus).collect()
-    }
-
-    /// The id of the picture that is shown; empty for the usual one.
-    #[must_use]
-    pub fn focus(&self) -> &str {
-        self.scenario.view_and_subject().0
-    }
-
-    /// Shows another of [`Session::focuses`]. The run stays as it is; links and files keep the
-    /// choice. An unknown id is ignored.
-    pub fn set_focus(&mut self, id: &str) {
-        let is_former = former_focuses::view_of(self.protocol(), id).is_some();
-        if is_former || self.focuses().iter().any(|(known, _)| *known == id) {
-            id.clone_into(&mut self.scenario.staging.focus);
-            self.revision += 1;
-        }
     }
 
     /// Puts the centre of a node at this place, in thousandths of the stage's width and height, or

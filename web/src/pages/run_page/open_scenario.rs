@@ -14,7 +14,6 @@ use crate::opening::warnings::cannot_open;
 use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
 use crate::panel::settings::settings;
-use faultline_lab::OpenView;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for RunPage {
@@ -132,10 +131,7 @@ impl RunPage {
 
     /// Shows the view below the graph without which the story cannot be understood.
     pub(super) fn open_view_of_story(&self) {
-        let view = self.lab.read(Session::opens_view).map(|view| match view {
-            OpenView::Logs => LowerView::Logs,
-            OpenView::SpaceTime => LowerView::SpaceTime,
-        });
+        let view = self.lab.read(Session::opens_view).map(LowerView::from);
         if view.is_some() {
             self.common.send.emit(UserAction::ShowView(view));
         }

@@ -1,15 +1,21 @@
 //! What a click selects, and what Escape closes.
 
 use super::RunPage;
-use crate::actions::user_actions::{Selection, Tool};
+use crate::actions::user_actions::{Selection, Tab, Tool};
 use crate::base::lab::{Command, Condition, Input, NodeId};
 use crate::concepts;
 use crate::pages::page_turn::pass_to_host;
 
+/// Up to this width, in pixels, the style sheets lay an open panel over the picture.
+const NARROW_WIDTH_MAX: i32 = 700;
+
 impl RunPage {
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         self.selection = selection;
-        if selection.is_none() {
+        // An author keeps clicking on the picture, so the editor closes only where it covers that.
+        let keeps_editor = self.common.open_tab == Some(Tab::Story)
+            && gloo::utils::body().client_width() > NARROW_WIDTH_MAX;
+        if selection.is_none() && !keeps_editor {
             self.common.open_tab = None;
         }
         // The user could not press a button beside a message that keeps moving.

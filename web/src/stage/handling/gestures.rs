@@ -83,6 +83,7 @@ impl Handling {
         let has_cut_tool = props.stage.tool == Some(Tool::Cut);
         let mouse_cuts = event.pointer_type() == "mouse" && viewport.zoom <= 1.0 && node.is_none();
         let purpose = match node.and_then(|node| Some((node, props.outline(node)?))) {
+            _ if is_picking(event) => Purpose::Pan,
             _ if props.stage.editable && (has_cut_tool || mouse_cuts) => {
                 Purpose::Stroke(vec![viewport.in_picture(place)])
             }
@@ -162,7 +163,7 @@ impl Handling {
         self.ignores_click = press.has_moved;
         if let Some(effect) = self.stroke_effect.take() {
             strokes::carry_out(effect, &props.stage.send);
-        } else if !press.has_moved && !press.is_on_node {
+        } else if !press.has_moved && !press.is_on_node && !is_picking(event) {
             click(props, props.subject_at(press.start, event));
         }
         self.end_press(props)
@@ -223,6 +224,11 @@ impl HandlingProps {
         }
         self.stage.send.emit(UserAction::Redraw);
     }
+}
+
+/// Whether the author of a story is choosing what a step points at. The editor takes that click.
+fn is_picking(event: &PointerEvent) -> bool {
+    closest(event, ".page:has(.pointing.picking)").is_some()
 }
 
 fn click(props: &HandlingProps, subject: Option<Subject>) {

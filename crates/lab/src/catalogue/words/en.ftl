@@ -183,6 +183,10 @@ fact-roles = { $count ->
     [one] one node is { $role }
    *[other] { $count } nodes are { $role }
 }
+fact-at-least = at least { $count ->
+    [one] one node is { $role }
+   *[other] { $count } nodes are { $role }
+}
 fact-holds = “{ $property }” holds
 fact-violated = “{ $property }” is violated
 fact-waits = a client has waited { $time } for an answer

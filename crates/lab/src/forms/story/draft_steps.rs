@@ -1,6 +1,5 @@
 //! The steps of a draft with what they point at, the rules of their exercises, and the words by
-//! which their questions are known. The editor has no fields for these, so they follow their step
-//! through every change.
+//! which their questions are known. These follow their step through every change.
 
 use super::editor::StoryDraft;
 use crate::scenario::staging::{StepKey, StepStaging, key_of};
@@ -131,11 +130,16 @@ impl StoryDraft {
     /// An editor calls this after each change to [`Self::steps`]. A question that is reworded from
     /// now on keeps the answers that students have given; one that was removed is forgotten.
     pub fn note_change(&mut self) {
+        self.set_edited_steps(self.staged_steps());
+    }
+
+    /// Like [`Self::set_steps`], but remembers which answers were added in the editor.
+    fn set_edited_steps(&mut self, steps: Vec<StagedStep>) {
         let added = |(place, step): (usize, &Step)| {
             self.kept(place).map(|kept| (kept.key, kept.added_answers_in(step)))
         };
         let added: Vec<_> = self.steps.iter().enumerate().filter_map(added).collect();
-        self.set_steps(self.staged_steps());
+        self.set_steps(steps);
         for (key, answers) in added {
             if let Some(kept) = self.staging.0.iter_mut().find(|kept| kept.key == key) {
                 kept.added_answers = answers;
@@ -144,10 +148,25 @@ impl StoryDraft {
     }
 
     pub(super) fn staged_steps(&self) -> Vec<StagedStep> {
-        let staged = |(place, step): (usize, &Step)| {
-            (step.clone(), self.kept(place).map(|kept| kept.for_step(step)).unwrap_or_default())
-        };
+        let staged = |(place, step): (usize, &Step)| (step.clone(), self.staging_of(place));
         self.steps.iter().enumerate().map(staged).collect()
+    }
+
+    pub(super) fn staging_of(&self, place: usize) -> StepStaging {
+        self.kept(place).map(|kept| kept.for_step(&self.steps[place])).unwrap_or_default()
+    }
+
+    /// Changes a step together with its staging. Its time and its question must stay the same.
+    pub(super) fn edit_step(
+        &mut self,
+        place: usize,
+        edit: impl FnOnce(&mut Step, &mut StepStaging),
+    ) {
+        let mut steps = self.staged_steps();
+        if let Some((step, staging)) = steps.get_mut(place) {
+            edit(step, staging);
+        }
+        self.set_edited_steps(steps);
     }
 
     fn kept(&self, place: usize) -> Option<&KeptStaging> {
@@ -175,7 +194,9 @@ impl PartialEq for StoryDraft {
         fn texts(draft: &StoryDraft) -> [&String; 5] {
             [&draft.protocol, &draft.run, &draft.title, &draft.summary, &draft.settings]
         }
-        texts(self) == texts(other) && self.staged_steps() == other.staged_steps()
+        texts(self) == texts(other)
+            && self.open_us == other.open_us
+            && self.staged_steps() == other.staged_steps()
     }
 }
 
@@ -203,12 +224,15 @@ pub(super) struct WrittenDraft {
     steps: Vec<WrittenStep>,
     #[serde(default)]
     settings: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    open_us: Option<Time>,
 }
 
 impl From<WrittenDraft> for StoryDraft {
     fn from(written: WrittenDraft) -> Self {
-        let WrittenDraft { protocol, run, title, summary, steps, settings } = written;
-        let mut draft = Self { protocol, run, title, summary, settings, ..Self::default() };
+        let WrittenDraft { protocol, run, title, summary, steps, settings, open_us } = written;
+        let mut draft =
+            Self { protocol, run, title, summary, settings, open_us, ..Self::default() };
         draft.set_steps(steps.into_iter().map(WrittenStep::split).collect());
         draft
     }
@@ -218,8 +242,8 @@ impl From<StoryDraft> for WrittenDraft {
     fn from(draft: StoryDraft) -> Self {
         let steps = draft.staged_steps().into_iter();
         let steps = steps.map(|(step, staging)| WrittenStep::join(step, staging)).collect();
-        let StoryDraft { protocol, run, title, summary, settings, .. } = draft;
-        Self { protocol, run, title, summary, steps, settings }
+        let StoryDraft { protocol, run, title, summary, settings, open_us, .. } = draft;
+        Self { protocol, run, title, summary, steps, settings, open_us }
     }
 }
 

@@ -5,6 +5,7 @@ use super::draft_steps::{DraftStaging, WrittenDraft, in_order};
 use crate::base::read_json::read_json;
 use crate::catalogue::words::{TextArgument, say, word};
 use crate::run::event_text;
+use crate::run::expectation_check::count_role;
 use crate::run::stored_values;
 use crate::scenario::expectation::{Expectation, ROLE};
 use crate::scenario::story::exercise::Exercise;
@@ -33,6 +34,8 @@ pub struct StoryDraft {
     /// What its steps point at, and the rules of their exercises. It is kept under their times, so
     /// [`Self::add_step`], [`Self::remove_step`] and [`Self::move_step`] change both.
     pub staging: DraftStaging,
+    /// The time from which the run plays to the first step. Without it the story opens there.
+    pub open_us: Option<Time>,
 }
 
 impl StoryDraft {
@@ -107,8 +110,8 @@ impl Session {
         let world = self.branch_run().play.run.view();
         let nodes = || world.members().iter().map(|member| member.id);
         let mut conditions = Vec::new();
-        for (place, role) in (0..).zip(about.roles) {
-            let count = nodes().filter(|node| world.node_view(*node).role == place).count();
+        for role in about.roles {
+            let count = count_role(about, world, role.id);
             let (role, nodes) = (Some(role.id.to_owned()), u32::try_from(count).ok());
             conditions.push(Expectation { role, nodes, ..nothing.clone() });
         }
@@ -159,7 +162,7 @@ impl Session {
         }
         if role.is_some() {
             let count = u64::from(nodes.unwrap_or_default());
-            return say("fact-roles", &[("count", count.into()), ("role", text(role, "role"))]);
+            return say("fact-at-least", &[("count", count.into()), ("role", text(role, "role"))]);
         }
         let node = node.map_or_else(String::new, |node| self.names().of(node));
         let shown = |stored: &str| match NodeId::parse(stored) {
@@ -237,8 +240,7 @@ impl Session {
             steps,
             expect: Vec::new(),
             library_id: String::new(),
-            // The reader does not wait for the first step.
-            open_us: first,
+            open_us: first.map(|first| draft.open_us.map_or(first, |open| open.min(first))),
             ..run
         };
         scenario.stage_steps(stagings);

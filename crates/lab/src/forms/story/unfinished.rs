@@ -11,9 +11,13 @@ impl Session {
     /// Whether the run tells this story already.
     #[must_use]
     pub fn tells(&self, draft: &StoryDraft) -> bool {
-        let Scenario { title, summary, steps, .. } = self.opened_scenario();
+        let told @ Scenario { title, summary, steps, open_us, .. } = self.opened_scenario();
+        let is_staged_alike =
+            |step| draft.staging_of(step) == told.staging_of(step).cloned().unwrap_or_default();
         (draft.title.trim(), draft.summary.trim()) == (title.trim(), summary.trim())
             && draft.steps == *steps
+            && draft.open_us.is_none_or(|open| Some(open) == *open_us)
+            && (0..steps.len()).all(is_staged_alike)
     }
 
     /// The run with as much of a story as there is. Empty steps and exercises are left out, and a

@@ -9,21 +9,29 @@ use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Input, Override};
 
 /// The kinds of input, as `do` names them.
-const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire request cut \
-heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay hold";
+pub const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire request \
+cut heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay hold";
 
 /// The keys that `docs/stories.md` describes under these names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct TaskRules {
-    pub(crate) using: Vec<String>,
-    pub(crate) start_us: Option<Time>,
-    pub(crate) within_us: Option<Time>,
-    pub(crate) hint: String,
-    pub(crate) shows: String,
-    // These belong to the goal.
-    pub(crate) down: Option<usize>,
-    pub(crate) up: Vec<NodeId>,
-    pub(crate) settle_us: Option<Time>,
+#[non_exhaustive]
+pub struct TaskRules {
+    /// The kinds of input that the reader may use; all if it is empty.
+    pub using: Vec<String>,
+    /// An earlier time to which the reader may go back.
+    pub start_us: Option<Time>,
+    /// How long the run is watched after the last intervention.
+    pub within_us: Option<Time>,
+    /// Shown when an attempt is not enough.
+    pub hint: String,
+    /// Shown when the task is done.
+    pub shows: String,
+    /// Part of the goal: exactly so many nodes have crashed.
+    pub down: Option<usize>,
+    /// Part of the goal: these nodes run.
+    pub up: Vec<NodeId>,
+    /// Part of the goal: the last intervention is at least this long ago.
+    pub settle_us: Option<Time>,
 }
 
 impl TaskRules {
