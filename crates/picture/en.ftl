@@ -30,9 +30,11 @@ picture-waits = { $others ->
    *[other] waiting, { $time }, with { $others } more
 }
 picture-unanswered = no answer
+picture-time-left = { $time } left
 picture-gave-up = gave up
 picture-no-lane = not shown:
 picture-crashed-nodes = Crashed: { $names }
+picture-cut-off-nodes = Cut off: { $names }
 picture-now = now
 picture-not-to-scale = time not to scale
 picture-highest = highest

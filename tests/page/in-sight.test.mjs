@@ -27,8 +27,11 @@ test("between two steps the story tells what has happened, and not what will", a
   const { page, pageErrors } = await open(t, "p=raft&scene=first-leader&t=178000");
   assert.match(await page.locator(".commentary").innerText(), /n4 .*becomes the leader/);
   assert.match(await page.locator(".receded").first().innerText(), /Each server waited/);
+  const showsSummary = () => page.locator(".story-head p").evaluate((it) => it.clientHeight > 1);
+  assert.equal(await showsSummary(), false);
   await page.getByRole("slider", { name: "Timeline" }).press("Home");
   await page.getByText("The story is about to begin.").waitFor();
+  assert.equal(await showsSummary(), true);
   assert.doesNotMatch(await page.locator(".story-steps").innerText(), /n4 asks/);
   assert.deepEqual(pageErrors, []);
 });

@@ -95,9 +95,8 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     let (scene, mut canvas) = (run.scene, Canvas::default());
     canvas.picture.size = size;
     let whole = Rect::at(Point::default(), size).grown(-MARGIN);
-    let is_planned = run.direction.has_premise;
     let premise = |canvas: &mut Canvas, is_late: bool| {
-        let later = parts.later.filter(|_| is_late != is_planned);
+        let later = parts.later.filter(|_| is_late != run.direction.has_premise);
         later.map_or(0.0, |it| (it.draw_premise)(canvas, run, whole, is_late))
     };
     let top = whole.top + premise(&mut canvas, false);
@@ -121,7 +120,7 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
         labels = regions::draw(&mut canvas, run, &nodes, parts.later.map(|it| it.rubber_band));
         walls = walls::of(scene, &nodes);
         walls::draw(&mut canvas, &walls);
-        flights = flights::of(run, &nodes, &walls);
+        flights = flights::of(run, &nodes, &walls, &canvas.taken);
         match parts.later.filter(|_| run.illustration.traces.is_some()) {
             Some(later) => (later.draw_traces)(&mut canvas, run, &nodes, &flights),
             None => network::draw_links(&mut canvas, run, &nodes, &flights),
@@ -139,21 +138,23 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     }
     regions::name(&mut canvas, &labels, &nodes);
     premise(&mut canvas, true);
-    if !is_complete && !run.direction.is_followed {
-        callouts::draw_violation(&mut canvas, run, &nodes, true);
+    if !is_complete {
+        if !run.direction.is_followed {
+            callouts::draw_violation(&mut canvas, run, &nodes, true);
+        }
+        callouts::draw_deadline(&mut canvas, run, &nodes);
     }
-    if !(run.illustration.has_quiet_clients && run.direction.passes_over_clients()) {
-        callouts::draw_clients(&mut canvas, run, &nodes);
-    }
+    callouts::draw_clients(&mut canvas, run, &nodes);
     if flights.iter().any(|it| it.is_pointed) {
         network::keep_clear(&mut canvas, &flights);
     }
-    let (pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
+    let (mut pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
     messages::draw_words(&mut canvas, run, &pointed, nodes.area);
     walls::name(&mut canvas, run, &walls, nodes.area);
     pointing.draw_words(&mut canvas);
     messages::draw_words(&mut canvas, run, &others, nodes.area);
     if let Some(later) = parts.later.filter(|_| !is_complete) {
+        pointed.extend(others);
         (later.name_traces)(&mut canvas, run, &nodes, &pointed);
     }
     pointing.light(&mut canvas);
@@ -185,6 +186,15 @@ fn arrange(
     contents: &[NodeContents],
     mut area: Rect,
 ) -> FigureStage {
+    let cards_in = |area| {
+        if run.illustration.discs {
+            return None;
+        }
+        let of_pattern = |is_turned| Arrangement::of_pattern(run, area, contents, is_turned);
+        Arrangement::of_cards(run, area, contents)
+            .or_else(|| of_pattern(false))
+            .or_else(|| of_pattern(true))
+    };
     canvas.picture.awaits_figure = figure::is_awaited(run);
     if let Some(figure) = parts.figure.filter(|_| !canvas.picture.awaits_figure) {
         if run.illustration.figure_place == FigurePlace::Alone
@@ -192,15 +202,16 @@ fn arrange(
         {
             return stage;
         }
-        area = figure::draw_apart(canvas, run, figure, area);
+        // On a phone, the names of the nodes matter more than a figure that nobody has asked for.
+        let is_optional = run.direction.view.is_empty()
+            && !run.direction.has_story()
+            && area.size().x < figure::WIDE
+            && contents.iter().any(|node| node.tag.is_some());
+        let costs_names =
+            |rest| is_optional && cards_in(rest).is_none() && cards_in(area).is_some();
+        area = figure::draw_apart(canvas, run, figure, area, &costs_names);
     }
-    let cards = (!run.illustration.discs).then(|| {
-        let of_pattern = |is_turned| Arrangement::of_pattern(run, area, contents, is_turned);
-        Arrangement::of_cards(run, area, contents)
-            .or_else(|| of_pattern(false))
-            .or_else(|| of_pattern(true))
-    });
-    let nodes = cards.flatten().unwrap_or_else(|| {
+    let nodes = cards_in(area).unwrap_or_else(|| {
         let edge = area.bottom - discs::LEGEND_HEIGHT;
         discs::legend(canvas, run, Rect { top: edge, ..area });
         Arrangement::of_discs(run, Rect { bottom: edge, ..area })

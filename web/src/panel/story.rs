@@ -107,7 +107,7 @@ pub(crate) fn Story(props: &Props) -> Html {
             aria-label={words::plain("page-story")}>
             <header class="story-head">
                 <h2>{ title }</h2>
-                <p>{ &story.summary }</p>
+                <p class={summary_class(props, story)}>{ &story.summary }</p>
             </header>
             <progress class="story-progress" max={story.moments.len().to_string()}
                 value={story.steps.len().to_string()} aria-label={progress}></progress>
@@ -117,6 +117,16 @@ pub(crate) fn Story(props: &Props) -> Html {
             </ol>
             { view_controls(props, story) }
         </section>
+    }
+}
+
+/// The summary may tell of later events, so it is in sight only while the story is at its start.
+/// On the way to the first step it keeps its space, so that nothing moves when it appears.
+fn summary_class(props: &Props, story: &StoryView) -> Option<&'static str> {
+    match &props.commentary {
+        Some(it) if it.is_before_first_step => props.playing.then_some("awaited"),
+        None if story.steps.len() == 1 => None,
+        _ => Some("visually-hidden"),
     }
 }
 

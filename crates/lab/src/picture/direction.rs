@@ -9,15 +9,24 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use std::cell::Cell;
 
-/// What the playground points at, and where the layout last put its words.
+/// What a sentence points at, and where the layout last put its words.
 pub(crate) struct Remark {
     pub(crate) pointer: Pointer,
+    /// The event that the sentence reports.
+    pub(crate) event: Option<u32>,
     place: Cell<Option<layout::WordsPlace>>,
 }
 
-impl From<Pointer> for Remark {
-    fn from(pointer: Pointer) -> Self {
-        Self { pointer, place: Cell::default() }
+impl Remark {
+    pub(crate) fn new(nodes: &[NodeId], words: Option<String>, event: Option<u32>) -> Self {
+        let on = nodes.iter().map(ToString::to_string).collect();
+        Self { pointer: Pointer { on, words }, event, place: Cell::default() }
+    }
+
+    /// The same as the successor of another remark. Words that stay the same keep their place.
+    pub(crate) fn after(self, before: Option<Self>) -> Self {
+        let same = before.filter(|before| before.pointer == self.pointer);
+        Self { place: same.map(|before| before.place).unwrap_or_default(), ..self }
     }
 }
 
@@ -39,7 +48,7 @@ pub(crate) struct Direction<'a> {
     is_untouched: bool,
     selected: Option<NodeId>,
     /// What the playground points at.
-    remark: Option<&'a Remark>,
+    pub(super) remark: Option<&'a Remark>,
 }
 
 impl<'a> Direction<'a> {
@@ -129,7 +138,7 @@ impl<'a> Direction<'a> {
             is_followed,
             step,
             is_at_answer,
-            remark: self.remark.map(|Remark { pointer, place }| layout::Remark {
+            remark: self.remark.map(|Remark { pointer, place, .. }| layout::Remark {
                 targets: pointer.targets().collect(),
                 words: pointer.words.as_deref(),
                 place,

@@ -7,7 +7,7 @@ use faultline_kernel::{NodeId, Time, Value};
 use faultline_picture::internal::{
     ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind,
 };
-use faultline_sim::{ErasedValue, EventKind, FlightView, Input, RequestFate, ScheduledInput};
+use faultline_sim::{ErasedValue, EventKind, FlightView, RequestFate, ScheduledInput};
 
 /// How many events are read: the latest.
 const LOOKBACK: u32 = 3_000;
@@ -71,11 +71,7 @@ impl History for RunReader<'_> {
 
     fn incidents(&self) -> Vec<Incident> {
         let (log, index, end) = (self.log(), self.play.log_index(), self.scene.moment.events);
-        let is_fault = |event: &&u32| {
-            let input =
-                log.get(**event).and_then(|it| self.play.run.inputs().get(it.other as usize));
-            input.is_some_and(|it| !matches!(it.input, Input::Request { .. } | Input::Fire { .. }))
-        };
+        let is_fault = |event: &&u32| log.get(**event).is_some_and(|it| self.is_fault(it));
         let incident = |kind: IncidentKind, event: &u32| {
             let causes = view_subject::with_causes(self.play, *event);
             let (time, caused_since) = (log.get(*event)?.time, log.get(*causes.last()?)?.time);

@@ -3,12 +3,15 @@
 //! The crate `faultline-picture` does the layout. This folder gives it what it needs to know of a
 //! run and its scenario.
 
+mod deadline;
 mod direction;
+mod evidence;
 mod former_wordings;
 mod history;
 mod kit;
 mod premise;
 mod run_reader;
+mod stale_reads;
 
 pub(crate) use direction::{Direction, Remark};
 pub use faultline_picture::{
@@ -20,7 +23,7 @@ pub(crate) use kit::{LATER_PARTS, PictureKit};
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Figure, FigurePlace};
+use faultline_kernel::illustration::{Figure, FigurePlace, LaneMessages};
 use faultline_picture::internal as layout;
 use run_reader::RunReader;
 
@@ -65,17 +68,27 @@ pub(crate) fn figure_table(
     reader.parts(&run).figure.map(|figure| figure.table(&run)).unwrap_or_default()
 }
 
-/// The nodes whose events the picture of a scene shows: not those that lanes leave out.
-pub(crate) fn nodes_in_view(
+/// The nodes whose events the picture of a scene shows, and the ids of the kinds of messages that
+/// it draws, unless it may draw any.
+pub(crate) fn in_view(
     play: &ScenarioRun,
     scene: &Scene,
     direction: Direction<'_>,
-) -> Vec<NodeId> {
+) -> (Vec<NodeId>, Option<&'static [&'static str]>) {
     let reader = RunReader::new(play, scene, direction.scenario);
     let illustration = reader.shown_run(direction, &[]).illustration;
     let is_alone = illustration.figure_place == FigurePlace::Alone;
-    match illustration.figure {
-        Some(Figure::Lanes(lanes)) if is_alone && !lanes.nodes.is_empty() => lanes.nodes,
-        _ => scene.nodes.iter().map(|node| node.id).collect(),
+    let all = scene.nodes.iter().map(|node| node.id).collect();
+    match illustration.figure.filter(|_| is_alone) {
+        Some(Figure::Lanes(lanes)) => {
+            let kinds = match lanes.messages {
+                LaneMessages::Only(ids) => Some(ids),
+                LaneMessages::None => Some(&[][..]),
+                _ => None,
+            };
+            (if lanes.nodes.is_empty() { all } else { lanes.nodes }, kinds)
+        }
+        Some(Figure::Grid(_) | Figure::Tree(_)) => (all, Some(&[])),
+        _ => (all, None),
     }
 }

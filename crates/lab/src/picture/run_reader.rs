@@ -2,6 +2,7 @@
 
 use super::direction::Direction;
 use super::kit::{LaterParts, PictureKit};
+use super::stale_reads;
 use crate::Scenario;
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
@@ -11,14 +12,17 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
 use crate::run::view_subject;
-use faultline_kernel::illustration::{Figure, Illustration, Phrase, ViewSubject};
+use faultline_kernel::illustration::{
+    Figure, Illustration, Past, PastRequest, Phrase, ViewSubject,
+};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
-    Answer, Argument, Carried, Ending, History, Labels, Parts, Request, Sending, ShownRun, Source,
-    Statement, Violation,
+    Answer, Argument, Carried, Ending, Evidence, History, Labels, Parts, Request, Sending,
+    ShownRun, Source, Statement, Violation,
 };
 use faultline_sim::{ClientId, EventKind, Illustrator, Log, Record};
 use std::any::Any;
+use std::cell::OnceCell;
 
 /// Among how many events past messages and clients are looked for.
 const LOOKBACK: u32 = 2_000;
@@ -30,6 +34,7 @@ pub(crate) struct RunReader<'a> {
     scenario: &'a Scenario,
     illustrator: Option<Illustrator>,
     kit: Option<&'static PictureKit>,
+    stale_reads: OnceCell<Vec<PastRequest>>,
 }
 
 impl<'a> RunReader<'a> {
@@ -38,7 +43,7 @@ impl<'a> RunReader<'a> {
         let bundle = entry.and_then(LoadableProtocol::bundle);
         let illustrator = bundle.and_then(|bundle| bundle.illustrator);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
-        Self { play, scene, scenario, illustrator, kit }
+        Self { play, scene, scenario, illustrator, kit, stale_reads: OnceCell::new() }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -56,12 +61,16 @@ impl<'a> RunReader<'a> {
             decisive_event: subject.event,
             signs: self.kit.map_or(&[], |kit| kit.signs),
             violation: None,
+            evidence: Evidence::default(),
             sites: &self.play.sites,
             latency: mean_latency(self.play.network()),
             direction: direction.for_layout(view, self.scene.nodes.len()),
             source: self,
             labels: Labels::default(),
         };
+        if let Some(remark) = direction.remark {
+            run.evidence = self.evidence(remark, run.direction.is_followed);
+        }
         // Between two steps only lanes look at the targets, to give their bars the space.
         let has_lanes = matches!(run.illustration.figure, Some(Figure::Lanes(_)));
         let is_asked = has_lanes || run.direction.step.is_some();
@@ -112,6 +121,27 @@ impl<'a> RunReader<'a> {
         (first..self.scene.moment.events).zip(self.log().iter_from(first))
     }
 
+    /// The message that was sent in an event, if that went from one node to another.
+    pub(super) fn sending(&self, event: u32) -> Option<Sending> {
+        let record = self.log().get(event)?;
+        (record.kind() == EventKind::Send && record.node != record.other).then(|| Sending {
+            event,
+            way: (NodeId(record.node), NodeId(record.other)),
+            kind: &self.about().messages[usize::from(record.subkind())],
+        })
+    }
+
+    fn is_stale_read(&self, answer: &Record, value: Value) -> bool {
+        let find = || {
+            let (play, events) = (self.play, self.scene.moment.events);
+            let requests = PastOfRun { play, events, subject: &ViewSubject::default() }.requests();
+            stale_reads::among(self.about(), &requests)
+        };
+        let answer = Some((answer.time, answer.subkind(), value));
+        stale_reads::has_registers(self.about())
+            && self.stale_reads.get_or_init(find).iter().any(|read| read.answer == answer)
+    }
+
     fn argument(&self, value: Value) -> TextArgument {
         self.play.names().argument(self.about().id, value)
     }
@@ -155,14 +185,8 @@ impl Source for RunReader<'_> {
     }
 
     fn sendings(&self) -> Vec<Sending> {
-        let events = self.events_from(self.scene.moment.events.saturating_sub(LOOKBACK));
-        let sent = events.filter(|(_, it)| it.kind() == EventKind::Send && it.node != it.other);
-        let sending = |(event, record): (u32, &Record)| Sending {
-            event,
-            way: (NodeId(record.node), NodeId(record.other)),
-            kind: &self.about().messages[usize::from(record.subkind())],
-        };
-        sent.map(sending).collect()
+        let end = self.scene.moment.events;
+        (end.saturating_sub(LOOKBACK)..end).filter_map(|event| self.sending(event)).collect()
     }
 
     fn ending_of(&self, event: u32) -> Option<Ending> {
@@ -201,13 +225,10 @@ impl Source for RunReader<'_> {
         let record = self.log().get(event).filter(|it| it.kind() == EventKind::Answer)?;
         let kind = &self.about().answers[usize::from(record.subkind())];
         let mut rest = (event..self.log().step_end(event)).filter_map(|it| self.log().get(it));
-        let is_wrong = rest.any(|record| record.kind() == EventKind::Broken);
-        Some(Answer {
-            kind,
-            node: NodeId(record.node),
-            value: self.log().returned(event),
-            is_wrong,
-        })
+        let value = self.log().returned(event);
+        let is_wrong = rest.any(|record| record.kind() == EventKind::Broken)
+            || self.is_stale_read(record, value);
+        Some(Answer { kind, node: NodeId(record.node), value, is_wrong })
     }
 
     fn answer_in_full(&self, event: u32) -> String {

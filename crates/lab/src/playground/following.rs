@@ -3,7 +3,8 @@
 //! has a result.
 
 use super::narration::Narration;
-use crate::{Pointer, Session};
+use crate::Session;
+use crate::picture::Remark;
 use faultline_kernel::playground::Tone;
 
 /// How long the run is slow for each character of a new sentence, and at most.
@@ -69,17 +70,18 @@ impl Session {
     /// [`Session::narration`], at whose first sentence the picture points until the next event.
     pub fn point_at_narration(&mut self) -> Option<Narration> {
         let narration = self.narration();
-        self.set_remark(narration.as_ref().and_then(Narration::pointer));
+        self.set_remark(narration.as_ref().and_then(Narration::remark));
         narration
     }
 }
 
 impl Narration {
     /// What the picture points at for the first sentence.
-    pub(crate) fn pointer(&self) -> Option<Pointer> {
+    pub(crate) fn remark(&self) -> Option<Remark> {
         let sentence = self.sentences.first()?;
-        let on = sentence.nodes.iter().map(ToString::to_string).collect();
-        let is_few = (1..=POINTED_MAX).contains(&sentence.nodes.len());
-        is_few.then(|| Pointer { on, words: sentence.short.clone() })
+        Some(match sentence.nodes.len() {
+            1..=POINTED_MAX => Remark::new(&sentence.nodes, sentence.short.clone(), sentence.event),
+            _ => Remark::new(&[], None, sentence.event),
+        })
     }
 }

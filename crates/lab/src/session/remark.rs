@@ -1,7 +1,6 @@
 //! What a session does for the playground, whose code the page loads later.
 
 use super::Session;
-use crate::Pointer;
 use crate::picture::Remark;
 use faultline_kernel::NodeId;
 
@@ -12,10 +11,9 @@ impl Session {
     }
 
     /// Makes the picture of this moment point, unless a story does.
-    pub(crate) fn set_remark(&mut self, pointer: Option<Pointer>) {
+    pub(crate) fn set_remark(&mut self, remark: Option<Remark>) {
         let before = self.remark.take().map(|(.., remark)| remark);
-        let unchanged = before.filter(|before| Some(&before.pointer) == pointer.as_ref());
-        let remark = unchanged.or(pointer.map(Remark::from));
+        let remark = remark.map(|remark| remark.after(before));
         self.remark = remark.map(|remark| (self.current, self.cursor.events, remark));
     }
 

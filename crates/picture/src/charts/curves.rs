@@ -145,13 +145,24 @@ fn draw_axes(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, plot: &Plot
     let step = steps.into_iter().find(|it| *it >= plot.length.0 / parts).unwrap_or(u64::MAX);
     // A window moves, so its axis counts from the beginning of the run.
     let start = if chart.window.is_some() { plot.begin.0 } else { 0 };
+    let mut written_until = f32::MIN;
     for count in start / step + 1..=start.saturating_add(plot.length.0) / step {
         let after = Span(count * step);
         let foot = plot.at(plot.begin + Span(after.0 - start), 0);
         canvas.path([foot, foot + Point::new(0.0, 4.0)], Paint::line(Colour::Soft, 1.0));
-        let align = if foot.x + 20.0 < plot.area.right { Align::Middle } else { Align::Right };
-        let below = foot + Point::new(0.0, 12.0);
-        canvas.text(below, align, &run.span(after), Font::SMALL, Colour::Soft);
+        let text = run.span(after);
+        let width = Font::SMALL.width(&text);
+        let left = foot.x - if foot.x + 20.0 < plot.area.right { width / 2.0 } else { width };
+        if left > written_until {
+            canvas.text(
+                Point::new(left, foot.y + 12.0),
+                Align::Left,
+                &text,
+                Font::SMALL,
+                Colour::Soft,
+            );
+            written_until = left + width + 2.0;
+        }
     }
 }
 
@@ -262,7 +273,14 @@ impl Drawn for Chart {
             right: area.right - margin.map_or(6.0, |it| it.1),
             bottom: area.bottom - 20.0,
         };
-        let plot = Plot { area: inner, begin, length: self.window.unwrap_or(grown), top };
+        let length = match self.window {
+            // A young run would be squeezed into a corner of its window.
+            Some(window) if run.direction.is_playground() => {
+                window.min(Span(now.0.max(AXIS_MIN_US)))
+            }
+            window => window.unwrap_or(grown),
+        };
+        let plot = Plot { area: inner, begin, length, top };
         draw_axes(canvas, run, self, &plot);
         let ends = draw_curves(canvas, self, &plot, now);
         let mut labels = Labels::within(Rect { left: inner.left, bottom: inner.bottom, ..area });

@@ -39,17 +39,25 @@ fn has_names(run: &ShownRun<'_>) -> bool {
 }
 
 /// Names the crashed nodes beside a cross, at the right of the row of names or in its place. At a
-/// step without that row, it leaves out those that the figure has.
-fn list_crashed(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect, has_row: bool) {
+/// step without that row, it leaves out those that the figure has. If none has crashed, it names
+/// the nodes that are cut off from the largest side.
+fn list_faults(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect, has_row: bool) {
     let is_in_figure =
         |node| canvas.picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
     let crashed = run.scene.nodes.iter().filter(|it| it.condition == Condition::Down);
     let listed = crashed.filter(|it| has_row || !is_in_figure(it.id));
-    let names = run.list(listed.map(|it| run.name(it.id)));
+    let (mut id, mut names) = ("picture-crashed-nodes", run.list(listed.map(|it| run.name(it.id))));
+    if names.is_empty() && has_row {
+        let sides = &run.scene.sides;
+        let has_match =
+            |side: &&Vec<_>| sides.iter().any(|it| it != *side && it.len() >= side.len());
+        let cut_off = sides.iter().filter(has_match).flatten();
+        (id, names) = ("picture-cut-off-nodes", run.list(cut_off.map(|it| run.name(*it))));
+    }
     if names.is_empty() {
         return;
     }
-    let text = run.shared("picture-crashed-nodes", &[("names", names.into())]);
+    let text = run.shared(id, &[("names", names.into())]);
     let width = area.size().x - PILL_HEIGHT - GAP;
     let fitting = [Font::TITLE, Font::SMALL_BOLD].into_iter().find(|it| it.width(&text) <= width);
     let Some(font) = fitting.or((!has_row).then_some(Font::SMALL_BOLD)) else { return };
@@ -96,7 +104,7 @@ pub(crate) fn draw(
         true => Rect { left: last.right + 3.0 * GAP, right: area.right, ..last },
         false => Rect { top: last.top, ..area },
     };
-    list_crashed(canvas, run, free, is_named);
+    list_faults(canvas, run, free, is_named);
     for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
         canvas.begin(Subject::Node(node.id));
         let paint = match node.condition {

@@ -17,6 +17,9 @@ const GAP_BELOW: f32 = 6.0;
 const NODES_HEIGHT: f32 = 132.0;
 const NODES_HEIGHT_MIN: f32 = 84.0;
 
+/// A stage of this width has space for a figure beside the nodes.
+pub(crate) const WIDE: f32 = 580.0;
+
 /// A kind of figure.
 pub trait Drawn {
     /// The height without which it is not drawn. It does not change during a run.
@@ -67,6 +70,7 @@ pub(crate) fn draw_apart(
     run: &ShownRun<'_>,
     figure: &dyn Drawn,
     stage: Rect,
+    is_too_little: &dyn Fn(Rect) -> bool,
 ) -> Rect {
     let (size, height) = (stage.size(), figure.height_min());
     // Tiers need more width than a ring.
@@ -75,14 +79,17 @@ pub(crate) fn draw_apart(
         structure => *structure != Structure::Ring,
     };
     let is_grid = matches!(run.illustration.figure, Some(Figure::Grid(_)));
-    let is_wide = size.x >= 580.0 && size.x >= size.y;
+    let is_wide = size.x >= WIDE && size.x >= size.y;
     let (is_wide, share) = match run.illustration.figure_place {
         // In a low frame a narrow grid is better than nodes without their cards.
-        FigurePlace::Below(..=30) if is_grid && size.y < 400.0 && size.x >= 580.0 => (true, 0.3),
+        FigurePlace::Below(..=30) if is_grid && size.y < 400.0 && size.x >= WIDE => (true, 0.3),
         FigurePlace::Below(percent) => (false, f32::from(percent) / 100.0),
         FigurePlace::Right(percent) => (is_wide, f32::from(percent.min(60)) / 100.0),
         _ => (is_wide, 0.3),
     };
+    let edge =
+        stage.bottom - height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN)) - GAP_BELOW;
+    let above = Rect { bottom: edge - GAP_BELOW, ..stage };
     let (nodes, area, line) = if is_wide && height <= size.y {
         let width = match run.illustration.figure_place {
             FigurePlace::Right(percent) => (size.x * f32::from(percent.min(70)) / 100.0).max(180.0),
@@ -92,11 +99,11 @@ pub(crate) fn draw_apart(
         let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
         let nodes = Rect { right: edge - GAP_BESIDE, ..stage };
         (nodes, Rect { left: edge + GAP_BESIDE, ..stage }, line)
-    } else if height <= size.y - (size.y * (1.0 - share)).clamp(NODES_HEIGHT_MIN, NODES_HEIGHT) {
-        let height = height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN));
-        let edge = stage.bottom - height - GAP_BELOW;
+    } else if height <= size.y - (size.y * (1.0 - share)).clamp(NODES_HEIGHT_MIN, NODES_HEIGHT)
+        && !is_too_little(above)
+    {
         let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];
-        (Rect { bottom: edge - GAP_BELOW, ..stage }, Rect { top: edge + GAP_BELOW, ..stage }, line)
+        (above, Rect { top: edge + GAP_BELOW, ..stage }, line)
     } else {
         canvas.picture.left_out.push(run.plain("picture-figure"));
         return stage;

@@ -1,15 +1,17 @@
-//! What stands beside a node: the property that broke there, and the client that asks it.
+//! What stands beside a node: the property that broke there, its timeout, and its client.
 
 use super::arrangement::Arrangement;
+use super::card_rows;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, crossing, float};
 use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::input::clients::{RequestState, SceneClient};
+use crate::input::evidence::Deadline;
 use crate::input::scene::Condition;
 use crate::input::shown_run::{ShownRun, Violation};
 use crate::input::target::Part;
-use faultline_kernel::illustration::{Figure, FigurePlace};
+use faultline_kernel::illustration::{Content, Figure, FigurePlace};
 use faultline_kernel::{NodeId, Span};
 
 /// The widths at which the text of a callout is wrapped, in the order in which they are tried.
@@ -32,6 +34,8 @@ const PIECES_MAX: usize = 300;
 const WAITING_SIZE: f32 = 14.0;
 /// What it costs, in pixels of distance, if the arrow crosses something.
 const CROSSING_COST: f32 = 400.0;
+/// A place that covers several arrows costs more than this.
+const COVERING_COST: f32 = 200.0;
 /// How near to a node a text is that counts as its name.
 const NAME_GAP: f32 = 10.0;
 
@@ -47,6 +51,8 @@ struct Callout {
     is_told: bool,
     /// How many clients wait here. Several stand in a row below the lines.
     waiting: usize,
+    /// The share that is left of a timer, whose bar is below the lines.
+    time_left: Option<f32>,
 }
 
 /// Says that a property broke, at the node where it did, and with `is_named` which one.
@@ -66,21 +72,56 @@ pub(crate) fn draw_violation(
         paint: Paint::area(Colour::Violation),
         is_told: false,
         waiting: 0,
+        time_left: None,
     };
     callout.draw(canvas, nodes, f32::MAX);
+}
+
+/// The timeout for which a node is waiting, unless its card has a bar for that.
+pub(crate) fn draw_deadline(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement) {
+    let Some(Deadline { node, label, left, whole }) = &run.evidence.deadline else { return };
+    let card = run.illustration.cards.get(node.index());
+    if card.is_some_and(|card| card.rows.iter().any(|row| matches!(row.content, Content::Timer))) {
+        return;
+    }
+    let rounded = Span(left.0.next_multiple_of(1_000));
+    let callout = Callout {
+        subject: Subject::InFigure(*node),
+        node: *node,
+        sign: icondata_lu::LuTimer.data,
+        heading: label.clone(),
+        text: run.shared("picture-time-left", &[("time", rounded.into())]),
+        paint: Paint::outline(Colour::Warning, 1.8),
+        is_told: false,
+        waiting: 0,
+        time_left: Some(float(left.0) / float(whole.0.max(1))),
+    };
+    callout.draw(canvas, nodes, CROSSING_COST);
 }
 
 /// The clients that a step names. At each other node the client that has waited longest, or else
 /// the one that was answered last.
 pub(crate) fn draw_clients(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement) {
+    let (direction, are_quiet) = (&run.direction, run.illustration.has_quiet_clients);
+    if are_quiet && direction.passes_over_clients() {
+        return;
+    }
+    let is_alone = run.illustration.figure_place == FigurePlace::Alone;
     let linger = Span(run.latency.0.max(1_000) * LINGER_LATENCIES);
     let lanes = match &run.illustration.figure {
         Some(Figure::Lanes(lanes)) => Some(lanes),
         _ => None,
     };
-    let recent = run.source.clients_within(linger);
+    let mut recent = run.source.clients_within(linger);
     let mut open = run.source.open_requests();
     let mut clients = run.source.clients();
+    // Beside a sentence, an old answer would be taken for a part of it.
+    if direction.is_narrated() {
+        recent.extend(run.evidence.client.filter(|_| direction.is_followed));
+        recent.retain(|id| Some(*id) == run.evidence.client);
+        let shows_all = !(direction.is_followed && (are_quiet || is_alone));
+        open.retain(|it| shows_all || Some(it.id) == run.evidence.client);
+    }
     // A client that has a lane is on the stage already, but only lanes of nodes show whom it asks.
     let has_nodes = lanes.is_some_and(|lanes| !lanes.nodes.is_empty());
     for list in [&mut open, &mut clients].into_iter().filter(|_| has_nodes) {
@@ -118,10 +159,10 @@ pub(crate) fn draw_clients(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arra
         Some(client_callout(run, waiting().next().or_else(latest)?, waiting().count()))
     };
     // A figure that fills the stage matters more than a client whose arrow would cross it.
-    let is_filled = run.illustration.figure_place == FigurePlace::Alone && lanes.is_none();
-    let limit = if is_filled { CROSSING_COST } else { f32::MAX };
+    let limit = if is_alone && lanes.is_none() { CROSSING_COST } else { f32::MAX };
     for callout in run.scene.nodes.iter().filter_map(|node| at_node(node.id)).take(CLIENTS_MAX) {
-        callout.draw(canvas, nodes, limit);
+        let gives_way = direction.is_narrated() && callout.waiting == 1;
+        callout.draw(canvas, nodes, if gives_way { COVERING_COST } else { limit });
     }
 }
 
@@ -165,6 +206,7 @@ fn client_callout(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> C
         paint: Paint::outline(colour, 1.4),
         is_told: matches!(client.state, RequestState::Answered(_)),
         waiting,
+        time_left: None,
     }
 }
 
@@ -187,7 +229,8 @@ impl Callout {
             }
             let widest = lines.iter().map(|(line, font)| font.width(line)).fold(0.0, f32::max);
             let height = float(lines.len()) * (Font::SMALL.line_height() + 1.0);
-            let height = height + if self.waiting > 1 { WAITING_SIZE + 2.0 } else { 0.0 };
+            let has_row = self.waiting > 1 || self.time_left.is_some();
+            let height = height + if has_row { WAITING_SIZE + 2.0 } else { 0.0 };
             let size = Point::new(widest + SIGN_WIDTH + 2.0 * PADDING, height + PADDING + 2.0);
             let (cost, rect) = place(canvas, nodes, outline, size, limit)?;
             Some((cost + 14.0 * float(lines.len()), rect, lines))
@@ -204,7 +247,10 @@ impl Callout {
         if self.is_told {
             ends.reverse();
         }
-        canvas.arrow(&ends, Paint::line(line, 1.6));
+        match self.time_left {
+            Some(_) => canvas.path(ends, Paint::line(line, 1.6)),
+            None => canvas.arrow(&ends, Paint::line(line, 1.6)),
+        }
         canvas.keep_clear(&ends);
         canvas.boxed(rect, 12.0, self.paint);
         canvas.sign(Point::new(rect.left + PADDING + 8.0, rect.centre().y), 16.0, self.sign, ink);
@@ -220,6 +266,10 @@ impl Callout {
         }
         let first = Point::new(rect.left + PADDING + SIGN_WIDTH + 5.0, rect.bottom - 12.0);
         let space = rect.right - PADDING - 6.0 - first.x;
+        if let Some(share) = self.time_left {
+            let track = Rect::at(first - Point::new(5.0, 5.0), Point::new(space + 8.0, 9.0));
+            card_rows::timer(canvas, track, share);
+        }
         let pitch = (space / float(self.waiting.max(2) - 1)).clamp(6.0, WAITING_SIZE);
         let shown = if self.waiting > 1 { (space / pitch + 1.01) as usize } else { 0 };
         for place in 0..self.waiting.min(shown) {

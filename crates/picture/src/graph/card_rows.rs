@@ -89,7 +89,7 @@ pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
 }
 
 /// A bar that fills towards a stroke, which is its deadline.
-fn timer(canvas: &mut Canvas, track: Rect, share_left: f32) {
+pub(super) fn timer(canvas: &mut Canvas, track: Rect, share_left: f32) {
     let colour = if share_left < LITTLE_LEFT { Colour::Warning } else { Colour::Quiet };
     meter(canvas, track, 1.0 - share_left, Some(colour), Role::Plain);
     let deadline = [track.top - 2.5, track.bottom + 2.5].map(|y| Point::new(track.right, y));

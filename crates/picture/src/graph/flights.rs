@@ -1,17 +1,16 @@
-//! Which messages a graph shows, and where they are: those in flight, and the past ones that a step
-//! points at by their words.
+//! Which messages a graph shows, where they are, and which of them stand out.
 
 use super::arrangement::Arrangement;
-use super::message_words::{of_sending, words_and_colour};
-use super::network::{is_cut, obstacle};
+use super::message_words::words_and_colour;
+use super::network::{has_trail, is_cut, obstacle};
+use super::past_flights;
 use super::routes::Route;
 use super::walls::Wall;
+use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Subject};
 use crate::input::scene::{Condition, MessageState, SceneMessage};
 use crate::input::shown_run::ShownRun;
-use crate::input::source::{Ending, Sending};
 use faultline_kernel::{ExchangeRole, MessageKind, NodeId};
-use faultline_sim::LossReason;
 
 /// With more messages than these, all are dots.
 const WORDED_MAX: usize = 40;
@@ -28,8 +27,10 @@ const CROSS_GAP: f32 = 13.0;
 const RING_GAP: f32 = 4.0;
 /// While a step points, the other messages keep their words only if they take so few ways.
 const WORDED_ASIDE_MAX: usize = 4;
-/// How many past messages are read for a target.
-const READ_MAX: usize = 96;
+/// More bold arrows than these would stress nothing.
+const STRESSED_MAX: usize = 6;
+/// The radius of the cross in which a message ends.
+pub(super) const CROSS_RADIUS: f32 = 9.0;
 
 /// What has become of a message.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,15 +59,17 @@ pub(crate) struct Flight {
     pub(crate) is_in_vain: bool,
     pub(crate) words: Option<String>,
     pub(crate) colour: Colour,
-    /// Whether a step points at it: then it keeps its words before all others.
+    /// Whether a step or a sentence is about it: then it keeps its words before all others.
     pub(crate) is_pointed: bool,
+    /// Whether it is drawn thin and grey: it is routine, or a sentence is about something else.
+    pub(crate) is_quiet: bool,
     /// Whether its way is drawn as an arrow.
     pub(crate) has_arrow: bool,
 }
 
 impl Flight {
     /// A message on the line between its nodes, yet without a place on it, words or an arrow.
-    fn new(
+    pub(super) fn new(
         nodes: &Arrangement,
         subject: Subject,
         way: (NodeId, NodeId),
@@ -85,6 +88,7 @@ impl Flight {
             words: None,
             colour: Colour::Soft,
             is_pointed: false,
+            is_quiet: kind.routine,
             has_arrow: false,
         }
     }
@@ -113,9 +117,21 @@ impl Flight {
             * match self.fate {
                 Fate::Lost | Fate::Arrived(_) => share,
                 _ if is_at_step && self.has_arrow => 0.73 + 0.12 * off,
+                // A story lingers just after a sending, when the arrow must be there already.
+                _ if self.is_pointed => 0.25 + 0.75 * share * (0.6 + 0.4 * share),
                 _ if self.words.is_none() || blocked.is_some() => share,
                 _ => 0.5 + off * (0.2 + 0.3 * off * off * off * off),
             };
+    }
+
+    /// Moves the cross of a lost message back from what a figure has drawn there, such as a key.
+    fn keep_cross_off(&mut self, taken: &[Rect]) {
+        let is_free = |share: &f32| {
+            let cross = self.route.at(*share);
+            !taken.iter().any(|it| it.grown(CROSS_RADIUS).contains(cross))
+        };
+        let mut shares = (4..=16_u8).rev().map(|step| self.progress * f32::from(step) / 16.0);
+        self.progress = shares.find(is_free).unwrap_or(self.progress);
     }
 
     /// Whether its arrow joins these nodes, in either direction.
@@ -125,13 +141,19 @@ impl Flight {
 }
 
 /// The messages of a moment: the past ones, then those with news, then the routine.
-pub(crate) fn of(run: &ShownRun<'_>, nodes: &Arrangement, walls: &[Wall]) -> Vec<Flight> {
+pub(crate) fn of(
+    run: &ShownRun<'_>,
+    nodes: &Arrangement,
+    walls: &[Wall],
+    taken: &[Rect],
+) -> Vec<Flight> {
     let step = &run.direction;
     let all = &run.scene.messages;
     let way = |it: &SceneMessage| (it.name.from, it.name.to);
     let few_are_pointed =
         all.iter().filter(|it| run.is_at_message(way(it), None)).count() <= WORDED_MAX;
-    let mut flights = past(run, nodes);
+    let mut flights = past_flights::of_step(run, nodes);
+    flights.extend(past_flights::of_evidence(run, nodes));
     let past_count = flights.len();
     let with_news = all.iter().filter(|it| !it.kind.routine);
     for message in with_news.chain(all.iter().filter(|it| it.kind.routine)) {
@@ -144,7 +166,8 @@ pub(crate) fn of(run: &ShownRun<'_>, nodes: &Arrangement, walls: &[Wall]) -> Vec
             true => words_and_colour(run, message),
             false => (None, Colour::Soft),
         };
-        let is_pointed = may_be_pointed && run.is_at_message(way, words.as_deref());
+        let is_pointed = (may_be_pointed && run.is_at_message(way, words.as_deref()))
+            || (!is_lost && run.evidence.in_flight.contains(&message.name));
         let is_background = message.kind.routine || run.illustration.has_much_traffic;
         // Too many to have words, they are still what the step is about.
         let is_wanted = is_pointed || (!few_are_pointed && run.is_at_message(way, None));
@@ -170,20 +193,27 @@ pub(crate) fn of(run: &ShownRun<'_>, nodes: &Arrangement, walls: &[Wall]) -> Vec
     }
     if flights.len() <= WORDED_MAX {
         share_attention(&mut flights, step.is_pointing());
+        if step.is_narrated() {
+            quieten_others(run, &mut flights);
+        }
         flights.retain(|it| {
             it.has_arrow || it.fate == Fate::Held || !step.is_pointing() || it.words.is_some()
         });
     }
     for place in 0..flights.len() {
-        let right = if step.is_pointing() { aside(run, &flights, place) } else { KEPT_RIGHT };
+        let is_directed = step.is_pointing() || step.is_narrated();
+        let right = if is_directed { aside(run, &flights, place) } else { KEPT_RIGHT };
         let flight = &mut flights[place];
         flight.route.move_right(nodes, [flight.way.0.index(), flight.way.1.index()], right);
         flight.locate(run, walls, step.is_pointing());
+        if flight.fate == Fate::Lost && flight.has_arrow {
+            flight.keep_cross_off(taken);
+        }
     }
     flights
 }
 
-/// How far to its right a message is at a step. The arrows of two nodes to each other move apart:
+/// How far to its right a message is. The arrows of two nodes to each other move apart:
 /// that with the earlier message is read first, or else that with the question.
 fn aside(run: &ShownRun<'_>, flights: &[Flight], place: usize) -> f32 {
     let Flight { way, route, fate, .. } = &flights[place];
@@ -226,52 +256,34 @@ fn share_attention(flights: &mut [Flight], is_at_step: bool) {
     }
 }
 
-/// For each target with a text, the last message on each of its ways that has this text, unless it
-/// is still in flight.
-fn past(run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Flight> {
-    // Each message with the first sending of its target.
-    let mut firsts: Vec<(u32, Option<String>)> = Vec::new();
-    let mut flights: Vec<(u32, Flight)> = Vec::new();
-    for target in run.direction.worded_ways() {
-        let mut sendings = run.source.sendings();
-        sendings.retain(|it| target.part.has_way(it.way));
-        let mut found: Vec<(_, (NodeId, NodeId), _, _, _)> = Vec::new();
-        for &Sending { event, way, kind } in &sendings[sendings.len().saturating_sub(READ_MAX)..] {
-            if let Some((words, colour)) =
-                of_sending(run, event).filter(|it| run.is_named(target, &it.0, true))
-            {
-                found.retain(|it| it.1 != way);
-                found.push((event, way, kind, words, colour));
-            }
+/// Makes the messages recede that a sentence is not about. On a line that is drawn already, such a
+/// message is only a dot.
+fn quieten_others(run: &ShownRun<'_>, flights: &mut [Flight]) {
+    let pointed: Vec<_> = flights.iter().filter(|it| it.is_pointed).map(|it| it.way).collect();
+    let has_subject =
+        !pointed.is_empty() || run.evidence.is_about_fault || !run.evidence.hops.is_empty();
+    // A playground speaks of the whole situation, to which a few other news belong.
+    let others = flights.iter().filter(|it| !(it.is_pointed || it.kind.routine)).count();
+    let has_space = run.direction.is_playground() && others + pointed.len() <= WORDED_ASIDE_MAX;
+    let is_crowded = flights.len() > WORDED_ASIDE_MAX && !pointed.is_empty();
+    let is_too_many = pointed.len() > STRESSED_MAX;
+    for flight in flights.iter_mut().filter(|it| it.fate != Fate::Held) {
+        let (from, to) = flight.way;
+        if flight.is_pointed {
+            flight.is_pointed = !is_too_many || flight.fate != Fate::Flying;
+            continue;
         }
-        let (first, before) = (found.first().map_or(0, |it| it.0), flights.len());
-        for (event, way, kind, words, colour) in found {
-            let Some(ending) = run.source.ending_of(event) else { continue };
-            let mut flight = Flight::new(nodes, Subject::Link(way.0, way.1), way, kind);
-            (flight.fate, flight.is_pointed, flight.has_arrow) = (Fate::Arrived(None), true, true);
-            let words = match ending {
-                Ending::Lost(reason) => {
-                    (flight.fate, flight.progress) = (Fate::Lost, 0.6);
-                    flight.is_in_vain = reason == LossReason::Down;
-                    run.shared("picture-was-lost", &[("words", words.into())])
-                }
-                Ending::Arrived => words,
-            };
-            flights.push((first, Flight { words: Some(words), colour, ..flight }));
+        let is_on_trail = has_trail(run, flight.way);
+        flight.is_quiet |= has_subject && (is_on_trail || !has_space);
+        let is_doubled = pointed.contains(&(from, to))
+            || pointed.contains(&(to, from))
+            || (flight.is_quiet && is_on_trail);
+        if flight.fate == Fate::Flying || flight.kind.routine {
+            flight.has_arrow &= !is_doubled;
+            flight.words.take_if(|_| is_doubled || (is_crowded && flight.kind.routine));
         }
-        let arrived = flights[before..].iter().find(|it| it.1.fate != Fate::Lost);
-        if let Some((_, flight)) = arrived {
-            let place = firsts.partition_point(|it| it.0 < first);
-            firsts.insert(place, (first, flight.words.clone()));
+        if flight.is_quiet && flight.fate == Fate::Flying {
+            flight.colour = Colour::Soft;
         }
     }
-    // Targets that say the same one after the other, such as votes for a candidate, are one stage.
-    firsts.dedup_by(|later, earlier| later.1 == earlier.1);
-    let numbered = |(first, mut flight): (u32, Flight)| {
-        if flight.fate != Fate::Lost && firsts.len() > 1 {
-            flight.fate = Fate::Arrived(Some(firsts.iter().filter(|it| it.0 <= first).count()));
-        }
-        flight
-    };
-    flights.into_iter().map(numbered).collect()
 }

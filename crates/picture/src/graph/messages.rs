@@ -1,11 +1,11 @@
 //! Messages on their ways. An arrow is solid as far as its message has come, and a lost one ends in
 //! a cross. Each says what it carries, and a fan says it once. Requests are filled, replies hollow.
 
-use super::flights::{Fate, Flight};
+use super::flights::{CROSS_RADIUS, Fate, Flight};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
+use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::ExchangeRole;
 
@@ -25,7 +25,8 @@ const REPEATED_COST: f32 = 44.0;
 const UNPOINTED_COST: f32 = 110.0;
 /// So many messages from one node or to one that say the same are a fan.
 const FAN_MIN: usize = 3;
-const CROSS_RADIUS: f32 = 9.0;
+/// Among so few labels, one that is pointed at may be repeated.
+const FEW_LABELS: usize = 4;
 /// How many messages on one way have words; the last of these counts the others.
 const WORDED_ON_WAY_MAX: usize = 3;
 /// By how much the words of a message are wider for its number.
@@ -39,37 +40,47 @@ const POINTED_WIDTH: f32 = 3.0;
 
 /// The arrows and dots, which pass behind the nodes.
 pub(crate) fn draw_ways(canvas: &mut Canvas, flights: &[Flight], is_at_step: bool) {
-    // At a step the head of an arrow is the message, whose dot lies behind it.
-    let is_head = |it: &&Flight| is_at_step && it.has_arrow;
+    // At a step, and if it is bold, the head of an arrow is the message, whose dot lies behind it.
+    let is_head = |it: &&Flight| (is_at_step || it.is_pointed) && it.has_arrow;
     for flight in flights.iter().filter(is_head) {
         draw_dot(canvas, flight, 6.0, 2.0);
     }
     for flight in flights.iter().filter(|it| it.has_arrow) {
         let Flight { way, route, progress, end, fate, .. } = flight;
         canvas.begin(Subject::Link(way.0, way.1));
-        let (colour, width) = match (flight.is_pointed, flight.kind.routine) {
+        let (colour, width) = match (flight.is_pointed, flight.is_quiet) {
+            (true, true) if !is_at_step => (flight.colour, 1.8),
             (true, _) => (flight.colour, POINTED_WIDTH),
             (_, true) => (Colour::Quiet, 1.0),
             _ => (flight.colour, 1.8),
         };
         let (come, is_lost) = (route.until(*progress), *fate == Fate::Lost);
+        let is_doomed = flight.is_blocked || flight.is_in_vain;
         if !matches!(fate, Fate::Arrived(_)) {
             // A loss on the way still shows for whom the message was, unless that is blocked.
-            let is_open = is_lost && !flight.is_in_vain && !flight.is_blocked;
+            let is_open = is_lost && !is_doomed;
             let ahead = if is_lost { Colour::Quiet } else { colour };
             let whole = route.until(if is_open { 1.0 } else { *end });
-            canvas.path(whole, Paint::line(ahead, (width / 2.0).max(1.0)).dashed_if(true));
+            let paint = Paint::line(ahead, (width / 2.0).max(1.0)).dashed_if(true);
+            // Callouts do not move out of the way of every heartbeat.
+            let is_passing = flight.is_quiet && !(flight.is_pointed || is_at_step);
+            let paint = if is_passing { paint.with_role(Role::Rule) } else { paint };
+            // The label of a moving message hides its head, so the way ahead shows its direction.
+            match flight.is_pointed && !(is_at_step || is_lost || is_doomed) {
+                true => canvas.arrow(&whole, paint),
+                false => canvas.path(whole, paint),
+            }
         }
         match is_lost {
             true => canvas.path(come, Paint::line(colour, width)),
             false => canvas.arrow(&come, Paint::line(colour, width)),
         }
-        if is_lost || (is_at_step && (flight.is_blocked || flight.is_in_vain)) {
+        if is_lost || (is_doomed && (is_at_step || flight.is_pointed)) {
             let cross = route.at(if is_lost { *progress } else { *end });
             canvas.cross(cross, CROSS_RADIUS, is_lost);
             canvas.taken.push(Rect::around(cross, Point::default()).grown(CROSS_RADIUS));
         }
-        if is_at_step {
+        if is_at_step || flight.is_pointed {
             canvas.keep_clear(&route.until(*end));
         }
     }
@@ -106,32 +117,34 @@ pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Fli
             let stands_for = |it: &Flight| {
                 let mut ways = run.direction.worded_ways();
                 it.words == flight.words
+                    && (is_at_step || it.fate == flight.fate)
                     && ways
                         .all(|named| named.part.has_way(it.way) == named.part.has_way(flight.way))
             };
             let ends = |it: &Flight| [it.way.0 == flight.way.0, it.way.1 == flight.way.1];
+            let is_said_once = run.direction.is_narrated() && flight.fate != Fate::Held;
+            let is_still = is_at_step || matches!(flight.subject, Subject::Link(..));
             let is_fan_at = |end: usize| {
                 let members = labels.iter().filter(|it| ends(it.0)[end] && stands_for(it.0));
-                is_at_step && members.count() >= FAN_MIN
+                (is_at_step || is_said_once) && members.count() >= FAN_MIN
             };
             let fan = (0..2).find(|end| is_fan_at(*end));
             let in_fan = |it: &Flight| fan.is_some_and(|end| ends(it)[end]) && stands_for(it);
             let is_said = drawn.iter().any(|it| ends(it).contains(&true) && stands_for(it));
             let is_done = |it: &&Flight| std::ptr::eq(*it, *flight) || in_fan(it);
-            if is_said != is_repeated || drawn.iter().any(is_done) {
+            let is_spare = is_said_once
+                && (!flight.is_pointed || flight.fate == Fate::Lost || labels.len() > FEW_LABELS)
+                && drawn.iter().any(|it| stands_for(it));
+            if is_said != is_repeated || is_spare || drawn.iter().any(is_done) {
                 continue;
             }
-            let is_few = flight.is_pointed && labels.len() <= 4;
-            let mut limit = match flight.is_pointed {
-                _ if is_said && is_few => 1.5 * REPEATED_COST,
-                _ if is_said || (flight.kind.routine && !flight.is_pointed) => REPEATED_COST,
-                true => f32::MAX,
-                false => UNPOINTED_COST,
-            };
+            let mut limit = cost_max(flight, is_said, labels.len());
             let mut best = None;
             let is_tried = |it: &&(&Flight, String)| is_done(&it.0) && it.1 == *words;
-            for (member, _) in labels.iter().filter(is_tried) {
-                let heads = if is_at_step { flights } else { &[] };
+            // A moving label stays with its message, or it would jump from arrow to arrow.
+            let may_carry = |it: &&(&Flight, String)| is_still || std::ptr::eq(it.0, *flight);
+            for (member, _) in labels.iter().filter(is_tried).filter(may_carry) {
+                let heads = if is_still { flights } else { &[] };
                 let size = label_size(member, words, font);
                 let found = place(canvas, member, size, area, heads, &mut limit);
                 best = found.map(|it| (*member, it)).or(best);
@@ -142,6 +155,16 @@ pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, flights: &[Fli
                 drawn.push(flight);
             }
         }
+    }
+}
+
+/// What the place of a label may cost, among so many labels.
+fn cost_max(flight: &Flight, is_said: bool, labels: usize) -> f32 {
+    match flight.is_pointed {
+        true if is_said && labels <= FEW_LABELS => 1.5 * REPEATED_COST,
+        true if !is_said => f32::MAX,
+        false if !is_said && (!flight.is_quiet || flight.fate == Fate::Lost) => UNPOINTED_COST,
+        _ => REPEATED_COST,
     }
 }
 
@@ -282,14 +305,12 @@ fn place(
 }
 
 fn draw_pill(canvas: &mut Canvas, flight: &Flight, text: &str, font: Font, rect: Rect) {
-    let Flight { kind, colour, fate, .. } = *flight;
+    let Flight { kind, colour, fate, is_quiet, .. } = *flight;
     let is_stopped = matches!(fate, Fate::Held | Fate::Lost);
     let colour = if fate == Fate::Lost { Colour::Warning } else { colour };
     let (paint, ink) = match kind.exchange_role {
-        ExchangeRole::Request if !is_stopped && !kind.routine => {
-            (Paint::area(colour), Colour::Paper)
-        }
-        _ => (Paint::outline(colour, if kind.routine { 1.0 } else { 1.6 }), colour),
+        ExchangeRole::Request if !is_stopped && !is_quiet => (Paint::area(colour), Colour::Paper),
+        _ => (Paint::outline(colour, if is_quiet { 1.0 } else { 1.6 }), colour),
     };
     canvas.taken.push(rect);
     let (radius, mut middle) = (rect.size().y / 2.0, rect.centre());

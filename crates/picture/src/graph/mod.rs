@@ -11,6 +11,7 @@ pub(crate) mod messages;
 pub(crate) mod network;
 pub(crate) mod node_contents;
 pub(crate) mod nodes;
+mod past_flights;
 pub(crate) mod places;
 pub(crate) mod regions;
 pub(crate) mod routes;

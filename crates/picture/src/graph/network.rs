@@ -9,7 +9,7 @@ use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject, colour_of};
 use crate::input::scene::{Condition, CutLink, LinkKind, Scene};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::Trace;
+use faultline_kernel::illustration::{Tint, Trace};
 
 /// More plain or weak links than these say only that all nodes are connected, and are left out.
 const PLAIN_LINKS_MAX: usize = 15;
@@ -34,7 +34,9 @@ pub(crate) fn draw_cuts(
         let is_idle = scene.nodes[from.index()].condition == Condition::Down;
         let is_web = scene.cut_links.len() > CUTS_ASIDE_MAX;
         let is_aside = run.illustration.has_much_traffic && (is_web || is_idle);
-        if is_aside && step.is_pointing() && !is_pointed((from, to)) && !is_pointed((to, from)) {
+        let is_directed = step.is_pointing()
+            || (step.is_narrated() && step.is_followed && !run.evidence.is_about_fault);
+        if is_aside && is_directed && !is_pointed((from, to)) && !is_pointed((to, from)) {
             continue;
         }
         let is_stopped = flights.iter().any(|it| it.joins(from, to) && it.is_blocked);
@@ -103,6 +105,8 @@ pub(crate) fn draw_links(
         };
         // The arrow of a message stands for its link.
         if !is_cut(scene, one, other) && !is_used(flights, one, other) {
+            let paint =
+                if is_stale(run, (one, other)) { Paint::rule(1.5).dashed_if(true) } else { paint };
             canvas.begin(Subject::Link(one, other));
             canvas.path(Route::between(nodes, one.index(), other.index()).0, paint);
         }
@@ -113,6 +117,26 @@ pub(crate) fn draw_links(
 pub(crate) fn is_cut(scene: &Scene, one: NodeId, other: NodeId) -> bool {
     scene.is_partitioned(one, other)
         || scene.cut_links.iter().any(|it| [(one, other), (other, one)].contains(&(it.from, it.to)))
+}
+
+/// Whether two nodes are cut off from each other, or one of them is down.
+pub(crate) fn is_severed(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool {
+    let is_down = |node: NodeId| scene.nodes[node.index()].condition == Condition::Down;
+    is_down(one) || is_down(other) || is_cut(scene, one, other)
+}
+
+/// Whether a line between two nodes would wrongly suggest that they are in touch. A story says
+/// for itself what its lines mean.
+pub(crate) fn is_stale(run: &ShownRun<'_>, way: (NodeId, NodeId)) -> bool {
+    run.direction.is_playground() && is_severed(run.scene, way)
+}
+
+/// Whether the protocol draws a line between two nodes that says more than that they are linked.
+pub(crate) fn has_trail(run: &ShownRun<'_>, way: (NodeId, NodeId)) -> bool {
+    run.illustration.traces.iter().flatten().any(|it| {
+        [(it.from, it.to), (it.to, it.from)].contains(&way)
+            && (it.words.is_some() || !(it.is_weak || it.tint == Tint::Quiet))
+    })
 }
 
 /// The ends of a cut link, in the direction that is cut if the other one works.

@@ -2,7 +2,7 @@
 
 use super::arrangement::Arrangement;
 use super::flights::{APART, Fate, Flight};
-use super::network::{draw_line, is_cut, is_used};
+use super::network::{draw_line, is_cut, is_stale, is_used};
 use super::routes::Route;
 use crate::base::canvas::{Canvas, pill_size};
 use crate::base::geometry::Rect;
@@ -18,7 +18,8 @@ pub(crate) fn draw(
 ) {
     let traces = run.illustration.traces.as_deref().unwrap_or_default();
     for trace in traces.iter().filter(|it| it.from != it.to) {
-        let (way, is_replaced) = (way_of(trace, traces, nodes).0, is_replaced(flights, trace));
+        let (way, is_replaced) = (way_of(trace, traces, nodes).0, is_replaced(run, flights, trace));
+        let trace = &as_it_holds(run, trace);
         let is_quiet = trace.tint == Tint::Quiet && trace.words.is_none();
         let is_news = |it: &Flight| it.is_pointed || !it.kind.routine;
         let gives_way = trace.is_arrow
@@ -38,6 +39,15 @@ pub(crate) fn draw(
     }
 }
 
+/// A line that a fault has interrupted is grey and dashed, unless it is itself about the fault.
+fn as_it_holds(run: &ShownRun<'_>, trace: &Trace) -> Trace {
+    let mut trace = trace.clone();
+    if trace.tint != Tint::Warning && is_stale(run, (trace.from, trace.to)) {
+        (trace.tint, trace.is_weak) = (Tint::Quiet, true);
+    }
+    trace
+}
+
 /// Writes the words of traces where there is still space on them.
 pub(crate) fn name(
     canvas: &mut Canvas,
@@ -46,7 +56,7 @@ pub(crate) fn name(
     flights: &[Flight],
 ) {
     let traces = run.illustration.traces.as_deref().unwrap_or_default();
-    for trace in traces.iter().filter(|it| !is_replaced(flights, it)) {
+    for trace in traces.iter().filter(|it| !is_replaced(run, flights, it)) {
         let Some(words) = trace.words.as_ref().map(|words| run.say(words)) else { continue };
         let route = way_of(trace, traces, nodes);
         let (size, along) = (pill_size(&words), (route.at(1.0) - route.at(0.0)).unit());
@@ -70,7 +80,7 @@ pub(crate) fn name(
             }
         }
         if let Some(rect) = best {
-            let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
+            let colour = colour_of(as_it_holds(run, trace).tint).unwrap_or(Colour::Soft);
             canvas.begin(Subject::Link(trace.from, trace.to));
             canvas.pill(rect, &words, Paint::outline(colour, 0.8));
             canvas.taken.push(rect);
@@ -93,9 +103,11 @@ fn way_of(trace: &Trace, all: &[Trace], nodes: &Arrangement) -> Route {
 }
 
 /// The arrow of a message stands for a line without words, and that of a past one for any trace.
-fn is_replaced(flights: &[Flight], trace: &Trace) -> bool {
+/// So does any arrow beside a sentence, where messages that matter less have none.
+fn is_replaced(run: &ShownRun<'_>, flights: &[Flight], trace: &Trace) -> bool {
     let is_past = |it: &Flight| matches!(it.fate, Fate::Arrived(_));
     trace.from == trace.to
         || flights.iter().any(|it| is_past(it) && it.joins(trace.from, trace.to))
-        || (trace.words.is_none() && is_used(flights, trace.from, trace.to))
+        || ((trace.words.is_none() || run.direction.is_narrated())
+            && is_used(flights, trace.from, trace.to))
 }

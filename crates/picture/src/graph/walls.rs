@@ -26,10 +26,16 @@ type Member = (Rect, usize);
 type Corner = (Point, bool);
 
 pub(crate) fn of(scene: &Scene, nodes: &Arrangement) -> Vec<Wall> {
-    let (mut walls, mut members) = (Vec::new(), Vec::new());
+    let mut members = Vec::new();
     for (side, ids) in scene.sides.iter().enumerate() {
         members.extend(ids.iter().map(|id| (nodes.outlines[id.index()], side)));
     }
+    between(scene, nodes, &members)
+}
+
+/// The walls between those of the outlines that are on a side.
+pub(crate) fn between(scene: &Scene, nodes: &Arrangement, members: &[Member]) -> Vec<Wall> {
+    let mut walls = Vec::new();
     if (1..=NODES_MAX).contains(&members.len()) {
         let mut area = nodes.area;
         if members.len() < nodes.outlines.len() {
@@ -37,7 +43,7 @@ pub(crate) fn of(scene: &Scene, nodes: &Arrangement) -> Vec<Wall> {
             area = area.within(nodes.area);
         }
         let sides = if scene.sides.len() <= SIDES_MAX { scene.sides.len() } else { 0 };
-        part(&mut walls, nodes, &members, sides, &area.corners().map(|it| (it, false)));
+        part(&mut walls, nodes, members, sides, &area.corners().map(|it| (it, false)));
     }
     walls
 }

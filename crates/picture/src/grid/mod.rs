@@ -99,10 +99,12 @@ fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, grid: &Grid, area: Rect) {
     draw_key(canvas, run, &grid.key, lines);
 }
 
-/// Where nodes have no cards, the space before their names says who leads and who is down.
+/// Where nodes have no cards, and in a playground, the space before their names says who leads and
+/// who is down.
 fn indent(run: &ShownRun<'_>, grid: &Grid) -> f32 {
-    let is_alone = run.illustration.figure_place == FigurePlace::Alone;
-    if is_alone && grid.rows.iter().any(|it| it.1.is_some()) { SIGN_WIDTH + GAP } else { 0.0 }
+    let has_signs =
+        run.illustration.figure_place == FigurePlace::Alone || run.direction.is_playground();
+    if has_signs && grid.rows.iter().any(|it| it.1.is_some()) { SIGN_WIDTH + GAP } else { 0.0 }
 }
 
 /// Whether a cell has nothing of its own, and is a part of the next one.
@@ -144,17 +146,12 @@ impl Table<'_> {
         canvas.begin(Subject::Figure);
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
-            // A blank row only keeps its space.
-            for row in (0..self.grid.rows.len()).filter(|row| !self.is_blank(*row)) {
+            for row in 0..self.grid.rows.len() {
                 self.empty_slot(canvas, row, [left, slot, GAP + gutter]);
             }
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
-    }
-
-    fn is_blank(&self, row: usize) -> bool {
-        self.grid.rows[row] == (Phrase::default(), None)
     }
 
     /// The space of a cell.
@@ -165,6 +162,10 @@ impl Table<'_> {
 
     /// It is no box, so the words of a step may lie on it.
     fn empty_slot(&self, canvas: &mut Canvas, row: usize, band: Band) {
+        // A blank row only keeps its space.
+        if self.grid.rows[row] == (Phrase::default(), None) {
+            return;
+        }
         let [one, two, three, four] = self.slot(row, band).grown(-1.0).corners();
         canvas.path([one, two, three, four, one], Paint::rule(1.0).with_role(Role::EmptyCell));
     }

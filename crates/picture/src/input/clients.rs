@@ -47,7 +47,7 @@ pub struct Answer {
     pub node: NodeId,
     /// The value that it returns.
     pub value: Value,
-    /// Whether a property broke as it was given, as it does with a stale read.
+    /// Whether it is a stale read, or a property broke as it was given.
     pub is_wrong: bool,
 }
 

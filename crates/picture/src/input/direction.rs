@@ -32,7 +32,7 @@ pub struct Direction<'a> {
     /// Whether the run answers a question between two steps. The nearer one then chooses what is
     /// shown, but its outlines and words are about another moment.
     pub is_at_answer: bool,
-    /// Outside a story, what the playground's sentence points at.
+    /// What the sentence of a playground, or of a story between two steps, points at.
     pub remark: Option<Remark<'a>>,
 }
 
@@ -105,6 +105,16 @@ impl<'a> Direction<'a> {
             return remark.words;
         }
         self.steps.get(self.step.filter(|_| !self.is_at_answer)?)?.words
+    }
+
+    /// Whether a sentence accompanies the moving picture.
+    pub(crate) fn is_narrated(&self) -> bool {
+        self.remark.is_some()
+    }
+
+    /// Whether that sentence is a playground's.
+    pub(crate) fn is_playground(&self) -> bool {
+        self.is_narrated() && !self.is_followed
     }
 
     pub(crate) fn is_pointing(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::clients::{Answer, Request};
 use super::direction::Direction;
+use super::evidence::Evidence;
 use super::labels::{key_of, label_id};
 use super::scene::Scene;
 use super::source::{Argument, Source};
@@ -32,6 +33,8 @@ pub struct ShownRun<'a> {
     pub violation: Option<Violation>,
     /// What has just happened, unless a story says where to look.
     pub decisive_event: Option<DecisiveEvent>,
+    /// What explains the remark of the direction.
+    pub evidence: Evidence,
     /// The data centres.
     pub sites: &'a [Site],
     /// How long a message takes on average.

@@ -158,7 +158,7 @@ pub(super) fn write<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'a>, ways: &'a
             let fan: Vec<_> = ways.iter().filter(is_of_fan).collect();
             let mut texts = way.words.clone();
             // At a step, a letter would be a riddle.
-            let has_letter = is_flying && !diagram.run.direction.is_pointing();
+            let has_letter = is_flying && !way.is_pointed && !diagram.run.direction.is_pointing();
             texts.extend(way.kind.filter(|_| has_letter).map(|it| it.letter.to_string()));
             written.extend(write_best(canvas, &places, &fan, &texts, limit));
         }

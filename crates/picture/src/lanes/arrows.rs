@@ -229,7 +229,8 @@ fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
     };
     let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
     let way = Way::new(link, [start, end], colour, state);
-    let is_pointed = diagram.decisive.is_cause(arrow);
+    let mut last_hop = run.evidence.hops.iter().take(1).flatten();
+    let is_pointed = diagram.decisive.is_cause(arrow) || last_hop.any(|it| it.event == arrow.event);
     in_sight(diagram, Way { words, kind: Some(arrow.kind), is_pointed, ..way })
 }
 
@@ -243,12 +244,13 @@ fn flying<'a>(
         (it.from, it.to, it.sent, it.kind.id) == (name.from, name.to, name.sent_us, message.kind.id)
     };
     let arrow = diagram.past.arrows.iter().rev().find(is_same);
-    let has_arrow = arrow.is_some() || shows_kind(diagram.lanes, message.kind);
+    let is_pointed = diagram.is_alone && run.evidence.in_flight.contains(&name);
+    let has_arrow = is_pointed || arrow.is_some() || shows_kind(diagram.lanes, message.kind);
     let own = arrow.and_then(|arrow| described(run, diagram.lanes, arrow));
     let is_lost = matches!(message.fate, MessageState::Lost { .. });
     let is_held = message.fate == MessageState::Held;
-    let is_wanted =
-        || !run.direction.is_pointing() || run.is_at_message((name.from, name.to), Some(""));
+    let is_directed = run.direction.is_pointing() || !run.evidence.in_flight.is_empty();
+    let is_wanted = || !is_directed || run.is_at_message((name.from, name.to), Some(""));
     let has_dot = diagram.is_alone && (is_held || is_wanted());
     if is_lost || name.from == name.to || !(has_arrow || has_dot) {
         return None;
@@ -279,5 +281,8 @@ fn flying<'a>(
     let state = State::Flying { message, now: present.x, has_arrow, has_dot, subject };
     let ends = [start, present + Point::new(ahead, short)];
     let way = Way::new(link, ends, own.unwrap_or(colour), state);
-    in_sight(diagram, Way { words: words.into_iter().collect(), kind: Some(message.kind), ..way })
+    in_sight(
+        diagram,
+        Way { words: words.into_iter().collect(), kind: Some(message.kind), is_pointed, ..way },
+    )
 }

@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour) {
         first = first.min(spot.mark);
     }
     for mark in canvas.picture.marks.iter().filter(|it| !matches!(it.subject, Subject::Node(_))) {
-        add_badges(&mut above, mark, &outlines);
+        add_badges(&mut above, &canvas.picture, mark, &outlines);
     }
     let mark = |shapes| Mark::new(Subject::Pointer, shapes);
     canvas.picture.marks.push(mark(above));
@@ -96,7 +96,7 @@ fn add_weight(shapes: &mut Vec<Shape>, mark: &Mark) {
 }
 
 /// The heads of a mark that lie on an outline, and its small discs with the signs in them.
-fn add_badges(shapes: &mut Vec<Shape>, mark: &Mark, outlines: &[Rect]) {
+fn add_badges(shapes: &mut Vec<Shape>, picture: &Picture, mark: &Mark, outlines: &[Rect]) {
     let mut badge = None::<Rect>;
     for (place, shape) in mark.shapes.iter().enumerate().filter(|_| !mark.is_dimmed) {
         let Some(rect) = bounds(shape) else { continue };
@@ -105,7 +105,10 @@ fn add_badges(shapes: &mut Vec<Shape>, mark: &Mark, outlines: &[Rect]) {
         let has_text = matches!(mark.shapes.get(place + 1), Some(Shape::Text(text, ..))
             if text.gap_to(rect) < 0.0);
         let is_cut = |it: &Rect| it.gap_to(rect) < 1.0 && !it.grown(-1.0).encloses(rect);
-        if ((is_disc && !has_text) || shape.role() == Role::Head) && outlines.iter().any(is_cut) {
+        if ((is_disc && !has_text) || shape.role() == Role::Head)
+            && outlines.iter().any(is_cut)
+            && letters(picture).all(|text| text.grown(2.5).gap_to(rect) >= 0.0)
+        {
             badge = Some(rect.grown(0.5));
         }
         badge = badge.filter(|it| it.encloses(rect) && !matches!(shape, Shape::Text(..)));

@@ -26,8 +26,6 @@ use targets::Finder;
 
 /// How many messages in flight are looked at.
 const LIT_MESSAGES_MAX: usize = 200;
-/// With more in flight while a story plays, those recede that its commentary is not about.
-const UNCROWDED_MESSAGES_MAX: usize = 4;
 
 /// The pointer of a moment. Without one it draws nothing.
 pub(crate) struct Pointing<'a> {
@@ -114,8 +112,7 @@ impl<'a> Pointing<'a> {
 
     /// Only messages and lines recede: nodes and figures are what the text of a step speaks of.
     fn recedes(&self, subject: Subject, lit: &[Subject]) -> bool {
-        let is_crowded = self.run.scene.messages.len() > UNCROWDED_MESSAGES_MAX;
-        if self.run.direction.remark.is_some() && !(is_crowded && self.run.direction.is_followed) {
+        if self.run.direction.is_narrated() {
             return false;
         }
         let way_of = |subject: &Subject| match *subject {

@@ -5,9 +5,12 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::cells::SmallBox;
+use crate::graph::arrangement::{Arrangement, Detail};
+use crate::graph::walls;
 use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
+use faultline_kernel::Value;
+use faultline_kernel::illustration::{Argument, Branch, Cell, Phrase, Tint, Tree};
 
 /// How many boxes, arrows, and chips of one box are drawn at most.
 const DRAWN_MAX: usize = 64;
@@ -48,6 +51,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, area: R
         Rect::at(area.corners()[0] + scaled(x, y), scaled(width, height))
     };
     let rects: Vec<Rect> = branches.iter().map(place).collect();
+    draw_partition(canvas, run, branches, &rects, area);
     for (branch, rect) in branches.iter().zip(&rects) {
         canvas.begin(Subject::Figure);
         match branch.column {
@@ -71,6 +75,26 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, area: R
         draw_arrow(canvas, run, cell, (way, area), &mut taken);
         canvas.keep_clear(&way);
     }
+}
+
+/// Walls between the boxes whose headings name nodes on different sides.
+fn draw_partition(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    branches: &[Branch],
+    rects: &[Rect],
+    area: Rect,
+) {
+    let member = |(branch, rect): (&Branch, &Rect)| {
+        let (_, Argument::Value(Value::Node(node))) = branch.cell.text.args.first()? else {
+            return None;
+        };
+        Some((*rect, run.scene.sides.iter().position(|side| side.contains(node))?))
+    };
+    let members: Vec<_> =
+        branches.iter().zip(rects).filter(|it| !is_label(it.0)).filter_map(member).collect();
+    let boxes = Arrangement { detail: Detail::Card(0.0, 0), outlines: rects.to_vec(), area };
+    walls::draw(canvas, &walls::between(run.scene, &boxes, &members));
 }
 
 /// Whether it is only a few words, without a box.

@@ -37,6 +37,7 @@ balancer-message-alive = sign of life
 balancer-timer-check = check
     .meaning = When it runs out, the balancer checks all servers.
 balancer-timer-response = response
+    .deadline = Timeout for the reply
     .meaning = If it runs out before a response has come, the balancer passes the request to another server.
 balancer-timer-work = work
     .meaning = When it runs out, the node has done its work on the first request of its queue.

@@ -38,6 +38,7 @@ byzantine-message-forgery = forged order
     .meaning = A traitor has changed a signed order, so one of its signatures is not valid.
     .short = Forged: { $order }
 byzantine-timer-decide = decision
+    .deadline = Time until it decides
     .meaning = When it runs out, messages about the order no longer count, and a loyal lieutenant decides.
 
 byzantine-field-attack = say attack

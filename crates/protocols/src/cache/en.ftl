@@ -36,6 +36,7 @@ cache-message-purge = purge
 cache-timer-expire = expiry
     .meaning = When it runs out, the time to live of a copy is over, and the edge removes it.
 cache-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = When it runs out, the edge repeats what was not answered.
 cache-timer-write-back = write back
     .meaning = When it runs out, the edge sends the origin the changes that it has kept to itself.

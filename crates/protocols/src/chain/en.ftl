@@ -57,6 +57,7 @@ chain-message-version = version
 chain-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not acknowledged.
 chain-timer-silence = silence
+    .deadline = Timeout for { $about }
     .meaning = The view service has one for each server. If it runs out before a ping comes, the server is taken to have crashed.
 
 chain-field-view = view

@@ -86,6 +86,7 @@ commit-message-refuse = refusal
     .meaning = The acceptor has promised a higher ballot to another node.
     .short = No, promised { $ballot }
 commit-timer-answer = answer
+    .deadline = Timeout for the reply
     .meaning = If it runs out, a vote, an answer or the outcome has not come in time.
 
 commit-field-transaction = transaction

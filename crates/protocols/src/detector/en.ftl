@@ -18,6 +18,7 @@ detector-message-heartbeat = heartbeat
 detector-timer-beat = heartbeat
     .meaning = When it runs out, the node sends a heartbeat to every other node.
 detector-timer-watch = suspicion
+    .deadline = Time until it suspects { $about }
     .meaning = If it runs out before a new heartbeat of another node arrives, that node is suspected.
 
 detector-word-trusted = trusted

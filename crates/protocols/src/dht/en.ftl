@@ -42,6 +42,7 @@ dht-message-notify = notice
 dht-timer-stabilize = stabilisation
     .meaning = When it runs out, the node asks its successor whether there is a new node between them.
 dht-timer-answer = answer
+    .deadline = Timeout for the reply
     .meaning = If it runs out before the answer comes, the node asks another one.
 
 dht-field-position = position on the circle

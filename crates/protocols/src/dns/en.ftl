@@ -42,6 +42,7 @@ dns-message-no-such-name = negative answer
 dns-timer-expire = expiry
     .meaning = When it runs out, the resolver forgets what it knows of a name.
 dns-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = When it runs out, the resolver repeats the queries that were not answered.
 dns-timer-forge = forgery
     .meaning = When it runs out, the stranger sends forged answers.

@@ -43,10 +43,13 @@ election-message-alive = answer
 election-timer-watch = check
     .meaning = When it runs out, a server that does not lead asks the leader whether it is still there.
 election-timer-ring = ring
+    .deadline = Timeout for the reply
     .meaning = When it runs out, the next server on the ring has not answered, and is taken to be down.
 election-timer-answer = answer
+    .deadline = Timeout for the reply
     .meaning = When it runs out, the server leads if no higher one has answered.
 election-timer-election = election
+    .deadline = Election timeout
     .meaning = If it runs out before there is a leader, the server begins another election.
 
 election-field-number = number

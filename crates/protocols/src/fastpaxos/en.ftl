@@ -65,6 +65,7 @@ fastpaxos-message-ask = request for accepted values
     .article = a
     .short = What did you accept?
 fastpaxos-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = When it runs out, a node that still waits for promises, or for a value to be chosen, tries again.
 
 fastpaxos-field-tried = last round it started

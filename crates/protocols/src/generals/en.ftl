@@ -32,6 +32,7 @@ generals-message-confirmation = confirmation
        *[other] Message { $number }
     }
 generals-timer-attack = attack
+    .deadline = Time until the attack
     .meaning = When it runs out, the general attacks, or stays if confirmations are missing.
 
 generals-field-attack-at = time of the attack

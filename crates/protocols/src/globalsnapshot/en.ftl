@@ -37,6 +37,7 @@ globalsnapshot-message-acknowledge = acknowledgement
     .article = an
     .meaning = Everything up to a number has arrived. Without it, a message is sent again.
 globalsnapshot-timer-resend = retry
+    .deadline = Time until it tries again
     .meaning = If it runs out before an acknowledgement has come, a message may be lost, and the server sends it again.
 
 globalsnapshot-field-balance = money

@@ -45,6 +45,7 @@ leaderless-timer-handoff = handoff
 leaderless-timer-late-copies = read-repair
     .meaning = The client has its answer. When this runs out, the node waits for no more copies, and repairs the old ones that it has seen.
 leaderless-timer-quorum = quorum
+    .deadline = Timeout for a quorum
     .meaning = If it runs out before enough replicas have answered, the client is told so, or a stand-in is asked.
 
 leaderless-field-copy = copy

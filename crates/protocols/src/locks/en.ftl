@@ -59,12 +59,14 @@ locks-message-refused = refusal
     .meaning = The store does not accept this worker: it has seen a higher token, or the number has changed.
     .short = Refused
 locks-timer-lease = lease
+    .deadline = Time until the lease ends
     .meaning = When it runs out, the lock is free again, even if the worker has not given it back.
 locks-timer-work = work
     .meaning = When it runs out, the worker has finished its work and can write.
 locks-timer-write = write
     .meaning = The moment between the end of the work and the message to the store.
 locks-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = When it runs out, the worker sends its request again.
 
 locks-field-holder = has lent the lock to

@@ -52,6 +52,7 @@ mapreduce-message-alive = reply to the ping
 mapreduce-timer-work = work
     .meaning = When it runs out, the worker has finished its task.
 mapreduce-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = If it runs out before all counts are there, the worker asks for them again.
 mapreduce-timer-ping = ping
     .meaning = When it runs out, the coordinator asks all workers that it has not heard from lately whether they are still there.

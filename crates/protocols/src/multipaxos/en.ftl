@@ -59,6 +59,7 @@ multipaxos-message-snapshot = snapshot
     .article = a
     .short = Snapshot: { $variables }
 multipaxos-timer-election = election
+    .deadline = Election timeout
     .meaning = If it runs out before a leader is heard from, the server tries to take over.
 multipaxos-timer-heartbeat = heartbeat
     .meaning = When it runs out, a leader sends heartbeats and a candidate repeats its requests.

@@ -51,6 +51,7 @@ mutex-message-token = token
 mutex-timer-leave = critical-section
     .meaning = When it runs out, the server leaves the critical section.
 mutex-timer-retry = retry
+    .deadline = Timeout for the reply
     .meaning = If it runs out before the answers, or the token, have come, a message may be lost, and is sent again.
 
 mutex-field-clock = logical clock

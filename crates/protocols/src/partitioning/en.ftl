@@ -51,6 +51,7 @@ partitioning-message-finished = report
     .meaning = The sender has no keys left to give away.
     .short = Done
 partitioning-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = When it runs out, the router repeats the messages that were not answered.
 partitioning-timer-churn = change
     .meaning = When it runs out, a random server joins or leaves.

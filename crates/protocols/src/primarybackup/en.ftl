@@ -54,6 +54,7 @@ primarybackup-message-refuse = refusal
 primarybackup-timer-ping = ping
     .meaning = When it runs out, the server sends a ping. It also sends again what was not confirmed.
 primarybackup-timer-silence = silence
+    .deadline = Timeout for { $about }
     .meaning = The view service has one for each server. If it runs out before a ping comes, the server is taken to have crashed.
 
 primarybackup-field-view = view

@@ -55,6 +55,7 @@ pubsub-message-complete = completion
     .meaning = The receiver has the release, which ends the exchange about this event (PUBCOMP in MQTT).
     .short = Complete { $event }
 pubsub-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = If it runs out before an acknowledgement has come, the node sends the event again. On the level “at most once” a receiver waits so long for an event that a later one has overtaken.
 pubsub-timer-work = work
     .meaning = When it runs out, the subscriber has processed an event.

@@ -57,10 +57,12 @@ queue-message-recorded = receipt
     .meaning = The payment is recorded.
     .short = { $payment } recorded
 queue-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = If it runs out before a reply has come, the node asks again, or gives up.
 queue-timer-work = work
     .meaning = When it runs out, the consumer has checked its payment, or its program fails on it.
 queue-timer-visibility = visibility
+    .deadline = Visibility timeout
     .meaning = If it runs out before an acknowledgement has come, the broker delivers the payment again, or moves it to the dead letters.
 
 queue-field-open = payments without a confirmation

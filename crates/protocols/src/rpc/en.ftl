@@ -36,6 +36,7 @@ rpc-message-refuse = refusal
 rpc-timer-work = work
     .meaning = When it runs out, the server pays for the first order in its queue.
 rpc-timer-retry = retry
+    .deadline = Timeout for the reply
     .meaning = If it runs out before a reply has come, the caller calls again, or gives up.
 
 rpc-field-waiting = orders without a reply

@@ -68,6 +68,7 @@ shop-message-no = “not possible” reply
     .meaning = The service cannot do what it was told.
     .short = No
 shop-timer-reply = reply
+    .deadline = Timeout for the reply
     .meaning = How long a service waits for the reply to a call.
 
 shop-field-active = requests on which it works

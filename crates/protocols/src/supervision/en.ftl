@@ -56,6 +56,7 @@ supervision-message-kill = kill signal
     .meaning = The worker has not confirmed in time that it has stopped. It ends at once, and its supervisor does not wait for it.
     .short = Kill
 supervision-timer-retry = retry
+    .deadline = Time until it tries again
     .meaning = If it runs out before a reply has come, the node sends its message again, or kills a worker whose time for shutdown is over.
 supervision-timer-work = work
     .meaning = When it runs out, the worker has done its work on the first order, or its program fails on it. A worker that was told to stop has cleaned up.

@@ -8,6 +8,7 @@ mod decisive_events;
 mod distractions;
 mod dragging;
 mod epidemics;
+mod evidence;
 mod figures;
 mod graphs;
 mod lane_arrows;

@@ -111,7 +111,7 @@ pub fn draw_explained(
     let violations: Vec<u32> =
         recording.broken(0..scene.moment.events).map(|it| it.event).collect();
     let heading = heading(&scenario.protocol, &scenario.title, at);
-    let remark = narration.pointer().map(picture::Remark::from);
+    let remark = narration.remark();
     let direction = picture::Direction::new(scenario, false, None);
     let direction = direction.with_reader(None, remark.as_ref());
     let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);

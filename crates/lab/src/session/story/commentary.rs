@@ -1,14 +1,13 @@
 //! What a story says between two steps: the events that its picture shows, as they happen.
 
-use crate::Pointer;
 use crate::base::panels_and_rows::EventRow;
 use crate::catalogue::words;
-use crate::picture;
+use crate::picture::{self, Remark};
 use crate::run::scenario_run::mean_latency;
 use crate::scenario::story::Question;
 use crate::session::Session;
 use crate::session::navigation::STEP_AFTER_EVENT_MAX;
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::{EventKind, Record};
 
 /// How many events are told at once.
@@ -46,7 +45,7 @@ impl Session {
         let rows = events.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
         let mut sentences: Vec<String> = rows.map(|row| row.text).collect();
         let latest = events.last().map_or(step.at_us, |(_, record)| record.time);
-        if latest < self.recent_from() {
+        if latest < self.recent_from(self.cursor.time) {
             sentences.push(words::plain(self.quiet_time_id(latest)));
         } else if sentences.is_empty() && is_before_first_step {
             sentences.push(self.opening_sentence());
@@ -77,21 +76,20 @@ impl Session {
         self.event_formatter().row(self.events_to_tell(since).last()?.0)
     }
 
-    /// While a story plays, the picture points at the node that the latest sentence is about.
-    pub(in crate::session) fn commentary_pointer(&self) -> Option<Pointer> {
+    /// While a story plays, the picture shows the event of the latest sentence, with its cause.
+    pub(in crate::session) fn commentary_remark(&self) -> Option<Remark> {
         if !(self.playing && self.is_between_stops()) {
             return None;
         }
-        let recent = self.moment_at(self.recent_from()).events;
-        let since = self.events_until_step(self.cursor.time).max(recent);
-        let node = self.events_to_tell(since).pop()?.1.node_id()?;
-        Some(Pointer { on: vec![node.to_string()], words: None })
+        let latest = self.events_to_tell(self.events_until_step(self.cursor.time)).pop();
+        let node = latest.and_then(|(_, record)| record.node_id());
+        Some(Remark::new(node.as_slice(), None, latest.map(|(event, _)| event)))
     }
 
-    /// The earliest time whose messages may still be on their way.
-    fn recent_from(&self) -> Time {
+    /// The earliest time whose messages may still be on their way at `time`.
+    fn recent_from(&self, time: Time) -> Time {
         let latency = mean_latency(self.branch_run().play.network()).max(STEP_AFTER_EVENT_MAX);
-        Time(self.cursor.time.0.saturating_sub(RECENT_LATENCIES * latency.0))
+        Time(time.0.saturating_sub(RECENT_LATENCIES * latency.0))
     }
 
     /// The id of the sentence for a stretch in which there has been nothing to tell since `time`.
@@ -141,16 +139,20 @@ impl Session {
         let (mut told, mut delivery, mut in_view) = (Vec::<(u32, Record)>::new(), None, None);
         for event in (since.max(end.saturating_sub(LOOKBACK))..end).rev() {
             let Some(&record) = log.get(event).filter(|it| self.is_news(it)) else { continue };
-            let in_view = in_view.get_or_insert_with(|| {
-                picture::nodes_in_view(play, &self.scene(), self.direction())
-            });
+            let (nodes, kinds) = in_view
+                .get_or_insert_with(|| picture::in_view(play, &self.scene(), self.direction()));
             let is_message = matches!(record.kind(), EventKind::Deliver | EventKind::Lost);
-            let is_drawn = record.node_id().is_none_or(|node| in_view.contains(&node))
-                && (!is_message || in_view.contains(&NodeId(record.other)));
+            let kind = || self.protocol.about.messages[usize::from(record.subkind())].id;
+            let has_arrow = || {
+                nodes.contains(&NodeId(record.other))
+                    && kinds.is_none_or(|ids| ids.contains(&kind()))
+            };
+            let is_drawn = record.node_id().is_none_or(|node| nodes.contains(&node))
+                && (!is_message || has_arrow());
             // Of several messages that are lost in a row, the last one stands for all.
             let is_repeated = record.kind() == EventKind::Lost
                 && told.last().is_some_and(|(_, later)| later.kind() == EventKind::Lost);
-            if !is_drawn || is_repeated {
+            if !is_drawn || is_repeated || self.only_confirms(event, &record) {
                 continue;
             }
             if record.kind() == EventKind::Deliver {
@@ -163,13 +165,25 @@ impl Session {
             }
         }
         told.reverse();
-        let is_latest = |(event, _): &(u32, Record)| {
-            told.last()
-                .is_none_or(|(other, record)| other < event && record.time < self.recent_from())
+        // The page rewrites the text only after an event, so the choice must not change in between.
+        let is_latest = |(_, delivery): &(u32, Record)| {
+            told.last().is_none_or(|(_, record)| record.time < self.recent_from(delivery.time))
         };
         let delivery = delivery.filter(is_latest);
         told.extend(delivery);
         told
+    }
+
+    /// Whether an event is an answer that adds nothing to what its node has just noted.
+    fn only_confirms(&self, event: u32, record: &Record) -> bool {
+        let log = self.branch_run().play.run.log();
+        let is_note = |event| log.get(event).is_some_and(|it| it.kind() == EventKind::Note);
+        record.kind() == EventKind::Answer
+            && self.protocol.about.answers[usize::from(record.subkind())].done
+            && log.returned(event) == Value::Nothing
+            && record
+                .caused_by()
+                .is_some_and(|handler| (handler..log.step_end(handler)).any(is_note))
     }
 
     /// Whether an event is more than the routine of timers, disks and heartbeats.

@@ -1,0 +1,255 @@
+//! Beside a sentence, the picture shows its cause, and little else.
+
+use crate::library::pictures::{STAGES, go_to, outlines, shape_flaws, text_flaws, texts};
+use crate::library::stories_in_motion::story;
+use crate::support::random_commands::{apply, open};
+use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, library_scenario, protocols};
+use serde_json::{Value, json};
+
+const PHONE: Point = Point::new(390.0, 340.0);
+
+/// The start of a playground without its load, in which these keys are replaced.
+fn playground(protocol: &str, keys: &Value) -> Option<Session> {
+    let mut written = json!(library_scenario(protocol, "playground").ok()?);
+    let table = written.as_object_mut().expect("a scenario is a table");
+    table.retain(|key, _| !["load", "scene"].contains(&key.as_str()));
+    table.extend(keys.as_object().cloned().unwrap_or_default());
+    Some(open(&Scenario::from_value(&written).expect("it is sound")))
+}
+
+fn explained(session: &mut Session, time_ms: u64) -> Picture {
+    go_to(session, Time(time_ms * 1_000));
+    session.point_at_narration();
+    session.picture(STAGES[0])
+}
+
+fn request(at_ms: u64, node: &str) -> Value {
+    json!({ "at_us": at_ms * 1_000, "do": "request", "node": node })
+}
+
+fn crash(at_ms: u64, node: &str) -> Value {
+    json!({ "at_us": at_ms * 1_000, "do": "crash", "node": node })
+}
+
+fn link(from: u32, to: u32) -> impl Fn(Subject) -> bool {
+    move |it| it == Subject::Link(NodeId(from - 1), NodeId(to - 1))
+}
+
+fn is_client(subject: Subject) -> bool {
+    matches!(subject, Subject::Client(_))
+}
+
+/// The paints of the lines of these marks.
+fn lines(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<Paint> {
+    let shapes = picture.marks.iter().filter(|it| subject(it.subject)).flat_map(|it| &it.shapes);
+    let paint = |shape: &Shape| if let Shape::Path(_, paint) = shape { Some(*paint) } else { None };
+    shapes.filter_map(paint).filter(|paint| paint.stroke.is_some()).collect()
+}
+
+#[test]
+fn the_path_of_a_request_is_numbered_and_goes_with_its_answer_at_the_next_fault() {
+    let keys = json!({ "inputs": [request(1, "n1"), crash(101, "n2")] });
+    let Some(mut session) = playground("dns", &keys) else { return };
+    let picture = explained(&mut session, 100);
+    for (number, (from, to)) in (1..).zip([(1, 2), (2, 1), (1, 3), (3, 1), (1, 4), (4, 1)]) {
+        assert_eq!(texts(&picture, link(from, to)).first(), Some(&&*format!("{number}")));
+    }
+    assert!(!texts(&picture, is_client).is_empty());
+    let picture = explained(&mut session, 102);
+    assert_eq!(texts(&picture, |it| link(1, 4)(it) || is_client(it)), [""; 0]);
+}
+
+#[test]
+fn a_lost_message_stays_while_the_timeout_of_its_sender_runs_out() {
+    let keys = json!({ "inputs": [crash(1, "n2"), request(2, "n1")] });
+    let Some(mut session) = playground("rpc", &keys) else { return };
+    for (time_ms, left) in [(52, "50 ms left"), (92, "10 ms left")] {
+        let picture = explained(&mut session, time_ms);
+        assert!(texts(&picture, link(1, 2)).iter().any(|it| it.starts_with("lost: ")));
+        assert!(texts(&picture, |it| it == Subject::InFigure(NodeId(0))).contains(&left));
+    }
+}
+
+#[test]
+fn a_timeout_for_a_peer_is_drawn_only_while_that_peer_is_silent() {
+    let Some(mut session) = playground("chain", &json!({ "inputs": [crash(100, "n2")] })) else {
+        return;
+    };
+    let is_drawn = |picture: Picture| texts(&picture, |_| true).contains(&"Timeout for n2");
+    assert_eq!([90, 150].map(|time| is_drawn(explained(&mut session, time))), [false, true]);
+}
+
+#[test]
+fn a_link_to_a_crashed_node_does_not_look_healthy() {
+    let Some(mut session) = playground("shop", &json!({ "inputs": [crash(5, "n4")] })) else {
+        return;
+    };
+    let are_dashed =
+        [4, 6].map(|time| lines(&explained(&mut session, time), link(1, 4))[0].is_dashed);
+    assert_eq!(are_dashed, [false, true]);
+}
+
+#[test]
+fn a_broadcast_has_one_label() {
+    let fire = json!({ "at_us": 1_000, "do": "fire", "node": "n1", "timer": "election" });
+    let Some(mut session) = playground("raft", &json!({ "inputs": [fire] })) else { return };
+    let picture = explained(&mut session, 7);
+    assert_eq!(session.scene().messages.len(), 4);
+    assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))).len(), 1);
+}
+
+#[test]
+fn a_message_does_not_double_a_trail() {
+    let Some(mut session) = playground("locks", &Value::Null) else { return };
+    let mut seen = 0;
+    for time_ms in (5..150).step_by(5) {
+        let picture = explained(&mut session, time_ms);
+        if let [message] = &session.scene().messages[..] {
+            let (from, to) = (message.name.from.0 + 1, message.name.to.0 + 1);
+            let solid = lines(&picture, link(from, to)).into_iter().filter(|it| !it.is_dashed);
+            assert!(solid.count() <= 1, "{time_ms}");
+            seen += 1;
+        }
+    }
+    assert!(seen > 5);
+}
+
+#[test]
+fn a_young_playground_has_no_empty_columns_and_no_empty_axis() {
+    let Some(mut session) = playground("multipaxos", &json!({ "inputs": [] })) else { return };
+    let count = |picture: Picture| lines(&picture, |it| it == Subject::Figure).len();
+    assert!(count(session.picture(STAGES[0])) > count(explained(&mut session, 1)));
+    let Some(mut session) = playground("rumour", &Value::Null) else { return };
+    assert!(!texts(&explained(&mut session, 100), |_| true).contains(&"200 ms"));
+}
+
+#[test]
+fn a_path_leads_through_the_time_that_a_server_works() {
+    let Some(mut session) = playground("rpc", &json!({ "inputs": [request(1, "n1")] })) else {
+        return;
+    };
+    let picture = explained(&mut session, 60);
+    assert!(
+        texts(&picture, link(1, 2)).contains(&"1") && texts(&picture, link(2, 1)).contains(&"2")
+    );
+}
+
+#[test]
+fn on_a_phone_the_nodes_keep_their_names() {
+    let Some(session) = playground("fastpaxos", &Value::Null) else { return };
+    let picture = session.picture(PHONE);
+    assert!(texts(&picture, |it| matches!(it, Subject::Node(_))).contains(&"Coordinator"));
+}
+
+#[test]
+fn the_cross_of_a_lost_message_keeps_off_the_keys_of_a_ring() {
+    let mut crosses = 0;
+    for server in ["n2", "n3", "n4", "n5"] {
+        let read = |key| {
+            let mut input = request(2, "n1");
+            input["request"] = json!({ "read": key });
+            input
+        };
+        let inputs: Vec<Value> = [crash(1, server)].into_iter().chain((1..=16).map(read)).collect();
+        let Some(mut session) = playground("partitioning", &json!({ "inputs": inputs })) else {
+            return;
+        };
+        explained(&mut session, 19);
+        let picture = session.picture(PHONE);
+        let shapes = || picture.marks.iter().flat_map(|it| &it.shapes);
+        let links = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Link(..)));
+        for shape in links.flat_map(|it| &it.shapes) {
+            let Shape::Box(cross, _, Paint { fill: Some(Colour::Warning), .. }) = shape else {
+                continue;
+            };
+            let is_hit =
+                |it: &&Shape| matches!(it, Shape::Text(text, ..) if text.gap_to(*cross) < 0.0);
+            assert_eq!(shapes().find(is_hit), None, "{server}");
+            crosses += 1;
+        }
+    }
+    assert!(crosses >= 4);
+}
+
+#[test]
+fn lanes_draw_the_message_that_is_told_and_no_idle_client() {
+    let Some(mut session) = story("paxos", "duel-led&t=226500") else { return };
+    apply(&mut session, Command::Continue);
+    let picture = session.picture(STAGES[0]);
+    assert!(texts(&picture, |it| matches!(it, Subject::Message(_))).contains(&"Prepare 12"));
+    assert_eq!(texts(&picture, is_client), [""; 0]);
+}
+
+#[test]
+fn a_forged_answer_is_shown_with_the_true_reply_that_it_has_beaten() {
+    let Some(session) = story("dns", "short-numbers&t=97000") else { return };
+    assert!(!lines(&session.picture(STAGES[0]), link(2, 1)).is_empty());
+}
+
+#[test]
+fn a_board_shows_a_partition() {
+    let Some(mut session) = playground("partitioning", &json!({ "focus": "list" })) else { return };
+    apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(2)]])));
+    let picture = explained(&mut session, 5);
+    assert!(!lines(&picture, |it| it == Subject::Partition).is_empty());
+    assert!(texts(&picture, |_| true).contains(&"Cut off: Server B"));
+}
+
+#[test]
+fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
+    let Some(mut session) = story("raft", "stale-leader-answers") else { return };
+    go_to(&mut session, Time(2_000_000));
+    let broken = session.properties().into_iter().find_map(|property| property.broken);
+    let moment = broken.expect("a read is stale").moment;
+    apply(&mut session, Command::Seek(moment));
+    session.set_focus("");
+    let mut leaders = session.scene().nodes;
+    leaders.retain(|node| node.role.id == "leader");
+    leaders.sort_by_key(|node| node.badge);
+    assert_eq!(leaders.len(), 2);
+    for (leader, colour) in leaders.iter().zip([Colour::Warning, Colour::Good]) {
+        let read = Input::request(leader.id, Some(json!({ "get": "x" })));
+        apply(&mut session, Command::Intervene(read));
+        let later = session.moment().time.0 / 1_000 + 2;
+        let arrows = lines(&explained(&mut session, later), is_client);
+        assert_eq!(arrows[0].stroke.map(|line| line.0), Some(colour));
+    }
+}
+
+#[test]
+fn a_playing_story_draws_the_loss_that_it_tells() {
+    let Some(mut session) = story("blockchain", "two-histories&t=1047000") else { return };
+    apply(&mut session, Command::Continue);
+    assert!(texts(&session.picture(STAGES[0]), |_| true).iter().any(|it| it.starts_with("lost: ")));
+}
+
+#[test]
+fn a_story_does_not_end_its_commentary_with_a_mere_confirmation() {
+    let Some(session) = story("multicast", "fifo&t=51000") else { return };
+    let said = session.commentary().expect("it is between two steps").sentences;
+    let is_answer = |text: &String| text.contains("answers c1");
+    assert!(session.events(0..session.event_count()).iter().any(|row| is_answer(&row.text)));
+    assert!(!said.iter().any(is_answer), "{said:?}");
+}
+
+#[test]
+fn every_playground_can_be_read_after_a_crash_and_a_cut() {
+    let mut flaws = Vec::new();
+    for (about, _) in protocols() {
+        for fault in [Input::Crash { node: NodeId(1) }, Input::cut(&[vec![NodeId(0)]])] {
+            let mut session = open(&library_scenario(about.id, "playground").expect("it has one"));
+            go_to(&mut session, Time(4_000));
+            apply(&mut session, Command::Intervene(fault));
+            for time_ms in [20, 60, 140] {
+                for picture in [explained(&mut session, time_ms), session.picture(PHONE)] {
+                    assert_eq!(outlines(&picture).len(), session.nodes());
+                    let place = format!("{} at {time_ms} ms, {} wide", about.id, picture.size.x);
+                    let found = [text_flaws(&picture), shape_flaws(&picture)].concat();
+                    flaws.extend(found.iter().map(|flaw| format!("{place}: {flaw}")));
+                }
+            }
+        }
+    }
+    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+}
