@@ -8,10 +8,10 @@ use crate::{
 };
 use anyhow::{Result, bail};
 use serde_json::json;
-use std::fs;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Mutex;
+use std::{env, fs};
 
 /// A benchmark: its name, and the function that runs it.
 type Benchmark = (&'static str, fn() -> Result<()>);
@@ -19,11 +19,12 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 9] = [
+const BENCHMARKS: [Benchmark; 10] = [
     ("native", native),
     ("growth", growth),
     ("checkers", checkers),
     ("explore", || run_native("explore")),
+    ("grading", grading),
     ("real-time", real_time),
     ("traces", traces),
     ("node", node),
@@ -70,6 +71,24 @@ fn checkers() -> Result<()> {
     let mut cargo = shell::command("cargo");
     cargo.args(["run", "--quiet", "--release", "--package", "faultline-foreign"]);
     run_or_fail("the benchmark checkers", cargo.args(["--example", "checkers"]))
+}
+
+/// How long `faultline grade` takes for a class. `FAULTLINE_PROGRAM` names a program to use instead
+/// of a new release build, and `FAULTLINE_RECEIPTS` another size for the class.
+fn grading() -> Result<()> {
+    let given = env::var_os("FAULTLINE_PROGRAM").map(PathBuf::from);
+    if given.is_none() {
+        let mut cargo = shell::command("cargo");
+        cargo.args(["build", "--quiet", "--release", "--package", "faultline-cli"]);
+        run_or_fail("building the program", &mut cargo)?;
+    }
+    let (name, target) = ("grade_a_class", paths::target());
+    let mut cargo = test::cargo_as_for_tests("build");
+    run_or_fail("building the benchmark", cargo.args(["--quiet", "--example", name]))?;
+    let mut benchmark = std::process::Command::new(target.join("debug/examples").join(name));
+    benchmark.arg(given.unwrap_or_else(|| target.join("release/faultline")));
+    benchmark.arg(target.join("grading")).args(env::var_os("FAULTLINE_RECEIPTS"));
+    run_or_fail("the benchmark grading", &mut benchmark)
 }
 
 /// `faultline test` beside a plain harness in Python.

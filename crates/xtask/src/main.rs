@@ -77,7 +77,7 @@ cargo xtask <command>
   setup [page]           install what is missing, or only what building the page needs
 
 Stages of test: tidy format unit release lint no-std protocol wasm page browser.
-Benchmarks: native growth checkers explore real-time traces node chromium page.
+Benchmarks: native growth checkers explore grading real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.
 ";
