@@ -20,7 +20,12 @@ fn main() {
     let problem = [here.join("src/problem/problem.ftl")];
     let concepts = [here.join("src/concepts/concepts.ftl")];
     let search = [here.join("src/search/search.ftl")];
-    let courses = ["src/course/courses.ftl", "src/course/homework.ftl"].map(|it| here.join(it));
+    let courses = [
+        "src/course/courses.ftl",
+        "src/course/homework.ftl",
+        "src/course/tools/assignment/assignment.ftl",
+    ]
+    .map(|it| here.join(it));
     let code = [here.join("src/code/code.ftl")];
     let evidence = [here.join("src/views/evidence/evidence.ftl")];
     for (name, files) in [

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import jsQR from "jsqr";
+import { scan } from "./qr-scanner.mjs";
 import { GifReader } from "omggif";
 import { DIST, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
@@ -40,25 +40,6 @@ async function download(user, button) {
   await user.press(button);
   const file = await saved;
   return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
-}
-
-/**
- * The text of the QR code in a PNG, as a camera with so many pixels across would see it.
- * @type {(user: PageUser, png: Buffer, width: number) => Promise<string | undefined>}
- */
-async function scan(user, png, width) {
-  const grey = await user.page.evaluate(async ([data, width]) => {
-    const image = Object.assign(new Image(), { src: `data:image/png;base64,${data}` });
-    await image.decode();
-    const height = Math.round(width * image.height / image.width);
-    const context = new OffscreenCanvas(width, height).getContext("2d");
-    context.drawImage(image, 0, 0, width, height);
-    const pixels = context.getImageData(0, 0, width, height).data;
-    return pixels.filter((_, place) => place % 4 === 1).join();
-  }, [png.toString("base64"), width]);
-  const values = grey.split(",").map(Number);
-  const pixels = Uint8ClampedArray.from({ length: values.length * 4 }, (_, at) => values[at >> 2]);
-  return jsQR(pixels, width, values.length / width)?.data;
 }
 
 test("a story of the library has a short link, and a QR code that fills the window", async (t) => {

@@ -68,7 +68,8 @@ pub(super) async fn load(
         let _ = add_styles(concat!(
             include_str!("bar.css"),
             include_str!("pages.css"),
-            include_str!("homework.css")
+            include_str!("homework.css"),
+            include_str!("tools/assignment/assignment.css")
         ));
     });
     super::tools::remember_open_run();
@@ -187,8 +188,8 @@ async fn of_link(text: &str, is_by_host: bool) -> Result<Target, Problem> {
         None => return of_own_course(value("draft=").filter(|_| !is_by_host)).await,
     };
     Ok(match (value("page=").filter(|_| !is_by_host), value("item=")) {
-        (Some("share"), _) => Screen::Share(open).into(),
-        (Some("grades"), _) => Screen::Grades(open, Rc::default()).into(),
+        (Some("share"), _) => Screen::Share(with_secrets(open).await?).into(),
+        (Some("grades"), _) => Screen::Grades(with_secrets(open).await?, Rc::default()).into(),
         (_, None) => Screen::Overview(open).into(),
         (_, Some(number)) => {
             at_item(open, number.parse::<usize>().ok().and_then(|it| it.checked_sub(1)))
@@ -233,6 +234,17 @@ async fn by_address(address: &str, is_by_host: bool) -> Result<OpenCourse, Probl
     }
 }
 
+/// An address has only the students' copy of a course. If that was made from a draft in this
+/// browser, the draft supplies the hidden runs and solutions.
+async fn with_secrets(open: OpenCourse) -> Result<OpenCourse, Problem> {
+    if open.has_secrets() || open.items().iter().all(|item| item.assignment().is_none()) {
+        return Ok(open);
+    }
+    let Some((_, entry)) = Shelf::Own.find(open.id()) else { return Ok(open) };
+    let own = entry.to_course(items_of(&entry).await?)?.with_mode(open.mode());
+    Ok(if own.link(None) == open.shared_link() { OpenCourse::new(own) } else { open })
+}
+
 async fn items_of(entry: &Entry) -> Result<Vec<Item>, Problem> {
     let mut items = Vec::new();
     for stored in &entry.items {
@@ -266,7 +278,7 @@ async fn of_file(bytes: &[u8], is_by_host: bool) -> Result<Target, Problem> {
         _ if is_by_host => Err(Problem::Invalid(words::plain("page-course-only-courses"))),
         FileKind::Receipt => {
             let receipt = Receipt::from_bytes(bytes)?;
-            let open = course_of(&receipt).await?.ok_or_else(unknown_course)?;
+            let open = with_secrets(course_of(&receipt).await?.ok_or_else(unknown_course)?).await?;
             let files = NamedFile::new(receipt.file_name(), bytes).into_iter().collect();
             Ok(Screen::Grades(open, Rc::new(Cell::new(files))).into())
         }
@@ -331,7 +343,7 @@ async fn of_dropped_files() -> Result<Target, Problem> {
         others.push(file.clone());
     }
     if has_receipts {
-        let open = given.or(known).ok_or_else(unknown_course)?;
+        let open = with_secrets(given.or(known).ok_or_else(unknown_course)?).await?;
         return Ok(Screen::Grades(open, Rc::new(Cell::new(others))).into());
     }
     match files.first() {

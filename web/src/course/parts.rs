@@ -109,6 +109,12 @@ pub(super) fn item_title(item: &Item) -> String {
 
 /// What kind of item it is, and what there is to do in it.
 pub(super) fn item_details(item: &Item) -> String {
+    if let Some(assignment) = item.assignment() {
+        let (points, hidden) = (assignment.visible_points(), assignment.hidden_points());
+        let word =
+            if hidden > 0 { "page-assignment-details-hidden" } else { "page-assignment-details" };
+        return words::say(word, &[("points", points.into()), ("hidden", hidden.into())]);
+    }
     if item.exercise().is_some() {
         return words::plain("page-course-exercise");
     }

@@ -5,7 +5,7 @@ use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
 use crate::base::sort::sorted_by_key;
 use crate::browser::browser_storage::{local_storage, save_work};
-use faultline_lab::course::{Course, Item, Mode};
+use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
 use gloo::events::{EventListener, EventListenerOptions};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -115,6 +115,16 @@ pub(super) struct Entry {
     pub(super) mode: Mode,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub(super) id_hint: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) assignment: Option<UnfinishedAssignment>,
+}
+
+/// The assignment whose form is open in the editor.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct UnfinishedAssignment {
+    /// The index of the item that it replaces.
+    pub(super) place: Option<usize>,
+    pub(super) spec: AssignmentSpec,
 }
 
 /// An item as it is stored.
@@ -126,7 +136,7 @@ pub(super) struct StoredItem {
 
 impl StoredItem {
     pub(super) fn of(item: &Item) -> Self {
-        Self { link: item.link(), note: item.note().to_owned() }
+        Self { link: item.teachers_link(), note: item.note().to_owned() }
     }
 }
 
@@ -254,7 +264,7 @@ fn set_unsaved(key: String, text: Option<&str>) {
 
 /// Remembers a course, for the list of courses and for its receipts.
 pub(super) fn remember(course: &Course) {
-    Shelf::Opened.write(course.id(), &Entry::of(course).text_now());
+    Shelf::Opened.write(course.id(), &Entry::of(&course.for_students()).text_now());
     let readable = Shelf::Opened.entries().into_iter().filter(|(_, entry)| entry.is_some());
     readable.skip(OPENED_MAX).for_each(|(id, _)| Shelf::Opened.remove(&id));
 }

@@ -1,7 +1,10 @@
 //! The editor of a course: its title, its summary and the order of its items. Every change is
 //! stored.
 
+mod assignments;
+
 use super::adding::Adding;
+use super::assignment::FormEvent;
 use super::own_stories::OwnStories;
 use super::{Draft, Given};
 use crate::actions::course_place;
@@ -16,6 +19,8 @@ use faultline_lab::course::{Course, ITEMS_MAX, Item, Mode};
 use gloo::utils::document;
 use std::rc::Rc;
 use yew::prelude::*;
+
+const PENCIL: &str = "M3 15l1-4 8-8 3 3-8 8z";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -45,6 +50,9 @@ pub(super) enum Msg {
     IdHint(String),
     Note(usize, String),
     Add(Box<Item>),
+    /// Opens the form of the assignment at this place, or of a new one.
+    OpenAssignment(Option<usize>),
+    Assignment(Box<FormEvent>),
     /// Moves an item up, or else down.
     Move(usize, bool),
     Remove(usize),
@@ -85,6 +93,8 @@ impl Component for Editor {
                     .for_each(|it| it.note.clone_from(&note));
             }
             Msg::Add(item) => self.insert(usize::MAX, StoredItem::of(&item), *item),
+            Msg::OpenAssignment(place) => self.open_assignment(place),
+            Msg::Assignment(event) => self.handle_form(*event),
             Msg::Move(place, up) => self.move_item(place, up),
             Msg::Remove(place) => self.remove(place),
             Msg::Restore => {
@@ -110,6 +120,9 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        if let Some(form) = self.view_assignment_form(ctx) {
+            return form;
+        }
         let (link, Draft { id, entry, items, .. }) = (ctx.link(), &self.draft);
         let keys: Vec<String> = items.iter().map(|item| item.key().to_owned()).collect();
         let (class, kept) = match (Shelf::Own.is_unsaved(id), self.is_copy) {
@@ -159,6 +172,7 @@ impl Component for Editor {
                     <div class="course-cards">
                         <Adding {keys} add={self.add.clone()} />
                         <OwnStories add={self.add.clone()} />
+                        { self.view_new_assignment(ctx) }
                     </div>
                 </div>
             </>
@@ -315,6 +329,9 @@ impl Editor {
             <li key={item.key()} {onkeydown}>
                 <div><b>{ &title }</b><small>{ item_details(item) }</small></div>
                 <div class="course-item-buttons">
+                    if item.assignment().is_some() {
+                        { button("edit", PENCIL, false, |it| Msg::OpenAssignment(Some(it))) }
+                    }
                     { button("up", "M4 11l5-5 5 5", place == 0, |it| Msg::Move(it, true)) }
                     { button("down", "M4 7l5 5 5-5", place == last, |it| Msg::Move(it, false)) }
                     { button("remove", "M5 5l8 8M13 5l-8 8", false, Msg::Remove) }

@@ -1,6 +1,6 @@
 //! Grades the receipts of a course, a few at a time, and shows the table.
 
-use super::{Given, roster};
+use super::{Given, roster, teachers_copy};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::clock::{end_of_task, now_ms};
@@ -26,6 +26,20 @@ struct Grading {
     open: OpenCourse,
     book: Gradebook,
     waiting: VecDeque<NamedFile>,
+    /// They are graded again if the teacher's file replaces the students' copy of the course.
+    graded: Vec<NamedFile>,
+}
+
+impl Grading {
+    fn take(&mut self, file: &NamedFile, bytes: &[u8]) {
+        if let Some(book) = teachers_copy::gradebook_in(bytes, &self.book) {
+            self.book = book;
+            self.waiting.extend(self.graded.drain(..));
+        } else {
+            self.book.add(&file.name, bytes);
+            self.graded.push(file.clone());
+        }
+    }
 }
 
 thread_local! {
@@ -43,7 +57,12 @@ fn with_grading<R>(work: impl FnOnce(&mut Grading) -> R) -> Option<R> {
 fn begin(open: &OpenCourse) -> Result<(), String> {
     GRADING.set(None);
     let book = Gradebook::new(Course::clone(open)).map_err(|error| error.to_string())?;
-    GRADING.set(Some(Grading { open: open.clone(), book, waiting: VecDeque::new() }));
+    GRADING.set(Some(Grading {
+        open: open.clone(),
+        book,
+        waiting: VecDeque::new(),
+        graded: Vec::new(),
+    }));
     Ok(())
 }
 
@@ -65,7 +84,7 @@ async fn work() {
             // The table may have been cleared meanwhile.
             if grading.waiting.pop_front_if(|first| *first == file).is_some() {
                 match bytes {
-                    Ok(bytes) => grading.book.add(&file.name, &bytes),
+                    Ok(bytes) => grading.take(&file, &bytes),
                     Err(reason) => grading.book.refuse(&file.name, &reason),
                 }
             }
@@ -108,7 +127,7 @@ impl Component for Grades {
 
     fn create(ctx: &Context<Self>) -> Self {
         let Props { open, files, .. } = ctx.props();
-        let goes_on = with_grading(|it| it.open.shared_link() == open.shared_link()) == Some(true);
+        let goes_on = with_grading(|it| *it.open == **open) == Some(true);
         let problem = if goes_on { None } else { begin(open).err() };
         TABLE.set(Some(ctx.link().clone()));
         add_with_roster(ctx, files.0.take());
@@ -144,6 +163,8 @@ impl Component for Grades {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (link, open) = (ctx.link(), &ctx.props().open);
+        let course = with_grading(|it| it.book.course().clone());
+        let course: &Course = course.as_ref().unwrap_or(open);
         let read =
             |it: &mut Grading| (it.book.grades(), it.book.refused().to_vec(), it.waiting.len());
         let (grades, refused, waiting) = with_grading(read).unwrap_or_default();
@@ -174,6 +195,7 @@ impl Component for Grades {
                 <p class="course-notice" hidden={self.problem.is_none()}>
                     { self.problem.clone().unwrap_or_default() }
                 </p>
+                { for teachers_copy::view_warning(course) }
                 <div class="course-drop">
                     <p>{ words::plain("page-grades-drop") }</p>
                     <div class="course-buttons">
@@ -185,7 +207,7 @@ impl Component for Grades {
                 { for view_roster(ctx, &grades) }
                 <p role="status">{ status }</p>
                 { view_refused(&refused) }
-                { view_table(open, &grades) }
+                { view_table(course, &grades) }
                 <p class="secondary-text">{ words::plain("page-grades-about") }</p>
             </div>
         }

@@ -2,11 +2,13 @@
 //! A chunk of its own, which a student does not load.
 
 mod adding;
+mod assignment;
 mod editor;
 mod grades;
 mod own_stories;
 mod roster;
 mod sharing;
+mod teachers_copy;
 
 use super::screen::Screen;
 use super::shelf::Entry;

@@ -1,5 +1,6 @@
 //! The ways to give a course to students: a link, a frame, and files.
 
+use super::teachers_copy;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::link::{LENGTH_MAX, LENGTH_WARNING};
 use crate::base::words;
@@ -66,7 +67,10 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
                         { card("page-graded-solutions", view_solutions(open)) }
                     }
                 </div>
-                { card("page-course-as-file", view_files(open, send)) }
+                <div class="course-cards">
+                    { for teachers_copy::view_saving(open, send) }
+                    { card("page-course-as-file", view_files(open, send)) }
+                </div>
             </div>
         </>
     }
@@ -102,7 +106,11 @@ fn view_files(open: &OpenCourse, send: &Callback<UserAction>) -> Html {
     html! {
         <>
             <ul class="course-files">
-                { row("toml", save_course) }
+                if !open.has_secrets() {
+                    { row("toml", save_course) }
+                } else if open.mode().is_practice() {
+                    { row("students", save_course) }
+                }
                 { row("html", save_web_page) }
                 { row("scorm", save_scorm) }
             </ul>
@@ -147,6 +155,7 @@ fn Handout(Props { open, .. }: &Props) -> Html {
             let stories = open
                 .items()
                 .iter()
+                .filter(|item| item.assignment().is_none())
                 .filter(|item| item.exercise().is_none() && item.goal_name().is_none());
             let all = stories.filter_map(|item| item.scenario().transpose());
             let all: Option<Vec<_>> = all.map(Result::ok).collect();

@@ -6,7 +6,8 @@ use crate::course::{TITLE_CHARS_MAX, check_length};
 use crate::export_text::plain_line;
 use crate::scenario::Network;
 use crate::{Error, Scenario, ScenarioFile};
-use faultline_code::assignment_rules;
+use faultline_code::{Setup, assignment_rules};
+use faultline_kernel::ProtocolConfig;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -15,6 +16,7 @@ use std::collections::BTreeMap;
 const TEXT_CHARS_MAX: usize = 10_000;
 /// The default seeds of hidden runs begin after this one.
 const HIDDEN_SEEDS: u64 = 100;
+const AVAILABILITY: &str = "availability_percent";
 
 /// An assignment that may be unfinished or wrong. Serde stores it as it is, for an editor.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -67,8 +69,8 @@ pub struct RunSpec {
 }
 
 impl AssignmentSpec {
-    /// How many runs an assignment may have. Progress keeps one bit for each.
-    pub const RUNS_MAX: usize = u32::BITS as usize;
+    /// How many runs an assignment may have. Progress keeps one bit of a `u32` for each.
+    pub const RUNS_MAX: usize = 32;
 
     /// The next run to add: one point, no faults, and a seed that does not depend on how visible
     /// and hidden runs are interleaved.
@@ -79,10 +81,18 @@ impl AssignmentSpec {
         RunSpec { points: 1, is_hidden, seed, ..RunSpec::default() }
     }
 
+    /// The value that a knob has in its runs, unless a run sets its own.
+    #[must_use]
+    pub fn knob(&self, id: &str) -> Option<u64> {
+        self.config.get(id).copied().or_else(|| match id {
+            AVAILABILITY => self.workload_kind().ok().map(Self::default_availability),
+            _ => Setup::KNOBS.iter().find(|knob| knob.id == id).map(|knob| knob.default),
+        })
+    }
+
     /// The percentage of requests that must succeed if the teacher names none. With the default
     /// of a scenario, a program could pass by refusing every request. Keys depend on this.
-    #[must_use]
-    pub fn default_availability(workload: WorkloadKind) -> u64 {
+    fn default_availability(workload: WorkloadKind) -> u64 {
         let may_refuse = matches!(workload, WorkloadKind::LinKv | WorkloadKind::Kafka);
         if may_refuse || workload.has_transactions() { 50 } else { 100 }
     }
@@ -101,7 +111,7 @@ impl AssignmentSpec {
         if self.solution.trim().is_empty() {
             self.solution.clear();
         }
-        let availability = self.config.entry("availability_percent".to_owned());
+        let availability = self.config.entry(AVAILABILITY.to_owned());
         availability.or_insert(Self::default_availability(workload));
         // A mistake in the shared knobs must not be reported as one in the first run.
         RunSpec::default().checked(&self)?;
