@@ -3,7 +3,7 @@
 use crate::file_kind::{self, Kind};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::{page, scenario_source};
+use crate::{assignment, page, scenario_source};
 use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, Mode, scorm_package};
 use faultline_lab::{Error, Scenario, link, nearest_first};
 use lexopt::{Arg, Parser, ValueExt};
@@ -20,7 +20,10 @@ that instead of listing.
   --html FILE         write one HTML file that opens the course, from disk and without a network
   --scorm FILE        write a package of SCORM 1.2, a zip file for a learning platform
 
-Exit code: 0 success; 2 bad input, or --html or --scorm in a program without the page.
+The link and the files leave out the hidden runs and the solution of a programming assignment.
+
+Exit code: 0 success; 1 your solution of an assignment fails a run; 2 bad input, or --html or
+--scorm in a program without the page.
 ";
 
 /// Ends the help of each command that takes a course.
@@ -56,6 +59,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     let course = find(&name.ok_or_else(|| CliError::missing("a course", "course"))?)?;
     check_concepts(&course)?;
+    if !assignment::check_solutions(&course)? {
+        return Ok(ExitStatus::Broken);
+    }
     let course = if with_solutions { solutions_of(course)? } else { course };
     as_link |= with_solutions && html.is_none() && scorm.is_none();
     if let Some(file) = &html {
@@ -172,6 +178,9 @@ fn list(course: &Course, out: &mut Out) -> Result<(), CliError> {
             _ => format!("{} (own)", item.title()),
         };
         out.line(&format!("{:>3} {name}: {}", place + 1, counted(item.points(), "point")))?;
+        if let Some(assignment) = item.assignment() {
+            assignment::list_runs(assignment, "      ", out)?;
+        }
         for step in item.scenario()?.iter().flat_map(|scenario| &scenario.steps) {
             let question = step.question.iter().map(|it| ("question", &it.text));
             for (kind, text) in question.chain(step.exercise.iter().map(|it| ("task", &it.text))) {

@@ -2,10 +2,11 @@
 
 use crate::course::{self, COURSE_HELP, counted};
 use crate::file_kind::Kind;
+use crate::gradescope::Gradescope;
 use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::parallel;
 use crate::progress::{Count, Progress};
+use crate::{assignment, parallel};
 use faultline_lab::course::{FileKind, Gradebook, Receipt, Roster, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
@@ -26,11 +27,15 @@ stand anywhere in a file of text or HTML. Several folders, or single files, may 
   --roster FILE       your list of students, as CSV from a spreadsheet, Moodle or Canvas; a receipt
                       that was made for another student's id earns nothing for its problems
   --json              one JSON object in place of CSV, with each question and task
+  --gradescope        Gradescope's results.json in place of CSV; the folder is one submission
+  --metadata FILE     with it: submission_metadata.json, which has the submitter's id and email
+  --student ID        with it: another id for which the receipt may have been made
   --threads N         use at most this many cores; without it all
 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
 solution fails, a receipt is flagged, or work does not match the course as it is now: the table has
 all the rest; 2 bad input, or there is no file to grade.
+With --gradescope it is 0 whenever the results were written.
 ";
 
 /// How many files and folders are looked at.
@@ -48,7 +53,7 @@ struct Found {
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
     let mut thread_count = cores();
-    let mut roster = None;
+    let (mut roster, mut gradescope) = (None, Gradescope::default());
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -57,6 +62,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
             Arg::Long("roster") => roster = Some(text(parser)?),
             Arg::Long("json") => as_json = true,
+            Arg::Long("gradescope") => gradescope.is_wanted = true,
+            Arg::Long("metadata") => gradescope.metadata = Some(text(parser)?),
+            Arg::Long("student") => gradescope.students.push(text(parser)?),
             Arg::Long("threads") => thread_count = threads(parser)?,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
             Arg::Value(value) => folders.push(PathBuf::from(value)),
@@ -73,6 +81,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         return Err(CliError::bad_input(message));
     }
     let course = course::find(&name)?;
+    let submitter = gradescope.ids(&course, as_json || roster.is_some())?;
+    assignment::warn_of_students_copy(&course);
     let progress = Progress::new(|_| "finding the right answers".to_owned());
     let mut book = Gradebook::new(course)?;
     drop(progress);
@@ -81,19 +91,22 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         [Some(&name), file.as_ref(), roster.as_ref()].map(|it| fs::canonicalize(it?).ok());
     let mut found = files_in(&folders, &mut book)?;
     found.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
-    if found.is_empty() {
+    if found.is_empty() && submitter.is_none() {
         return Err(CliError::bad_input(format!("{} has no file to grade", folders[0].display())));
     }
     grade_all(&found, thread_count, &mut book);
-    match (&file, as_json) {
-        (Some(file), _) => {
-            let table = if as_json { to_json(&book) + "\n" } else { book.to_csv_file() };
-            write(file, &table)?;
-        }
-        (None, true) => out.line(&to_json(&book))?,
-        (None, false) => out.write(&book.to_csv().replace("\r\n", "\n"))?,
+    let results = submitter.as_ref().map(|ids| book.to_gradescope(ids));
+    match (&file, results.or_else(|| as_json.then(|| to_json(&book)))) {
+        (Some(file), Some(json)) => write(file, &(json + "\n"))?,
+        (Some(file), None) => write(file, &book.to_csv_file())?,
+        (None, Some(json)) => out.line(&json)?,
+        (None, None) => out.write(&book.to_csv().replace("\r\n", "\n"))?,
     }
     out.end(ExitStatus::Success)?;
+    if submitter.is_some() {
+        // The results say what is wrong with a submission.
+        return Ok(ExitStatus::Success);
+    }
     name_other_files(&found, &book);
     Ok(summarise(&book))
 }

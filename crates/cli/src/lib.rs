@@ -8,6 +8,7 @@
 
 mod former_names;
 pub mod option_values;
+mod assignment;
 mod check;
 mod course;
 mod draw;
@@ -17,6 +18,7 @@ mod explore;
 mod explainer;
 mod file_kind;
 mod grade;
+mod gradescope;
 mod import;
 mod linearize;
 mod link;

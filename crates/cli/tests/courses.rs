@@ -174,3 +174,37 @@ fn a_program_is_checked_against_an_exercise_and_the_run_that_it_fails_is_a_link(
     let said = faultline(&["exercise", "ping"]);
     assert!(said.code == 2 && said.stderr.contains("there are echo, "), "{}", said.stderr);
 }
+
+const ASSIGNMENT: &str = include_str!("../../../examples/assignment.toml");
+
+#[test]
+fn a_course_whose_solution_fails_a_hidden_run_gets_no_link() {
+    let wrong = ASSIGNMENT.replace("node.disk.set", "void");
+    let said = faultline_with(&["course", "-", "--link"], wrong.as_bytes());
+    assert_eq!((said.code, said.stdout.as_str()), (1, ""));
+    assert!(said.stderr.contains("Run 4 (hidden, 4 points) fails."), "{}", said.stderr);
+}
+
+#[test]
+#[cfg(unix)]
+fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() {
+    let receipt = stored("assignment-receipt.txt");
+    let files = [
+        ("source/course.toml", ASSIGNMENT),
+        ("submission/receipt.txt", &receipt),
+        ("submission_metadata.json", r#"{"users":[{"email":"ann@example.com"}]}"#),
+        ("results/stdout", ""),
+    ];
+    let root = folder("autograder", &files);
+    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_faultline"), root.join("source/faultline"))
+        .expect("it is writable");
+    let script = include_str!("../../../examples/gradescope/run_autograder");
+    let status = Command::new("sh").args(["-c", script]).current_dir(&root).status();
+    assert!(status.expect("there is a shell").success());
+    let results = fs::read(root.join("results/results.json")).expect("it was written");
+    assert_eq!(serde_json::from_slice::<Value>(&results).expect("it is JSON")["score"], 6);
+    let link = faultline_with(&["course", "-", "--link"], ASSIGNMENT.as_bytes()).stdout;
+    let said = faultline(&["grade", link.trim(), &root.join("submission").to_string_lossy()]);
+    assert!(said.code == 1 && said.stderr.contains("students' copy"), "{}", said.stderr);
+    assert!(said.stdout.contains("Ann,5,5,"), "{}", said.stdout);
+}

@@ -2,6 +2,7 @@
 //! It never asks whether a protocol is right.
 
 #[cfg(not(feature = "selection"))]
+mod assignments;
 mod client_failover;
 mod crash_keeps_only_disk;
 mod exercises;

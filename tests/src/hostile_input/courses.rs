@@ -39,6 +39,21 @@ fn a_damaged_course_is_read_or_refused() {
 }
 
 #[test]
+fn a_damaged_assignment_is_read_or_refused() {
+    // Its texts are short, so that most mutations hit a key or a number.
+    let file = "title = 'T'\n[[items]]\n[items.assignment]\ntitle = 'A'\ntext = 'B'\n\
+        workload = 'g-set'\ncode = 'c'\nsolution = 's'\nconfig = { nodes = 3 }\nruns = [\
+        { points = 2 }, { hidden = true, inputs = [{ at = '1s', do = 'crash', node = 'n1' }] }]";
+    let corpus = [file.to_owned(), read(file).expect("it is sound").to_json()];
+    check_mutations("assignments", 71, PLAY_BYTES_MAX, mutate_texts(&corpus), |text| {
+        let Some(course) = read(text) else { return false };
+        assert_eq!(read(&course.to_json()), Some(course.for_students()));
+        assert_eq!(read(&course.to_teachers_toml()), Some(course));
+        true
+    });
+}
+
+#[test]
 fn a_damaged_receipt_is_refused_or_is_the_same() {
     let original = Receipt::from_bytes(RECEIPT.as_bytes()).expect("it is sound");
     let corpus = [RECEIPT.to_owned(), RECEIPT.replace('\n', "<br>=\n&nbsp;")];

@@ -15,6 +15,7 @@ mod envelope;
 mod file;
 mod grade;
 mod gradebook;
+mod gradescope;
 mod identity;
 mod item;
 mod mail;
@@ -43,6 +44,7 @@ pub use assignment::{
 pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
 pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
+pub use gradescope::gradescope_ids;
 pub use item::{Item, ItemKind};
 pub use mode::Mode;
 pub use problem_answers::ProblemGrade;

@@ -65,6 +65,7 @@ fn main() -> io::Result<()> {
     write(&folder.join("trace"), traces.iter())?;
     let courses = [
         include_str!("../../../../examples/course.toml"),
+        include_str!("../../../../examples/assignment.toml"),
         include_str!("../../../courses/course.toml"),
         include_str!("../../../courses/link.txt"),
     ];

@@ -1,0 +1,2 @@
+#!/bin/sh
+chmod +x /autograder/source/faultline
