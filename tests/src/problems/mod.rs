@@ -2,5 +2,13 @@
 //! what the student is given, and does not use the simulator.
 
 mod harness;
+mod instance;
 
 mod paxos_value;
+mod snapshot;
+mod multicast;
+mod raft;
+mod two_phase_commit;
+mod consistency;
+mod crdt;
+mod rings;

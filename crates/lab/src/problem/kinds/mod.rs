@@ -2,6 +2,27 @@
 //! `tests/src/problems/`.
 
 mod paxos_value;
+mod snapshot_state;
+mod delivery_order;
+mod total_order;
+mod raft_election;
+mod raft_commit;
+mod raft_repair;
+mod commit_timeout;
+mod stale_read;
+mod linearizable_history;
+mod crdt_counter;
+mod crdt_set;
+mod moved_keys;
+mod chord;
+
+// What the kinds build on
+mod chord_ring;
+mod crdt_events;
+mod raft_logs;
+mod register_history;
+mod run_values;
+mod writing;
 
 use super::Kind;
 
@@ -10,8 +31,22 @@ pub(super) const KINDS: &[Kind] = &[
     // Clocks
 
     // Snapshots and multicast
-
+    snapshot_state::KIND,
+    delivery_order::FIFO,
+    delivery_order::CAUSAL,
+    total_order::KIND,
     // Consensus
     paxos_value::KIND,
+    raft_election::KIND,
+    raft_commit::KIND,
+    raft_repair::KIND,
+    commit_timeout::KIND,
     // Replication and partitioning
+    stale_read::KIND,
+    linearizable_history::KIND,
+    crdt_counter::KIND,
+    crdt_set::KIND,
+    moved_keys::KIND,
+    chord::FINGERS,
+    chord::LOOKUP,
 ];

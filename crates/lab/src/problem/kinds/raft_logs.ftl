@@ -1,0 +1,2 @@
+problem-raft-caption = The logs, with the term of each entry
+problem-raft-index = Index
