@@ -69,7 +69,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         (Some(Chosen::Assignment(it)), None) => {
             describe(&it.spec().title, &it.text(), with_hint, out)?;
             out.line("")?;
-            assignment::list_runs(&it, "", out)?;
+            assignment::list_runs(&it.for_students(), "", out)?;
         }
         (None, _) if with_hint || only_code => return Err(CliError::missing("a name", "exercise")),
         (None, _) => {

@@ -186,6 +186,13 @@ fn a_course_whose_solution_fails_a_hidden_run_gets_no_link() {
 }
 
 #[test]
+fn the_text_of_an_assignment_describes_no_hidden_run() {
+    let text = faultline_with(&["exercise", "-"], ASSIGNMENT.as_bytes()).stdout;
+    assert!(text.contains("Run 2") && text.contains("5 more points"), "{text}");
+    assert!(!text.contains("Run 3"), "{text}");
+}
+
+#[test]
 #[cfg(unix)]
 fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() {
     let receipt = stored("assignment-receipt.txt");
@@ -206,5 +213,5 @@ fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() 
     let link = faultline_with(&["course", "-", "--link"], ASSIGNMENT.as_bytes()).stdout;
     let said = faultline(&["grade", link.trim(), &root.join("submission").to_string_lossy()]);
     assert!(said.code == 1 && said.stderr.contains("students' copy"), "{}", said.stderr);
-    assert!(said.stdout.contains("Ann,5,5,"), "{}", said.stdout);
+    assert!(said.stdout.contains("\"Ann\",5,5,"), "{}", said.stdout);
 }
