@@ -23,6 +23,7 @@ fn main() {
     let courses = [
         "src/course/courses.ftl",
         "src/course/homework.ftl",
+        "src/course/tools/report/report.ftl",
         "src/course/tools/assignment/assignment.ftl",
     ]
     .map(|it| here.join(it));

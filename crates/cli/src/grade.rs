@@ -1,5 +1,6 @@
 //! `faultline grade`.
 
+use crate::class_report::ReportOptions;
 use crate::course::{self, COURSE_HELP, counted};
 use crate::file_kind::Kind;
 use crate::gradescope::Gradescope;
@@ -30,6 +31,10 @@ stand anywhere in a file of text or HTML. Several folders, or single files, may 
   --gradescope        Gradescope's results.json in place of CSV; the folder is one submission
   --metadata FILE     with it: submission_metadata.json, which has the submitter's id and email
   --student ID        with it: another id for which the receipt may have been made
+  --report            print what the class got wrong, hardest first, in place of the table; with
+                      --out you get both
+  --runs FOLDER       write each student's failing runs, and the worked solutions of the problems
+                      that they got wrong, as files for faultline open
   --threads N         use at most this many cores; without it all
 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
@@ -52,7 +57,7 @@ struct Found {
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
-    let mut thread_count = cores();
+    let (mut thread_count, mut report) = (cores(), ReportOptions::default());
     let (mut roster, mut gradescope) = (None, Gradescope::default());
     while let Some(argument) = parser.next()? {
         match argument {
@@ -65,6 +70,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("gradescope") => gradescope.is_wanted = true,
             Arg::Long("metadata") => gradescope.metadata = Some(text(parser)?),
             Arg::Long("student") => gradescope.students.push(text(parser)?),
+            Arg::Long("report") => report.is_wanted = true,
+            Arg::Long("runs") => report.runs = Some(text(parser)?.into()),
             Arg::Long("threads") => thread_count = threads(parser)?,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
             Arg::Value(value) => folders.push(PathBuf::from(value)),
@@ -80,6 +87,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         let message = format!("{file}: it has a receipt, progress or a course; name another file");
         return Err(CliError::bad_input(message));
     }
+    report.check(gradescope.is_wanted)?;
     let course = course::find(&name)?;
     let submitter = gradescope.ids(&course, as_json || roster.is_some())?;
     assignment::warn_of_students_copy(&course);
@@ -99,9 +107,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     match (&file, results.or_else(|| as_json.then(|| to_json(&book)))) {
         (Some(file), Some(json)) => write(file, &(json + "\n"))?,
         (Some(file), None) => write(file, &book.to_csv_file())?,
+        (None, _) if report.is_wanted => {}
         (None, Some(json)) => out.line(&json)?,
         (None, None) => out.write(&book.to_csv().replace("\r\n", "\n"))?,
     }
+    report.write(&book, as_json, out)?;
     out.end(ExitStatus::Success)?;
     if submitter.is_some() {
         // The results say what is wrong with a submission.

@@ -10,6 +10,7 @@ mod former_names;
 pub mod option_values;
 mod assignment;
 mod check;
+mod class_report;
 mod course;
 mod draw;
 mod exam;

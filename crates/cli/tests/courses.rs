@@ -30,6 +30,19 @@ fn stored(name: &str) -> String {
 }
 
 #[test]
+fn the_report_names_what_the_class_got_wrong_and_its_runs_can_be_played() {
+    let (receipts, runs) = (format!("{STORED}/receipts"), folder("failing-runs", &[]));
+    let runs = runs.to_str().expect("it is text");
+    let command = ["grade", COURSE, &receipts, "--report", "--runs", runs];
+    let printed = faultline(&command).stdout;
+    assert!(printed.contains("1 right, 1 wrong, 0 missing") && printed.contains("Mallory"));
+    assert_eq!(faultline(&["run", &format!("{runs}/2-mallory/item-1-task-1.json")]).code, 0);
+    assert!(faultline(&command).stderr.contains("needs a new or empty folder"));
+    let json = faultline(&["grade", COURSE, &receipts, "--report", "--json"]).stdout;
+    assert_eq!(serde_json::from_str::<Value>(&json).expect("it is JSON")["receipts"], 2);
+}
+
+#[test]
 fn a_course_is_listed_and_goes_through_its_link() {
     let listed = faultline(&["course", COURSE]);
     assert!(

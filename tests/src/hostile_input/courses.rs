@@ -87,6 +87,11 @@ fn a_forged_receipt_is_graded_or_refused() {
             assert!(course.standing(&progress).score <= 1);
         }
         assert_eq!(book.to_csv().lines().count() + book.refused().len(), 2);
+        for mistake in book.report().rows.iter().flat_map(|row| &row.mistakes) {
+            if let Ok(work) = mistake.students[0].work(&course.items()[0]) {
+                assert_eq!(work.run.check(), Ok(()));
+            }
+        }
         book.grades().iter().any(|grade| grade.score == 1)
     };
     assert!(solves(&honest.to_string()));

@@ -10,9 +10,9 @@ pub(crate) const QUERY_MAX: usize = 4_096;
 /// How many characters of an invalid value are quoted in the warning.
 const EXCERPT_MAX: usize = 80;
 /// The names of the options.
-const NAMES: [&str; 13] = [
+const NAMES: [&str; 14] = [
     "motion", "embed", "lang", "panels", "controls", "autoplay", "until", "loop", "theme", "start",
-    "speed", "t", "edit",
+    "speed", "t", "edit", "storage",
 ];
 /// The names of the themes in links.
 pub(crate) const THEMES: [&str; 4] = ["auto", "light", "dark", "contrast"];
@@ -46,6 +46,8 @@ pub(crate) struct ViewOptions {
     pub(crate) reduced_motion: bool,
     /// Whether the user can change the run.
     pub(crate) editable: bool,
+    /// Whether the page reads and writes the user's work in the browser's storage.
+    pub(crate) uses_storage: bool,
     /// The options whose values are invalid, for a warning.
     pub(crate) invalid_options: Vec<InvalidOption>,
 }
@@ -150,6 +152,7 @@ impl ViewOptions {
             at_ms: query.param("t", |text| text.parse().ok()),
             reduced_motion,
             editable,
+            uses_storage: query.param("storage", yes_or_no).unwrap_or(true),
             invalid_options: query.invalid_options,
         }
     }

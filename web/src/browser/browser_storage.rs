@@ -1,8 +1,9 @@
 //! What the browser remembers for the user. A sandboxed frame has no storage, so all of it is
 //! optional.
 
-use crate::browser::persistence;
+use crate::browser::{page_url, persistence};
 use faultline_lab::DraftStorage;
+use std::sync::LazyLock;
 use web_sys::Storage;
 
 /// A setting that is saved.
@@ -64,9 +65,10 @@ pub(crate) fn remove_setting(what: StorageKey) -> Option<()> {
     what.storage()?.remove_item(what.key()).ok()
 }
 
-/// The storage that all tabs share, if the browser allows it.
+/// The storage that all tabs share, if the browser and the address allow it.
 pub(crate) fn local_storage() -> Option<Storage> {
-    web_sys::window()?.local_storage().ok()?
+    static IS_USED: LazyLock<bool> = LazyLock::new(|| page_url::view_options().uses_storage);
+    web_sys::window().filter(|_| *IS_USED)?.local_storage().ok()?
 }
 
 /// Stores work of the user, and asks the browser to keep it; `None` if it cannot be stored.

@@ -4,6 +4,7 @@ use super::answer_key::AnswerKey;
 use super::assignment::ProgramGrade;
 use super::marking::Marking;
 use super::record::Record;
+use super::report::Evidence;
 use super::{Course, Item, ProblemGrade, Receipt, StudentId};
 use crate::export_text::plain_line;
 use serde::Serialize;
@@ -50,6 +51,8 @@ pub struct Grade {
     /// The solutions that hold, to find them in other receipts.
     #[serde(skip)]
     pub(super) solved: Vec<SolvedTask>,
+    #[serde(skip)]
+    pub(super) evidence: Evidence,
 }
 
 /// The grade of an item.
@@ -107,6 +110,7 @@ impl Grade {
             is_flagged: false,
             place_in_roster: None,
             solved: Vec::new(),
+            evidence: Evidence::default(),
         };
         let (untouched, mut events_left) = (Record::default(), RECEIPT_EVENTS_MAX);
         for (item, key) in course.items().iter().zip(keys) {
@@ -115,6 +119,7 @@ impl Grade {
                 Some(_) => grade.add_problem(item, record),
                 None => grade.add_item(item, key.as_ref(), record, &mut events_left),
             }
+            grade.evidence.keep(item, record, &grade.items);
         }
         let is_explanation = grade.failed + grade.unmatched > 0;
         if let Some(release) = receipt.other_release().filter(|_| is_explanation) {

@@ -17,7 +17,7 @@ const NAMED_MAX: usize = 3;
 /// Grades the receipts of a course.
 pub struct Gradebook {
     course: Course,
-    keys: Vec<Option<AnswerKey>>,
+    pub(super) keys: Vec<Option<AnswerKey>>,
     grades: Vec<Grade>,
     refused: Vec<RefusedFile>,
     roster: Option<Roster>,

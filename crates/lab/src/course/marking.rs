@@ -141,6 +141,7 @@ impl Marking<'_> {
         }
         self.grade.failed += 1;
         self.grade.notes.push(format!("The program of item {} fails. {reason}", item + 1));
+        self.grade.evidence.reasons.push(reason);
         Some(false)
     }
 
@@ -175,6 +176,7 @@ impl Marking<'_> {
             return None;
         }
         self.grade.failed += 1;
+        self.grade.evidence.reasons.push(reason.to_owned());
         self.grade.notes.push(format!("The solution of item {} fails. {reason}", self.item() + 1));
         Some(false)
     }

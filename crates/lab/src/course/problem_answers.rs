@@ -28,6 +28,8 @@ pub struct ProblemGrade {
     pub given: String,
     /// The right answer to the student's variant.
     pub right: String,
+    #[serde(skip)]
+    pub(super) answer: Answer,
 }
 
 /// This is the same for all items of a course, so it takes little space once it is compressed.
@@ -144,7 +146,8 @@ impl Grade {
             Ok(variant) => {
                 let given = shortened(&plain_line(&variant.show(answer)), ANSWER_CHARS_MAX);
                 let right = variant.show(&variant.right_answer());
-                Some((variant.is_right(answer), ProblemGrade { given, right }))
+                let kept = Answer::stored(shortened(answer.as_str(), ANSWER_CHARS_MAX));
+                Some((variant.is_right(answer), ProblemGrade { given, right, answer: kept }))
             }
             Err(error) => {
                 self.unmatched += 1;

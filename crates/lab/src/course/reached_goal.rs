@@ -92,7 +92,7 @@ impl ReachedGoal {
     }
 
     /// The JSON of the start with the reader's changes.
-    fn applied_to(&self, start: &Scenario) -> Result<String, Rejection> {
+    pub(super) fn applied_to(&self, start: &Scenario) -> Result<String, Rejection> {
         let mut keys = as_json(start).as_object().cloned().unwrap_or_default();
         for (key, value) in &self.run {
             if !READER_KEYS.contains(&key.as_str()) || (key == "disks" && !value.is_null()) {

@@ -106,3 +106,16 @@ fn a_failed_run_of_an_assignment_or_an_exercise_opens_at_its_finding() {
         assert_eq!(run.finding, Some(finding.text));
     }
 }
+
+#[test]
+fn the_class_report_begins_with_the_hidden_run_that_everyone_fails() {
+    let (course, programs) = (example(), [without_disk(), without_retries()]);
+    let work = programs.each_ref().map(|program| after_checking(&[program]));
+    let rows = graded(&course, &work.each_ref()).report().rows;
+    assert_eq!((rows[0].kind, rows[0].number, rows[0].wrong), ("hidden-run", 4, 2));
+    assert_eq!((rows[3].kind, rows[3].number, rows[3].right), ("run", 1, 2));
+    for attempt in rows[0].mistakes.iter().flat_map(|mistake| &mistake.students) {
+        let run = attempt.work(&course.items()[0]).expect("it has a run").run;
+        assert_eq!((&run.program, &run.summary), (&programs[attempt.grade], &rows[0].text));
+    }
+}

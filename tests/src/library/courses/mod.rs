@@ -6,6 +6,7 @@ mod grading;
 mod homework;
 mod mail;
 mod progress;
+mod report;
 mod rosters;
 mod stored;
 

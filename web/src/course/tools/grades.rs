@@ -1,6 +1,6 @@
 //! Grades the receipts of a course, a few at a time, and shows the table.
 
-use super::{Given, roster, teachers_copy};
+use super::{Given, report, roster, teachers_copy};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::clock::{end_of_task, now_ms};
@@ -180,6 +180,8 @@ impl Component for Grades {
             Msg::Add(files.map(|files| named(&Array::from(&files))).unwrap_or_default())
         });
         let clear = button("page-grades-clear", "", link.callback(|()| Msg::Clear));
+        let report = |it: &mut Grading| report::view(&it.book, &ctx.props().send);
+        let report = if waiting == 0 { with_grading(report).flatten() } else { None };
         let is_empty = grades.is_empty() && refused.is_empty();
         html! {
             <div class="course-grades" {ondrop}>
@@ -207,6 +209,7 @@ impl Component for Grades {
                 { for view_roster(ctx, &grades) }
                 <p role="status">{ status }</p>
                 { view_refused(&refused) }
+                { report }
                 { view_table(course, &grades) }
                 <p class="secondary-text">{ words::plain("page-grades-about") }</p>
             </div>

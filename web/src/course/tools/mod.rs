@@ -6,6 +6,7 @@ mod assignment;
 mod editor;
 mod grades;
 mod own_stories;
+mod report;
 mod roster;
 mod sharing;
 mod teachers_copy;

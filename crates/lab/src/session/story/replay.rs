@@ -34,6 +34,21 @@ impl Solution {
         *events_left = session.event_capacity_left();
         outcome.map_err(|reason| if session.is_full() { TOO_LONG.to_owned() } else { reason })
     }
+
+    /// The run of this solution, up to the moment at which its replay ends or fails.
+    pub(crate) fn as_far_as_it_goes(
+        &self,
+        story: &Scenario,
+        step: usize,
+        events_max: u32,
+    ) -> Option<Scenario> {
+        story.steps.get(step)?;
+        let mut session = Session::open(untouched(story)).ok()?;
+        session.event_capacity = events_max;
+        // The caller already knows why it fails.
+        let _ = session.replay(self, step);
+        Some(session.scenario_for_link())
+    }
 }
 
 /// A story at its beginning, whose positions count steps.
