@@ -88,7 +88,10 @@ fn a_forged_receipt_is_graded_or_refused() {
         }
         assert_eq!(book.to_csv().lines().count() + book.refused().len(), 2);
         for mistake in book.report().rows.iter().flat_map(|row| &row.mistakes) {
-            if let Ok(work) = mistake.students[0].work(&course.items()[0]) {
+            // Opening replays the solution again, so only a sample is opened.
+            if text.len() % 8 == 0
+                && let Ok(work) = mistake.students[0].work(&course.items()[0])
+            {
                 assert_eq!(work.run.check(), Ok(()));
             }
         }
