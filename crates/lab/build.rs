@@ -23,7 +23,8 @@ use words::rerun_if_changed;
 
 /// The protocols outside the catalogue, whose runs need more than knobs: the id of each, and its
 /// folder with `en.ftl`, `picture.rs` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
-const GUESTS: [(&str, &str); 2] = [("code", "../code/src"), ("recording", "src/recording")];
+const GUESTS: [(&str, &str); 3] =
+    [("code", "../code/src"), ("recording", "src/recording"), ("diagram", "src/diagram")];
 
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));

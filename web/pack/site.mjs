@@ -97,7 +97,8 @@ function writePacked(folder, { packed }) {
 function basicFiles(bytes, chunks) {
   const catalogue = requirePackage("smol-toml").parse(source("crates/protocols/catalogue.toml"));
   const protocols = catalogue.protocol.map((/** @type {{ id: string }} */ { id }) => id);
-  const later = [...protocols.slice(1), "swarms", "concepts", "code_panel", "quickjs"];
+  const later = [...protocols.slice(1), "swarms", "concepts", "code_panel", "quickjs",
+    "diagram", "diagram_editor"];
   const lines = chunks.trim().split("\n").map((line) => line.split(" "));
   const stems = lines.filter(([chunk]) => !later.includes(chunk))
     .flatMap((line) => line.slice(1).map((file) => file.replace(/^split_/, "")));

@@ -19,6 +19,7 @@ mod playground;
 mod dialog;
 mod search;
 mod problem;
+mod own_diagram;
 mod course;
 mod pages;
 

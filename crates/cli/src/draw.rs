@@ -9,9 +9,10 @@ use crate::picture_warnings;
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::shown::Shown;
+use faultline_lab::diagram::{self, Diagram};
 use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_explained, draw_stage};
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
-use faultline_lab::{Scenario, Time, recording};
+use faultline_lab::{Error, Scenario, Time, recording};
 use lexopt::{Arg, Parser, ValueExt};
 use std::fs;
 
@@ -19,7 +20,7 @@ const HELP: &str = "\
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 
 Draws a moment of a scenario as SVG. It also draws a trace that faultline import reads, a recording,
-or the folder of a test.
+or the folder of a test. A file with the text of a space-time diagram needs no --at.
 
   --at 1.2s           the moment (10s, 1.5s, 250ms, 300us); without it a recording is drawn at its
                       first finding, or else at its end
@@ -29,6 +30,7 @@ or the folder of a test.
                       broken property
   --view log          the logs of all nodes, one below the other; the fields of the nodes if the
                       protocol has no log
+  --vectors           a log with vector clocks as a diagram of its events and their vectors
   --from 0.8s         the beginning of a space-time diagram; without it the last 60 messages are
                       drawn
   --size 1000x600     the size of the graph in pixels; a smaller one shows less of each node
@@ -47,7 +49,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let (mut name, mut at, mut from, mut seed) = (None, None, None, None);
     let (mut view, mut file, mut changes) = (PictureKind::Graph, None, ScenarioChanges::default());
     let (mut size, mut theme) = (None, Theme::Light);
-    let (mut lists_targets, mut explains) = (false, false);
+    let (mut lists_targets, mut explains, mut vectors) = (false, false, false);
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -58,6 +60,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("size") => size = Some(read_size(&text(parser)?)?),
             Arg::Long("targets") => lists_targets = true,
             Arg::Long("explain") => explains = true,
+            Arg::Long("vectors") => vectors = true,
             Arg::Long("dark") => theme = Theme::Dark,
             Arg::Long("seed") => seed = Some(number(parser, "--seed")?),
             Arg::Long("set") => changes.add_knob(parser)?,
@@ -69,7 +72,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a scenario", "draw"))?;
-    let (scenario, at) = subject(&name, at, seed, &changes)?;
+    let (scenario, at) = subject(&name, at, seed, &changes, vectors)?;
     if lists_targets {
         return list_targets(&scenario, at, size.unwrap_or(STAGE_SIZE), out);
     }
@@ -87,6 +90,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let draw_graph = if explains { draw_explained } else { draw_stage };
     let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
+        PictureKind::Graph if is_plain_diagram(&scenario) && !explains => {
+            Some(Diagram::read(&scenario.program).map_err(Error::from)?.svg(size, theme))
+        }
         PictureKind::Graph => draw_graph(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
         PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
     };
@@ -102,6 +108,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         picture_warnings::of_targets(&scenario, |time| time == at, size.unwrap_or(STAGE_SIZE))?;
     }
     write_picture(&picture, &file, out)
+}
+
+/// A diagram without a story has no moments, and is drawn without a caption.
+fn is_plain_diagram(scenario: &Scenario) -> bool {
+    scenario.protocol == diagram::PROTOCOL && scenario.steps.is_empty()
 }
 
 fn write_picture(picture: &str, file: &str, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -135,8 +146,16 @@ fn subject(
     at: Option<Time>,
     seed: Option<u64>,
     changes: &ScenarioChanges,
+    vectors: bool,
 ) -> Result<(Scenario, Time), CliError> {
     let mut scenario = match Shown::find(name)? {
+        Shown::Recording(found) if vectors => {
+            found.remarks.iter().for_each(|remark| print_to_stderr(remark));
+            diagram::scenario(&recording::diagram_text(&found)?)?
+        }
+        Shown::Other(_) if vectors => {
+            return Err(CliError::bad_input("--vectors needs a log with vector clocks"));
+        }
         Shown::Other(CourseOrScenario::Scenario(found)) => scenario_source::shown_branch(*found)?,
         Shown::Other(CourseOrScenario::Course(..)) => {
             return Err(scenario_source::in_file(name, Kind::Course.advice()));
@@ -153,6 +172,7 @@ fn subject(
             return Ok((scenario, at));
         }
     };
+    let at = at.or_else(|| is_plain_diagram(&scenario).then(|| scenario.default_end()));
     let at = at.ok_or_else(|| CliError::bad_input("the moment is missing; write --at 1.2s"))?;
     changes.apply_to(&mut scenario)?;
     scenario.seed = seed.unwrap_or(scenario.seed);

@@ -5,6 +5,9 @@
 
 #![forbid(unsafe_code)]
 
+// For the files that `diagram/clocks.rs` shares with the protocols.
+extern crate alloc;
+
 // A folder imports only those before it: see “Layers” in `docs/architecture.md`.
 mod base;
 mod catalogue;
@@ -25,6 +28,8 @@ pub mod explore;
 mod export;
 pub mod code;
 pub mod recording;
+#[doc(hidden)]
+pub mod diagram;
 pub mod problem;
 mod former_names;
 

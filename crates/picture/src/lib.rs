@@ -22,6 +22,8 @@ mod key_ring;
 mod lanes;
 mod tree;
 #[doc(hidden)]
+pub mod event_diagram;
+#[doc(hidden)]
 pub mod lower_views;
 mod stage;
 #[doc(hidden)]

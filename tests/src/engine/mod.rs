@@ -8,6 +8,7 @@ mod crash_keeps_only_disk;
 mod exercises;
 #[cfg(not(feature = "selection"))]
 mod network_parts;
+mod own_diagrams;
 mod own_files;
 mod own_program;
 pub(crate) mod random_sessions;

@@ -6,6 +6,7 @@
 //! longer in the same way; `cargo xtask fuzz` goes on guided by coverage.
 
 mod courses;
+mod diagrams;
 mod other_inputs;
 mod scenarios;
 

@@ -4,6 +4,7 @@
 mod harness;
 mod instance;
 
+mod clocks;
 mod paxos_value;
 mod snapshot;
 mod multicast;

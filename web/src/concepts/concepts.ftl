@@ -39,6 +39,7 @@ page-depth-child = For a child
 page-depth-intuition = Intuition
 page-depth-definition = Definition
 page-depth-deep = Deep dive
+page-draw-diagram = Draw your own space-time diagram
 page-misconceptions = Often misunderstood
 page-see-it = See it happen
 page-questions = Can you answer these?

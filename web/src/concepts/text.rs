@@ -72,6 +72,7 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             { for props.figure.clone() }
             { view_task(&concept.live.task, &props.send) }
             { playground_button(&props.send, protocol, "to-playground", "page-playground-go") }
+            { view_own_diagram(concept) }
             <div class="depths" role="group" aria-label={words::plain("page-depths")}>
                 { for DEPTHS.iter().enumerate().map(tab) }
             </div>
@@ -86,6 +87,18 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             { view_next(concept, &props.send) }
             { view_sources(text) }
         </div>
+    }
+}
+
+/// The concepts about time and order lead to the editor of diagrams.
+fn view_own_diagram(concept: &ConceptSummary) -> Html {
+    let region = super::fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
+    html! {
+        if region.is_some_and(|region| region.id == "time") {
+            <a class="button to-diagram" href={["#", faultline_lab::diagram::LINK].concat()}>
+                { words::plain("page-draw-diagram") }
+            </a>
+        }
     }
 }
 

@@ -321,11 +321,13 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     };
     let practice = page(PRACTICE_LINK, ["page-practice", "page-practice-about"]);
     let courses = page(COURSES_LINK, ["page-courses", "page-courses-about"]);
+    let diagram =
+        page(faultline_lab::diagram::LINK, ["page-own-diagram", "page-own-diagram-about"]);
     let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
     concepts
         .chain(playgrounds)
         .chain(scenarios)
-        .chain([courses, practice, own_code, offline, theme])
+        .chain([courses, practice, own_code, diagram, offline, theme])
 }
 
 /// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.

@@ -157,6 +157,8 @@ page-offline-impossible =
     This browser keeps no copy of the page here. For a place without a network, save it with Share
     as a web page.
 page-offline-single-file = This file has everything in it, and needs no network.
+page-own-diagram = Your own diagram
+page-own-diagram-about = Draw a space-time diagram for your slides, and get its timestamps.
 page-own-code-about = Write a node in JavaScript in the editor, and see what breaks your program.
 page-share-code = Link and files carry the program: anyone who gets one can read the code. Do not post a solution that your course wants kept private.
 page-share-code-changed = They carry the code that was run last, without your changes since then. Run it first to share those.

@@ -11,7 +11,7 @@ pub(crate) mod handout;
 pub(crate) mod help;
 mod legend;
 pub(crate) mod offline;
-mod picture_export;
+pub(crate) mod picture_export;
 pub(crate) mod qr_code;
 pub(crate) mod run_overlays;
 pub(crate) mod scenario_library;

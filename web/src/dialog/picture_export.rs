@@ -32,7 +32,7 @@ fn svg(lab: &LabHandle) -> String {
 }
 
 /// The theme in which the page is shown.
-pub(super) fn theme() -> Theme {
+pub(crate) fn theme() -> Theme {
     let is_dark = match gloo::utils::document_element().get_attribute("data-theme").as_deref() {
         Some("light") => false,
         Some("dark" | "contrast") => true,
@@ -78,7 +78,7 @@ fn save_shown(lab: &LabHandle, ending: &'static str, send: Callback<UserAction>)
 }
 
 /// Saves a picture as a PNG file, with so many pixels for each of its own.
-pub(super) async fn save_as_png(name: &str, svg: &str, sharpness: f64) -> Option<()> {
+pub(crate) async fn save_as_png(name: &str, svg: &str, sharpness: f64) -> Option<()> {
     let canvas = new_canvas().ok()?;
     draw(svg, &canvas, sharpness).await.ok()?;
     local_files::save_from(name, &canvas.to_data_url().ok()?)

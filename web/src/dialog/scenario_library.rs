@@ -12,6 +12,7 @@ use crate::browser::persistence::UnlessPersistent;
 use crate::code;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use faultline_lab::course::Progress;
+use faultline_lab::diagram;
 use faultline_lab::link::NO_SCENE;
 use faultline_lab::playground::SCENE;
 use std::sync::Once;
@@ -185,6 +186,7 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
     });
     let practice = |_| UserAction::Request(ScenarioRequest::link(PRACTICE_LINK.to_owned()));
     let courses = |_| UserAction::Request(ScenarioRequest::link(COURSES_LINK.to_owned()));
+    let own_diagram = |_| UserAction::Request(ScenarioRequest::link(diagram::LINK.to_owned()));
     let own_code = |_| UserAction::Request(ScenarioRequest::link(code::LINK.to_owned()));
     html! {
         <div class="ways-on">
@@ -199,6 +201,10 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
             <button type="button" onclick={send.reform(own_code)}>
                 <b>{ words::plain("page-own-code") }</b>
                 <small>{ words::plain("page-own-code-about") }</small>
+            </button>
+            <button type="button" onclick={send.reform(own_diagram)}>
+                <b>{ words::plain("page-own-diagram") }</b>
+                <small>{ words::plain("page-own-diagram-about") }</small>
             </button>
             { for go_on }
         </div>

@@ -41,6 +41,8 @@ thread_local! {
     pub(crate) static LOAD_COURSE: Cell<Option<LoadCourse>> = const { Cell::new(None) };
     /// The same for what a scenario with a program needs.
     pub(crate) static LOAD_CODE: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
+    /// The same for the editor of diagrams.
+    pub(crate) static LOAD_DIAGRAM: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
 }
 
 /// The loading of a part of the page, which gives `false` if it fails.
@@ -210,10 +212,13 @@ impl Source {
         {
             return LoadOutcome::Unavailable;
         }
-        let has_program =
-            scenario.as_ref().is_ok_and(|it| it.protocol == faultline_lab::code::PROTOCOL);
-        if let Some(load_code) = LOAD_CODE.get().filter(|_| has_program)
-            && !load_code().await
+        let load_editor = match scenario.as_ref().map(|it| it.protocol.as_str()) {
+            Ok(faultline_lab::code::PROTOCOL) => LOAD_CODE.get(),
+            Ok(faultline_lab::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
+            _ => None,
+        };
+        if let Some(load_editor) = load_editor
+            && !load_editor().await
         {
             return LoadOutcome::Unavailable;
         }

@@ -9,12 +9,14 @@ use crate::base::words::{self, join_sentences};
 use crate::browser::mount_page;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
-use crate::opening::scenario_loading::{LOAD_CODE, LOAD_COURSE, LoadOutcome, loading_text};
+use crate::opening::scenario_loading::{
+    LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LoadOutcome, loading_text,
+};
 use crate::opening::warnings::{cannot_open, invalid_options_text};
 use crate::pages::run_page::RunPage;
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
-use crate::{code, course};
+use crate::{code, course, own_diagram};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -40,6 +42,7 @@ pub(crate) async fn open_initial_scenario() {
     Theme::initial(&view_options).apply();
     LOAD_COURSE.set(Some(course::load));
     LOAD_CODE.set(Some(code::load));
+    LOAD_DIAGRAM.set(Some(own_diagram::load));
     let mut request = ScenarioRequest::address();
     let title = request.protocol_title();
     let when_slow = move || first_paint::show_sentence(&loading_text(&title));

@@ -2,10 +2,12 @@
 //! Its texts come with the protocol.
 
 use super::Props;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{LowerView, UserAction};
 use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::views::evidence::EvidenceFigure;
+use faultline_lab::Error;
 use faultline_lab::recording::{self, Validity};
 use yew::prelude::*;
 
@@ -14,6 +16,7 @@ use yew::prelude::*;
 pub(crate) fn RecordingPanel(props: &Props) -> Html {
     let epoch = props.view_version.epoch;
     let summary = use_memo(epoch, |_| props.lab.read(recording::summary));
+    let diagram = use_memo(epoch, |_| props.lab.read(recording::as_diagram));
     let is_history = summary.as_ref().as_ref().is_some_and(|it| it.is_history);
     let send = props.send.clone();
     use_effect_with(epoch, move |_| {
@@ -55,9 +58,25 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
                     { &summary.text }{ " " }{ words::plain("recording-cannot-branch") }
                 </p>
                 { for verdict }
+                { for diagram.iter().map(|text| view_diagram(text, &props.send)) }
                 <ul hidden={summary.findings.is_empty()}>{ for findings }</ul>
                 { for summary.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
             </div>
         </section>
+    }
+}
+
+/// The button that opens a log as a diagram, or why there is none.
+fn view_diagram(text: &Result<String, Error>, send: &Callback<UserAction>) -> Html {
+    let request = match text {
+        Ok(text) => ScenarioRequest::file(text.as_str()),
+        Err(reason) => return html! { <p>{ reason.to_string() }</p> },
+    };
+    let onclick = send.reform(move |_| UserAction::Request(request.clone()));
+    html! {
+        <>
+            <button type="button" {onclick}>{ words::plain("recording-as-diagram") }</button>
+            <p class="secondary-text">{ words::plain("recording-as-diagram-about") }</p>
+        </>
     }
 }

@@ -183,7 +183,7 @@ fn view_buttons(props: &Props) -> Html {
             </button>
         }
     };
-    let is_simulated = !props.lab.read(Session::is_recording);
+    let is_simulated = !props.lab.read(Session::is_scripted);
     let has_logs = is_simulated && !props.lab.has_program();
     html! {
         <div class="view-buttons" role="group" aria-label={words::plain("page-views")}>

@@ -21,6 +21,7 @@ static HOOKS: Guest = Guest {
     world,
     end: |scenario| Some(config(scenario)?.end()),
     respell: node_names::respell,
+    figure: |_, _| None,
     chaos: random_faults::with_random_faults,
 };
 

@@ -17,7 +17,7 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
-    Answer, Argument, Carried, Ending, Evidence, History, Labels, Parts, Request, Sending,
+    Answer, Argument, Carried, Drawn, Ending, Evidence, History, Labels, Parts, Request, Sending,
     ShownRun, Source, Statement, Violation,
 };
 use faultline_sim::{ClientId, EventKind, Illustrator, Log, Record};
@@ -34,6 +34,7 @@ pub(crate) struct RunReader<'a> {
     scenario: &'a Scenario,
     illustrator: Option<Illustrator>,
     kit: Option<&'static PictureKit>,
+    guest_figure: Option<Box<dyn Drawn>>,
     stale_reads: OnceCell<Vec<PastRequest>>,
 }
 
@@ -43,7 +44,9 @@ impl<'a> RunReader<'a> {
         let bundle = entry.and_then(LoadableProtocol::bundle);
         let illustrator = bundle.and_then(|bundle| bundle.illustrator);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
-        Self { play, scene, scenario, illustrator, kit, stale_reads: OnceCell::new() }
+        let guest = play.protocol.hooks();
+        let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
+        Self { play, scene, scenario, illustrator, kit, guest_figure, stale_reads: OnceCell::new() }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -96,10 +99,12 @@ impl<'a> RunReader<'a> {
     }
 
     /// The code that draws the figure of a picture, and the other parts that are loaded.
-    pub(super) fn parts<'b>(&self, run: &'b ShownRun<'_>) -> Parts<'b> {
+    pub(super) fn parts<'b>(&'b self, run: &'b ShownRun<'_>) -> Parts<'b> {
         let figure = self.kit.zip(run.illustration.figure.as_ref());
         Parts {
-            figure: figure.and_then(|(kit, figure)| (kit.figure)(figure)),
+            figure: figure
+                .and_then(|(kit, figure)| (kit.figure)(figure))
+                .or(self.guest_figure.as_deref()),
             later: self.later_parts().map(|parts| parts.layout),
         }
     }

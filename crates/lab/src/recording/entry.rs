@@ -18,6 +18,7 @@ static HOOKS: Guest = Guest {
     world,
     end: |scenario| Some(script_of(scenario)?.end),
     respell: |_, _| Ok(()),
+    figure: |_, _| None,
     chaos: |_, _| Err(Error::new(plain("recording-cannot-branch"))),
 };
 

@@ -9,9 +9,12 @@ mod faults;
 mod operations;
 mod protocol;
 mod picture;
+mod as_diagram;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use as_diagram::diagram_text;
 pub use faultline_foreign::Validity;
 pub use faultline_foreign::recording::{BYTES_MAX, Recording};
 
@@ -120,6 +123,14 @@ pub fn about_operations(session: &Session) -> Option<String> {
 #[must_use]
 pub fn to_json(session: &Session) -> Option<String> {
     Some(script_of(session.opened_scenario())?.recording.to_json())
+}
+
+/// The text of a diagram with its events, if the session plays a log with vector clocks.
+#[doc(hidden)]
+#[must_use]
+pub fn as_diagram(session: &Session) -> Option<Result<String, Error>> {
+    let script = script_of(session.opened_scenario())?;
+    (script.recording.source == "shiviz").then(|| diagram_text(&script.recording))
 }
 
 fn script_of(scenario: &Scenario) -> Option<Arc<Script>> {

@@ -1,10 +1,12 @@
 //! Protocols outside the catalogue, whose runs need more of a scenario than its knobs: a user's
-//! program, or a recording. All their code is reached through these hooks, so it is in their chunk.
+//! program, a recording or a diagram. All their code is reached through these hooks, so it is in
+//! their chunk.
 
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_kernel::Time;
+use faultline_picture::internal::Drawn;
 use faultline_sim::World;
 use faultline_worlds::WorldConfig;
 use serde_json::Value;
@@ -24,6 +26,8 @@ pub(crate) struct Guest {
     pub(crate) respell: fn(&mut Value, Spelling) -> Result<(), Error>,
     /// The same scenario with this seed, and with random faults instead of its inputs.
     pub(crate) chaos: fn(&Scenario, u64) -> Result<Scenario, Error>,
+    /// Its figure at a moment, if that is of a kind which protocols cannot describe.
+    pub(crate) figure: fn(&Scenario, Time) -> Option<Box<dyn Drawn>>,
 }
 
 /// What nodes are to be called.

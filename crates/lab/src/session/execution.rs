@@ -19,10 +19,9 @@ impl Session {
     /// # Errors
     /// Why the command is impossible. Nothing has changed then.
     pub fn apply(&mut self, command: Command) -> Result<(), Error> {
-        if self.is_recording()
-            && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
+        if self.is_scripted() && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
         {
-            return Err(Error::new(words::plain("recording-cannot-branch")));
+            return Err(Error::new(words::word(&[self.protocol(), "cannot-branch"])));
         }
         let waiting =
             self.tasks.iter().filter(|task| matches!(task, PlaybackTask::Execute(_))).count();

@@ -239,6 +239,20 @@ impl Session {
         self.protocol() == "recording"
     }
 
+    /// Whether it shows a space-time diagram that a user has drawn.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_diagram(&self) -> bool {
+        self.protocol() == "diagram"
+    }
+
+    /// Whether all of its run is given, so that nothing can intervene.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_scripted(&self) -> bool {
+        self.is_recording() || self.is_diagram()
+    }
+
     /// The memory of all branches, in bytes.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {

@@ -1,5 +1,5 @@
-//! Scenario files as users bring them: TOML, JSON, or a text with a link in it. The content decides
-//! which of them a file is, not its name.
+//! Scenario files as users bring them: TOML, JSON, a diagram, or a text with a link in it. The
+//! content decides which of them a file is, not its name.
 //!
 //! [`Scenario::from_json`] reads what programs write. This reader also takes what people write,
 //! where it has only one meaning; the page loads it with the first file.
@@ -12,13 +12,14 @@ pub(crate) mod values;
 
 pub(crate) use spelling::key as plain_key;
 
+use crate::base::diagram_text;
 use crate::base::error::quoted;
 use crate::base::read_json;
 use crate::base::typography::find_name;
 use crate::scenario::JSON_BYTES_MAX;
 use crate::sources::{library, link};
 use crate::{Error, Scenario, decode_text};
-use serde_json::Value;
+use serde_json::{Value, json};
 use toml::de::DeTable;
 
 /// A file that was parsed. In the page its protocol has to be loaded before it can be read.
@@ -52,6 +53,10 @@ impl ScenarioFile {
         let is_list = start.strip_prefix('[').is_some_and(|it| it.trim_start().starts_with('{'));
         if start.is_empty() {
             Err(Error::new("it is empty"))
+        } else if diagram_text::is_diagram(&text) {
+            Ok(Self::of_value(json!({
+                "format": 1, "protocol": "diagram", "version": 1, "seed": 1, "program": text,
+            })))
         } else if is_list {
             Err(Error::new("this is a list; a scenario file has one scenario"))
         } else if start.starts_with('{') {

@@ -86,10 +86,10 @@ fn message(kind: &str, rest: &str) -> String {
     format!(r#"{{"app":"faultline","v":1,"id":7,"type":"{kind}"{rest}}}"#)
 }
 
-/// The library as it is written: TOML.
+/// The library as it is written, in TOML, and the text of a diagram.
 fn library_files() -> io::Result<Vec<String>> {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../crates/protocols/src");
-    let mut texts = Vec::new();
+    let mut texts = vec![include_str!("../../../../examples/diagram.txt").to_owned()];
     for protocol in fs::read_dir(sources)? {
         let Ok(files) = fs::read_dir(protocol?.path().join("scenarios")) else { continue };
         for file in files {

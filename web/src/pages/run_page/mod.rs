@@ -213,10 +213,9 @@ impl Component for RunPage {
         }
         let in_text = if self.place.is_some() { take(&mut story) } else { Html::default() };
         let introduces = self.is_first_visit && view_version.epoch == 0;
-        let run = html! {
-            <div {class}>
-                <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
-                    {playground} send={send.clone()} />
+        let content = match self.view_diagram_editor(&ctx.props().view_options) {
+            Some(editor) => editor,
+            None => html! { <>
                 { self.view_code(story, view_options) }
                 { self.view_playground(view_options) }
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
@@ -230,6 +229,13 @@ impl Component for RunPage {
                     send={send.clone()} />
                 { self.view_panels(view_options.panels, editable) }
                 <LiveRegion announcement={self.announcement(playing)} />
+            </> },
+        };
+        let run = html! {
+            <div {class}>
+                <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
+                    {playground} send={send.clone()} />
+                { content }
                 <div class="overlays">{ self.view_overlays(ctx, editable) }</div>
             </div>
         };

@@ -9,6 +9,7 @@ use crate::dialog::dialogs;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::SLOW_MS;
+use crate::own_diagram::{self, diagram_editor};
 use crate::pages::page::Page;
 use crate::panel::settings::settings;
 use crate::panel::side_panels::{self, SidePanelsChunk, panels};
@@ -166,6 +167,16 @@ impl RunPage {
             story,
             send: self.common.send.clone(),
         })
+    }
+
+    /// The editor that takes the place of the run, if that is a diagram without a story.
+    pub(super) fn view_diagram_editor(&self, view_options: &ViewOptions) -> Option<Html> {
+        let is_wanted =
+            self.place.is_none() && self.lab.read(|it| it.is_diagram() && !it.has_story());
+        let view = diagram_editor::loaded().filter(|_| is_wanted)?;
+        let (lab, send) = (self.lab.clone(), self.common.send.clone());
+        let editable = view_options.has_tools() && !view_options.embed;
+        Some(view(own_diagram::Props { lab, editable, send }))
     }
 
     /// The panels. Always one child, so that the others stay what they are.

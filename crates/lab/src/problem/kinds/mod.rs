@@ -1,6 +1,8 @@
 //! The kinds of problem. Each has its texts in a `.ftl` file of this folder, and a solver in
 //! `tests/src/problems/`.
 
+mod clock_diagram;
+mod clocks;
 mod paxos_value;
 mod snapshot_state;
 mod delivery_order;
@@ -29,7 +31,10 @@ use super::Kind;
 /// Every released version of every kind, in the order of a typical course.
 pub(super) const KINDS: &[Kind] = &[
     // Clocks
-
+    clocks::LAMPORT,
+    clocks::VECTOR,
+    clocks::CONCURRENT,
+    clocks::CUT,
     // Snapshots and multicast
     snapshot_state::KIND,
     delivery_order::FIFO,

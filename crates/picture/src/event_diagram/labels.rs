@@ -1,0 +1,167 @@
+//! The texts of a diagram. Each takes the place near its subject that hides the least.
+
+use super::frame::CELL_MIN;
+use super::{Event, EventDiagram, Frame, colour_of, lines, on_line_of};
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::sort::sorted_by_key;
+
+const LINE_HEIGHT: f32 = 22.0;
+/// The width of the sample before an entry of the legend, with its gap.
+const SAMPLE_WIDTH: f32 = 24.0;
+
+/// Draws the title and the legend, and returns the area between them.
+pub(super) fn title_and_legend(canvas: &mut Canvas, diagram: &EventDiagram, area: Rect) -> Rect {
+    canvas.begin(Subject::Legend);
+    canvas.title(&diagram.title, area);
+    let (mut places, mut next) = (Vec::new(), Point::default());
+    for (_, text) in &diagram.legend {
+        let width = SAMPLE_WIDTH + Font::HEADING.width(text);
+        if next.x > 0.0 && next.x + width > area.size().x {
+            next = Point::new(0.0, next.y + LINE_HEIGHT);
+        }
+        places.push(next);
+        next.x += width + 18.0;
+    }
+    let first = Point::new(area.left, area.bottom - next.y - LINE_HEIGHT / 2.0);
+    for ((relation, text), place) in diagram.legend.iter().zip(places) {
+        let (sample, arm) = (first + place + Point::new(10.0, 0.0), Point::new(0.0, 7.0));
+        match relation.map(lines::shade) {
+            None => canvas.path([sample - arm, sample + arm], lines::cut_paint()),
+            Some(None) => canvas.disc(sample, 5.5, Paint::outline(Colour::Ink, 2.0)),
+            Some(Some(colour)) => {
+                let paint = Paint { stroke: Some((colour, 1.0)), ..Paint::faint(colour) };
+                canvas.boxed(Rect::around(sample, Point::new(16.0, 14.0)), 2.0, paint);
+            }
+        }
+        let start = first + place + Point::new(SAMPLE_WIDTH, 0.0);
+        canvas.text(start, Align::Left, text, Font::HEADING, Colour::Ink);
+    }
+    // The space is kept without a legend too, so that selecting an event moves nothing.
+    let kept = if area.size().x < 600.0 { LINE_HEIGHT } else { 0.0 };
+    let bottom = area.bottom - LINE_HEIGHT - next.y.max(kept);
+    canvas.taken.push(Rect { top: bottom, ..area });
+    let top = area.top + if diagram.title.is_empty() { 0.0 } else { LINE_HEIGHT };
+    Rect { top, bottom, ..area }
+}
+
+/// Takes the best of these places for something of this size. Earlier places are preferred.
+fn take(canvas: &mut Canvas, frame: &Frame, size: Point, centres: &[Point]) -> Rect {
+    let with_cost = |centre: &Point| {
+        let rect = Rect::around(*centre, size).moved_into(frame.area);
+        let covers = if canvas.is_free(rect) { 0.0 } else { 100.0 };
+        (covers + canvas.hidden(rect.grown(1.5), &[]), rect)
+    };
+    let best = centres.iter().map(with_cost).min_by(|one, other| one.0.total_cmp(&other.0));
+    let (_, rect) = best.expect("every label has some places");
+    canvas.taken.push(rect);
+    rect
+}
+
+/// Places above (-1) or below (1) a dot, first on this side and then on the other one.
+fn around(
+    diagram: &EventDiagram,
+    frame: &Frame,
+    event: &Event,
+    size: Point,
+    side: f32,
+) -> Vec<Point> {
+    // A label stays within its column where it could be taken for that of a neighbour.
+    let reach = |column: usize| {
+        let mut others = diagram.events.iter().filter(|it| it.process == event.process);
+        let columns = if others.any(|it| it.column == column) { 1.0 } else { 2.0 };
+        ((frame.pitch.x * columns - size.x) / 2.0 - 1.5).min(size.x / 2.0 + 6.0).max(0.0)
+    };
+    let (left, right) = (-reach(event.column.wrapping_sub(1)), reach(event.column + 1));
+    let distance = frame.radius() + 7.0 + size.y / 2.0;
+    let on = |side: f32| {
+        [0.0, left * 0.6, right * 0.6, left, right]
+            .map(|shift| frame.dot(event) + Point::new(shift, side * distance))
+    };
+    [on(side), on(-side)].concat()
+}
+
+pub(super) fn of_events(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame) {
+    for event in &diagram.events {
+        canvas.begin(on_line_of(event.process));
+        stamp(canvas, diagram, frame, event);
+        let mut note = Font::SMALL.wrap(&event.note, (frame.pitch.x - 6.0).min(130.0));
+        note.retain(|line| !line.is_empty());
+        let (name, step) = (frame.font.measure(&event.name), Font::SMALL.line_height());
+        let is_wide = note.iter().any(|line| Font::SMALL.width(line) > frame.pitch.x);
+        if !note.is_empty() && (is_wide || float(note.len()) * step > frame.pitch.y - 70.0) {
+            canvas.picture.left_out.push(event.note.clone());
+            note.clear();
+        }
+        let width = note.iter().map(|line| Font::SMALL.width(line)).fold(name.x, f32::max);
+        let size = Point::new(width, name.y + float(note.len()) * step);
+        let rect = take(canvas, frame, size, &around(diagram, frame, event, size, 1.0));
+        let mut middle = Point::new(rect.centre().x, rect.top + name.y / 2.0);
+        canvas.text(middle, Align::Middle, &event.name, frame.font, Colour::Ink);
+        middle.y += (name.y - step) / 2.0;
+        for line in &note {
+            middle.y += step;
+            canvas.text(middle, Align::Middle, line, Font::SMALL, Colour::Soft);
+        }
+    }
+}
+
+/// A cell for each entry, in the colour of its process. The event's own entry is filled.
+fn stamp(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame, event: &Event) {
+    let entries = || event.stamp.iter().enumerate().filter(|(_, text)| !text.is_empty());
+    if event.stamp.is_empty() || frame.cell < CELL_MIN {
+        canvas.picture.left_out.extend(entries().next().map(|_| event.stamp.join(" ")));
+        return;
+    }
+    let cell = Point::new(frame.cell, frame.cell);
+    let step = if frame.is_stacked { Point::new(0.0, cell.y) } else { Point::new(cell.x, 0.0) };
+    let size = cell + step * float(event.stamp.len() - 1);
+    let places = around(diagram, frame, event, size, -1.0);
+    // A column below the line would take the space of those on the next line.
+    let allowed = if frame.is_stacked { places.len() / 2 } else { places.len() };
+    let whole = take(canvas, frame, size, &places[..allowed]);
+    for (index, text) in entries() {
+        let process = if event.stamp.len() == 1 { event.process } else { index };
+        let colour = colour_of(process);
+        let (paint, ink) = match process == event.process {
+            true => (Paint { fill: Some(colour), ..Paint::line(colour, 1.2) }, Colour::Paper),
+            false => (Paint::outline(colour, 1.2), colour),
+        };
+        let rect = Rect::at(Point::new(whole.left, whole.top) + step * float(index), cell);
+        let fitting = frame.cell * 1.6 / float(text.len().max(2));
+        let font = Font { size: fitting.min(16.0).floor(), is_bold: true };
+        canvas.boxed(rect, 2.5, paint);
+        canvas.text(rect.centre(), Align::Middle, text, font, ink);
+    }
+}
+
+pub(super) fn of_messages(
+    canvas: &mut Canvas,
+    diagram: &EventDiagram,
+    frame: &Frame,
+    routes: &[Vec<Point>],
+) {
+    let font = Font { size: frame.font.size - 2.0, is_bold: false };
+    let labelled = diagram.messages.iter().zip(routes).filter(|(it, _)| !it.label.is_empty());
+    for (message, route) in labelled {
+        let size = font.measure(&message.label);
+        let beside = |share: f32| {
+            let along = share * float(route.len() - 1);
+            let (from, to) = (route[along as usize], route[along as usize + 1]);
+            let across = (to - from).unit().turned();
+            let gap = (across.x.abs() * size.x + across.y.abs() * size.y) / 2.0 + 3.0;
+            [-gap, gap].map(|gap| from.towards(to, along.fract()) + across * gap)
+        };
+        // Near another line, it could be taken for the label of that one.
+        let near = |at: &Point| {
+            [12.0, 24.0, 36.0]
+                .map(|gap| canvas.hidden(Rect::around(*at, size).grown(gap), route) as u64)
+        };
+        let places = sorted_by_key(&[0.5, 0.35, 0.65, 0.25, 0.75].map(beside).concat(), near);
+        let rect = take(canvas, frame, size, &places);
+        canvas.begin(Subject::Figure);
+        canvas.text(rect.centre(), Align::Middle, &message.label, font, Colour::Ink);
+    }
+}

@@ -1,0 +1,151 @@
+//! A space-time diagram as textbooks draw it: a line for each process, named events with their
+//! timestamps, and an arrow for each message. It has columns instead of a time axis.
+//!
+//! This module is not part of the compatibility promise.
+
+mod frame;
+mod labels;
+mod lines;
+
+pub use frame::Frame;
+
+use crate::base::canvas::{Canvas, MARGIN};
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Picture, Subject};
+use crate::figure::{Drawn, FigureStage};
+use crate::graph::arrangement::{Arrangement, Detail};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::NodeId;
+
+/// Everything that the diagram shows.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct EventDiagram {
+    /// The heading, which may be empty.
+    pub title: String,
+    /// The names of the processes, from the top.
+    pub processes: Vec<String>,
+    /// How many columns the lines have.
+    pub columns: usize,
+    /// The events, in the order of their columns.
+    pub events: Vec<Event>,
+    /// The messages.
+    pub messages: Vec<Message>,
+    /// Whether a cut is drawn.
+    pub has_cut: bool,
+    /// The legend. An entry without a relation is about the cut.
+    pub legend: Vec<(Option<Relation>, String)>,
+    /// The same content for screen readers. The first row has the headings.
+    pub table: Vec<Vec<String>>,
+}
+
+/// An event.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Event {
+    /// Its name.
+    pub name: String,
+    /// A few words below its name.
+    pub note: String,
+    /// The index of its process.
+    pub process: usize,
+    /// Its column.
+    pub column: usize,
+    /// The entries of its timestamp. Empty entries are not drawn, but keep their space.
+    pub stamp: Vec<String>,
+    /// How it relates to the selected event.
+    pub relation: Option<Relation>,
+    /// Whether it has a ring around it.
+    pub is_selected: bool,
+    /// Whether it lies to the left of the cut.
+    pub is_in_cut: bool,
+}
+
+/// How an event relates to another one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Relation {
+    /// It is that event.
+    Same,
+    /// It happened before it.
+    Before,
+    /// It happened after it.
+    After,
+    /// Neither happened before the other.
+    Concurrent,
+}
+
+/// A message.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Message {
+    /// The indices of the events that send and receive it.
+    pub ends: [usize; 2],
+    /// Its label, which may be empty.
+    pub label: String,
+    /// Whether it is marked as making the cut inconsistent.
+    pub breaks_cut: bool,
+}
+
+impl EventDiagram {
+    /// The picture in this size, and where its lines and columns are.
+    #[must_use]
+    pub fn lay_out(&self, size: Point) -> (Picture, Frame) {
+        let mut canvas = Canvas::default();
+        canvas.picture.size = size;
+        let frame = self.draw_in(&mut canvas, Rect::at(Point::default(), size).grown(-MARGIN));
+        (canvas.picture, frame)
+    }
+
+    /// The column at which the cut crosses each line; empty without a cut.
+    #[must_use]
+    pub fn cut_columns(&self) -> Vec<f32> {
+        lines::cut_columns(self)
+    }
+
+    fn draw_in(&self, canvas: &mut Canvas, area: Rect) -> Frame {
+        let frame = Frame::new(self, labels::title_and_legend(canvas, self, area));
+        lines::regions(canvas, self, &frame);
+        lines::processes(canvas, self, &frame);
+        lines::cut(canvas, self, &frame);
+        let routes = lines::messages(canvas, self, &frame);
+        lines::dots(canvas, self, &frame);
+        labels::of_events(canvas, self, &frame);
+        labels::of_messages(canvas, self, &frame, &routes);
+        frame
+    }
+}
+
+impl Drawn for EventDiagram {
+    fn height_min(&self) -> f32 {
+        0.0
+    }
+
+    fn draw(&self, canvas: &mut Canvas, _: &ShownRun<'_>, area: Rect) {
+        self.draw_in(canvas, area);
+    }
+
+    fn draw_alone(
+        &self,
+        canvas: &mut Canvas,
+        run: &ShownRun<'_>,
+        area: Rect,
+    ) -> Option<FigureStage> {
+        // A step points at an event by its name.
+        for event in &self.events {
+            run.verbatim(event.name.clone());
+        }
+        let frame = self.draw_in(canvas, area);
+        let outlines = (0..self.processes.len()).map(|process| frame.heading(process)).collect();
+        let nodes = Arrangement { detail: Detail::Disc(4.0), outlines, area };
+        Some(FigureStage { nodes, is_complete: true })
+    }
+
+    fn table(&self, _: &ShownRun<'_>) -> Vec<Vec<String>> {
+        self.table.clone()
+    }
+}
+
+fn colour_of(process: usize) -> Colour {
+    Colour::Hue(((process + 1) % 6) as u8)
+}
+
+fn on_line_of(process: usize) -> Subject {
+    Subject::InFigure(NodeId(process as u32))
+}

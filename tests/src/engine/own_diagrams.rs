@@ -1,0 +1,170 @@
+//! Diagrams that users draw: their text, edits, figure and questions.
+
+use faultline_kernel::{KeyedRng, RngPurpose};
+use faultline_lab::course::CourseFile;
+use faultline_lab::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
+use faultline_lab::drawing::Theme;
+use faultline_lab::picture::{Point, Shape};
+use faultline_lab::{Command, HeadlessRun, Input, ScenarioFile, Session, link, recording};
+use serde_json::json;
+
+/// The example in the chapter on time of Coulouris and others, Distributed Systems.
+const TEXTBOOK: &str = include_str!("../../../examples/diagram.txt");
+
+fn with(lines: &str) -> Diagram {
+    Diagram::read(&[TEXTBOOK, lines].concat()).unwrap()
+}
+
+fn stamps(diagram: &Diagram, clock: Clock) -> Vec<Vec<u64>> {
+    let events = (0..diagram.processes.len()).flat_map(|process| diagram.events_of(process));
+    events.map(|event| diagram.timestamp(event, clock)).collect()
+}
+
+#[test]
+fn the_textbook_figure_gets_the_textbook_timestamps() {
+    assert_eq!(stamps(&with(""), Clock::Lamport).concat(), [1, 2, 3, 4, 1, 5]);
+    let vectors = [[1, 0, 0], [2, 0, 0], [2, 1, 0], [2, 2, 0], [0, 0, 1], [2, 2, 2]];
+    assert_eq!(stamps(&with(""), Clock::Vector), vectors);
+    assert_eq!(with("").text(), TEXTBOOK);
+}
+
+#[test]
+fn a_file_is_read_as_people_write_and_save_it() {
+    let utf16 = ["\u{feff}", TEXTBOOK].concat().encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let mut texts = Vec::from(["→", "-->", "->>", "–>", "=>"].map(|it| TEXTBOOK.replace("->", it)));
+    texts.extend(["\r\n", "\r", ";\n\n  "].map(|it| TEXTBOOK.replace('\n', it)));
+    texts.extend(["\u{a0}", "\t"].map(|it| TEXTBOOK.replace(' ', it)));
+    texts.push(format!("```\n# Week 3\nDiagram 1\n{TEXTBOOK}Show Vectors\n```"));
+    texts.push("b->c\nd->f\np1:a,b\np2 : c\np3: e, f\np2: d".to_owned());
+    for bytes in texts.into_iter().map(String::into_bytes).chain([utf16]) {
+        let scenario = ScenarioFile::from_bytes(&bytes).unwrap().scenario().unwrap();
+        let shared = link::decode(&link::shortest(&scenario)).unwrap();
+        let read = Diagram::read(&shared.program).unwrap();
+        assert_eq!(read.events, with("").events, "{}", scenario.program);
+    }
+}
+
+#[test]
+fn a_mistake_is_explained_with_its_line() {
+    let many: String = (0..100).map(|number| format!(" x{number}")).collect();
+    for (line, reason) in [
+        ("a -> x", "no event called “x”"),
+        ("p1 -> p2: hello", "“p1” is a process"),
+        ("a ->", "is missing"),
+        ("f -> a", "before it was sent"),
+        ("a -> b", "same process"),
+        ("b -> c", "already a message"),
+        ("p4: a", "already an event"),
+        ("p4: x -> y", "a line of its own"),
+        ("p4: 7", "cannot be the name"),
+        ("p4 x y", "Expected a process"),
+        ("show: all", "show: vector"),
+        ("ask: order a a", "ask: order a b"),
+        ("diagram 2", "version 1"),
+        (&format!("p4:{many}"), "at most 100 events"),
+    ] {
+        let error = Diagram::read(&[TEXTBOOK, line].concat()).unwrap_err().to_string();
+        assert!(error.starts_with("Line 6: ") && error.contains(reason), "{line}: {error}");
+    }
+}
+
+#[test]
+fn after_any_edits_the_text_gives_the_same_diagram_and_arrows_point_forwards() {
+    let (mut rng, mut accepted) = (KeyedRng::new(1, RngPurpose::Chaos, &[]), 0);
+    let mut diagram = with("# Week 3\ncut: b c\nask: vector f\nselect: d e\nnote a: x = 1");
+    for _ in 0..400 {
+        let mut below = |count: usize| rng.below(count.max(1) as u64) as usize;
+        let (process, column) = (below(diagram.processes.len()), below(100) as f32 / 10.0 - 1.0);
+        let name = diagram.events.get(below(diagram.events.len())).map(|it| it.name.clone());
+        let name = name.unwrap_or_default();
+        let edit = match below(12) {
+            0 => Edit::AddProcess,
+            1 => Edit::RemoveProcess,
+            2 => Edit::ToggleCut,
+            3 => Edit::MoveCut(process, column),
+            4 | 5 => Edit::RemoveEvent(name),
+            6 | 7 => Edit::Move(name, column),
+            8 => Edit::AddEvent(process, column),
+            _ => Edit::AddMessage(Spot::Event(name), Spot::Free(process, column)),
+        };
+        let Ok(changed) = diagram.edited(edit) else { continue };
+        (diagram, accepted) = (changed, accepted + 1);
+        assert_eq!(Diagram::read(&diagram.text()).as_ref(), Ok(&diagram));
+        let column = |name| diagram.event(name).column;
+        assert!(diagram.messages.iter().all(|it| column(&it.from) < column(&it.to)));
+    }
+    assert!(accepted > 200 && diagram.text().starts_with("# Week 3\n"), "{accepted}");
+}
+
+#[test]
+fn a_question_hides_its_answer_is_decided_by_the_run_and_counts_in_a_course() {
+    let order = |names: [&str; 2]| Ask::Order(names.map(str::to_owned));
+    for (lines, ask, right) in [
+        ("", Ask::Timestamp(Clock::Vector, "f".into()), "(2, 2, 2)"),
+        ("p3: g\na -> g\nc -> g", Ask::Timestamp(Clock::Vector, "g".into()), "(2, 2, 3)"),
+        ("", Ask::Timestamp(Clock::Lamport, "d".into()), "4"),
+        ("", order(["f", "a"]), "a happened before f"),
+        ("", order(["d", "e"]), "They are concurrent"),
+        ("cut: a c", Ask::Cut, "No"),
+        ("cut: b e", Ask::Cut, "Yes"),
+    ] {
+        let story = with(lines).question(&ask).unwrap();
+        let question = story.steps[0].question.as_ref().unwrap();
+        let run = HeadlessRun::of(&story, story.default_end()).unwrap();
+        assert_eq!(question.answers[run.right_answer(question)].text.replace('\u{a0}', " "), right);
+        assert!(!(run.transcript() + &story.to_json()).contains("diagram-"), "a text is missing");
+
+        let course = json!({ "title": "Clocks", "items": [{ "scenario": story }] }).to_string();
+        assert_eq!(
+            CourseFile::from_bytes(course.as_bytes()).unwrap().course().unwrap().points(),
+            1
+        );
+        let picture = Session::open(story).unwrap().picture(Point::new(900.0, 500.0));
+        let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
+        let texts: Vec<&String> = shapes
+            .filter_map(|it| if let Shape::Text(_, text, ..) = it { Some(text) } else { None })
+            .collect();
+        assert!(texts.iter().any(|text| *text == "m2"));
+        assert!(
+            texts.iter().all(|it| it.parse::<u64>().is_err() && !it.contains(' ')),
+            "{texts:?}"
+        );
+    }
+}
+
+#[test]
+fn nothing_can_make_the_run_differ_from_the_figure() {
+    let mut scenario = diagram::scenario(TEXTBOOK).unwrap();
+    let refused = Session::open(scenario.clone()).unwrap().apply(Command::Intervene(Input::Heal));
+    scenario.network.loss_ppm = 5;
+    for error in [refused.unwrap_err(), scenario.check().unwrap_err()] {
+        assert!(error.to_string().contains("exactly as it is drawn"), "{error}");
+    }
+}
+
+#[test]
+fn what_the_author_types_stays_text() {
+    let svg = with("title: <script>\nnote a: <b>\na -> e: <i>").svg(None, Theme::Light);
+    for tag in ["script", "b", "i"] {
+        assert!(svg.contains(&format!("&lt;{tag}&gt;")) && !svg.contains(&format!("<{tag}>")));
+    }
+}
+
+fn of_log(log: &str) -> Diagram {
+    let imported = faultline_traces::import(log, "", &Default::default()).unwrap();
+    Diagram::read(&recording::diagram_text(&imported.recording).unwrap()).unwrap()
+}
+
+#[test]
+fn the_diagram_of_a_log_has_the_vectors_of_the_log() {
+    let diagram = of_log(include_str!("../../../examples/order.log"));
+    assert_eq!(diagram.processes, ["shop", "bank", "store"]);
+    let vectors = [[1, 0, 0], [2, 0, 0], [3, 1, 0], [4, 1, 1], [1, 1, 0], [2, 0, 1]];
+    assert_eq!(stamps(&diagram, Clock::Vector), vectors);
+
+    let round =
+        |n| format!("cut {{\"cut\":{n}}}\na -> b\nh:80 {{\"cut\":{n}, \"h:80\":{n}}}\nok\n");
+    let long = of_log(&(1..=80).map(round).collect::<String>());
+    assert_eq!(long.title, "The first 100 of 160 events");
+    assert_eq!(stamps(&long, Clock::Vector)[99], [49, 49]);
+}
