@@ -6,8 +6,8 @@ import { extname } from "node:path";
 import { after, before, test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import {
-  GOAL_COURSE, OWN_STORY, answerOwnStory, bar, button, courseFragment, download, heading, link,
-  reachGoal, rewritten, solveOwnStory, visit,
+  GOAL_COURSE, OWN_STORY, answerOwnStory, answerProblem, bar, button, download, drop,
+  heading, link, reachGoal, rewritten, solveOwnStory, visit,
 } from "./course-user.mjs";
 import { CONTENT_TYPES, launch, listen, servePage } from "./harness.mjs";
 
@@ -57,7 +57,10 @@ function unzip(zip) {
  */
 async function savePackage(t, course) {
   const site = await servePage(t);
-  const { page } = await visit(t, browser, site, `${courseFragment(course)}&page=share`);
+  const { page } = await visit(t, browser, site, "courses");
+  await heading(page, "Courses").waitFor();
+  await drop(page, { "course.json": JSON.stringify(course) }, ".course-page");
+  await link(page, "Share").click();
   return unzip((await download(page, "SCORM package")).buffer);
 }
 
@@ -183,6 +186,29 @@ test("a goal of a playground earns its score, and the platform keeps the run", a
   assert.equal(kept.core.score.raw, "100");
   rewritten(kept.suspend_data, (json) => {
     assert.match(json, /"goal\/raft\/new-leader".*"do":"crash"/);
+    return json;
+  });
+  assert.deepEqual(pageErrors, []);
+});
+
+test("graded homework follows the platform's id, and reports completion only", async (t) => {
+  const homework = { title: "Week 5", mode: "graded", items: [{ problem: "paxos-value" }] };
+  const site = await servePlatform(t, await savePackage(t, homework));
+  const student = { core: { student_id: "ann7", student_name: "Østby, Ann" } };
+  const first = (await visit(t, browser, site, hashOf(student))).page;
+  await link(courseOf(first), /^Start: /).click();
+  await answerProblem(courseOf(first));
+  assert.equal(await button(courseOf(first), "Correct my ID").count(), 0);
+  await waitForValue(first, "cmi.core.lesson_status", "completed");
+  const kept = await leave(first);
+  assert.equal(kept.core.score.raw, "");
+
+  const { page, pageErrors } = await visit(t, browser, site, hashOf(kept));
+  await link(courseOf(page), "Go on").click();
+  const saved = page.waitForEvent("download");
+  await button(courseOf(page), "Save the receipt").click();
+  rewritten(readFileSync(await (await saved).path(), "utf8"), (json) => {
+    assert.match(json, /"student":"ann7".*"variants":/);
     return json;
   });
   assert.deepEqual(pageErrors, []);

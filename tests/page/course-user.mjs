@@ -104,6 +104,19 @@ export async function solveOwnStory(scope) {
   await scope.locator(".exercise.done").waitFor();
 }
 
+/**
+ * Submits the first choice in every part of a graded problem.
+ * @param {Scope} scope
+ */
+export async function answerProblem(scope) {
+  await button(scope, "Submit answer").waitFor();
+  for (const field of await scope.locator(".problem-field").all()) {
+    await field.getByRole("radio").or(field.getByRole("button")).first().click();
+  }
+  await button(scope, "Submit answer").click();
+  await scope.getByText("Your answer has been recorded").waitFor();
+}
+
 /** A course whose only item is a goal of a playground. */
 export const GOAL_COURSE = { title: "Play", items: [{ goal: "raft/new-leader" }] };
 

@@ -1,0 +1,128 @@
+// Graded homework: a teacher sets it, a student does it, another copies, and it is graded.
+
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { deflateRawSync } from "node:zlib";
+import {
+  OWN_STORY, answerProblem, bar, button, download, drop, heading, link, visit,
+} from "./course-user.mjs";
+import { launch, servePage } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @type {import("playwright-core").Browser} */
+let browser;
+before(async () => { browser = await launch(); });
+after(() => browser.close());
+
+/**
+ * Returns the links to the homework and to its solutions, and its file.
+ * @param {Page} page
+ */
+async function setHomework(page) {
+  await button(page, "New course").click();
+  await page.getByLabel("Title", { exact: true }).fill("Week 5");
+  await page.getByLabel(/^Graded homework/).check();
+  await page.getByRole("searchbox").fill("paxos problem propose");
+  const problem = button(page, /^Add: .*Paxos · Problem/).first();
+  await problem.click();
+  await problem.click();
+  const story = deflateRawSync(JSON.stringify(OWN_STORY)).toString("base64url");
+  await page.getByLabel("Link to a story or a run").fill(`#s1=${story}`);
+  await button(page, "Add the link").click();
+  await page.getByText("is item 3 of 3").waitFor();
+  await page.getByLabel("Which ID should students enter?").fill("Your <b>number</b>");
+  await button(page, "Share").click();
+  return {
+    homework: await page.getByRole("textbox", { name: "Link to this course" }).inputValue(),
+    solutions: await page.getByRole("textbox", { name: /releases the solutions/ }).inputValue(),
+    file: (await download(page, "Course file")).buffer.toString(),
+  };
+}
+
+/** @type {(page: Page, id: string) => Promise<void>} */
+async function enterId(page, id) {
+  await page.getByLabel("Your student ID").fill(id);
+  await page.keyboard.press("Enter");
+  await page.getByText(`Your student ID is ${id}.`).waitFor();
+}
+
+/**
+ * Returns the receipt of a student who first mistypes her id.
+ * @param {Page} page
+ */
+async function doHomework(page) {
+  await link(page, /^Start: /).click();
+  await bar(page).waitFor();
+  await page.getByText("Your <b>number</b>").waitFor();
+  await enterId(page, "710");
+  await answerProblem(page);
+  await button(page, "Correct my ID").click();
+  await enterId(page, "701");
+  for (let count = 0; count < 2; count++) {
+    await answerProblem(page);
+    assert.equal(await page.locator(".is-right, .is-wrong").count(), 0);
+    assert.equal(await button(page, /solution/).count(), 0);
+    await link(page, "Go on").click();
+  }
+  const refusal = page.getByText("not available while graded homework is open");
+  await button(page, "It will").press("PageDown");
+  await refusal.waitFor();
+  await button(page, "It will").click();
+  await page.locator(".answered").getByText("has been recorded").waitFor();
+  assert.doesNotMatch(await page.locator(".story").innerHTML(), /three votes|answer right/);
+  await page.locator(".banner").getByRole("button").click();
+  await button(page, "Share").click();
+  await refusal.waitFor();
+  await link(bar(page), "Week 5").click();
+  await button(page, "Start again").click();
+  await button(page, "Start again, but keep my first answers").click();
+  await page.getByText("2 of 3 done", { exact: true }).waitFor();
+  assert.doesNotMatch(await page.locator(".course-page").innerHTML(), /\d points?|For teachers/);
+  await page.getByLabel("Your name").fill("Ann Østby");
+  return (await download(page, "Save the receipt")).buffer.toString();
+}
+
+test("graded homework hides its key until the second link, and a copy is caught", async (t) => {
+  const site = await servePage(t);
+  const teacher = await visit(t, browser, site, "courses");
+  const { homework, solutions, file } = await setHomework(teacher.page);
+  const sharing = `${homework.split("#")[1]}&page=share`;
+  const { page, pageErrors } = await visit(t, browser, site, sharing);
+  await page.getByText("Only the teacher can").waitFor();
+  const receipt = await doHomework(page);
+  await drop(page, { "receipt.txt": receipt }, ".course-page");
+  await page.getByText("Only the teacher can").waitFor();
+
+  // The teacher grades on another computer, with only the file.
+  await teacher.page.evaluate(() => localStorage.clear());
+  await teacher.page.reload();
+  await heading(teacher.page, "Week 5").waitFor();
+  await drop(teacher.page, { "week-5.toml": file }, ".course-page");
+  await link(teacher.page, "Grade receipts").click();
+  const folder = mkdtempSync(join(tmpdir(), "faultline-homework-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  for (const student of ["Ann Ostby_11", "Eve Miller_13"]) {
+    mkdirSync(join(folder, `${student}_assignsubmission_file`));
+    writeFileSync(join(folder, `${student}_assignsubmission_file`, "receipt.txt"), receipt);
+  }
+  await teacher.page.getByLabel("Choose a folder…").setInputFiles(folder);
+  const roster = "Name;ID\nAnn Østby;701\nBob Lee;702\nEve Miller;703";
+  await drop(teacher.page, { "roster.csv": roster }, ".course-grades");
+  await teacher.page.getByText("1 student has not handed in").waitFor();
+  const grades = teacher.page.getByRole("region", { name: "Grades", exact: true });
+  const [ann, eve] = await grades.locator("tbody tr").allInnerTexts();
+  assert.match(eve, /^Eve Miller[^]*1 of 4[^]*belongs to Ann Østby/);
+
+  await page.goto(solutions);
+  await page.getByText(`2 of 3 done · ${/\d of 4/.exec(ann)} points`).waitFor();
+  await page.locator(".course-item-title").first().click();
+  await button(page, "Play the worked solution").click();
+  await page.locator(".story .current").waitFor();
+  await link(bar(page), /^Back to the course/).click();
+  await page.locator(".problem-outcome :is(.is-right, .is-wrong)").waitFor();
+  assert.deepEqual([...teacher.pageErrors, ...pageErrors], []);
+});
