@@ -101,7 +101,8 @@ impl Component for ProblemCard {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { problem, answer, feedback, is_closed, children, .. } = ctx.props();
-        let onsubmit = ctx.link().callback(|event: SubmitEvent| {
+        // A sandboxed frame may not submit a form, but Enter still clicks its button.
+        let onclick = ctx.link().callback(|event: MouseEvent| {
             event.prevent_default();
             Msg::Submit
         });
@@ -118,9 +119,9 @@ impl Component for ProblemCard {
                 </div>
                 <div class="problem-answer">
                     <h2 id="problem-question">{ marked(&problem.question) }</h2>
-                    <form {onsubmit}>
+                    <form>
                         { for (0..problem.parts.len()).map(|index| self.view_field(ctx, index)) }
-                        <button type="submit" class="primary-button" hidden={*is_closed}>
+                        <button type="submit" class="primary-button" hidden={*is_closed} {onclick}>
                             { words::plain(submit) }
                         </button>
                     </form>
