@@ -228,3 +228,22 @@ fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() 
     assert!(said.code == 1 && said.stderr.contains("students' copy"), "{}", said.stderr);
     assert!(said.stdout.contains("\"Ann\",5,5,"), "{}", said.stdout);
 }
+
+#[test]
+fn homework_is_graded_against_a_roster_and_its_solutions_are_released() {
+    use faultline_lab::course::{CourseFile, Progress, Receipt, StudentId};
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/homework.toml");
+    let link = faultline(&["course", file, "--solutions"]).stdout;
+    let course = CourseFile::from_link(&link).and_then(|it| it.course()).expect("it is a link");
+    assert_eq!(course.mode().name(), "solutions");
+    let mut progress = Progress::default();
+    progress.set_student(&course, StudentId::new("701").expect("it is an id"));
+    let receipt = Receipt::new(&course, "Ann", &progress).expect("it has a name").to_text();
+    let files = [("eve_13_9003_a.txt", &*receipt), ("roster.csv", "name,id\nAnn,701\nEve,703")];
+    let folder = folder("homework", &files).display().to_string();
+    let roster = format!("{folder}/roster.csv");
+    let graded = faultline(&["grade", file, &folder, "--roster", &roster]);
+    assert!(graded.code == 1 && graded.stdout.contains("\"Eve\",\"701\",1,"), "{}", graded.stdout);
+    assert!(graded.stderr.contains("no receipt from: Ann"), "{}", graded.stderr);
+    assert_eq!(faultline(&["grade", file, &folder, "--roster", &roster, "-o", &roster]).code, 2);
+}

@@ -92,8 +92,7 @@ page-course-grade = Grade receipts
 page-course-editor = Put a course together
 page-course-kept = This browser keeps every change.
 page-course-at-risk =
-    This browser may delete the course, for example after a week without a visit. Save a copy with
-    Share.
+    This browser may delete the course, for example after a week without a visit. Save a copy with Share.
 page-course-unsaved =
     The browser does not let this page store the course. Share it as a file before you leave.
 page-course-is-copy = Another tab has changed this course, so this one goes on as a copy.

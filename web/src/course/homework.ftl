@@ -6,7 +6,7 @@ page-graded-about =
 page-graded-released =
     Your teacher has released the solutions. Open an item to see the right answer and why it is right.
 page-graded-recorded = Your first answer has been recorded.
-page-graded-first-counts = This question is graded, and only your first answer counts.
+page-graded-first-counts = In graded homework, only your first answer counts.
 page-graded-withheld = This is not available while graded homework is open.
 page-graded-still-open = Answers stay hidden while this homework is open.
 page-graded-only-teacher =
@@ -17,6 +17,8 @@ page-graded-forget = Start again, but keep my first answers
 page-graded-choice = Graded homework: hide feedback and scores until I release the solutions
 page-graded-solutions = After the deadline
 page-graded-solutions-link = Link that releases the solutions
+page-graded-solutions-page = Web page with the solutions
+page-graded-solutions-title = { $title } (solutions)
 page-graded-solutions-about =
     Keep this link to yourself until all receipts are in. It shows students their score and the
     solutions to their own problems.
@@ -28,7 +30,7 @@ page-graded-file-scorm-about =
     so collect the receipts for the points.
 
 page-course-problem = { $protocol } · Problem
-page-course-problem-once = You can answer only once. If your answer cannot be read, you can correct it.
+page-course-problem-once = You can answer only once.
 page-course-problem-play = Play the worked solution
 page-course-problem-kinds = Problems with a variant for each student
 page-course-problem-about = You can add the same kind of problem more than once.

@@ -19,7 +19,7 @@ use crate::concepts::visits;
 use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
-use faultline_lab::course::{CourseFile, FileKind, Item, Receipt};
+use faultline_lab::course::{CourseFile, FileKind, Item, Receipt, is_submitted_file};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Once;
@@ -327,7 +327,7 @@ async fn of_dropped_files() -> Result<Target, Problem> {
     for file in &files {
         let bytes = file.read().await.unwrap_or_default();
         match FileKind::of(&bytes) {
-            FileKind::Course if given.is_none() => {
+            FileKind::Course if given.is_none() && !is_submitted_file(&file.name) => {
                 given = Some(read(CourseFile::from_bytes(&bytes)?, false).await?);
                 continue;
             }

@@ -3,6 +3,7 @@
 
 use super::assignment::{Assignment, LINK_PREFIX};
 use super::identity::{self, MOMENT_PARAMETERS, StoryIdentity, name_of};
+use super::listed_story::listed_stories;
 use super::outline::Outline;
 use super::problem_item::ProblemItem;
 use super::recognition;
@@ -59,38 +60,6 @@ pub enum ItemKind {
 /// The [key](Item::key) of a goal.
 pub(super) fn goal_key(protocol: &str, id: &str) -> String {
     [GOAL_PREFIX, protocol, "/", id].concat()
-}
-
-/// For each story of the library its name, and the columns of a [`ListedStory`].
-fn listed_stories() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let lines = include_str!(concat!(env!("OUT_DIR"), "/points.txt")).lines();
-    lines.filter_map(|line| line.split_once('\t'))
-}
-
-/// What the build script has listed of a story of the library, after its title.
-pub(super) struct ListedStory {
-    pub(super) outline: Outline,
-    /// The [digests](recognition::edition) of how releases have told it.
-    pub(super) editions: Vec<String>,
-}
-
-pub(super) fn listed_story(key: &str) -> Option<ListedStory> {
-    let (_, listed) = listed_stories().find(|(known, _)| *known == key)?;
-    let mut lists = listed.split('\t').skip(1).map(str::split_ascii_whitespace);
-    let task = |text: &str| {
-        let (id, start_us) = text.split_once('@')?;
-        Some((id.to_owned(), start_us.parse().ok()?))
-    };
-    let questions = lists.next()?.map(str::to_owned).collect();
-    let outline = Outline { questions, tasks: lists.next()?.filter_map(task).collect() };
-    Some(ListedStory { outline, editions: lists.next()?.map(str::to_owned).collect() })
-}
-
-impl Outline {
-    /// That of the story of the library with this key.
-    pub(super) fn of_library(key: &str) -> Option<Self> {
-        listed_story(key).map(|listed| listed.outline)
-    }
 }
 
 impl From<Exercise> for Item {

@@ -18,6 +18,7 @@ mod gradebook;
 mod gradescope;
 mod identity;
 mod item;
+mod listed_story;
 mod mail;
 mod marking;
 mod mode;
@@ -55,7 +56,7 @@ pub use record::SOLUTION_INPUTS_MAX;
 pub use report::{Attempt, ClassReport, Mistake, ReportRow, StudentWork};
 pub use scorm::scorm_package;
 pub use story_result::{QuestionResult, StoryResult, TaskResult};
-pub use students::{Roster, STUDENT_ID_CHARS_MAX, StudentId};
+pub use students::{Roster, STUDENT_ID_CHARS_MAX, StudentId, is_submitted_file};
 
 use crate::Error;
 use crate::base::sort::sorted_by_key;

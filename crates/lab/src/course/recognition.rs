@@ -1,7 +1,7 @@
 //! Finds the story of the library that a link or a file carries whole, in the words of any release.
 
 use super::identity::{known_title, unread, written};
-use super::item::listed_story;
+use super::listed_story::listed_story;
 use super::outline::{Outline, of_keys, of_run, short};
 use crate::catalogue::protocol_catalogue;
 use crate::sources::library;

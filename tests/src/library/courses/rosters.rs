@@ -2,7 +2,7 @@
 
 use super::homework::{homework, solved};
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{Gradebook, Receipt, Roster};
+use faultline_lab::course::{Gradebook, Receipt, Roster, is_submitted_file};
 use serde_json::json;
 
 const SPREADSHEET: &str = "name,id\nAnn Østby,0701\nBob Lee,0702\nEve Müller,0703\n";
@@ -139,4 +139,11 @@ fn a_roster_that_cannot_be_used_says_why() {
         let error = Roster::from_bytes(roster.as_bytes()).expect_err(expected).to_string();
         assert!(error.contains(expected), "{error}");
     }
+}
+
+#[test]
+fn a_file_from_a_platform_is_never_taken_for_the_teachers() {
+    assert!(MOODLE.into_iter().chain(CANVAS).all(is_submitted_file));
+    let own = ["courseid_812_participants.csv", "2026-09-30T1137_Grades-CS425.csv", "week_5.toml"];
+    assert!(!own.into_iter().any(is_submitted_file));
 }

@@ -9,7 +9,7 @@ use crate::course::parts::{button, file_button, folder_button, item_title, save}
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
 use faultline_lab::course::{
-    Course, Grade, Gradebook, ItemGrade, RefusedFile, Roster, is_ignored_file,
+    Course, Grade, Gradebook, ItemGrade, RefusedFile, Roster, is_ignored_file, is_submitted_file,
 };
 use js_sys::Array;
 use std::cell::{Cell, RefCell};
@@ -32,7 +32,9 @@ struct Grading {
 
 impl Grading {
     fn take(&mut self, file: &NamedFile, bytes: &[u8]) {
-        if let Some(book) = teachers_copy::gradebook_in(bytes, &self.book) {
+        if !is_submitted_file(&file.name)
+            && let Some(book) = teachers_copy::gradebook_in(bytes, &self.book)
+        {
             self.book = book;
             self.waiting.extend(self.graded.drain(..));
         } else {
@@ -252,7 +254,9 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
             (0, false) => words::plain("page-grades-not-done"),
             _ => of(item.score, item.max),
         };
-        html! { <td class={classes!(item.is_done.then_some("done"))}>{ text }</td> }
+        // A problem is done once it is answered, but a wrong answer must not look right.
+        let is_good = item.is_done && (item.problem.is_none() || item.score == item.max);
+        html! { <td class={classes!(is_good.then_some("done"))}>{ text }</td> }
     };
     let row = |grade: &Grade| {
         html! {

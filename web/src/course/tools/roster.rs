@@ -3,12 +3,12 @@
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button};
-use faultline_lab::course::{Grade, Roster};
+use faultline_lab::course::{Grade, Roster, is_submitted_file};
 use yew::prelude::*;
 
 /// Whether a file that came with the receipts is meant as the roster.
 pub(super) fn is_roster(file: &NamedFile) -> bool {
-    file.name.to_ascii_lowercase().ends_with(".csv") && Roster::may_be_named(&file.name)
+    file.name.to_ascii_lowercase().ends_with(".csv") && !is_submitted_file(&file.name)
 }
 
 /// Reads a roster, or says why it was not used.

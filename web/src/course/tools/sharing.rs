@@ -64,7 +64,7 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
                     { card("page-course-as-link", links) }
                     { card("page-course-homework", homework) }
                     if open.mode() == Mode::Graded {
-                        { card("page-graded-solutions", view_solutions(open)) }
+                        { card("page-graded-solutions", view_solutions(open, send)) }
                     }
                 </div>
                 <div class="course-cards">
@@ -76,12 +76,17 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
     }
 }
 
-fn view_solutions(course: &Course) -> Html {
-    let url = page_url::share_url(&course.clone().with_mode(Mode::Solutions).link(None), "");
+fn view_solutions(course: &Course, send: &Callback<UserAction>) -> Html {
+    let link = course.clone().with_mode(Mode::Solutions).link(None);
+    let title = words::say("page-graded-solutions-title", &[("title", course.title().into())]);
+    let (url, send) = (page_url::share_url(&link, ""), send.clone());
+    let save =
+        Callback::from(move |()| single_file::save(link.clone(), title.clone(), send.clone()));
     html! {
         <>
             <p class="secondary-text">{ words::plain("page-graded-solutions-about") }</p>
             <CopyField label={words::plain("page-graded-solutions-link")} text={url} rows=3 />
+            <div class="course-buttons">{ button("page-graded-solutions-page", "", save) }</div>
         </>
     }
 }

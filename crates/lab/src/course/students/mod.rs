@@ -11,3 +11,4 @@ mod submitter;
 pub use id::{STUDENT_ID_CHARS_MAX, StudentId};
 pub(super) use ownership::check_owners;
 pub use roster::Roster;
+pub use submitter::is_submitted_file;

@@ -52,12 +52,6 @@ impl Roster {
         }
     }
 
-    /// Whether a file with this path can be the teacher's, rather than one that was handed in.
-    #[must_use]
-    pub fn may_be_named(path: &str) -> bool {
-        Submitter::of_file(path).is_none() && !path.contains('/')
-    }
-
     /// The name of each student, or an id if the roster has no names.
     #[must_use]
     pub fn students(&self) -> &[String] {

@@ -79,6 +79,13 @@ impl Submitter {
     }
 }
 
+/// Whether a file lies in a folder or was named by a platform. A student may have handed it in, so
+/// it must not be taken for the teacher's roster or course file.
+#[must_use]
+pub fn is_submitted_file(path: &str) -> bool {
+    path.contains('/') || Submitter::of_file(path).is_some()
+}
+
 fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
