@@ -147,3 +147,10 @@ fn a_file_from_a_platform_is_never_taken_for_the_teachers() {
     let own = ["courseid_812_participants.csv", "2026-09-30T1137_Grades-CS425.csv", "week_5.toml"];
     assert!(!own.into_iter().any(is_submitted_file));
 }
+
+#[test]
+fn a_copy_is_listed_under_its_sender_if_the_roster_has_only_ids() {
+    let grades = with_roster(graded(CANVAS, UNCHANGED_COPY), "701\n702\n703").grades();
+    let copy = grades.iter().find(|grade| grade.is_flagged).expect("the copy is flagged");
+    assert_eq!((copy.student.as_deref(), copy.score), (Some("müllereve"), 0));
+}

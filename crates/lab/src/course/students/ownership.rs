@@ -49,7 +49,9 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
     let mut by_id: BTreeMap<&str, (Vec<usize>, Vec<usize>)> = BTreeMap::new();
     for (place, (grade, claim)) in grades.iter_mut().zip(&claims).enumerate() {
         grade.place_in_roster = roster.and_then(|roster| claim.student_in(roster));
-        let listed = roster.zip(grade.place_in_roster).map(|(all, it)| all.students()[it].clone());
+        // A list of ids cannot name anyone: a copy would appear under the id that was copied.
+        let names = roster.filter(|roster| roster.has_names());
+        let listed = names.zip(grade.place_in_roster).map(|(all, it)| all.students()[it].clone());
         grade.student = listed.or_else(|| claim.account.as_ref().map(Submitter::label));
         if claim.id.is_empty() {
             continue;
