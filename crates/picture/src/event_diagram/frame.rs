@@ -39,7 +39,7 @@ impl EventDiagram {
         let names = self.events.iter().map(|event| Font::TITLE.width(&event.name));
         let label = names.fold(if has_notes { NOTE_WIDTH } else { 30.0 }, f32::max);
         let column = (self.entries() * (CELL_COMFORTABLE - 2.0)).max(label) + 4.0;
-        let row = if has_notes { 130.0 } else { 84.0 };
+        let row = if has_notes { 160.0 } else { 84.0 };
         Point::new(
             self.heading_width(Font::TITLE) + column * float(self.columns) + 2.0 * TAIL,
             row * float(self.processes.len()) + 60.0,

@@ -87,24 +87,33 @@ pub(super) fn of_events(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Fra
     for event in &diagram.events {
         canvas.begin(on_line_of(event.process));
         stamp(canvas, diagram, frame, event);
-        let mut note = Font::SMALL.wrap(&event.note, (frame.pitch.x - 6.0).min(130.0));
-        note.retain(|line| !line.is_empty());
-        let (name, step) = (frame.font.measure(&event.name), Font::SMALL.line_height());
-        let is_wide = note.iter().any(|line| Font::SMALL.width(line) > frame.pitch.x);
-        if !note.is_empty() && (is_wide || float(note.len()) * step > frame.pitch.y - 70.0) {
-            canvas.picture.left_out.push(event.note.clone());
-            note.clear();
-        }
-        let width = note.iter().map(|line| Font::SMALL.width(line)).fold(name.x, f32::max);
-        let size = Point::new(width, name.y + float(note.len()) * step);
+        let size = frame.font.measure(&event.name);
         let rect = take(canvas, frame, size, &around(diagram, frame, event, size, 1.0));
-        let mut middle = Point::new(rect.centre().x, rect.top + name.y / 2.0);
-        canvas.text(middle, Align::Middle, &event.name, frame.font, Colour::Ink);
-        middle.y += (name.y - step) / 2.0;
-        for line in &note {
-            middle.y += step;
-            canvas.text(middle, Align::Middle, line, Font::SMALL, Colour::Soft);
-        }
+        canvas.text(rect.centre(), Align::Middle, &event.name, frame.font, Colour::Ink);
+    }
+    for event in diagram.events.iter().filter(|event| !event.note.is_empty()) {
+        note(canvas, frame, event);
+    }
+}
+
+/// A note lies beyond the name or the timestamp, on a background that keeps arrows out of it.
+fn note(canvas: &mut Canvas, frame: &Frame, event: &Event) {
+    let (font, step) = (Font::SMALL, Font::SMALL.line_height());
+    let lines = font.wrap(&event.note, (frame.pitch.x - 6.0).min(130.0));
+    let width = lines.iter().map(|line| font.width(line)).fold(0.0, f32::max);
+    let size = Point::new(width, float(lines.len()) * step);
+    if size.x > frame.pitch.x || size.y > frame.pitch.y - 70.0 {
+        canvas.picture.left_out.push(event.note.clone());
+        return;
+    }
+    let distance = frame.radius() + 10.0 + frame.cell.max(frame.font.line_height()) + size.y / 2.0;
+    let places = [distance, -distance].map(|down| frame.dot(event) + Point::new(0.0, down));
+    let rect = take(canvas, frame, size, &places);
+    canvas.begin(on_line_of(event.process));
+    canvas.boxed(rect, 3.0, Paint::area(Colour::Paper));
+    for (index, line) in lines.iter().enumerate() {
+        let middle = Point::new(rect.centre().x, rect.top + (float(index) + 0.5) * step);
+        canvas.text(middle, Align::Middle, line, font, colour_of(event.process));
     }
 }
 

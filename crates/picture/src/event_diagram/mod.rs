@@ -43,7 +43,7 @@ pub struct EventDiagram {
 pub struct Event {
     /// Its name.
     pub name: String,
-    /// A few words below its name.
+    /// A few words about it.
     pub note: String,
     /// The index of its process.
     pub process: usize,

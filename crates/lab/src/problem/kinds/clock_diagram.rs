@@ -80,10 +80,11 @@ pub(super) fn given(diagram: &Diagram) -> Given {
     }
     sentences
         .extend(diagram.cut.as_ref().map(|cut| text!("problem-clocks-cut", events = list(cut))));
-    let mut bare = diagram.clone();
-    bare.clock = None;
+    let bare = diagram.clone();
     Given::figure(sentences.join(" "), move |width| {
-        let figure = bare.figure_at(Some(Diagram::START));
+        let mut figure = bare.figure_at(Some(Diagram::START));
+        // Question marks could hide an arrow, and the event already has a ring.
+        figure.events.iter_mut().for_each(|event| event.stamp.clear());
         let width = width.max((figure.columns + 1) as f32 * COLUMN_WIDTH_MIN);
         let (picture, frame) = figure.lay_out(Point::new(width, HEIGHT));
         let spot = |event: &Event| {

@@ -33,8 +33,9 @@ problem-concurrent-events-example = No path to or from { $event }
 problem-consistent-cut-title = Consistent cuts
 problem-consistent-cut-summary = Decide whether a cut is consistent, and name any messages that make it inconsistent.
 problem-consistent-cut-statement =
-    Three processes exchange the messages shown below.
+    Three processes exchange the messages { $messages }.
     The dashed line is a cut, which contains all events to its left.
+problem-consistent-cut-route = { $name } (from { $from } to { $to })
 problem-consistent-cut-question = Is the cut consistent? Which messages, if any, make it inconsistent?
 problem-consistent-cut-verdict = Consistent
 problem-consistent-cut-yes = yes

@@ -5,7 +5,7 @@ use crate::Error;
 use crate::catalogue::words::plain;
 use crate::diagram::{Ask, BEYOND_CUT, Clock, Diagram, Event, PROTOCOL, Relation};
 use crate::problem::random::Random;
-use crate::problem::texts::text;
+use crate::problem::texts::{list, text};
 use crate::problem::{Item, Kind, Part, Problem};
 use serde_json::json;
 
@@ -159,8 +159,11 @@ fn cut(random: &mut Random) -> Result<Option<Problem>, Error> {
     let verdicts = ["yes", "no"].map(|id| Item::new(id, say(id))).into();
     let verdict = Part::choice(verdicts, if is_consistent { "yes" } else { "no" });
     let messages = diagram.messages.iter().map(|message| Item::plain(&message.label)).collect();
+    let routes = diagram.messages.iter().map(|it| {
+        text!("problem-consistent-cut-route", name = &*it.label, from = &*it.from, to = &*it.to)
+    });
     Ok(Some(Problem {
-        statement: say("statement"),
+        statement: text!("problem-consistent-cut-statement", messages = list(routes)),
         given: vec![given(&diagram)],
         question: say("question"),
         instance: json!({ "computation": computation, "cut": frontier }),
