@@ -1,20 +1,24 @@
 //! `faultline exam`: writes exam sheets in several versions, and their key.
 
-use crate::course;
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, unexpected};
+use crate::{course, scenario_source};
+use faultline_lab::course::Item;
+use faultline_lab::link;
 use faultline_lab::problem::{Exam, Kind, Paper};
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
 
 const HELP: &str = "\
 faultline exam KIND... -o FILE.html [options]
+faultline exam COURSE -o FILE.html [options]
 
 Writes exam sheets to FILE.html and their answer key to FILE.key.html; print both from a browser.
 Every version has its own variant of each problem. faultline problem lists the kinds, and a kind
-that is named twice gives two problems.
+that is named twice gives two problems. COURSE is a file or a link; the exam takes its title and its
+kinds of problem, and draws new variants.
 
-  --output FILE       where the sheets go; -o is short for it
+  --out FILE          where the sheets go; -o is short for it
   --versions N        how many versions, up to 100 (default 2)
   --title TEXT        the heading of each sheet
   --code TEXT         decides the variants, so the same code gives the same exam again. Without it
@@ -29,16 +33,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
-            Arg::Long("output") | Arg::Short('o') => file = Some(text(parser)?),
+            Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
             Arg::Long("versions") => versions = number(parser, "--versions")?,
             Arg::Long("title") => title = Some(text(parser)?),
             Arg::Long("code") => code = Some(text(parser)?),
-            Arg::Value(name) => kinds.extend(Kind::list(&name.string()?)?),
+            Arg::Value(name) => kinds.extend(kinds_in(&name.string()?, &mut title)?),
             other => return Err(unexpected(other, HELP)),
         }
     }
     if kinds.is_empty() {
-        return Err(CliError::missing("at least one kind of problem", "exam"));
+        return Err(CliError::missing("a kind of problem, or a course with problems", "exam"));
     }
     let no_file = || CliError::missing("-o FILE.html", "exam");
     let file = file.ok_or_else(no_file)?;
@@ -52,4 +56,15 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     course::write(&format!("{stem}.key.{ending}"), exam.html(Paper::Key).as_bytes())?;
     out.line(&format!("{} with the code {code}", course::counted(versions, "version")))?;
     Ok(ExitStatus::Success)
+}
+
+/// The kinds that an argument names. A course also gives its title, unless there is one already.
+fn kinds_in(name: &str, title: &mut Option<String>) -> Result<Vec<&'static Kind>, CliError> {
+    let kinds = Kind::list(name);
+    if kinds.is_ok() || !(scenario_source::is_file(name) || link::is_in(name)) {
+        return Ok(kinds?);
+    }
+    let course = course::find(name)?;
+    title.get_or_insert_with(|| course.title().to_owned());
+    Ok(course.items().iter().filter_map(Item::problem_kind).collect())
 }

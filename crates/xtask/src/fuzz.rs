@@ -5,12 +5,13 @@ use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The parsers, as `tests/fuzz/targets` has them.
-const TARGETS: [&str; 11] = [
+const TARGETS: [&str; 12] = [
     "link",
     "scenario",
     "toml",
     "history",
     "message",
+    "answer",
     "query",
     "arguments",
     "course",

@@ -5,6 +5,7 @@
 //! `FAULTLINE_MUTATIONS=10000000 cargo test -p faultline-tests hostile -- --nocapture` goes on for
 //! longer in the same way; `cargo xtask fuzz` goes on guided by coverage.
 
+mod answers;
 mod courses;
 mod diagrams;
 mod other_inputs;

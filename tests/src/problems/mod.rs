@@ -1,6 +1,8 @@
 //! Problems with variants. Each kind has a solver here that follows the textbook's rule, sees only
 //! what the student is given, and does not use the simulator.
 
+mod all_kinds;
+mod reading;
 mod harness;
 mod instance;
 

@@ -163,14 +163,14 @@ impl ProblemCard {
         let Props { problem, answer, feedback, is_closed, .. } = ctx.props();
         let (part, typed) = (&problem.parts[index], &self.typed[index]);
         let submitted = answer.as_ref().map(|answer| answer.part(index));
-        let is_judged =
+        let has_verdict =
             *feedback != Feedback::Hidden && part.shape.read(typed).ok().as_deref() == submitted;
         let field = Field {
             index,
             part,
             typed,
             is_closed: *is_closed,
-            is_right: submitted.filter(|_| is_judged).map(|it| it == part.right),
+            is_right: submitted.filter(|_| has_verdict).map(|it| it == part.right),
             unreadable: self.unreadable.as_ref().filter(|it| it.0 == index).map(|it| &it.1),
             on_type: ctx.link().callback(move |text| Msg::Type(index, text)),
             on_focus: ctx.link().callback(move |_| Msg::Focus(index)),

@@ -49,8 +49,9 @@ impl Shape {
         }
         let values = match self {
             Self::Number | Self::Vector(_) | Self::Numbers => numbers(&typed)?,
-            Self::Set(items) => named(&with_ranges(&typed, items), items)?,
-            Self::Order(items) | Self::Choice(items) => named(&typed, items)?,
+            // In a set `2-4` might be a range, so a dash separates only in an order.
+            Self::Order(items) => named(&typed.replace('-', " "), items)?,
+            Self::Set(items) | Self::Choice(items) => named(&typed, items)?,
         };
         let found = values.len();
         let repeated = (1..found).find(|index| values[..*index].contains(&values[*index]));
@@ -124,24 +125,9 @@ fn numbers(typed: &str) -> Result<Vec<String>, String> {
     words(typed).filter(|word| !is_among(word, &joining)).map(number).collect()
 }
 
-/// In a set, `2-4` stands for the items from 2 to 4, and not only for these two.
-fn with_ranges(typed: &str, items: &[Item]) -> String {
-    let typed = typed.split('-').map(str::trim).collect::<Vec<_>>().join("-");
-    let index = |name| items.iter().position(|item| Some(item) == find(name, items));
-    let range = |word| {
-        let (first, last) = str::split_once(word, '-')?;
-        let range = items.get(index(first)?..=index(last)?).filter(|it| !it.is_empty())?;
-        Some(canonical(range.iter().map(|item| normalised(&item.label))))
-    };
-    // What is no range keeps a dash that does not separate, so that it is refused.
-    let expanded = |word| range(word).unwrap_or_else(|| word.replace('-', "–"));
-    canonical(words(&typed).map(expanded))
-}
-
 /// The ids of the items that a text names, in its order.
 fn named(typed: &str, items: &[Item]) -> Result<Vec<String>, String> {
-    let typed = typed.replace('-', " ");
-    let all: Vec<&str> = words(&typed).collect();
+    let all: Vec<&str> = words(typed).collect();
     let longest = items.iter().map(|item| item.label.len().max(item.id.len())).max().unwrap_or(0);
     let (mut rest, mut ids) = (&all[..], Vec::new());
     while let Some(word) = rest.first() {
@@ -165,6 +151,9 @@ fn named(typed: &str, items: &[Item]) -> Result<Vec<String>, String> {
 /// The item with this label, or else the only one whose label ends in this number or letter: `3`
 /// for `Server 3`. An id is no name, since the node `n3` may be shown as `N14` or `Acceptor 2`.
 fn find<'a>(name: &str, items: &'a [Item]) -> Option<&'a Item> {
+    if name.starts_with('-') || name.ends_with('-') {
+        return None;
+    }
     let name = pieces(name);
     let label = |item: &Item| pieces(&normalised(&item.label));
     let is_short = matches!(&name[..], [it] if it.len() == 1 || it.parse::<u32>().is_ok());
@@ -179,7 +168,7 @@ fn pieces(name: &str) -> Vec<String> {
         one.is_alphabetic() && other.is_alphabetic() || one.is_numeric() && other.is_numeric()
     };
     let mut pieces = Vec::new();
-    for word in words(&name.replace(['-', '–', '_'], " ")) {
+    for word in words(&name.replace(['-', '_'], " ")) {
         let letters: Vec<char> = word.chars().collect();
         pieces.extend(letters.chunk_by(belong_together).map(String::from_iter));
     }

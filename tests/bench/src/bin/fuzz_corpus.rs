@@ -70,6 +70,8 @@ fn main() -> io::Result<()> {
         include_str!("../../../courses/link.txt"),
     ];
     write(&folder.join("course"), courses.map(str::to_owned).iter())?;
+    let answers = ["V = (2, 1, 0)", "a -> server 2 → x=1", "none"].map(str::to_owned);
+    write(&folder.join("answer"), answers.iter())?;
     let receipt = include_str!("../../../courses/receipts/ann.txt");
     let inside = Receipt::from_bytes(receipt.as_bytes()).expect("it is sound");
     let inside = serde_json::to_string(&inside).expect("a receipt is JSON");

@@ -150,6 +150,7 @@ impl ExamForm {
         };
         let print = |paper| ctx.link().callback(move |()| Msg::Make(Output::Print(paper)));
         let save = |paper| ctx.link().callback(move |()| Msg::Make(Output::Save(paper)));
+        let status = if self.is_busy { words::plain("page-exam-busy") } else { self.error.clone() };
         let Order { title, versions, code, .. } = &self.order;
         html! {
             <>
@@ -167,7 +168,7 @@ impl ExamForm {
                     { button("page-exam-save-key", "", save(Paper::Key)) }
                 </div>
                 <p role="status" class={classes!((!self.is_busy).then_some("warning"))}>
-                    { if self.is_busy { words::plain("page-exam-busy") } else { self.error.clone() } }
+                    { status }
                 </p>
             </>
         }

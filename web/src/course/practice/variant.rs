@@ -28,6 +28,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
         attempts::of(variant).map_or((None, false), |it| (it.answer, it.is_over));
     let feedback = if is_closed { Feedback::Solution } else { Feedback::Verdict };
     let solution = Page::Solution(variant.clone()).fragment();
+    let another = words::plain("page-practice-another");
     let class = if is_closed { "button primary-button" } else { "button" };
     let concept = |id: &&str| {
         let link = ConceptsPage::Concept((*id).to_owned()).fragment();
@@ -50,7 +51,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
                     } else {
                         { button("page-practice-reveal", "", note.reform(|()| None)) }
                     }
-                    { link_to(&kind_link(kind), class, words::plain("page-practice-another"), send) }
+                    { link_to(&kind_link(kind), class, another, send) }
                 </div>
             </ProblemCard>
             <p class="practice-concepts">

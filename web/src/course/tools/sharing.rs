@@ -8,6 +8,7 @@ use crate::browser::{loader, page_url};
 use crate::course::files::blob;
 use crate::course::loading::load_protocols;
 use crate::course::parts::{button, card, link_button, save};
+use crate::course::practice;
 use crate::course::shelf::{self, OpenCourse};
 use crate::course::teacher;
 use crate::dialog::handout::HandoutButtons;
@@ -49,6 +50,9 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
             <p class="secondary-text">{ words::plain("page-course-homework-about") }</p>
             <div class="course-buttons">
                 { link_button(&open.page_link("grades"), "page-course-grade", send) }
+                if open.has_problems() {
+                    { link_button(&exam_link(open), "page-exam-make", send) }
+                }
             </div>
         </>
     };
@@ -89,6 +93,12 @@ fn view_solutions(course: &Course, send: &Callback<UserAction>) -> Html {
             <div class="course-buttons">{ button("page-graded-solutions-page", "", save) }</div>
         </>
     }
+}
+
+/// The form for exam sheets, filled in with the problems of a course.
+fn exam_link(course: &Course) -> String {
+    let kinds = course.items().iter().filter_map(|item| item.problem_kind());
+    practice::Page::Exam(kinds.collect()).fragment()
 }
 
 fn view_length(length: usize) -> Html {

@@ -21,7 +21,7 @@ problem-paxos-value-promise = { $count ->
 }
     .words = Only these three promises count
 problem-paxos-value-accept = { $count ->
-    [0] None of the three promises reports a value, so no earlier ballot can have had a majority.
+    [0] None of the three promises reports a value, so no earlier ballot can have chosen one.
         The proposer is free to propose its client’s value, { $value }.
    *[other] The highest ballot that the three promises report is { $highest }, with the value { $value }.
         If any value has already been chosen, it is this one.

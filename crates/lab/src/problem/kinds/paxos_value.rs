@@ -20,6 +20,9 @@ const VALUES: [&str; 5] = ["blue", "red", "green", "amber", "violet"];
 const PROPOSER: NodeId = NodeId(0);
 const ACCEPTORS: usize = 5;
 const MAJORITY: usize = 3;
+/// The acceptors stand in an arc around the proposer, so that no arrows cross.
+const PLACES: [[u16; 2]; ACCEPTORS] =
+    [[480, 0], [1000, 170], [1000, 500], [1000, 830], [480, 1000]];
 
 /// When the client asks, and when each kind of message is on its way.
 const REQUEST_MS: u64 = 10;
@@ -95,9 +98,11 @@ fn script(instance: &Instance) -> Result<Script, Error> {
     let config = json!({ "proposers": 1, "acceptors": ACCEPTORS, "learners": 0 });
     let mut script = Script::new(KIND.protocol, config)?;
     script.set("focus", "quorums");
+    script.set_for("places", PROPOSER, json!([0, 500]));
     script.set_for("disks", PROPOSER, json!({ "tried": instance.ballot - 1 }));
     for (index, vote) in instance.accepted.iter().enumerate() {
         let node = acceptor(index);
+        script.set_for("places", node, json!(PLACES[index]));
         script.set_for("disks", node, json!({ "promised": instance.ballot - 1, "accepted": vote }));
         if !instance.promising.contains(&index) {
             script.input(1, json!({ "do": "crash", "node": node.to_string() }));
@@ -137,7 +142,8 @@ fn explain(instance: &Instance, value: &str, script: &mut Script) -> String {
             highest = reports.iter().max().map_or(0, |vote| vote.ballot),
         )
     };
-    script.step(PREPARE_MS, say("prepare"), ["n1>*"], say("prepare-words"));
+    let prepares = promising.iter().map(|index| format!("n1>{}", acceptor(*index)));
+    script.step(PREPARE_MS, say("prepare"), prepares, say("prepare-words"));
     script.step(PROMISE_MS, say("promise"), ["*>n1"], say("promise-words"));
     script.step(ACCEPT_MS, say("accept"), ["n1>*"], say("accept-words"));
     say("accept")

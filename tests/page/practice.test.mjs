@@ -1,0 +1,55 @@
+// Practice problems: from a concept to a worked solution and back, and exam sheets.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, download, link, visit } from "./course-user.mjs";
+import { axeViolations, launch, servePage } from "./harness.mjs";
+
+test("a student practises a problem, and a teacher prints it as an exam", async (t) => {
+  const browser = await launch();
+  const site = await servePage(t);
+  const { page, pageErrors } = await visit(t, browser, site, "c=paxos");
+  t.after(() => browser.close());
+  await page.locator('a[href="#practice=paxos-value"]').click();
+  await button(page, "Check answer").click();
+  await page.getByRole("alert").getByText("Choose an answer first.").waitFor();
+  assert.equal(await page.locator(".practice-tally").count(), 0);
+
+  // The manual has the terminal's answer to this variant, and the browser must agree.
+  await page.goto(`${site}#practice=paxos-value&variant=7`);
+  await page.getByText("Practice variant 7", { exact: true }).waitFor();
+  await page.getByRole("radio", { name: "blue" }).check();
+  await button(page, "Check answer").click();
+  await page.getByText("Have another look.").waitFor();
+  await page.getByRole("radio", { name: "violet" }).check();
+  await button(page, "Check answer").click();
+  await page.getByText("0 of 1 right on the first try").waitFor();
+  await link(page, "Play the solution").click();
+  await page.locator(".stage .pointer").first().waitFor();
+  await link(page, "Back to the problem").click();
+  await page.getByText("That’s right.").waitFor();
+  await link(page, "Another one").click();
+  await button(page, "Check answer").waitFor();
+
+  await page.goto(`${site}#practice=concurrent-events&variant=7`);
+  await page.locator(".problem-spot").first().click();
+  const chip = page.locator(".problem-items").getByRole("button", { pressed: true });
+  assert.equal(await chip.innerText(), await page.getByRole("textbox").inputValue());
+  await page.getByRole("textbox").fill("what?");
+  await page.keyboard.press("Enter");
+  await page.getByRole("alert").getByText("“what?” is not one of these").waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+
+  await link(page, "Practice problems").click();
+  await link(page, "Make exam sheets").click();
+  await button(page, /Paxos/).click();
+  await page.getByLabel("Number of versions").fill("3");
+  const key = (await download(page, "Save the key")).buffer.toString();
+  assert.ok(key.includes(await page.getByLabel("Code", { exact: true }).inputValue()));
+  await page.evaluate(() => { globalThis.print = () => {}; });
+  await button(page, "Print the sheets").click();
+  await page.locator(".handout").waitFor({ state: "attached" });
+  const pdf = (await page.pdf({ format: "A4" })).toString("latin1");
+  assert.equal(pdf.match(/\/Type \/Page\b/g)?.length, 3);
+  assert.deepEqual(pageErrors, []);
+});
