@@ -32,7 +32,7 @@ fn a_vector_may_have_any_brackets_and_separators() {
 
 #[test]
 fn a_number_is_one_whole_number() {
-    assert_read(&Shape::Number, &["7", " 7. ", "(7)", "７", "L = 7"], "7");
+    assert_read(&Shape::Number, &["7", " 7. ", "(7)", "７", "L = 7", "$7"], "7");
     assert_read(&Shape::Number, &["-3", "−3", "–3"], "-3");
     assert_refused(&Shape::Number, &["7.5", "7,5", "7 or 8", "3+4", "6=7", &"9".repeat(30)]);
 }

@@ -119,7 +119,7 @@ impl Component for ProblemCard {
                 </div>
                 <div class="problem-answer">
                     <h2 id="problem-question">{ marked(&problem.question) }</h2>
-                    <form>
+                    <form hidden={*is_closed && answer.is_none()}>
                         { for (0..problem.parts.len()).map(|index| self.view_field(ctx, index)) }
                         <button type="submit" class="primary-button" hidden={*is_closed} {onclick}>
                             { words::plain(submit) }
@@ -188,7 +188,11 @@ fn submitted_texts(Props { problem, answer, .. }: &Props) -> Vec<String> {
 }
 
 fn view_outcome(problem: &Problem, answer: Option<&Answer>, feedback: Feedback) -> Html {
-    let with_answer = |id, answer| words::say(id, &[("answer", problem.show(answer).into())]);
+    let with_answer = |id: &str, answer: &Answer| {
+        let line = |(index, part): (usize, &Part)| ["\n", &part.show(answer.part(index))].concat();
+        let lines: String = problem.parts.iter().enumerate().map(line).collect();
+        words::say(id, &[("answer", lines.into())])
+    };
     let right_answer = problem.right_answer();
     let (class, heading, is_explained) = match (answer, feedback) {
         (None, Feedback::Hidden | Feedback::Verdict) => return Html::default(),

@@ -44,7 +44,8 @@ impl Shape {
         if matches!(self, Self::Numbers | Self::Set(_) | Self::Order(_)) && means_none(&typed) {
             return Ok(String::new());
         }
-        if typed.contains("<-") && !self.items().is_empty() {
+        // At the start it opens a vector whose first number is negative.
+        if typed.rfind("<-").is_some_and(|index| index > 0) {
             return Err(text!("problem-backward-arrow"));
         }
         let values = match self {
@@ -91,7 +92,7 @@ fn normalised(text: &str) -> String {
     };
     let text: String = text.chars().filter(|it| !is_invisible(*it)).map(plain).collect();
     let text = text.to_lowercase().replace("-->", "→").replace("->", "→").replace("=>", "→");
-    text.trim().trim_end_matches(['.', '!']).replace('←', "<-")
+    text.trim().trim_end_matches(['.', '!']).replace('←', " <-")
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -118,7 +119,7 @@ fn numbers(typed: &str) -> Result<Vec<String>, String> {
     let named = typed.split_once('=').filter(|(name, _)| name.starts_with(char::is_alphabetic));
     let typed = named.map_or(typed, |(_, value)| value);
     let joining = text!("problem-joining-words");
-    let number = |word: &str| match word.parse::<i64>() {
+    let number = |word: &str| match word.trim_matches('$').parse::<i64>() {
         Ok(number) => Ok(number.to_string()),
         Err(_) => Err(text!("problem-not-a-number", word = quoted(word))),
     };
