@@ -14,6 +14,7 @@ impl Graph {
         let part = |key: &str| instance["computation"][key].clone();
         let processes: Vec<Vec<String>> = from_value(part("processes")).unwrap();
         let messages: Vec<[String; 2]> = from_value(part("messages")).unwrap();
+        assert!(processes.iter().flatten().all(|name| name != "l"), "`l` looks like `I` or `1`");
         let ends: BTreeSet<&String> = messages.iter().flatten().collect();
         assert_eq!(ends.len(), 2 * messages.len(), "an event has two messages");
         let process = |event| processes.iter().position(|it| it.contains(event)).unwrap();

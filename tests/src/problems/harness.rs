@@ -55,6 +55,8 @@ fn variant(kind: &Kind, index: usize) -> Problem {
 /// The right answer can be typed, and so can every item.
 fn check_parts(problem: &Problem, context: &str) {
     assert!(!problem.parts.is_empty(), "{context}");
+    let typed: Vec<String> = problem.parts.iter().map(|it| it.shape.show(&it.right)).collect();
+    assert_eq!(problem.read(&typed), Ok(problem.right_answer()), "{context}");
     for part in &problem.parts {
         assert!(problem.parts.len() == 1 || !part.label.is_empty(), "no label: {context}");
         let ids = part.shape.items().iter().map(|item| &item.id);

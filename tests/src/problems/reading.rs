@@ -1,6 +1,6 @@
 //! Answers are read as people type them, and what is unclear is refused instead of guessed.
 
-use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Part, Shape};
+use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Kind, Part, Shape};
 
 fn servers() -> Vec<Item> {
     [1, 2, 3, 12].map(|number| Item::new(format!("n{number}"), format!("S{number}"))).into()
@@ -90,4 +90,35 @@ fn a_click_adds_an_item_and_another_click_removes_it() {
 fn an_answer_has_a_limited_length() {
     assert_read(&Shape::Number, &[&"0".repeat(ANSWER_CHARS_MAX)], "0");
     assert_refused(&Shape::Number, &[&"0".repeat(ANSWER_CHARS_MAX + 1)]);
+}
+
+#[test]
+fn names_may_be_shortened_as_in_textbooks() {
+    let nodes = [3, 38].map(|id| Item::new(id, format!("Node {id}")));
+    let shape = Shape::Order(nodes.into());
+    assert_read(&shape, &["N38 N3", "n38->n3"], "38,3");
+    assert_refused(&shape, &["K38", "N4", "383"]);
+    let shape = Shape::Order(["a", "b", "c"].map(Item::plain).into());
+    assert_read(&shape, &["cab", "CAB."], "c,a,b");
+    assert_refused(&shape, &["cad", "cac", ""]);
+}
+
+#[test]
+fn a_slip_is_unreadable_but_a_mistake_is_wrong() {
+    for (id, earlier, slip, reason, mistake) in [
+        ("fifo-delivery@1", &[][..], "c e b d", "a and f", "a b c d e f"),
+        ("causal-delivery@1", &[], "none", "e and f", "a b c d e f"),
+        ("total-order-delivery@1", &["4 3 4 2"], "d b", "a and c", "a b c d"),
+        ("chord-lookup@1", &[], "48 50 55", "Node 38", "38 55"),
+        ("raft-repair@1", &["1 0 0 0", "1 1"], "1113345", "1113345", "1 1 1"),
+    ] {
+        let problem = Kind::named(id).unwrap().problem(17).unwrap();
+        let read = |last: &'static str| problem.read(&[earlier, &[last][..]].concat());
+        let (index, said) = read(slip).unwrap_err();
+        assert_eq!(index, earlier.len(), "{id}");
+        assert!(said.to_string().contains(reason), "{id}: {said}");
+        assert!(!problem.is_right(&read(mistake).unwrap()), "{id}");
+        // Clicks build an answer one item at a time.
+        assert!(problem.parts[index].shape.read(slip).is_ok(), "{id}");
+    }
 }

@@ -24,6 +24,20 @@ pub struct Part {
     pub shape: Shape,
     /// The right answer, in canonical form.
     pub right: String,
+    pub(super) requirement: Option<Requirement>,
+}
+
+/// What the question already says about the answer, so that missing it is only a slip.
+///
+/// It is checked on submission. A [`Shape`] also has to read answers that are still being entered.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Requirement {
+    /// Every item is named.
+    AllItems,
+    /// The item with this id comes first.
+    StartsWith(String),
+    /// Every number has one digit, so `113` is a list without its separators.
+    SingleDigits,
 }
 
 /// What can be answered.
@@ -93,7 +107,11 @@ impl Item {
 
 impl Part {
     fn new(shape: Shape, right: impl IntoIterator<Item = impl ToString>) -> Self {
-        Self { label: String::new(), shape, right: canonical(right) }
+        Self { label: String::new(), shape, right: canonical(right), requirement: None }
+    }
+
+    pub(super) fn requiring(self, requirement: Requirement) -> Self {
+        Self { requirement: Some(requirement), ..self }
     }
 
     /// Asks for a whole number.

@@ -32,6 +32,9 @@ problem-one-number = Enter just one number.
 problem-one-choice = Choose just one answer.
 problem-wrong-count = This needs { $count } numbers, but you entered { $found }.
 problem-repeated = { $item } appears twice. Name it only once.
+problem-left-out = The order has to be complete, but you left out { $items }.
+problem-wrong-start = Begin your answer with { $item }.
+problem-run-together = Each number here has one digit. Separate those in “{ $word }” with commas or spaces.
 problem-backward-arrow = Write the order from first to last, with commas or arrows to the right.
 problem-unknown-item = “{ $word }” is not one of these: { $known }.
 

@@ -68,7 +68,7 @@ impl Problem {
         let mut parts = Vec::new();
         for (index, part) in self.parts.iter().enumerate() {
             let text = typed.get(index).map_or("", AsRef::as_ref);
-            parts.push(part.shape.read(text).map_err(|reason| (index, reason))?);
+            parts.push(part.read(text).map_err(|reason| (index, reason))?);
         }
         Ok(Answer::of_parts(parts.iter().map(String::as_str)))
     }

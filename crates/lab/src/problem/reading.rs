@@ -3,8 +3,8 @@
 //! Brackets, separators and capitals do not matter. Whatever could mean two things is refused with
 //! a reason instead of being guessed, since an answer that cannot be read costs no attempt.
 
-use super::answer::{ANSWER_CHARS_MAX, Item, Shape, canonical};
-use super::texts::text;
+use super::answer::{ANSWER_CHARS_MAX, Item, Part, Requirement, Shape, canonical};
+use super::texts::{list, text};
 use crate::base::export_text::{plain_line, shortened};
 use crate::base::typography::{is_dash, is_invisible};
 use std::fmt;
@@ -21,6 +21,31 @@ pub struct Unreadable(String);
 impl fmt::Display for Unreadable {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0)
+    }
+}
+
+impl Part {
+    /// The canonical form of a submitted answer, if it meets the part's requirement.
+    pub(super) fn read(&self, typed: &str) -> Result<String, Unreadable> {
+        let answer = self.shape.read(typed)?;
+        self.slip_in(&answer).map(Unreadable).map_or(Ok(answer), Err)
+    }
+
+    fn slip_in(&self, answer: &str) -> Option<String> {
+        let values: Vec<&str> = answer.split(',').collect();
+        match self.requirement.as_ref()? {
+            Requirement::AllItems => {
+                let missing = self.shape.items().iter().filter(|it| !values.contains(&&*it.id));
+                let labels: Vec<&String> = missing.map(|item| &item.label).collect();
+                (!labels.is_empty()).then(|| text!("problem-left-out", items = list(labels)))
+            }
+            Requirement::StartsWith(id) => (values[0] != id.as_str())
+                .then(|| text!("problem-wrong-start", item = self.shape.show(id))),
+            Requirement::SingleDigits => {
+                let word = values.iter().find(|it| it.trim_start_matches('-').len() > 1)?;
+                Some(text!("problem-run-together", word = quoted(word)))
+            }
+        }
     }
 }
 
@@ -51,7 +76,10 @@ impl Shape {
         let values = match self {
             Self::Number | Self::Vector(_) | Self::Numbers => numbers(&typed)?,
             // In a set `2-4` might be a range, so a dash separates only in an order.
-            Self::Order(items) => named(&typed.replace('-', " "), items)?,
+            Self::Order(items) => match run_of_letters(&typed, items) {
+                Some(ids) => ids,
+                None => named(&typed.replace('-', " "), items)?,
+            },
             Self::Set(items) | Self::Choice(items) => named(&typed, items)?,
         };
         let found = values.len();
@@ -126,6 +154,15 @@ fn numbers(typed: &str) -> Result<Vec<String>, String> {
     words(typed).filter(|word| !is_among(word, &joining)).map(number).collect()
 }
 
+/// The ids of items whose labels are single letters, written without separators: `cab`.
+fn run_of_letters(typed: &str, items: &[Item]) -> Option<Vec<String>> {
+    let id = |letter: char| {
+        let item = only(items, |item| normalised(&item.label).chars().eq([letter]))?;
+        letter.is_alphabetic().then(|| item.id.clone())
+    };
+    typed.chars().map(id).collect()
+}
+
 /// The ids of the items that a text names, in its order.
 fn named(typed: &str, items: &[Item]) -> Result<Vec<String>, String> {
     let all: Vec<&str> = words(typed).collect();
@@ -159,7 +196,14 @@ fn find<'a>(name: &str, items: &'a [Item]) -> Option<&'a Item> {
     let label = |item: &Item| pieces(&normalised(&item.label));
     let is_short = matches!(&name[..], [it] if it.len() == 1 || it.parse::<u32>().is_ok());
     let ends_with_it = |item: &Item| is_short && label(item).get(1..) == Some(&name[..]);
-    only(items, |item| label(item) == name).or_else(|| only(items, ends_with_it))
+    // Textbooks write `N38` for `Node 38`, and `K5` for `Key 5`.
+    let is_abbreviated = |item: &Item| match (&label(item)[..], &name[..]) {
+        ([noun, number], [start, typed]) => noun.starts_with(start.as_str()) && number == typed,
+        _ => false,
+    };
+    only(items, |item| label(item) == name)
+        .or_else(|| only(items, ends_with_it))
+        .or_else(|| only(items, is_abbreviated))
 }
 
 /// The runs of letters, the runs of digits and the other signs of a name. So `P 1` is `P1`, but

@@ -35,8 +35,8 @@ problem-chord-lookup-title = The route of a Chord lookup
 problem-chord-lookup-summary = Follow a lookup from finger to finger until it reaches the owner of the key.
 problem-chord-lookup-statement =
     Lookups use only the finger tables. If the key lies between a node and its successor, the lookup
-    goes to that successor and ends there. Otherwise it goes on to the node’s closest finger that
-    precedes the key.
+    goes to that successor and ends there. Otherwise it goes on to the finger that comes last before
+    the key, going clockwise (towards higher identifiers, and from 63 back to 0).
 problem-chord-lookup-question =
     Which route does a lookup for *key { $key }* take from *node { $id }*?
     Begin with node { $id }, and end with the node that is responsible for the key.

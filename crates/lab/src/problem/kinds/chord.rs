@@ -3,6 +3,7 @@
 use super::chord_ring::{BITS, HOP_MS, LOOKUP_MS, Ring};
 use super::writing::{arrow, node, step, with_commas};
 use crate::Error;
+use crate::problem::answer::Requirement;
 use crate::problem::random::Random;
 use crate::problem::texts::{list, text};
 use crate::problem::{Item, Kind, Part, Problem};
@@ -96,12 +97,13 @@ fn lookup(random: &mut Random) -> Result<Option<Problem>, Error> {
         ));
     }
     let item = |id: u64| Item::new(id, text!("problem-chord-node", id = id));
+    let part = Part::order(ring.sorted_ids().into_iter().map(item).collect(), &ids);
     Ok(Some(Problem {
         statement: [ring.statement(), text!("problem-chord-lookup-statement")].join("\n\n"),
         given: Vec::new(),
         question: text!("problem-chord-lookup-question", id = ids[0], key = ring.key),
         instance: json!({ "nodes": ring.sorted_ids(), "node": ids[0], "key": ring.key }),
-        parts: vec![Part::order(ring.sorted_ids().into_iter().map(item).collect(), &ids)],
+        parts: vec![part.requiring(Requirement::StartsWith(ids[0].to_string()))],
         explanation: sentences.join(" "),
         solution: script.scenario()?,
     }))

@@ -1,6 +1,5 @@
 //! What the problems about clocks share: a random space-time diagram, its figure and its run.
 
-use crate::base::diagram_text::event_name;
 use crate::diagram::{self, Diagram, Event};
 use crate::picture::{Point, Rect};
 use crate::problem::random::Random;
@@ -14,6 +13,9 @@ use serde_json::json;
 
 pub(super) const PROCESSES: usize = 3;
 pub(super) const EVENTS_PER_PROCESS: usize = 4;
+/// There is no `l`, which looks like `I` or `1`, and no `m`, which stands for a message.
+const EVENTS: [[&str; EVENTS_PER_PROCESS]; PROCESSES] =
+    [["a", "b", "c", "d"], ["e", "f", "g", "h"], ["i", "j", "k", "n"]];
 const MESSAGES: usize = 4;
 const HEIGHT: f32 = 330.0;
 /// In a narrower figure, the labels would lie on the arrows.
@@ -31,10 +33,8 @@ pub(super) struct Computation {
 impl Computation {
     /// Every process takes part in a message, and no event takes part in two.
     pub(super) fn draw(random: &mut Random) -> Option<Self> {
-        let names = |process: usize| -> Vec<String> {
-            (process * EVENTS_PER_PROCESS..).take(EVENTS_PER_PROCESS).map(event_name).collect()
-        };
-        let processes: Vec<Vec<String>> = (0..PROCESSES).map(names).collect();
+        let processes: Vec<Vec<String>> =
+            EVENTS.map(|names| names.map(String::from).to_vec()).into();
         // Messages go forwards in one interleaving of the processes, so they form no cycle.
         let turns = random.shuffled((0..PROCESSES * EVENTS_PER_PROCESS).map(|it| it % PROCESSES));
         let name = |turn: usize| {

@@ -11,7 +11,8 @@ problem-lamport-timestamp-title = The Lamport timestamp of an event
 problem-lamport-timestamp-summary = Follow the Lamport clocks of three processes through a space-time diagram.
 problem-lamport-timestamp-statement =
     Three processes exchange the messages shown below. Each has a Lamport clock that starts at 0.
-    Every dot is an event, and the clocks advance in steps of 1.
+    Every dot counts as an event, including those that send or receive a message.
+    The increment is 1, and the timestamp of an event is the value of the clock just after it.
 
 problem-vector-timestamp-title = The vector timestamp of an event
 problem-vector-timestamp-summary = Follow the vector clocks of three processes through a space-time diagram.
@@ -19,6 +20,7 @@ problem-vector-timestamp-statement =
     Three processes exchange the messages shown below.
     Each has a vector clock that starts at (0, 0, 0), with counters for p1, p2 and p3 in this order.
     Every dot counts as an event, including those that send or receive a message.
+    The timestamp of an event is the value of the clock just after it.
 
 problem-concurrent-events-title = Concurrent events
 problem-concurrent-events-summary = Find all events that happened neither before nor after a given event.

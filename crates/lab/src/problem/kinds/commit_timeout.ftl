@@ -5,7 +5,8 @@ problem-commit-timeout-statement =
     moment the network splits. No messages are still in flight.
 
     A participant that times out uses the cooperative termination protocol: it asks every participant
-    that it can reach, and decides if their replies make that safe. It knows nothing about the others.
+    that it can reach, and commits or aborts whenever their replies make that safe.
+    It knows nothing about the others. A participant that has not voted yet will no longer vote yes.
 problem-commit-timeout-question = { $uncertain } time out. What does each of them do while the failures last?
 problem-commit-timeout-caption = The participants when the coordinator crashes
 problem-commit-timeout-so-far = So far
@@ -15,7 +16,7 @@ problem-commit-timeout-state = { $state ->
     [voted-no] voted no
     [got-commit] voted yes, received Commit
     [got-abort] voted yes, received Abort
-   *[uncertain] voted yes
+   *[uncertain] voted yes, received no decision
 }
 problem-commit-timeout-outcome = { $outcome ->
     [committed] Commit

@@ -4,6 +4,7 @@
 use super::run_values::{as_text, missing, notes};
 use super::writing::{headings, node, process, row, row_of, step, with_commas};
 use crate::Error;
+use crate::problem::answer::Requirement;
 use crate::problem::random::Random;
 use crate::problem::script::Script;
 use crate::problem::texts::{list, text};
@@ -92,7 +93,9 @@ fn generate(random: &mut Random, order: Order) -> Result<Option<Problem>, Error>
         given: vec![table(&messages)],
         question: text!("problem-delivery-question"),
         instance: json!({ "messages": messages }),
-        parts: vec![Part::order(NAMES.map(Item::plain).into(), right)],
+        parts: vec![
+            Part::order(NAMES.map(Item::plain).into(), right).requiring(Requirement::AllItems),
+        ],
         explanation,
         solution: script.scenario()?,
     }))

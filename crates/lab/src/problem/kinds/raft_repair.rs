@@ -9,6 +9,7 @@ use super::raft_logs::{
 };
 use super::run_values::{missing, play_on};
 use super::writing::{row_of, server, step, with_commas};
+use crate::problem::answer::Requirement;
 use crate::problem::random::Random;
 use crate::problem::script::Script;
 use crate::problem::texts::{list, text};
@@ -79,8 +80,12 @@ fn generate(random: &mut Random) -> Result<Option<Problem>, Error> {
         instance: json!(instance),
         parts: vec![
             Part::vector(&deleted).labelled(say("problem-raft-repair-deleted")),
-            Part::numbers(first).labelled(say("problem-raft-repair-first")),
-            Part::numbers(&logs_of(&run)[follower]).labelled(say("problem-raft-repair-last")),
+            Part::numbers(first)
+                .requiring(Requirement::SingleDigits)
+                .labelled(say("problem-raft-repair-first")),
+            Part::numbers(&logs_of(&run)[follower])
+                .requiring(Requirement::SingleDigits)
+                .labelled(say("problem-raft-repair-last")),
         ],
         explanation,
         solution: script.scenario()?,

@@ -34,6 +34,7 @@ problem-snapshot-state-caught =
     { $arrives }, so it belongs to the state of that channel.
     .words = { $name } was in transit
 problem-snapshot-state-sum =
+    The initiator records at once, and each other process when its first marker arrives.
     P1, P2 and P3 record { $balances }, at times { $times }. A transfer belongs to a channel if it is
     sent before its sender records and arrives after its receiver records.
     That is true only of { $caught }. As a check, balances and channels add up to ${ $sum }.

@@ -3,7 +3,8 @@ problem-total-order-delivery-summary = Work out the order that processes agree o
 problem-total-order-delivery-statement =
     Three processes use the ISIS algorithm for *totally ordered* multicast: every process proposes
     a sequence number for each message, and the sender picks the agreed number from the proposals.
-    Each process starts its proposals at 1. Equal numbers are ordered by the process that proposed
+    Each process starts its proposals at 1 and counts up by 1.
+    Equal numbers are ordered by the process that proposed
     them, so a 3 from P1 is lower than a 3 from P2.
 
     Four messages are multicast. All of them reach every process, including their own sender, before

@@ -2,6 +2,7 @@
 
 use super::run_values::{Noted, as_node, as_number, as_text, notes, view};
 use super::writing::{headings, node, process, row, row_of, step, with_commas};
+use crate::problem::answer::Requirement;
 use crate::problem::random::Random;
 use crate::problem::script::Script;
 use crate::problem::texts::{list, text};
@@ -75,6 +76,7 @@ fn generate(random: &mut Random) -> Result<Option<Problem>, Error> {
         parts: vec![
             Part::vector(&numbers).labelled(text!("problem-total-order-delivery-numbers")),
             Part::order(NAMES.map(Item::plain).into(), order)
+                .requiring(Requirement::AllItems)
                 .labelled(text!("problem-total-order-delivery-order")),
         ],
         explanation,
