@@ -154,3 +154,28 @@ fn a_copy_is_listed_under_its_sender_if_the_roster_has_only_ids() {
     let copy = grades.iter().find(|grade| grade.is_flagged).expect("the copy is flagged");
     assert_eq!((copy.student.as_deref(), copy.score), (Some("müllereve"), 0));
 }
+
+#[test]
+fn a_copy_earns_nothing_even_if_the_roster_spells_its_sender_differently() {
+    let roster = SPREADSHEET.replace("Eve Müller", "Eve Marie Mueller");
+    let copy = with_roster(graded(MOODLE, RENAMED_COPY), &roster);
+    assert_eq!(outcome(&copy, MOODLE), EVE_IS_CAUGHT);
+    let own = graded(MOODLE, [("Ann", "701"), ("Bob", "702"), ("Eve", "703")]);
+    assert_eq!(outcome(&with_roster(own, roster), MOODLE), [(2, false), (2, false), (2, true)]);
+}
+
+#[test]
+fn a_platforms_number_that_equals_another_students_id_costs_no_points() {
+    let roster = "11\n12\n13\n14";
+    let honest = graded(MOODLE, [("Ann", "12"), ("Bob", "13"), ("Eve", "14")]);
+    assert_eq!(outcome(&with_roster(honest, roster), MOODLE), [(2, false); 3]);
+    let by_number = graded(CANVAS, [("Ann", "11"), ("Bob", "12"), ("Eve", "14")]);
+    assert_eq!(outcome(&with_roster(by_number, roster), CANVAS), EVE_IS_CAUGHT);
+}
+
+#[test]
+fn the_table_of_grades_is_not_taken_for_a_roster() {
+    let table = graded(MOODLE, UNCHANGED_COPY).to_csv_file();
+    let error = Roster::from_bytes(table.as_bytes()).expect_err("it gives Ann's id to Eve");
+    assert!(error.to_string().contains("table of grades"), "{error}");
+}

@@ -8,7 +8,8 @@ use yew::prelude::*;
 
 /// Whether a file that came with the receipts is meant as the roster.
 pub(super) fn is_roster(file: &NamedFile) -> bool {
-    file.name.to_ascii_lowercase().ends_with(".csv") && !is_submitted_file(&file.name)
+    let name = file.name.to_ascii_lowercase();
+    name.ends_with(".csv") && !name.ends_with(".grades.csv") && !is_submitted_file(&file.name)
 }
 
 /// Reads a roster, or says why it was not used.

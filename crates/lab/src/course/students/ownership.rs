@@ -33,7 +33,7 @@ enum Verdict {
 /// What all files of a class say together.
 struct Class<'a> {
     roster: Option<&'a Roster>,
-    /// For each id, the account whose file name confirms it.
+    /// For each id, the account that owns it, according to its file name or to the roster.
     confirmed: BTreeMap<&'a str, &'a Submitter>,
     /// For each id and typed name, the account of that name that handed in such a receipt.
     originals: BTreeMap<(&'a str, Option<String>), &'a Submitter>,
@@ -89,7 +89,7 @@ impl Claim {
         let id = grade.id.as_ref().map(StudentId::canonical).unwrap_or_default();
         let account = Submitter::of_file(&grade.file);
         let senders = match (roster, &account) {
-            (Some(roster), Some(account)) => roster.with_account(account),
+            (Some(roster), Some(account)) => roster.with_account(account, &id),
             (Some(roster), None) => roster.in_path(&grade.file),
             (None, _) => Students::new(),
         };
@@ -134,6 +134,9 @@ impl<'a> Class<'a> {
         }
         let confirming: BTreeSet<&Submitter> = confirmed.values().copied().collect();
         let uses_ids_of_files = 2 * confirming.len() > accounts.len();
+        for claim in claims.iter().filter(|claim| !claim.senders.is_disjoint(&claim.holders)) {
+            confirmed.extend(claim.account.as_ref().map(|account| (claim.id.as_str(), account)));
+        }
         Self { roster, confirmed, originals, uses_ids_of_files }
     }
 

@@ -116,11 +116,16 @@ impl Roster {
     }
 
     /// The students who may own an account. There are several if they share a name.
-    pub(super) fn with_account(&self, account: &Submitter) -> Students {
+    /// `claimed` is the canonical id in the receipt that it has handed in.
+    pub(super) fn with_account(&self, account: &Submitter, claimed: &str) -> Students {
         let by_number = self.by_platform_number.get(&account.number).cloned().unwrap_or_default();
         let by_name = self.with_name(&Name::new(&account.name));
-        let by_id: Students = account.ids.iter().flat_map(|id| self.with_id(id)).collect();
-        let by_both = &by_name & &by_id;
+        let by_any_id: Students = account.ids.iter().flat_map(|id| self.with_id(id)).collect();
+        let by_both = &by_name & &by_any_id;
+        // The platform's own number may equal another student's id by chance.
+        let unclaimed = canonical(&account.number).filter(|number| number != claimed);
+        let ids = account.ids.iter().filter(|id| Some(*id) != unclaimed.as_ref());
+        let by_id: Students = ids.flat_map(|id| self.with_id(id)).collect();
         [by_number, by_both, by_name, by_id]
             .into_iter()
             .find(|it| !it.is_empty())

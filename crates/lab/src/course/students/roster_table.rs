@@ -8,6 +8,8 @@ use csv_core::{ReadFieldResult, ReaderBuilder};
 const TITLE_ROWS_MAX: usize = 20;
 /// How many columns are read. In an exported gradebook the rest are marks.
 const ROSTER_COLUMNS_MAX: usize = 40;
+/// How the table that grading writes begins.
+const GRADES_HEADINGS: [&str; 3] = ["student", "id", "flagged"];
 
 /// The headings that are understood, in lower case and without spaces, punctuation or accents.
 const HEADINGS: [(Column, &str); 5] = [
@@ -50,6 +52,10 @@ pub(super) fn read(text: &str, rows_max: usize) -> Result<(Vec<Column>, Vec<Row>
     let is_possible = |delimiter: &u8| *delimiter == b',' || text.as_bytes().contains(delimiter);
     for delimiter in b",;\t|".iter().copied().filter(is_possible) {
         for (place, row) in rows(text, delimiter, TITLE_ROWS_MAX + 1).iter().enumerate() {
+            // Its ids are only what the receipts claim, so it would confirm every copy.
+            if row.cells.iter().take(GRADES_HEADINGS.len()).eq(GRADES_HEADINGS) {
+                return Err(Error::new("this is a table of grades; choose your list of students"));
+            }
             let columns = columns_of(row);
             let known = columns.iter().filter(|column| **column != Column::Other).count();
             if columns.contains(&Column::Id) && best.as_ref().is_none_or(|(most, ..)| known > *most)
