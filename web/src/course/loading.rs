@@ -69,7 +69,7 @@ pub(super) async fn load(
             include_str!("bar.css"),
             include_str!("pages.css"),
             include_str!("homework.css"),
-            include_str!("tools/assignment/assignment.css")
+            include_str!("assignment.css")
         ));
     });
     super::tools::remember_open_run();
