@@ -117,3 +117,10 @@ fn a_story_that_opens_late_begins_with_what_has_happened() {
     let past = session.events(0..session.event_count());
     assert!(past.iter().any(|row| row.text == said[0]), "{said:?}");
 }
+
+#[test]
+fn a_story_that_opens_late_does_not_begin_with_bookkeeping() {
+    let Some(session) = story("raft", "partial-partition-stuck&t=295000") else { return };
+    let said = session.commentary().expect("the first step is yet to come").sentences;
+    assert!(said[0].contains("n1") && !said[0].contains("learns"), "{said:?}");
+}

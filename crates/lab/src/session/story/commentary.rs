@@ -53,9 +53,14 @@ impl Session {
         (!sentences.is_empty()).then_some(Commentary { sentences, is_before_first_step })
     }
 
-    /// A story that opens in the middle of its run begins with what has led to its picture.
+    /// A story that opens in the middle of its run begins with what has led to its picture: the
+    /// last milestone or fault, or else the last event.
     fn opening_sentence(&self) -> String {
-        let latest = self.events_to_tell(0).pop().filter(|(_, record)| record.time > Time::ZERO);
+        let is_milestone = |it: &Record| it.mark().is_some() && it.kind() != EventKind::Request;
+        let milestone = self.latest_drawn(0, &is_milestone).pop();
+        let is_after_start = |(_, record): &(u32, Record)| record.time > Time::ZERO;
+        let latest = milestone.filter(is_after_start).or_else(|| self.events_to_tell(0).pop());
+        let latest = latest.filter(is_after_start);
         let row = latest.and_then(|(event, _)| self.event_formatter().row(event));
         row.map_or_else(|| words::plain("story-begins"), |row| row.text)
     }
@@ -134,11 +139,15 @@ impl Session {
     /// The latest events from number `since` on that deserve a sentence, in their order. Deliveries
     /// are mentioned only if nothing else has happened lately.
     pub(super) fn events_to_tell(&self, since: u32) -> Vec<(u32, Record)> {
+        self.latest_drawn(since, &|record| self.is_news(record))
+    }
+
+    fn latest_drawn(&self, since: u32, is_wanted: &dyn Fn(&Record) -> bool) -> Vec<(u32, Record)> {
         let (play, end) = (&self.branch_run().play, self.cursor.events);
         let log = play.run.log();
         let (mut told, mut delivery, mut in_view) = (Vec::<(u32, Record)>::new(), None, None);
         for event in (since.max(end.saturating_sub(LOOKBACK))..end).rev() {
-            let Some(&record) = log.get(event).filter(|it| self.is_news(it)) else { continue };
+            let Some(&record) = log.get(event).filter(|it| is_wanted(it)) else { continue };
             let (nodes, kinds) = in_view
                 .get_or_insert_with(|| picture::in_view(play, &self.scene(), self.direction()));
             let is_message = matches!(record.kind(), EventKind::Deliver | EventKind::Lost);
