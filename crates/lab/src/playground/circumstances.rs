@@ -5,7 +5,7 @@ use crate::catalogue::protocol_catalogue;
 use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject::witnesses;
-use faultline_kernel::illustration::{Past, ViewSubject};
+use faultline_kernel::illustration::{Past, PastRequest, ViewSubject};
 use faultline_kernel::playground::{Circumstances, Fault, PastViolation, Playground};
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::{Condition, EventKind, Input, Record, RequestFate};
@@ -74,13 +74,16 @@ impl<'a> RunAt<'a> {
         self.faults().last().is_none_or(|(fault, ..)| *fault < event).then_some(event)
     }
 
+    pub(super) fn last_request(self) -> Option<PastRequest> {
+        let subject = &ViewSubject::default();
+        PastOfRun { play: self.play, events: self.moment.events, subject }.requests().pop()
+    }
+
     /// Whether there was a fault, before which the last request had been answered.
     pub(super) fn is_idle_since_fault(self) -> bool {
         let Some((fault, time, _)) = self.faults().pop() else { return false };
-        let subject = &ViewSubject::default();
-        let past = PastOfRun { play: self.play, events: self.moment.events, subject };
         self.latest(EventKind::Request, 1).iter().all(|(request, _)| *request < fault)
-            && past.requests().pop().is_none_or(|it| it.answer.is_some_and(|end| end.0 <= time))
+            && self.last_request().is_none_or(|it| it.answer.is_some_and(|end| end.0 <= time))
     }
 
     /// The event of the latest request, if that did not reach its node.

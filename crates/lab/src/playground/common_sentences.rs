@@ -2,9 +2,10 @@
 
 use super::circumstances::RunAt;
 use crate::catalogue::words::word;
+use crate::run::event_text::EventFormatter;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::{Claim, Fault, Sentence, Tone};
-use faultline_sim::{Condition, RequestFate};
+use faultline_sim::{Condition, EventKind, RequestFate};
 
 /// Only so many nodes are searched for one that is cut off.
 const SEARCHED_MAX: usize = 32;
@@ -17,6 +18,7 @@ pub(super) fn around(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
         sentences.extend(violation(run));
     }
     sentences.extend(request_to_crashed_node(run));
+    sentences.extend(unexplained_refusal(run, &others));
     match nothing_runs(run) {
         Some(sentence) => sentences.push(sentence),
         None => sentences.extend(led_by_last_fault(run, others)),
@@ -95,6 +97,26 @@ fn request_to_crashed_node(run: RunAt<'_>) -> Option<Sentence> {
     let node = request.node_id()?;
     (is_news && is_of_reader && request.request_fate() == RequestFate::NodeDown)
         .then(|| Sentence::trouble("asked-node-is-down").about(node).claim(Claim::Down(node)))
+}
+
+/// That a node has refused the reader's last request at once, unless the protocol says so itself.
+fn unexplained_refusal(run: RunAt<'_>, own: &[Sentence]) -> Option<Sentence> {
+    let (about, log) = (run.play.protocol.about, run.play.run.log());
+    let (event, request) = (run.request_since_fault()?, run.last_request()?);
+    let (answered, kind, _) = request.answer?;
+    let is_told = own.iter().flat_map(|it| &it.claims).any(|claim| match claim {
+        Claim::Request(told) => *told == request,
+        Claim::Noted(noted) => (noted.node, noted.time) == (request.node, answered),
+        _ => false,
+    });
+    if is_told || about.answers[usize::from(kind)].done || log.get(event)?.time != answered {
+        return None;
+    }
+    let is_answer = |it: &u32| log.get(*it).is_some_and(|it| it.kind() == EventKind::Answer);
+    let answer = (event..log.step_end(event)).rfind(is_answer)?;
+    let text = EventFormatter { about, play: run.play }.row(answer)?.text;
+    let sentence = Sentence::trouble("request-was-refused").about(request.node);
+    Some(sentence.with_phrase("answer", Phrase::text(text)).claim(Claim::Request(request)))
 }
 
 fn nothing_runs(run: RunAt<'_>) -> Option<Sentence> {

@@ -33,7 +33,7 @@ dht-says-gap-is-open = { $nodes } { $nodes ->
         [0] down
         [1] paused
        *[2] cut off
-    }, and the ring has not closed the gap yet. Neighbours notice only from missing answers, and then skip ahead. Until then, a lookup can name an owner that is out of reach.
+    }, and not all of the ring’s pointers have been repaired yet. Neighbours notice only from missing answers, and then skip ahead. During the repair, a lookup can name an owner that is out of reach.
     .short = Leaves a gap in the ring
     .concept = distributed-hash-table
 dht-says-bypassed = { $nodes } { $nodes ->

@@ -38,7 +38,7 @@ multipaxos-says-old-leader = { $node } still thinks that it leads with ballot { 
 multipaxos-says-restarted = { $node } has restarted with the log on its disk. It can find out from a leader's heartbeats whether it has missed any slots.
     .short = Back with its log
     .concept = crash-recovery
-multipaxos-says-proposes = { $node } has proposed a command for slot { $slot }, and is waiting until { $enough ->
+multipaxos-says-proposes = { $node } has proposed a command for slot { $slot }, and is waiting to hear that { $enough ->
         [one] one server has
        *[other] { $enough } servers have
     } accepted it. It skips phase 1, because the promises that it holds cover every slot.

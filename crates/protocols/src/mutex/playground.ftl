@@ -24,7 +24,7 @@ mutex-says-inside = { $node } is in the critical section, so { $waiting } { $wai
     } to wait.
     .concept = mutual-exclusion
     .short = Others have to wait
-mutex-says-alone = { $node } is in the critical section, and no other server is waiting to enter.
+mutex-says-alone = { $node } is in the critical section, and no other server is waiting to enter. Its client is answered when it leaves.
     .concept = mutual-exclusion
 mutex-says-several = { $nodes } are in the critical section at the same time, so they can overwrite each other’s work.
     .concept = race-condition

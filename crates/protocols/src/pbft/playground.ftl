@@ -24,7 +24,7 @@ pbft-says-committed = The request is committed as number { $number }, so the rep
     }.
     .short = Committed number { $number }
     .concept = pbft
-pbft-says-asks-all = { $node } got no result within { $waited }, so it now sends its request to all replicas. That lets them notice if the primary is not doing its job.
+pbft-says-asks-all = { $node } got no result within { $waited }, so it now sends its request to all replicas. Those that receive it can then notice if the primary is not doing its job.
     .short = No result, so it asks everyone
     .concept = timeout
 pbft-says-written = { $node } regards the write { $key } = { $value } as done, because { $replies ->

@@ -93,7 +93,7 @@ supervision-note-is-killed = { $node } is killed, and ends without cleaning up a
 
 supervision-request-order = { $client } sends { $node } an order.
     .short = an order
-supervision-request-faulty = { $client } sends { $node } a faulty order, on which its program will fail.
+supervision-request-faulty = { $client } sends { $node } an order that its program cannot handle.
     .short = a faulty order
 
 supervision-answer-done = done

@@ -108,3 +108,17 @@ fn an_idle_system_asks_for_a_request_and_then_names_it() {
     let busy = session.narration().expect("it has a playground");
     assert!(!busy.needs_request && busy.request.is_some_and(|it| it.text.contains("write x")));
 }
+
+#[test]
+fn a_request_that_a_busy_node_refused_is_still_explained_later() {
+    for protocol in ["echo", "generals"] {
+        let Ok(scenario) = library_scenario(protocol, SCENE) else { continue };
+        let mut session = open(&scenario);
+        go_to(&mut session, Time(14_000));
+        let button = session.narration().expect("it has a playground").buttons.remove(0);
+        session.apply(Command::Intervene(button.input)).expect("it is offered");
+        go_to(&mut session, Time(200_000));
+        let text = session.narration().expect("it has a playground").text();
+        assert!(text.contains("busy"), "{protocol}: {text}");
+    }
+}
