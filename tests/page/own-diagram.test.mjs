@@ -28,6 +28,9 @@ test("a diagram is drawn, kept, saved, asked as a question and embedded", async 
   const { page, pageErrors } = await visit(t, browser, site, "c=vector-clock", { viewport });
   await link(page, "Draw your own space-time diagram").click();
   const [text, findings] = [page.getByRole("textbox"), page.locator(".diagram-findings")];
+  await button(page, "Stories").click();
+  await page.getByText("Write your own story").waitFor();
+  await page.keyboard.press("Escape");
   await button(page, "Clear").click();
   await page.mouse.click(...await onLine(page, 0, 0.11));
   await page.mouse.move(...await onLine(page, 0, 0.24));

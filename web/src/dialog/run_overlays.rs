@@ -10,6 +10,7 @@ use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
+use crate::browser::page_url;
 use crate::opening::local_files;
 use crate::panel::cause_chain::CauseChain;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -66,7 +67,10 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         Dialog::Library => {
             let open_scenario =
                 lab.read(|session| (session.protocol(), session.title().to_owned()));
-            html! { <ScenarioLibrary {open_scenario} editable={page.editable} {send} /> }
+            // A diagram has no tools of a run, but its author may go on to write a story.
+            let editable = page.editable
+                || (lab.read(Session::is_diagram) && page_url::view_options().has_tools());
+            html! { <ScenarioLibrary {open_scenario} {editable} {send} /> }
         }
         Dialog::Offline => super::offline::dialog(send),
         Dialog::Partition => html! { <Partition {lab} {send} /> },

@@ -10,6 +10,7 @@ mod panel;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
+use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::Preparing;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use std::sync::Once;
@@ -36,7 +37,7 @@ static VIEW: View = |props| {
 
 chunk!(diagram_editor, crate::own_diagram::VIEW, crate::own_diagram::View);
 
-/// Loads the editor.
+/// Loads the editor, and the writer of links, without which the address misses the first changes.
 pub(crate) fn load() -> Preparing {
-    Box::pin(diagram_editor::load())
+    Box::pin(async { link_writer::load().await && diagram_editor::load().await })
 }
