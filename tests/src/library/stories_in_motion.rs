@@ -124,3 +124,12 @@ fn a_story_that_opens_late_does_not_begin_with_bookkeeping() {
     let said = session.commentary().expect("the first step is yet to come").sentences;
     assert!(said[0].contains("n1") && !said[0].contains("learns"), "{said:?}");
 }
+
+#[test]
+fn the_first_picture_is_the_same_whether_or_not_it_plays() {
+    use super::pictures::{STAGES, texts};
+    let Some(mut session) = story("raft", "first-leader") else { return };
+    let paused = session.picture(STAGES[0]);
+    apply(&mut session, Command::Play);
+    assert_eq!(texts(&session.picture(STAGES[0]), |_| true), texts(&paused, |_| true));
+}

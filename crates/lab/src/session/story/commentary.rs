@@ -32,14 +32,11 @@ impl Session {
     /// describes the picture, and when the run does not follow a story.
     #[must_use]
     pub fn commentary(&self) -> Option<Commentary> {
-        if !self.is_between_stops() {
+        if !self.is_between_stops() || self.opens_with_first_step() {
             return None;
         }
         let step = &self.story.steps[self.current_step()];
         let is_before_first_step = self.cursor.time < step.at_us;
-        if is_before_first_step && step.question.is_none() && self.has_all_but_reached(step.at_us) {
-            return None;
-        }
         let since = self.events_until_step(self.cursor.time);
         let events = self.events_to_tell(since);
         let rows = events.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
@@ -51,6 +48,14 @@ impl Session {
             sentences.push(self.opening_sentence());
         }
         (!sentences.is_empty()).then_some(Commentary { sentences, is_before_first_step })
+    }
+
+    /// Whether the first step is so near that its text already describes the picture.
+    fn opens_with_first_step(&self) -> bool {
+        let step = &self.story.steps[self.current_step()];
+        self.cursor.time < step.at_us
+            && step.question.is_none()
+            && self.has_all_but_reached(step.at_us)
     }
 
     /// A story that opens in the middle of its run begins with what has led to its picture: the
@@ -83,7 +88,7 @@ impl Session {
 
     /// While a story plays, the picture shows the event of the latest sentence, with its cause.
     pub(in crate::session) fn commentary_remark(&self) -> Option<Remark> {
-        if !(self.playing && self.is_between_stops()) {
+        if !(self.playing && self.is_between_stops()) || self.opens_with_first_step() {
             return None;
         }
         let latest = self.events_to_tell(self.events_until_step(self.cursor.time)).pop();
