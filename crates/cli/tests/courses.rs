@@ -243,7 +243,7 @@ fn homework_is_graded_against_a_roster_and_its_solutions_are_released() {
     let folder = folder("homework", &files).display().to_string();
     let roster = format!("{folder}/roster.csv");
     let graded = faultline(&["grade", file, &folder, "--roster", &roster]);
-    assert!(graded.code == 1 && graded.stdout.contains("\"Eve\",\"701\",1,"), "{}", graded.stdout);
+    assert!(graded.code == 1 && graded.stdout.contains("\"Eve\",\"703\",1,"), "{}", graded.stdout);
     assert!(graded.stderr.contains("no receipt from: Ann"), "{}", graded.stderr);
     assert_eq!(faultline(&["grade", file, &folder, "--roster", &roster, "-o", &roster]).code, 2);
 }

@@ -38,7 +38,7 @@ page-code-holds-pn-counter = In the end every node read the right sum.
 page-code-holds-kafka = Every message kept its offset, and no poll skipped one.
 page-code-holds-txn-rw-register = The transactions show no anomaly that their consistency model forbids.
 page-code-holds-txn-list-append = The transactions show no anomaly that their consistency model forbids.
-page-code-no-faults = Now break it: add faults in the picture, or let the page find some.
+page-code-no-faults = This run has no faults. Try to break your program by adding some in the picture.
 page-code-more-findings = { $count ->
         [one] One more finding
        *[other] { $count } more findings

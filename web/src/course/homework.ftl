@@ -73,3 +73,5 @@ page-roster-flagged = { $count ->
    *[other] { $count } receipts are flagged. Their notes say why.
 }
 page-grades-choose-folder = Choose a folder…
+page-graded-without-hidden =
+    The score on this page leaves out the hidden runs of your program. Only your teacher can grade those.

@@ -42,12 +42,15 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
         Mode::Solutions => Some(words::plain("page-graded-released")),
         _ => None,
     };
+    let mut assignments = open.items().iter().filter_map(|item| item.assignment());
+    let omits_points = shows_score && assignments.any(|it| it.hidden_points() > 0);
     let has_tools = !is_embedded && teacher::has_tools(open);
     html! {
         <>
             <div class="course-head">
                 <h1 tabindex="-1">{ open.title() }</h1>
                 <p hidden={open.summary().is_empty()}>{ open.summary() }</p>
+                <p hidden={!omits_points}>{ words::plain("page-graded-without-hidden") }</p>
                 { for go_on }
             </div>
             <div class="course-columns">

@@ -48,6 +48,9 @@ pub struct Grade {
     pub is_flagged: bool,
     #[serde(skip)]
     pub(super) place_in_roster: Option<usize>,
+    /// The id under which the grade belongs in a gradebook. It is never one that was copied.
+    #[serde(skip)]
+    pub(super) own_id: Option<String>,
     /// The solutions that hold, to find them in other receipts.
     #[serde(skip)]
     pub(super) solved: Vec<SolvedTask>,
@@ -109,6 +112,7 @@ impl Grade {
             student: None,
             is_flagged: false,
             place_in_roster: None,
+            own_id: None,
             solved: Vec::new(),
             evidence: Evidence::default(),
         };

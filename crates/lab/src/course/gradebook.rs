@@ -2,7 +2,7 @@
 
 use super::answer_key::{AnswerKey, Budget};
 use super::students::check_owners;
-use super::{Course, Grade, Receipt, Roster, StudentId, outline};
+use super::{Course, Grade, Receipt, Roster, outline};
 use crate::Error;
 use crate::base::error::quoted;
 use crate::export_text::csv_cell;
@@ -181,7 +181,7 @@ impl Gradebook {
             let counts = [score, max, done, grade.items.len(), failed, unmatched];
             if self.names_students() {
                 let student = csv_cell(grade.student.as_ref().unwrap_or(&grade.name));
-                let id = csv_cell(grade.id.as_ref().map_or("", StudentId::as_str));
+                let id = csv_cell(grade.own_id.as_deref().unwrap_or_default());
                 csv += &format!("{student},{id},{},", u8::from(grade.is_flagged));
             }
             csv += &csv_cell(&grade.name);

@@ -71,7 +71,9 @@ fn every_kind_of_roster_catches_a_copy_in_every_kind_of_export() {
                 assert_eq!(outcome(&book, files), EVE_IS_CAUGHT, "{}", book.to_csv());
                 assert_eq!(book.roster().map(|roster| roster.students().len()), Some(3));
             }
-            assert!(book.to_csv().contains("\n\"Eve Müller\",\"701\",1,"), "{}", book.to_csv());
+            let csv = book.to_csv();
+            let row = csv.lines().find(|row| row.starts_with("\"Eve Müller\","));
+            assert!(row.is_some_and(|row| row.contains("703\",1,")), "not her own id: {csv}");
         }
     }
 }

@@ -53,6 +53,9 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
         let names = roster.filter(|roster| roster.has_names());
         let listed = names.zip(grade.place_in_roster).map(|(all, it)| all.students()[it].clone());
         grade.student = listed.or_else(|| claim.account.as_ref().map(Submitter::label));
+        let listed_id =
+            roster.zip(grade.place_in_roster).map(|(all, it)| all.first_ids[it].clone());
+        grade.own_id = listed_id.or_else(|| Some(grade.id.as_ref()?.as_str().to_owned()));
         if claim.id.is_empty() {
             continue;
         }
@@ -65,6 +68,9 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
             }
             Verdict::Foreign(reason) => {
                 grade.void_problems(&reason);
+                if grade.place_in_roster.is_none_or(|it| claim.holders.contains(&it)) {
+                    grade.own_id = None;
+                }
                 copies.push(place);
             }
         }

@@ -23,6 +23,8 @@ pub(super) type Students = BTreeSet<usize>;
 pub struct Roster {
     /// The name of each student, or else an id.
     labels: Vec<String>,
+    /// The id in the first column of ids, for each student.
+    pub(super) first_ids: Vec<String>,
     by_id: BTreeMap<String, Students>,
     by_name: BTreeMap<String, Students>,
     by_platform_number: BTreeMap<String, Students>,
@@ -98,6 +100,7 @@ impl Roster {
             let digits = number.trim_start_matches(|it: char| !it.is_ascii_digit());
             self.by_platform_number.entry(digits.to_owned()).or_default().insert(place);
         }
+        self.first_ids.push(plain_line(first_id));
         self.labels.push(if name.is_empty() { quoted(&plain_line(first_id)) } else { name });
         Ok(())
     }
