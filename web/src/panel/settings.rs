@@ -62,7 +62,7 @@ pub(crate) fn add_styles_and_texts() {
     STYLES_AND_TEXTS.call_once(|| {
         // Without them the forms are ugly, and still work.
         let _ = mount_page::add_styles(include_str!("settings.css"));
-        let _ = mount_page::add_styles(include_str!("story_editor/editor.css"));
+        let _ = mount_page::add_styles(include_str!("story-editor.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/settings.txt")));
     });
 }
