@@ -26,7 +26,10 @@ problem-delivery-held =
 problem-delivery-delivered =
     Message *{ $name }* reaches P3 at time { $time }.
     { $order ->
-        [fifo] No earlier message from { $sender } is missing, so P3 delivers it at once.
+        [fifo] { $early ->
+            [0] No earlier message from { $sender } is missing, so P3 delivers it at once.
+           *[other] The label “too early” refers to causal order, which FIFO does not promise. No earlier message from { $sender } is missing, so P3 delivers this one at once.
+        }
        *[causal] No message that causally precedes it is missing, so P3 delivers it at once.
     }
     { $count ->

@@ -2,7 +2,7 @@
 //! (Birman, Schiper and Stephenson 1991)
 
 use super::run_values::{as_text, missing, notes};
-use super::writing::{headings, node, process, row, row_of, step, with_commas};
+use super::writing::{headings, node, process, row, step, with_commas};
 use crate::Error;
 use crate::problem::answer::Requirement;
 use crate::problem::random::Random;
@@ -160,16 +160,21 @@ fn explain(deliveries: &[Delivery<'_>], order: Order, script: &mut Script) -> St
         let awaited = list(awaited.map(name));
         let released: Vec<String> = all().filter(|it| it.at_ms == now).skip(1).map(name).collect();
         let is_held = at_ms > now;
+        let overtakes_cause = |&(place, it): &(usize, &Delivery<'_>)| {
+            let is_cause = |later: &Delivery<'_>| Order::Causal.requires(later.message, it.message);
+            it.at_ms == now && deliveries[place + 1..].iter().any(is_cause)
+        };
         step!(
             script,
             now + 1,
             if is_held { "problem-delivery-held" } else { "problem-delivery-delivered" },
-            [row_of(OBSERVER)],
+            [node(OBSERVER).to_string()],
             order = order.id(),
             name = message.name,
             sender = process(message.sender),
             time = now,
             awaited = awaited.as_str(),
+            early = all().enumerate().filter(overtakes_cause).count(),
             count = released.len(),
             released = list(&released),
             delivered = with_commas(all().filter(|it| it.at_ms <= now).map(name)),
