@@ -154,6 +154,13 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
     WORDS.iter().chain(of_protocols.flat_map(|bundle| bundle.words.iter())).map(|(id, _)| *id)
 }
 
+/// The ids of a protocol's own texts that begin with `prefix`, which begins with the protocol's id.
+pub(crate) fn ids_starting_with(prefix: &str) -> impl Iterator<Item = &'static str> {
+    let table = table_of_protocol(prefix).map_or(&[][..], Vec::as_slice);
+    let first = table.partition_point(|(id, _)| *id < prefix);
+    table[first..].iter().map(|(id, _)| *id).take_while(move |id| id.starts_with(prefix))
+}
+
 /// A text in the data of a run. Only the colours that the library uses as values are translated.
 pub(crate) fn data(text: &str) -> String {
     language().and_then(|_| say_if_known(&["data", text], &[])).unwrap_or_else(|| text.to_owned())
@@ -198,9 +205,13 @@ fn joined(parts: &[&str]) -> String {
 }
 
 fn find_anywhere(id: &str) -> Option<(&'static str, &'static str)> {
+    table_of_protocol(id).and_then(|table| find(table, id)).or_else(|| find(&WORDS, id))
+}
+
+/// The texts of the protocol with whose id this one begins, if they are loaded.
+fn table_of_protocol(id: &str) -> Option<&'static MessageTable> {
     let (protocol, _) = cut(id, b'-');
-    let bundle = protocol_catalogue::entry(protocol).and_then(LoadableProtocol::bundle);
-    bundle.and_then(|bundle| find(bundle.words, id)).or_else(|| find(&WORDS, id))
+    Some(protocol_catalogue::entry(protocol).and_then(LoadableProtocol::bundle)?.words)
 }
 
 fn find(table: &MessageTable, id: &str) -> Option<(&'static str, &'static str)> {
@@ -299,6 +310,18 @@ mod tests {
         assert_eq!(id(&["echo-role", "idle"]), Some("echo-role-idle"));
         assert_eq!(id(&["echo", "role", "idle", ""]), None);
         assert_eq!(id(&[]), None);
+    }
+
+    #[test]
+    fn the_fields_and_views_of_a_protocol_are_found_by_their_prefix() {
+        for entry in protocol_catalogue::with_guests() {
+            for prefix in ["-field-", "-picture-focus"].map(|kind| [entry.id, kind].concat()) {
+                let scanned = ids().filter(|id| id.starts_with(&prefix));
+                assert!(ids_starting_with(&prefix).eq(scanned), "{prefix}");
+            }
+        }
+        assert!(ids_starting_with("echo-role-").any(|id| id == "echo-role-idle"));
+        assert_eq!(ids_starting_with("chess-").next(), None);
     }
 
     #[test]

@@ -139,6 +139,6 @@ fn role_ids(about: &ProtocolInfo) -> Vec<&'static str> {
 /// catalogue.
 fn field_ids(about: &ProtocolInfo) -> Vec<&'static str> {
     let prefix = format!("{}-field-", about.id);
-    let named = words::ids().filter_map(|id| id.strip_prefix(&prefix));
+    let named = words::ids_starting_with(&prefix).filter_map(|id| id.strip_prefix(&prefix));
     std::iter::once(ROLE).chain(named).collect()
 }

@@ -74,7 +74,7 @@ impl Session {
             let focus = id.strip_prefix(&prefix)?;
             Some((focus.strip_prefix('-').or(focus.is_empty().then_some(""))?, words::plain(id)))
         };
-        words::ids().filter_map(focus).collect()
+        words::ids_starting_with(&prefix).filter_map(focus).collect()
     }
 
     /// Puts the centre of a node at this place, in thousandths of the stage's width and height, or
