@@ -131,8 +131,7 @@ fn ids_on_nodes(recording: &HeadlessRun) -> BTreeSet<(&'static str, &'static str
     let mut seen: BTreeSet<_> =
         recording.members().iter().map(|member| ("class", member.class)).collect();
     for events in (0..=recording.log().len()).step_by(40) {
-        for member in recording.members() {
-            let node_view = recording.node_view(events, member.id);
+        for node_view in recording.node_views_at(events) {
             seen.extend(node_view.marks.iter().map(|mark| ("mark", mark.id)));
             for field in &node_view.fields {
                 seen.insert(("field", field.id));

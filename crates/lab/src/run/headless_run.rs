@@ -82,8 +82,14 @@ impl HeadlessRun {
     /// The views of all nodes at the end, in the order of members.
     #[must_use]
     pub fn node_views(&self) -> Vec<NodeView> {
-        let events = self.log().len();
-        self.members().iter().map(|member| self.node_view(events, member.id)).collect()
+        self.node_views_at(self.log().len())
+    }
+
+    /// The same after so many events, from a single replay.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn node_views_at(&self, events: u32) -> Vec<NodeView> {
+        self.play.node_views_at(events, self.members())
     }
 
     /// All events as text; see [`Self::line`].

@@ -9,7 +9,7 @@ use crate::scenario::sites::{Site, sites};
 use crate::scenario::stored_positions::first_late_note;
 use crate::{Error, Input, Scenario, Staging};
 use faultline_kernel::{
-    CellState, EarlierOperation, MessageView, NodeId, NodeView, Span, StripCell, Time,
+    CellState, EarlierOperation, MessageView, NodeId, NodeSpec, NodeView, Span, StripCell, Time,
 };
 use faultline_sim::{
     Condition, FlightStatus, FlightView, MessageId, Network, Run, ScheduledInput, SimConfig,
@@ -225,6 +225,14 @@ impl ScenarioRun {
 
     pub(crate) fn node_view_at(&self, events: u32, node: NodeId, budget: u32) -> Option<NodeView> {
         self.run.with_world_at(events, budget, |world| world.node_view(node))
+    }
+
+    /// The views of these nodes after so many events, however long the replay takes.
+    pub(crate) fn node_views_at(&self, events: u32, nodes: &[NodeSpec]) -> Vec<NodeView> {
+        let views = self.run.with_world_at(events, u32::MAX, |world| {
+            nodes.iter().map(|node| world.node_view(node.id)).collect()
+        });
+        views.expect("no run is longer than this budget")
     }
 
     /// Whether the protocol shows only the end of each node's strip, because it is a log.
