@@ -15,6 +15,7 @@ impl Default for Digest {
 
 impl Digest {
     /// Adds one word.
+    #[inline]
     pub fn word(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         self.0 = mixed ^ (mixed >> 29);

@@ -268,9 +268,13 @@ impl Record {
 
     /// Adds the record to a checksum.
     pub(crate) fn digest(&self, digest: &mut Digest) {
-        for word in self.bytes().chunks_exact(8) {
-            digest.word(u64::from_le_bytes(word.try_into().expect("eight bytes")));
-        }
+        // The three words of `bytes`. Reading them back from memory would stall the processor.
+        let pair = |low: u32, high: u32| u64::from(low) | u64::from(high) << 32;
+        let [detail_low, detail_high] = self.detail.to_le_bytes();
+        let last = u32::from_le_bytes([self.kind as u8, self.flags, detail_low, detail_high]);
+        digest.word(self.time.0);
+        digest.word(pair(self.cause, self.node));
+        digest.word(pair(self.other, last));
     }
 }
 
