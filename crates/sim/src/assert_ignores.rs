@@ -4,9 +4,7 @@
 //! In builds with debug assertions every delivery is checked.
 
 use crate::node_cx::NodeCx;
-use faultline_kernel::{
-    Cx, NodeId, NodeSpec, Note, Operation, Outcome, Protocol, RequestId, Span, SpanRange, Time,
-};
+use faultline_kernel::{NodeId, Protocol};
 
 /// Delivers an ignored message to a copy of the node.
 ///
@@ -16,10 +14,13 @@ pub(crate) fn assert_ignored<P: Protocol>(
     node: &P::Node,
     from: NodeId,
     message: &P::Message,
-    cx: &NodeCx<'_, '_, '_, '_, P>,
+    cx: &mut NodeCx<'_, '_, '_, '_, P>,
 ) {
     let mut copy = node.clone();
-    P::on_message(&mut copy, from, message.clone(), &mut NoEffectsCx::<P>(cx));
+    // With a context of another type, every handler would be compiled once more.
+    cx.is_dry_run = true;
+    P::on_message(&mut copy, from, message.clone(), cx);
+    cx.is_dry_run = false;
     assert!(copy == *node, "{}: a message that should be ignored changes a node", P::INFO.id);
 }
 
@@ -41,69 +42,4 @@ pub(crate) fn assert_still_ignored<'a, P: Protocol>(
     };
     let still_ignored = before == after || !messages.any(is_noticed);
     assert!(still_ignored, "{}: a node reacts to a message that it ignored before", P::INFO.id);
-}
-
-/// A context in which a handler may have no effect but notes.
-struct NoEffectsCx<'a, 'b, 'd, 'w, 'l, P: Protocol>(&'a NodeCx<'b, 'd, 'w, 'l, P>);
-
-impl<P: Protocol> NoEffectsCx<'_, '_, '_, '_, '_, P> {
-    fn refuse(&self) -> ! {
-        panic!("{}: a message that should be ignored has an effect", P::INFO.id)
-    }
-}
-
-impl<P: Protocol> Cx<P> for NoEffectsCx<'_, '_, '_, '_, '_, P> {
-    fn me(&self) -> NodeId {
-        self.0.me()
-    }
-
-    fn now(&self) -> Time {
-        self.0.now()
-    }
-
-    fn config(&self) -> &P::Config {
-        self.0.config()
-    }
-
-    fn members(&self) -> &[NodeSpec] {
-        self.0.members()
-    }
-
-    fn note(&mut self, _: impl FnOnce() -> Note) {}
-
-    fn send(&mut self, _: NodeId, _: P::Message) {
-        self.refuse()
-    }
-
-    fn set_timer(&mut self, _: P::Timer, _: Span) {
-        self.refuse()
-    }
-
-    fn cancel_timer(&mut self, _: P::Timer) {
-        self.refuse()
-    }
-
-    fn save(&mut self, _: P::Write) {
-        self.refuse()
-    }
-
-    fn answer(&mut self, _: RequestId, _: P::Answer) {
-        self.refuse()
-    }
-
-    fn begin_operation(&mut self, _: Operation) {
-        self.refuse()
-    }
-
-    fn end_operation(&mut self, _: Outcome) {
-        self.refuse()
-    }
-
-    fn choose(&mut self, _: u32) -> u32 {
-        self.refuse()
-    }
-
-    fn span(&mut self, _: SpanRange) -> Span {
-        self.refuse()
-    }
 }

@@ -248,3 +248,11 @@ fn a_run_that_is_rewound_and_goes_on_otherwise_knows_the_clients_of_both_parts()
     let clients: Vec<ClientId> = requests(&run).into_iter().map(|request| request.1).collect();
     assert_eq!(clients, [client(1), client(5)]);
 }
+
+#[test]
+#[cfg(debug_assertions)]
+#[should_panic = "a message that should be ignored has an effect"]
+fn a_reply_to_a_message_that_is_said_to_be_ignored_is_noticed() {
+    let request = Request::WriteToNeighbour(test_protocol::SAID_TO_BE_IGNORED);
+    play(None, vec![(1, ask_and_wait(N1, request))]);
+}

@@ -16,9 +16,20 @@ pub(crate) struct NodeCx<'a, 'd, 'w, 'l, P: Protocol> {
     pub(crate) disk: &'a mut P::Disk,
     pub(crate) payloads: &'a mut Payloads<P>,
     pub(crate) effects: &'d mut ErasedCx<'w, 'l>,
+    /// Set while `assert_ignored` tries a handler: notes are dropped, and other effects are errors.
+    pub(crate) is_dry_run: bool,
 }
 
 impl<P: Protocol> NodeCx<'_, '_, '_, '_, P> {
+    #[inline(always)]
+    fn before_effect(&self) {
+        debug_assert!(
+            !self.is_dry_run,
+            "{}: a message that should be ignored has an effect",
+            const { &P::INFO }.id
+        );
+    }
+
     /// Sends a message, and its copy if the network duplicates it.
     pub(crate) fn post(&mut self, cause: u32, to: NodeId, kind: u8, message: P::Message) {
         let event = self.effects.world.events;
@@ -79,6 +90,7 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
     }
 
     fn send(&mut self, to: NodeId, message: P::Message) {
+        self.before_effect();
         let kind = message.kind();
         if self.effects.sends_wait(to, kind) {
             self.payloads.defer_message(self.effects.me, message);
@@ -88,14 +100,17 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
     }
 
     fn set_timer(&mut self, timer: P::Timer, after: Span) {
+        self.before_effect();
         self.effects.set_timer(timer.key(), after);
     }
 
     fn cancel_timer(&mut self, timer: P::Timer) {
+        self.before_effect();
         self.effects.cancel_timer(timer.key());
     }
 
     fn save(&mut self, write: P::Write) {
+        self.before_effect();
         if self.effects.write_waits() {
             self.payloads.defer_write(self.effects.me, write);
         } else {
@@ -104,6 +119,7 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
     }
 
     fn answer(&mut self, to: RequestId, answer: P::Answer) {
+        self.before_effect();
         if self.effects.answer_waits(to) {
             self.payloads.defer_answer(self.effects.me, answer);
         } else {
@@ -112,25 +128,32 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
     }
 
     fn begin_operation(&mut self, operation: Operation) {
+        self.before_effect();
         let call = ClientEvent::Call(operation);
         self.effects.recorder.record_member_event(self.effects.me, call);
     }
 
     fn end_operation(&mut self, outcome: Outcome) {
+        self.before_effect();
         let response = ClientEvent::Response(outcome);
         self.effects.recorder.record_member_event(self.effects.me, response);
     }
 
     fn send_without_waiting(&mut self, to: NodeId, message: P::Message) {
+        self.before_effect();
         self.post(self.effects.cause, to, message.kind(), message);
     }
 
     fn answer_without_waiting(&mut self, to: RequestId, answer: P::Answer) {
+        self.before_effect();
         self.reply(self.effects.cause, to, &answer);
     }
 
     #[inline]
     fn note(&mut self, note: impl FnOnce() -> Note) {
+        if cfg!(debug_assertions) && self.is_dry_run {
+            return;
+        }
         // Without a log a note is only counted, and its kind matters only if it may be late.
         if self.effects.recorder.log.is_none() && self.effects.world.first_late_note.is_none() {
             self.effects.world.events += 1;
@@ -142,22 +165,28 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
     }
 
     fn note_with(&mut self, note: Note, detail: Rc<dyn Detail>) {
+        if cfg!(debug_assertions) && self.is_dry_run {
+            return;
+        }
         self.note(|| note);
         self.effects.recorder.attach(self.effects.world.events - 1, Some(detail));
     }
 
     fn halt(&mut self, note: Note, detail: Rc<dyn Detail>, write: P::Write) {
+        self.before_effect();
         self.effects.world.is_halting = true;
         self.note_with(note, detail);
         P::write(self.disk, write);
     }
 
     fn choose(&mut self, n: u32) -> u32 {
+        self.before_effect();
         let chosen = self.effects.rng(RngPurpose::Choose).below(u64::from(n));
         u32::try_from(chosen).expect("it is below a `u32`")
     }
 
     fn span(&mut self, range: SpanRange) -> Span {
+        self.before_effect();
         self.effects.rng(RngPurpose::Span).span(range)
     }
 }

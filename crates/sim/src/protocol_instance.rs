@@ -96,7 +96,13 @@ impl<P: Protocol> ProtocolInstance<P> {
         let before = P::role(node);
         handler(
             node,
-            &mut NodeCx { config: &*self.config, disk, payloads: &mut self.payloads, effects },
+            &mut NodeCx {
+                config: &*self.config,
+                disk,
+                payloads: &mut self.payloads,
+                effects,
+                is_dry_run: false,
+            },
         );
         #[cfg(debug_assertions)]
         assert_ignores::assert_still_ignored::<P>(
@@ -168,7 +174,11 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         let before = storage.disk.clone();
         let member = effects.member();
         let (config, disk, payloads) = (&*self.config, &mut storage.disk, &mut self.payloads);
-        let node = P::boot(&before, &member, &mut NodeCx { config, disk, payloads, effects });
+        let node = P::boot(
+            &before,
+            &member,
+            &mut NodeCx { config, disk, payloads, effects, is_dry_run: false },
+        );
         storage.node = Some(node);
     }
 
@@ -200,7 +210,7 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
             }
         }
         let (config, disk, payloads) = (&*self.config, &mut storage.disk, &mut self.payloads);
-        let mut cx = NodeCx { config, disk, payloads, effects };
+        let mut cx = NodeCx { config, disk, payloads, effects, is_dry_run: false };
         while let Some((cause, waiting)) = cx.effects.next_released() {
             let payload = cx.payloads.waiting[cx.effects.me.index()].pop_front();
             match (waiting, payload) {

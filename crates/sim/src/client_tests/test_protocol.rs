@@ -9,6 +9,8 @@ use faultline_kernel::{
 use serde::{Deserialize, Serialize};
 
 const NODES: u32 = 3;
+/// The protocol claims to ignore a write of this number, but answers it.
+pub(super) const SAID_TO_BE_IGNORED: u32 = u32::MAX;
 
 pub(super) struct TestProtocol;
 
@@ -159,6 +161,10 @@ impl Protocol for TestProtocol {
     type Request = Request;
     type Answer = Answer;
     type CheckerState = ();
+
+    fn ignores(_: &Config, _: u8, message: &Message) -> bool {
+        *message == Message::Write(SAID_TO_BE_IGNORED)
+    }
 
     fn boot((): &(), _: &NodeSpec, _: &mut impl Cx<Self>) -> Node {
         Node { number: 0, waiting: None }
