@@ -40,10 +40,11 @@ impl ConsistencyModel {
     /// This model, and all that hold whenever it does.
     fn implied(self) -> Vec<Self> {
         let mut models = vec![self];
+        let mut is_listed = [false; Self::ALL.len()];
         let mut next = 0;
         while let Some(model) = models.get(next) {
             for weaker in model.directly_implied() {
-                if !models.contains(weaker) {
+                if !std::mem::replace(&mut is_listed[*weaker as usize], true) {
                     models.push(*weaker);
                 }
             }
