@@ -5,6 +5,7 @@ use super::super::item::Key;
 use super::super::protocol_info::note;
 use super::holdings::{self, CHANGES_MAX, Change, Held, holds, look};
 use super::{ARROWS_MAX, Moment, store, tally};
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Card, Cell, Content, Density, Figure, FigurePlace, Illustration, LaneArrow,
@@ -68,7 +69,7 @@ fn on_stage(moment: &Moment<'_>, keys: &[Key], mut lanes: Lanes) -> Illustration
         picture.cards.push(card);
     }
     lanes.events.retain(|event| lanes.nodes.contains(&event.node));
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     picture.tally = Some((tally(moment, keys), Tint::Plain));
     picture.density = (lanes.nodes.len() <= FEW).then_some(Density::Medium);
     picture.figure = Some(Figure::Lanes(lanes));

@@ -2,6 +2,7 @@
 
 use super::{BALANCER, Moment};
 use crate::balancer::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::service_cards::counted;
@@ -20,7 +21,7 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
     let own: Vec<&Arrival> = answers.iter().filter(|answer| answer.from == server).collect();
     // A round of checks is known from its first answer. A server that runs may answer a bit later.
     let mut rounds: Vec<&Arrival> = answers.iter().collect();
-    rounds.sort_by_key(|answer| answer.asked);
+    rounds.order_by(|answer| answer.asked);
     rounds.dedup_by_key(|answer| answer.asked);
     let is_missed = |round: &Arrival| {
         let is_due =

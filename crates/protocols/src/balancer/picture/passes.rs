@@ -4,6 +4,7 @@ use super::capacity::{answered, requests};
 use super::{BALANCER, FEW_SERVERS, Moment, REQUEST, balancer, checks, servers, worker};
 use crate::balancer::forwarding::number;
 use crate::balancer::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_cards::{counted, millis};
 use crate::shared::declare::service_lanes::{arrivals, bar, timeline, to_scale};
@@ -85,7 +86,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
             .extend(arrived.iter().map(|it| LaneEvent::new(server, it.time, None, Tint::Good)));
         checks::add(&mut lanes, moment, server);
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     let causes = [failed.map(|pass| pass.time), crash.filter(|time| *time >= since)];
     let from = causes.into_iter().flatten().min().unwrap_or(moment.now);
     to_scale(&mut lanes, (from - LEAD, moment.now), [WINDOW_MIN, WINDOW_MAX]);

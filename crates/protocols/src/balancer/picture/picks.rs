@@ -2,6 +2,7 @@
 
 use super::{BALANCER, LISTED_MAX, Moment, Policy, REQUEST, known, servers, show, worker};
 use crate::balancer::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::service_cards::{counted, dots, lettered};
 use alloc::vec;
 use core::iter::repeat;
@@ -67,7 +68,7 @@ fn piles(moment: &Moment<'_>, shown: &[NodeId]) -> Grid {
     let mut drawn = [("one", "load"), ("other", "other-load")]
         .map(|(server, load)| Some((draw?.node_id(server)?, draw?.number(load)? as usize)));
     // The one that was picked comes first.
-    drawn.sort_by_key(|drawn| drawn.map(|(_, had)| had));
+    drawn.order_by(|drawn| drawn.map(|(_, had)| had));
     for &server in shown {
         let load = load(moment, server);
         let had = drawn.iter().flatten().find_map(|(node, had)| (*node == server).then_some(*had));

@@ -11,6 +11,7 @@ mod trades;
 use super::config::FIRST_SEED;
 use super::protocol_info::note;
 use super::{BitTorrent, Disk};
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Structure, Tint, Trace,
@@ -63,7 +64,7 @@ fn ring(
     figure: Figure,
 ) -> Illustration {
     // The legend shows the first one.
-    arrows.sort_by_key(|arrow| arrow.tint != FROM_OTHERS);
+    arrows.order_by(|arrow| arrow.tint != FROM_OTHERS);
     let mut picture = Illustration::default();
     picture.cards = moment.node_ids().into_iter().map(look).collect();
     picture.discs = true;

@@ -3,6 +3,7 @@
 use super::super::Node;
 use super::super::protocol_info::note;
 use super::{Moment, ROWS_MAX, disc, joins, links};
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -73,7 +74,7 @@ fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
         link.words = words.map(Phrase::new);
     }
     // The legend shows the first one.
-    links.sort_by_key(|link| link.words.is_some());
+    links.order_by(|link| link.words.is_some());
     links
 }
 
@@ -118,7 +119,7 @@ fn cells(moment: &Moment<'_>, node: &Node) -> [Vec<Cell>; 2] {
         Cell::new(Phrase::of(id), tint, is_filled)
     };
     let mut spares: Vec<Cell> = node.passive_view.iter().copied().map(cell).collect();
-    spares.sort_by_key(|cell| !cell.filled);
+    spares.order_by(|cell| !cell.filled);
     [node.active_view.iter().map(|peer| cell(peer.id)).collect(), spares]
 }
 

@@ -4,6 +4,7 @@ use super::requests::{FETCHING, Visit, visits};
 use super::{Moment, strip};
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages;
 use crate::shared::declare::service_lanes::{
@@ -92,7 +93,7 @@ pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>, cards: &mut [Ca
     for (number, change) in (1..).zip(notes(&[note::WRITES_BACK])) {
         add_unsaved(moment, change, number, &mut lanes);
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     // On a true axis, a time to live has its length.
     if !copies.is_empty() {
         let longest = Span(config.ttl.0.saturating_mul(WINDOW_LIFETIMES));

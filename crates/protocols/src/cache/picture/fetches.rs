@@ -5,6 +5,7 @@ use super::requests::{READING, Visit, visits};
 use super::{EDGE_TINT, Moment, ORIGIN_TINT, strip, waiting};
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_cards::{counted, dots};
 use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
@@ -110,7 +111,7 @@ fn add_readers(moment: &Moment<'_>, reads: &[Visit], lanes: &mut Lanes) {
         let words = Some(Phrase::new("expires"));
         lanes.events.push(LaneEvent::new(expiry.node, expiry.time, words, Tint::Plain));
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     let begin = expiries.last().map(|it| it.time).or(reads.first().map(|read| read.asked));
     let since = begin.map_or(0, |begin| moment.now.since(begin).0);
     lanes.window = Some(Span((since + since / 6).clamp(WINDOW_MIN.0, WINDOW_MAX.0)));

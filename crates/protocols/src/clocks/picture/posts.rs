@@ -4,6 +4,7 @@ use super::super::protocol_info::note;
 use super::super::{Order, Post};
 use super::stamps::{Stamped, clock_name};
 use super::{Moment, disk, headline, setting, show_lanes};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -44,7 +45,7 @@ pub(super) fn lanes(moment: &Moment<'_>, servers: Vec<NodeId>) -> Lanes {
         lanes.events.push(LaneEvent::new(note.node, note.time, Some(words), Tint::Warning));
     }
     setting::add_settings(&mut lanes, moment);
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     lanes
 }
 

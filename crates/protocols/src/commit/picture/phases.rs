@@ -4,6 +4,7 @@ use super::cards::{ABORT, ALL_YES};
 use super::{Moment, states};
 use crate::commit::config::COORDINATOR;
 use crate::commit::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::state_bars::state_bars;
@@ -30,7 +31,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         };
         lanes.events.push(LaneEvent::new(noted.node, noted.time, Some(Phrase::new(id)), tint));
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     add_votes(&mut lanes, moment);
     add_phases(&mut lanes, moment);
     lanes

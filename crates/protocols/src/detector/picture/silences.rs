@@ -3,6 +3,7 @@
 use super::super::Config;
 use super::watch::Silence;
 use super::{Watch, millis};
+use crate::shared::collections::order::OrderBy;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -133,6 +134,6 @@ fn marks(watch: &Watch<'_>, silences: &[Silence]) -> Vec<(Time, Phrase, Tint)> {
         marks.extend(is_pause.then_some((silence.to, back, Tint::Good)));
     }
     marks.extend(unnoticed.map(|time| (time, watch.label("crashes"), Tint::Plain)));
-    marks.sort_by_key(|(time, ..)| *time);
+    marks.order_by(|(time, ..)| *time);
     marks
 }

@@ -4,6 +4,7 @@ use super::super::heartbeats::record_interval;
 use super::super::protocol_info::note;
 use super::super::{Peer, SamplingWindow};
 use super::Moment;
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase, Sign,
@@ -129,7 +130,7 @@ impl<'a> Watch<'a> {
 
     /// A picture with these lanes as its whole stage.
     pub(super) fn on_lanes(&self, mut lanes: Lanes) -> Illustration {
-        lanes.events.sort_by_key(|event| event.time);
+        lanes.events.order_by(|event| event.time);
         let mut picture = Illustration::default();
         picture.cards = self.cards();
         picture.figure = Some(Figure::Lanes(lanes));

@@ -3,6 +3,7 @@
 use super::{Moment, owner};
 use crate::dns::protocol_info::{INFO, note};
 use crate::dns::{DomainName, Zone};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_lanes::{
     Original, arrivals, bar, next_crash, timeline, to_scale,
@@ -53,7 +54,7 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
             add_copy(moment, &original, &notes, place, &mut lanes);
         }
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     // A stale copy is allowed, so it is hollow.
     lanes.bars.iter_mut().for_each(|it| it.cell.filled &= it.cell.text.id != Some("old-address"));
     let longest = Span(moment.config.ttl.0.saturating_mul(WINDOW_LIFETIMES));

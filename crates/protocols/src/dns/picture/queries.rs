@@ -3,6 +3,7 @@
 use super::{Moment, memory};
 use crate::dns::Zone;
 use crate::dns::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_lanes::timeline;
 use alloc::vec::Vec;
@@ -34,7 +35,7 @@ pub(super) fn show_lanes(moment: &Moment<'_>, resolver: NodeId, picture: &mut Il
         let words = Phrase::new("no-retry").with("retry", config.retry);
         lanes.events.push(LaneEvent::new(resolver, due, Some(words), Tint::Warning).refusal());
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     picture.cards.iter_mut().for_each(|card| card.rows.clear());
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;

@@ -3,6 +3,7 @@
 use super::Moment;
 use super::requests::{self, ClientRequest, Gap, WRITES};
 use crate::leaderless::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_lanes::arrivals;
 use crate::shared::kv::kv_picture::{self, field, hue_of};
@@ -53,7 +54,7 @@ pub(super) fn show(moment: &Moment<'_>, all: &[ClientRequest], picture: &mut Ill
             lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning));
         }
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     picture.cards.iter_mut().for_each(|card| card.rows.clear());
     picture.has_much_traffic = false;
     picture.figure = Some(Figure::Lanes(lanes));

@@ -4,6 +4,7 @@
 use super::Moment;
 use crate::leaderless::protocol_info::note;
 use crate::leaderless::versions::{Stamp, Versions};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::board::{add_box, bare, part};
 use crate::shared::kv::kv_picture::hue_of;
 use alloc::collections::BTreeMap;
@@ -116,6 +117,6 @@ fn versions(moment: &Moment<'_>) -> Vec<Written> {
             all.push(old);
         }
     }
-    all.sort_by_key(|version| version.stamp);
+    all.order_by(|version| version.stamp);
     all
 }

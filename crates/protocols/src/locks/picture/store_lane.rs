@@ -4,6 +4,7 @@ use super::super::Message;
 use super::super::config::STORE;
 use super::super::protocol_info::{INFO, note};
 use super::{Moment, Wording, insert_event, tint};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
 use alloc::vec::Vec;
@@ -34,7 +35,7 @@ fn accesses(moment: &Moment<'_>) -> Vec<Access> {
             }
         }
     }
-    accesses.sort_by_key(|access| access.time);
+    accesses.order_by(|access| access.time);
     accesses
 }
 

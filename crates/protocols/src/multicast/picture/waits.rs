@@ -4,6 +4,7 @@ use super::super::config::{Order, SEQUENCER};
 use super::super::protocol_info::{INFO, note};
 use super::Moment;
 use super::journal::Journal;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bar, Cell, Noted, Phrase, Tint};
@@ -19,7 +20,7 @@ pub(super) fn all(moment: &Moment<'_>, journal: &Journal<'_>) -> Vec<Bar> {
     let mut waits = of_senders(moment, journal);
     waits.extend(of_receivers(moment, journal));
     waits.extend(journal.notes.iter().filter_map(|note| for_cause(journal, note)));
-    waits.sort_by_key(|wait| wait.from);
+    waits.order_by(|wait| wait.from);
     let mut bars: Vec<Bar> = Vec::new();
     for mut wait in waits {
         if let Some(before) = bars.iter().rfind(|bar| bar.node == wait.node) {

@@ -7,6 +7,7 @@
 use super::super::lease;
 use super::super::protocol_info::note;
 use super::{Moment, arrivals, cards, grants, leaderships, lease_events, of_lanes};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot_deeds::last_of;
 use crate::shared::consensus::ballot_lanes::just_before;
 use crate::shared::declare::clock_picture::{clock_row, window_for_ends};
@@ -38,7 +39,7 @@ pub(super) fn picture(moment: &Moment<'_>, length: Span) -> Illustration {
         let is_long = rest.until.unwrap_or(moment.now).since(rest.from) > sliver;
         lanes.bars.extend(held.into_iter().chain(is_long.then_some(rest)));
     }
-    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.bars.order_by(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leases");
     lanes.bands.extend(vacancies(moment, &lanes.bars));
     lease_events::add(&mut lanes, moment, leaderships, since);

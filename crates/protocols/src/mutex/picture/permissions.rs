@@ -4,6 +4,7 @@ use super::super::config::{Algorithm, COORDINATOR};
 use super::super::protocol_info::note;
 use super::super::{OwnRequest, Timestamp};
 use super::{Moment, cards, density, holds_back, request_of, requests, tint, token, waiting};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -97,7 +98,7 @@ fn consents(moment: &Moment<'_>) -> Illustration {
     let mut rows = moment.node_ids();
     rows.retain(|node| config.algorithm != Algorithm::Coordinator || *node == COORDINATOR);
     let mut turns = turns(moment);
-    turns.sort_by_key(|turn| turn.clock.map(|clock| Timestamp { clock, node: turn.node }));
+    turns.order_by(|turn| turn.clock.map(|clock| Timestamp { clock, node: turn.node }));
     let is_undecided = turns.iter().all(|turn| !turn.has_entered);
 
     let mut grid = Grid::new(Phrase::new("who-agrees"), &rows);

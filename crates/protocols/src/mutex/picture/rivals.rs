@@ -3,6 +3,7 @@
 use super::super::config::Algorithm;
 use super::super::protocol_info::{INFO, note};
 use super::{Moment, cards, timeline};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
@@ -70,5 +71,5 @@ fn compare_timestamps(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
             }
         }
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
 }

@@ -5,6 +5,7 @@ use super::{KEYS_SHOWN_MAX, tint};
 use crate::partitioning::config::ROUTER;
 use crate::partitioning::node_state::ServerList;
 use crate::partitioning::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_lanes::{arrivals, band, timeline};
 use alloc::vec::Vec;
@@ -91,7 +92,7 @@ impl<'a> Handover<'a> {
         }
         lanes.bars.retain(|bar| lanes.nodes.contains(&bar.node));
         lanes.events.retain(|event| lanes.nodes.contains(&event.node));
-        lanes.events.sort_by_key(|event| event.time);
+        lanes.events.order_by(|event| event.time);
         lanes
     }
 

@@ -10,6 +10,7 @@ mod timeline;
 
 use super::Paxos;
 use super::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{
     Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
@@ -117,8 +118,8 @@ fn between_proposers(moment: &Moment<'_>, acceptors: Vec<NodeId>) -> Lanes {
 
 /// A picture that has only lanes, and still needs its cards.
 fn of_lanes(mut lanes: Lanes) -> Illustration {
-    lanes.events.sort_by_key(|event| event.time);
-    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.events.order_by(|event| event.time);
+    lanes.bars.order_by(|bar| bar.from);
     let mut picture = Illustration::default();
     picture.density = density_of(&lanes);
     picture.figure = Some(Figure::Lanes(lanes));

@@ -4,6 +4,7 @@ use super::{FEW_SUBSCRIBERS, Moment, at_work, queue_for, subscribers};
 use crate::pubsub::Event;
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::board::{add_box, bare, captioned, in_line, part, slot, struck};
 use crate::shared::declare::service_cards::{counted, millis, newest};
 use alloc::vec::Vec;
@@ -24,7 +25,7 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     board.arrows.push((shop, broker, bare(Tint::Quiet)));
     // Where there is no space for all, the slowest come first.
     let mut candidates = subscribers(moment);
-    candidates.sort_by_key(|node| core::cmp::Reverse(config.work_of(*node)));
+    candidates.order_by(|node| core::cmp::Reverse(config.work_of(*node)));
     let mut shown = moment.subject.choose(&candidates, FEW_SUBSCRIBERS);
     shown.sort();
     for (place, &node) in shown.iter().enumerate() {

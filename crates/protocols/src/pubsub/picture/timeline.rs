@@ -4,6 +4,7 @@ use super::{FEW_SUBSCRIBERS, Moment, about, queue_for, session, subscribers};
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::{INFO, note};
 use crate::pubsub::{Filter, Topic};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_cards::newest;
 use crate::shared::declare::service_lanes::{arrivals, bar, timeline};
@@ -27,7 +28,7 @@ struct Stay {
 pub(super) fn of_one(moment: &Moment<'_>) -> Lanes {
     // Unless the subject says otherwise, it is the one that subscribes last.
     let mut candidates = subscribers(moment);
-    candidates.sort_by_key(|node| core::cmp::Reverse(moment.config.subscribes_after(*node)));
+    candidates.order_by(|node| core::cmp::Reverse(moment.config.subscribes_after(*node)));
     let shown = moment.subject.choose(&candidates, 1);
     let publisher = moment.subject.first_of(&[PUBLISHER]);
     lanes(moment, [publisher.as_slice(), &[BROKER], &shown].concat(), &shown)
@@ -58,7 +59,7 @@ fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, shown: &[NodeId]) -> Lanes {
             add_known_numbers(&mut lanes, moment, &own);
         }
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     lanes
 }
 

@@ -3,6 +3,7 @@
 use super::{FEW, Moment, about, bars, consumers, record, recorded, tint};
 use crate::queue::config::{BROKER, PRODUCER};
 use crate::queue::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_lanes::timeline;
 use alloc::vec::Vec;
@@ -22,7 +23,7 @@ pub(super) fn from_producer(moment: &Moment<'_>) -> Lanes {
     for (time, ..) in requests.filter_map(|request| request.answer).rev() {
         lanes.events.push(LaneEvent::new(PRODUCER, time, words.take(), Tint::Good));
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     lanes
 }
 
@@ -77,7 +78,7 @@ impl Payments<'_> {
         self.add_arrows(&mut lanes);
         self.add_events(&mut lanes);
         bars::add(&mut lanes, self, &shown);
-        lanes.events.sort_by_key(|event| event.time);
+        lanes.events.order_by(|event| event.time);
         lanes
     }
 

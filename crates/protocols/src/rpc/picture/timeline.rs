@@ -4,6 +4,7 @@ use super::history::{Order, orders_of};
 use super::{FIRST_ATTEMPT, Moment, callers, key_cell};
 use crate::rpc::Key;
 use crate::rpc::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, switch};
 use crate::shared::declare::service_lanes::{arrivals, band, bar, next_crash, timeline};
 use faultline_kernel::Time;
@@ -34,7 +35,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Figure {
     }
     add_events(&mut lanes, moment);
     add_stored(&mut lanes, moment);
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     Figure::Lanes(lanes)
 }
 

@@ -3,6 +3,7 @@
 use super::super::{Message, State};
 use super::past::{self, Change, Heard};
 use super::{Moment, TRACED_MAX, discs};
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
@@ -33,7 +34,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let pulls = arrivals.into_iter().filter(|arrival| arrival.kind == Message::Pull as u8);
         questions.extend(pulls.map(|pull| Question { time: pull.time, asker: pull.from, partner }));
     }
-    questions.sort_by_key(|question| question.time);
+    questions.order_by(|question| question.time);
 
     let (unaware, heard) = (past::unaware(moment), past::heard(moment));
     let changes = past::changes(moment);

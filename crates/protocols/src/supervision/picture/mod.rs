@@ -8,6 +8,7 @@ mod tree;
 use super::config::{SUPERVISOR, Strategy, TOP};
 use super::protocol_info::{INFO, note};
 use super::{LifeState, Node, Supervision, Supervisor, Worker};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::service_lanes::arrivals;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -120,7 +121,7 @@ fn commands(moment: &Moment<'_>, since: Time) -> Vec<Command> {
         }
     }
     all.dedup_by_key(|command| (command.actor, command.is_start));
-    all.sort_by_key(|command| command.time);
+    all.order_by(|command| command.time);
     if all.len() > 1 {
         for (number, command) in (1_u32..).zip(&mut all) {
             let id = if command.is_start { "numbered-start" } else { "numbered-stop" };

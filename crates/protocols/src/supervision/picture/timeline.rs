@@ -4,6 +4,7 @@ use super::{
     DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, running_worker,
     workers,
 };
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::service_lanes::{arrivals, bar, timeline, to_scale};
 use crate::shared::declare::state_bars::state_bars;
@@ -48,7 +49,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         }
     }
     hide_repeated_reports(&mut lanes, moment);
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     picture.figure = Some(Figure::Lanes(lanes));
 }
 

@@ -5,6 +5,7 @@ use super::super::lifeguard::{suspicion_time, suspicion_time_max};
 use super::super::protocol_info::note;
 use super::super::{State, group_size_scaling};
 use super::{Moment, SUSPECTING, about, accuser, doubts, label, open_suspicion, suspect};
+use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Sign, Tint, Trace,
@@ -87,7 +88,7 @@ fn who_told_whom(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Trace> {
         }
         told.push(note.node);
     }
-    traces.sort_by_key(|trace| trace.to);
+    traces.order_by(|trace| trace.to);
     traces
 }
 

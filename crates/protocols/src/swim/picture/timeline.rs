@@ -5,6 +5,7 @@ use super::super::State;
 use super::super::protocol_info::note;
 use super::doubts::{self, Belief, NOTES_MAX, is_suspicion};
 use super::{Moment, about, accuser, failed_probes, label, suspect};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -111,7 +112,7 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
     let lacks_bar = |note: &&Noted| was_paused || note.kind != note::LEARNS_OWN_CONFIRM;
     lanes.events.extend(notes.iter().filter(lacks_bar).filter_map(doubts::reaction));
     lanes.events.dedup_by(|later, earlier| later.words == earlier.words);
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     lanes
 }
 

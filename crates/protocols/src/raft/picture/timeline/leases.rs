@@ -6,6 +6,7 @@ use super::super::past::{self, heard_from_leaders, number};
 use super::super::servers::{Server, running};
 use super::super::{Moment, cards};
 use super::hollow;
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::clock_picture::{clock_row, window_for_ends};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use crate::shared::declare::past_messages::arrived;
@@ -71,7 +72,7 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     let renewal = oldest.map_or(0, |lease| lease.asked.0.saturating_sub(config.heartbeat.0 / 4));
     let since = Time(renewal.max(moment.now.0.saturating_sub(3 * config.election_timeout.min.0)));
     lanes.since = Some(since);
-    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.bars.order_by(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
     // Once there are two leaders, only the end of the older lease is worth the space ahead.
     let is_later = |bar: &&mut Bar| oldest.is_some_and(|lease| lease.leader != bar.node);

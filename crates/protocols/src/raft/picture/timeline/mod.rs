@@ -12,6 +12,7 @@ use super::super::{Config, Configuration, ReadMode, Role, note};
 use super::past::{self, CANDIDACIES, number};
 use super::servers::{self, Server, log_of, running};
 use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, overview, share};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{end_at, latest, latest_states, switch};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{
@@ -52,7 +53,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     if replies_overlap(moment.config) || moment.config.parallel_writes {
         cards::hide_terms(&mut picture);
     }
-    lanes.events.sort_by_key(|event| event.time);
+    lanes.events.order_by(|event| event.time);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture.has_quiet_clients = true;
