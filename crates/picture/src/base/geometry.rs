@@ -147,8 +147,8 @@ impl Rect {
     /// if they overlap.
     #[must_use]
     pub fn gap_to(self, other: Self) -> f32 {
-        let across = (other.left - self.right).max(self.left - other.right);
-        across.max((other.top - self.bottom).max(self.top - other.bottom))
+        let across = larger(other.left - self.right, self.left - other.right);
+        larger(across, larger(other.top - self.bottom, self.top - other.bottom))
     }
 
     /// Whether another one lies within it.
@@ -165,7 +165,10 @@ impl Rect {
     /// Its point that is nearest to another.
     #[must_use]
     pub fn nearest_to(self, point: Point) -> Point {
-        Point::new(point.x.max(self.left).min(self.right), point.y.max(self.top).min(self.bottom))
+        Point::new(
+            smaller(larger(point.x, self.left), self.right),
+            smaller(larger(point.y, self.top), self.bottom),
+        )
     }
 
     /// Moved as little as needed to lie within `bounds`.
@@ -198,6 +201,19 @@ impl Rect {
             sides.contains(&true) && sides.contains(&false)
         }
     }
+}
+
+/// `f32::max` is a call into a library in WebAssembly, which is too slow for a search for free
+/// space. This differs only if `other` is not a number.
+#[inline(always)]
+fn larger(one: f32, other: f32) -> f32 {
+    if one > other { one } else { other }
+}
+
+/// See [`larger`].
+#[inline(always)]
+fn smaller(one: f32, other: f32) -> f32 {
+    if one < other { one } else { other }
 }
 
 /// At which share of the first line the second one crosses it.

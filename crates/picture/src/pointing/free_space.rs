@@ -105,6 +105,7 @@ impl Obstacles {
         wish: &dyn Fn(Rect, f32) -> (f32, Leader),
     ) -> Option<Rect> {
         let (spare, mut best) = (self.stage.size() - size, None);
+        let mut blocker: Option<Rect> = None;
         // A first look at a few places lowers the limit, which spares the second most of its work.
         for stride in [5, 1].into_iter().filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
             let (mut across, mut down) = (0, 0);
@@ -113,12 +114,17 @@ impl Obstacles {
                     self.stage.left + spare.x - spare.x * f32::from(across) / f32::from(PLACES[0]);
                 let y = self.stage.top + spare.y * f32::from(down) / f32::from(PLACES[1]);
                 let rect = Rect::at(Point::new(x, y), size);
-                let (cost, line) = wish(rect, *limit);
-                if cost < *limit
-                    && let Some(more) = self.cost(rect, line)
-                    && cost + more < *limit
+                // What has blocked one place usually blocks the next, too.
+                if blocker.is_none_or(|solid| solid.gap_to(rect) >= CLEARANCE)
+                    && let (wished, line) = wish(rect, *limit)
+                    && wished < *limit
                 {
-                    (*limit, best) = (cost + more, Some(rect));
+                    blocker = self.blocker(rect);
+                    if blocker.is_none()
+                        && let Some(cost) = self.cost(rect, line, wished, *limit)
+                    {
+                        (*limit, best) = (cost, Some(rect));
+                    }
                 }
                 across += stride;
                 if across > PLACES[0] {
@@ -131,7 +137,12 @@ impl Obstacles {
 
     /// Whether a box would cover nothing but lines.
     pub(super) fn is_free(&self, rect: Rect) -> bool {
-        self.cost(rect, None).is_some()
+        self.blocker(rect).is_none()
+    }
+
+    /// Something solid that a box would cover.
+    fn blocker(&self, rect: Rect) -> Option<Rect> {
+        self.solid.iter().find(|solid| solid.gap_to(rect) < CLEARANCE).copied()
     }
 
     /// Whether a line leads over a text, or over another thing than that at which it ends.
@@ -140,21 +151,20 @@ impl Obstacles {
             || self.texts.iter().any(|it| it.is_crossed(from, to))
     }
 
-    /// What a place costs for what is there; `None` if it is not free.
-    fn cost(&self, rect: Rect, line: Leader) -> Option<f32> {
+    /// What a free place costs, with `wished` for its distance, if that is less than `limit`.
+    fn cost(&self, rect: Rect, line: Leader, wished: f32, limit: f32) -> Option<f32> {
         let mut cost = 0.0;
         for solid in &self.solid {
-            let gap = solid.gap_to(rect);
-            if gap < CLEARANCE {
-                return None;
-            }
-            cost += if gap < CROWDED { CROWDING_COST } else { 0.0 };
+            cost += if solid.gap_to(rect) < CROWDED { CROWDING_COST } else { 0.0 };
         }
         cost += if line.is_some_and(|line| self.is_blocked(line)) { CROSSING_COST } else { 0.0 };
         let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
         let parts = |line, [one, other]: [Point; 2]| side(line, one) * side(line, other) < 0.0;
         let (close, near, mut lines) = (rect.grown(CLEARANCE), rect.grown(CROWDED), 0.0);
         for &(ends @ [from, to], weight) in &self.segments {
+            if wished + (cost + lines) >= limit {
+                return None;
+            }
             if near.is_crossed(from, to) {
                 lines += weight * if close.is_crossed(from, to) { HIDING_COST } else { CROWDED };
             }
@@ -163,6 +173,7 @@ impl Obstacles {
             }
         }
         let slots = self.slots.iter().filter(|slot| slot.0.gap_to(rect) < CLEARANCE);
-        Some(cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)))
+        let total = wished + (cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)));
+        (total < limit).then_some(total)
     }
 }
