@@ -7,11 +7,12 @@
 //! the figure, unless a step names it.
 
 use super::arrangement::Arrangement;
+use super::callout_place::{COVERING_COST, CROSSING_COST, connector, place};
 use super::card_rows;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
-use crate::base::geometry::{Point, Rect, crossing, float};
-use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::clients::{RequestState, SceneClient};
 use crate::input::evidence::Deadline;
 use crate::input::scene::Condition;
@@ -24,24 +25,12 @@ use faultline_kernel::{NodeId, Span};
 const WRAP_WIDTHS: [f32; 3] = [170.0, 110.0, 76.0];
 const PADDING: f32 = 7.0;
 const SIGN_WIDTH: f32 = 21.0;
-/// The best length of the arrow of a callout.
-const ARROW_BEST: f32 = 36.0;
-/// How far from its node a callout may stand, and in how many directions.
-const DISTANCES: [f32; 7] = [ARROW_BEST, 22.0, 56.0, 12.0, 88.0, 136.0, 200.0];
-const DIRECTIONS: u8 = 24;
 /// For how many latencies a client stays after its request has ended.
 const LINGER_LATENCIES: u64 = 6;
 /// How many nodes have their clients shown.
 const CLIENTS_MAX: usize = 6;
-/// Among so many nodes a callout keeps off the lines, of which so many pieces are looked at.
-const ROUTED_NODES_MAX: usize = 20;
-const PIECES_MAX: usize = 300;
 /// The width and height of each of several clients that wait.
 const WAITING_SIZE: f32 = 14.0;
-/// What it costs, in pixels of distance, if the arrow crosses something.
-const CROSSING_COST: f32 = 400.0;
-/// A place that covers several arrows costs more than this.
-const COVERING_COST: f32 = 200.0;
 /// How near to a node a text is that counts as its name.
 const NAME_GAP: f32 = 10.0;
 
@@ -113,12 +102,15 @@ pub(crate) fn draw_clients(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arra
         return;
     }
     let is_alone = run.illustration.figure_place == FigurePlace::Alone;
-    let linger = Span(run.latency.0.max(1_000) * LINGER_LATENCIES);
     let lanes = match &run.illustration.figure {
         Some(Figure::Lanes(lanes)) => Some(lanes),
         _ => None,
     };
-    let mut recent = run.source.clients_within(linger);
+    // On lanes its arrow begins at the present, so an old answer would seem to be given now.
+    let is_dated =
+        is_alone && lanes.is_some() && !(direction.is_followed || direction.is_narrated());
+    let latencies = if is_dated { 1 } else { LINGER_LATENCIES };
+    let mut recent = run.source.clients_within(Span(run.latency.0.max(1_000) * latencies));
     let mut open = run.source.open_requests();
     let mut clients = run.source.clients();
     // Beside a sentence, an old answer would be taken for a part of it.
@@ -316,88 +308,4 @@ fn with_name(canvas: &Canvas, node: NodeId, outline: Rect) -> Rect {
         }
     }
     whole
-}
-
-/// The shortest line from a callout to its node that avoids their round corners.
-fn connector(callout: Rect, node: Rect) -> [Point; 2] {
-    let inner = |rect: Rect| rect.grown(-(rect.size().y / 2.0).min(12.0));
-    let on_node = inner(node).nearest_to(callout.centre());
-    let on_callout = inner(callout).nearest_to(on_node);
-    let along = (on_node - on_callout).unit();
-    let inset = |rect: Rect| (rect.size().y / 2.0).min(12.0);
-    [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
-}
-
-/// The pieces of the lines between a few nodes that a callout keeps off, such as the route of a
-/// lookup.
-fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
-    let mut pieces = Vec::new();
-    if nodes.outlines.len() <= ROUTED_NODES_MAX {
-        for mark in &canvas.picture.marks {
-            if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
-                (mark.subject, mark.shapes.first())
-                && paint.stroke.is_some()
-                && paint.role != Role::Rule
-            {
-                pieces.extend(points.windows(2));
-            }
-        }
-    }
-    pieces.truncate(PIECES_MAX);
-    pieces
-}
-
-/// The best free place beside a node, and its cost: near, and away from where messages pass.
-fn place(
-    canvas: &Canvas,
-    nodes: &Arrangement,
-    node: Rect,
-    size: Point,
-    limit: f32,
-) -> Option<(f32, Rect)> {
-    let outwards = (node.centre() - nodes.area.centre()).unit();
-    let others = || nodes.outlines.iter().filter(|other| !node.encloses(**other)).take(16);
-    let routes = routes(canvas, nodes);
-    let (area, mut best, mut least) = (nodes.area.grown(-2.0), None, limit);
-    for turn in 0..DIRECTIONS {
-        let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
-        let scale = 1.0 / direction.x.abs().max(direction.y.abs());
-        for distance in DISTANCES {
-            let reach = (node.size() + size) * 0.5 + Point::new(distance, distance);
-            let offset = Point::new(direction.x * reach.x, direction.y * reach.y) * scale;
-            let rect = Rect::around(node.centre() + offset, size).moved_into(area);
-            let [start, end] = connector(rect, node);
-            let off = (end - start).length() - ARROW_BEST;
-            let mut cost = off.max(-1.5 * off) - 10.0 * direction.dot(outwards);
-            let is_inside = nodes.area.encloses(rect) && rect.gap_to(node) >= 11.0;
-            if cost >= least || !is_inside || !canvas.is_free(rect) {
-                continue;
-            }
-            let mut add = |count: usize, each: f32| cost += float(count) * each;
-            // No arrow can avoid what the node lies on.
-            let is_between = |it: &&Rect| it.is_crossed(start, end) && !it.contains(node.centre());
-            add(canvas.taken.iter().filter(is_between).count().min(2), CROSSING_COST);
-            add(others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count(), 20.0);
-            let is_covered = |it: &&&[Point]| rect.grown(6.0).is_crossed(it[0], it[1]);
-            add(routes.iter().filter(is_covered).take(3).count(), 60.0);
-            // Nearer to another node, it would seem to belong there.
-            let off = |other: &Rect| (rect.centre() - other.centre()).length();
-            add(others().filter(|other| off(other) < off(&node)).count().min(1), 80.0);
-            // On an area it would seem to be a member, and beyond a wall on the other side.
-            for area in canvas.areas.iter().filter(|it| it.gap_to(rect) < 4.0) {
-                add(1, if area.grown(-4.0).encloses(rect) { 25.0 } else { 50.0 });
-            }
-            for (place, line) in canvas.lines.iter().enumerate() {
-                let is_wall = canvas.walls.contains(&place);
-                let is_crossed = crossing([rect.centre(), end], *line).is_some();
-                add(is_crossed.into(), if is_wall { 350.0 } else { 50.0 });
-                add((is_wall && rect.grown(4.0).is_crossed(line[0], line[1])).into(), 150.0);
-            }
-            cost += 90.0 * canvas.hidden(rect.grown(5.0), &[]);
-            if cost < least {
-                (best, least) = (Some((cost, rect)), cost);
-            }
-        }
-    }
-    best
 }

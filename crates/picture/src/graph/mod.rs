@@ -1,6 +1,7 @@
 //! Nodes as cards or discs, and what lies between and beside them.
 
 pub(crate) mod arrangement;
+mod callout_place;
 pub(crate) mod callouts;
 mod card_rows;
 pub(crate) mod cards;

@@ -38,6 +38,8 @@ const ARROW_WIDTH: f32 = 48.0;
 const NEWS_WIDTH_MAX: f32 = 120.0;
 /// How many times as wide a message is that is new at a step.
 const NEW_ARROW_FACTOR: f32 = 1.75;
+/// How many times as wide as a quick operation a slow one is made.
+const SLOWER_FACTOR_MAX: f32 = 2.0;
 /// The space beside the words of what a step is about.
 const MEANT_PADDING: f32 = 22.0;
 /// The width between the last event of a step and the present.
@@ -146,6 +148,9 @@ pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) 
     for stretch in diagram.decisive.stretches.iter().filter(|_| diagram.axis.is_elastic()) {
         wishes.of_stretch(stretch, events);
     }
+    if diagram.lanes.times_operations && diagram.axis.is_elastic() {
+        wishes.keep_proportions();
+    }
     wishes.all
 }
 
@@ -236,6 +241,24 @@ impl Wishes<'_> {
             let behind = operations.iter().map(|it| it.called).find(|call| *call > it.called);
             self.ask_for_words([before.max().unwrap_or(it.called), it.called], width);
             self.ask_for_words([it.called, behind.unwrap_or(it.called)], width);
+        }
+    }
+
+    /// Where durations are compared, an operation that is widened widens the others too. A slower
+    /// one grows with the square root of its duration, so that it leaves space for the rest.
+    fn keep_proportions(&mut self) {
+        let Diagram { operations, now, .. } = self.diagram;
+        let all = || operations.iter().map(|it| [it.called, it.ended.unwrap_or(*now)]);
+        let of_operations = self.all.iter().filter(|wish| all().any(|times| times == wish.times));
+        let widened: Vec<_> = of_operations.map(|it| (micros(it.times), it.scale)).collect();
+        self.strength = 1.0;
+        for times in all() {
+            let beside = |(took, scale): &(f32, f32)| {
+                let ratio = micros(times) / took;
+                took * scale * ratio.min(ratio.sqrt()).min(SLOWER_FACTOR_MAX)
+            };
+            let width = widened.iter().map(beside).fold(0.0, f32::max);
+            self.ask(times, width, micros(times), Need::Words);
         }
     }
 

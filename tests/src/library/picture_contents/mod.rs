@@ -32,4 +32,5 @@ mod silence_and_waiting;
 mod steps;
 mod time_axis;
 mod traitors;
+mod true_impressions;
 mod ways_and_gaps;
