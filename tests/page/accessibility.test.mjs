@@ -2,14 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };

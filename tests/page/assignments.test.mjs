@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { bar, button, download, drop, items, link, visit } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
 import { scan } from "./qr-scanner.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -14,10 +15,6 @@ const EXAMPLE = readFileSync(new URL("../../examples/assignment.toml", import.me
 const SOLUTION = `// SECRET\n${/solution = '''([^]*?)'''/.exec(EXAMPLE)[1]}`;
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 /** @param {string} text a text with at least one link to the course */
 function assertOnlyStudentsCopy(text) {
   const links = [...text.matchAll(/k1=([\w-]{100,})/g)];

@@ -1,17 +1,14 @@
 // The dialog “Can this break?”, used as a student would.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { button, visit } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => (browser = await launch()));
-after(() => browser.close());
-
 /** @param {Page} page */
 async function openDialog(page) {
   await page.locator(".node-button").first().waitFor();

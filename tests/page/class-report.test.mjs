@@ -6,7 +6,8 @@ import {
   OWN_STORY, answerOwnStory, bar, button, courseFragment, download, drop, heading, link, rewritten,
   visit,
 } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -53,8 +54,6 @@ async function doHomework(page) {
 }
 
 test("a teacher opens failing work, and keeps the table and her own work", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, COURSE);
   const ann = await doHomework(page);

@@ -1,8 +1,9 @@
 // A lecture: a clicker steps a story, and a frame gets on with the slides or the text around it.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 import { waitForRedraw } from "./timing.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -10,10 +11,6 @@ import { waitForRedraw } from "./timing.mjs";
 /** @typedef {import("node:test").TestContext} TestContext */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 /** So slow that only a jump gets to the next step. */
 const CRAWLING = "speed=0.0001";
 const STORY = "p=raft&scene=leader-cut-off";

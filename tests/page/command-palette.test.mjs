@@ -2,16 +2,13 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const PAXOS_STORY =
   new URL("../../crates/protocols/src/paxos/scenarios/two-phases.toml", import.meta.url);
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens the palette, types a query, and chooses the result that is `down` below the first. */
 async function choose(user, query, down = 0) {

@@ -2,14 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { NIGHTLY, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { NIGHTLY, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens a place of the map; nothing plays by itself. */
 async function open(t, fragment, { query = "autoplay=0", ...options } = {}) {

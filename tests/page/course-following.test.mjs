@@ -3,21 +3,18 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import {
   COURSE, OWN_STORY, answerOwnStory, bar, button, courseFragment, download, drop, heading, items,
   link, solveOwnStory, visit,
 } from "./course-user.mjs";
-import { axeViolations, launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { axeViolations, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { browser, ownBrowser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 const FRAGMENT = courseFragment(COURSE);
 
 /**
@@ -75,6 +72,7 @@ test("the bar, the clicker and Back lead through every kind of item at 320 pixel
 });
 
 test("two tabs add to the progress, and a file takes it to another browser", async (t) => {
+  const browser = await ownBrowser(t);
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, `${FRAGMENT}&item=1`);
   await button(page, "It will not").waitFor();

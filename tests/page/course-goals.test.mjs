@@ -5,13 +5,12 @@ import { test } from "node:test";
 import {
   bar, button, download, drop, items, link, reachGoal, rewritten, visit,
 } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 test("a goal is set as homework, reached, handed in and graded by its replay", async (t) => {
-  const browser = await launch();
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "courses");
-  t.after(() => browser.close());
   await button(page, "New course").click();
   await page.getByLabel("Title", { exact: true }).fill("Homework");
   await page.getByRole("searchbox", { name: "Find a story" }).fill("raft goal");

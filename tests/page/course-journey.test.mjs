@@ -4,21 +4,18 @@ import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import {
   COURSE, OWN_STORY, answerOwnStory, bar, button, courseFragment, download, drop, heading, items,
   link, rewritten, solveOwnStory, visit,
 } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser, ownBrowser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 /** @param {Page} page */
 const titles = (page) => items(page).locator("> div:first-child > :first-child").allInnerTexts();
 
@@ -160,6 +157,7 @@ test("a course is saved as a package, a handout, and a page that opens from disk
 });
 
 test("the editor takes drafts and links, and two tabs do not overwrite a course", async (t) => {
+  const browser = await ownBrowser(t);
   const site = await servePage(t);
   const run = "p=raft&scene=none&seed=9&t=200000";
   const { page, pageErrors } = await visit(t, browser, site, run);

@@ -4,9 +4,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
-import { after, before, test } from "node:test";
-import { launch, listen } from "./harness.mjs";
+import { test } from "node:test";
+import { listen } from "./harness.mjs";
 import { playerPage } from "./moodle.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("./moodle.mjs").Tracks} Tracks */
@@ -32,10 +33,6 @@ const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" 
 </script>`;
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
-
 /**
  * Starts a platform with one attempt, and a browser profile for its student.
  * @param {import("node:test").TestContext} t

@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { extname } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import {
   GOAL_COURSE, OWN_STORY, answerOwnStory, answerProblem, bar, button, download, drop,
   heading, link, reachGoal, rewritten, solveOwnStory, visit,
 } from "./course-user.mjs";
-import { CONTENT_TYPES, launch, listen, servePage } from "./harness.mjs";
+import { CONTENT_TYPES, listen, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const COURSE = { title: "Week 3 <&>", items: [{ concept: "raft" }, { scenario: OWN_STORY }] };
 const RUN_TIME = new URL("node_modules/scorm-again/dist/scorm12.min.js", import.meta.url);
@@ -30,11 +31,8 @@ const PLATFORM = `<!doctype html><link rel="icon" href="data:,"><script src="run
 </script><iframe style="width:1260px;height:780px" srcdoc="<body style='margin:0'>
 <iframe src='package/index.html' style='width:1250px;height:760px;border:0'></iframe>"></iframe>`;
 
-let browser;
 /** The files of the package, by their names. */
 let files;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
 
 function unzip(zip) {
   const found = new Map();

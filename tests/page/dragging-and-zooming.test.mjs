@@ -1,14 +1,11 @@
 // Handling the picture: nodes are dragged, the stage is zoomed and panned, and figures are used.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdChunk, holdTimers } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 const FRAGMENT = `${scenarioFragment("leader-cut-off")}&t=200000`;
 const open = async (t, options) =>

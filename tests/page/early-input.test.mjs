@@ -2,14 +2,11 @@
 // while a part of the program is on its way.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { PageUser, openStory } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdChunk } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 async function open(t) {
   const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });

@@ -3,20 +3,17 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { moduleScript } from "../../packages/npm/scripts.mjs";
 import { temporaryFolder } from "./engines/programs.mjs";
-import { DIST, launch, openMonitoredPage, serveFolders } from "./harness.mjs";
+import { DIST, openMonitoredPage, serveFolders } from "./harness.mjs";
 import { ROOT, blocks, read } from "./manual-pages.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
 
 const STORY = read("examples/story.toml");
 /** The host's own policy must not be in the way. */
 const POLICY = "default-src 'self'; img-src data:; script-src 'self' 'unsafe-eval'";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens a page with this body and these files. Its `heard` has the events of the elements. */
 async function open(t, body, { files = {}, ...options } = {}) {

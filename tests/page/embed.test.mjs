@@ -1,16 +1,13 @@
 // The lab in a frame of another page. The frame may run scripts, and nothing else.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import {
-  DIST, axeViolations, launch, openMonitoredPage, serveFolders, serveHost, servePage,
+  DIST, axeViolations, openMonitoredPage, serveFolders, serveHost, servePage,
 } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 async function openEmbedded(t, options = {}) {
   const { query = "embed=1&autoplay=0", scene = "first-leader" } = options;

@@ -1,9 +1,10 @@
 // A student solves an exercise, alone and in a course, and a teacher grades it.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { bar, button, download, drop, items, link, rewritten, visit } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -15,10 +16,6 @@ node.on('generate', req => {
 node.main();`;
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 /** @param {Page} page */
 const editor = (page) => page.getByRole("textbox", { name: /^The program of every node/ });
 

@@ -2,16 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
-
-// Under a locale without Unicode, Chromium drops names of files that are not ASCII.
-process.env.LC_ALL = "C.UTF-8";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 /** Presses a button of the open share dialog, and returns the name and content of the file. */
 async function download(user, button) {

@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { extname, join, normalize } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
+import { openTab } from "./profiles.mjs";
 
 export const DIST = new URL("../../dist/", import.meta.url).pathname;
 export const CONTENT_TYPES = {
@@ -103,26 +104,23 @@ export function serveHost(t, html) {
 }
 
 /** Starts a headless Chromium. One that is measured runs as a reader's does. */
-export function launch({ isMeasured = false } = {}) {
+export function launch({ isMeasured = false, flags = [] } = {}) {
   const executablePath = process.env.CHROMIUM || "/usr/bin/chromium";
-  const args = isMeasured ? FLAGS : [...FLAGS, ...THRIFTY_FLAGS];
+  const args = [...FLAGS, ...(isMeasured ? [] : THRIFTY_FLAGS), ...flags];
   return chromium.launch({ executablePath, args, chromiumSandbox: false });
 }
 
 /**
- * Opens a page in a new browser profile. `pageErrors` collects its errors and warnings, and its
+ * Opens a page that has nothing stored. `pageErrors` collects its errors and warnings, and its
  * requests to addresses that begin with none of `allowed`. The option `prepare` is called with the
  * page before it loads anything; the others are those of the profile. Unless `serviceWorkers` is
  * "allow", the browser has none: one would answer and make requests where no test sees them.
  */
 export async function openMonitoredPage(t, browser, allowed, options = {}) {
   const { prepare, ...profile } = options;
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...profile });
-  t.after(() => context.close());
-  if (profile.serviceWorkers !== "allow") {
-    await context.addInitScript(() => { delete Navigator.prototype.serviceWorker; });
-  }
-  const page = await context.newPage();
+  const { page, close } =
+    await openTab(browser, allowed, { viewport: { width: 1280, height: 800 }, ...profile });
+  t.after(close);
   const pageErrors = [];
   page.on("console", (message) => {
     if (["error", "warning"].includes(message.type())) pageErrors.push(message.text());
@@ -140,17 +138,26 @@ export async function openMonitoredPage(t, browser, allowed, options = {}) {
     if (!permitted) pageErrors.push(`requested: ${url}`);
   });
   await prepare?.(page);
-  return { page, pageErrors, close: () => context.close() };
+  return { page, pageErrors, close };
 }
 
 /** The violations that axe finds, one line each. The debugger adds axe to the page, which the
  * content security policy would not allow. */
 export async function axeViolations(frame) {
-  const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
-  if (await frame.evaluate(() => !globalThis.axe)) await frame.evaluate(`${source}; undefined`);
+  if (await frame.evaluate(() => !globalThis.axe)) await addAxe(frame);
   // Describing and sending the elements that pass takes longer than checking them.
   const violations = await frame.evaluate(async () =>
     (await globalThis.axe.run({ resultTypes: ["violations"] })).violations);
   return violations.flatMap(({ id, help, nodes }) =>
     nodes.map(({ target }) => `${id}: ${help}: ${target.join(" ")}`));
+}
+
+async function addAxe(frame) {
+  const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
+  const expression = `${source}; undefined`;
+  if (!frame.mainFrame) return frame.evaluate(expression);
+  // Chromium keeps what it compiles for a script, but not for Playwright's `eval`.
+  const debug = await frame.context().newCDPSession(frame);
+  await debug.send("Runtime.evaluate", { expression });
+  await debug.detach();
 }

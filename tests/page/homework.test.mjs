@@ -4,20 +4,17 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import {
   OWN_STORY, answerProblem, bar, button, download, drop, heading, link, visit,
 } from "./course-user.mjs";
-import { launch, servePage } from "./harness.mjs";
+import { servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
-
 /**
  * Returns the links to the homework and to its solutions, and its file.
  * @param {Page} page

@@ -1,13 +1,10 @@
 // The embedding page controls the lab with messages, and is told what happens.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, serveHost, servePage, openMonitoredPage } from "./harness.mjs";
+import { test } from "node:test";
+import { serveHost, servePage, openMonitoredPage } from "./harness.mjs";
 import { scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 /** Opens a page that embeds the lab and collects all its messages in `received`. */
 async function openHost(t, panels = "sentence") {

@@ -1,15 +1,12 @@
 // What matters is in sight, and nothing covers it or runs ahead of it.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 /** @type {(t: import("node:test").TestContext, fragment: string) => Promise<PageUser>} */
 const open = async (t, fragment) =>
   PageUser.open(t, browser, await servePage(t), { fragment, story: true });

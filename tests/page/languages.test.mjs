@@ -6,18 +6,15 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { serveChangingSite } from "./changing-site.mjs";
 import {
-  DIST, axeViolations, launch, openMonitoredPage, serveFolders, serveHost, servePage,
+  DIST, axeViolations, openMonitoredPage, serveFolders, serveHost, servePage,
 } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const PROGRAM = new URL("../../target/debug/faultline", import.meta.url).pathname;
 const SHARE = { en: "Share", es: "Compartir", "zh-Hans": "分享", fr: "Partager" };
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 async function assertLanguage(frame, tag) {
   await frame.getByRole("button", { name: SHARE[tag], exact: true }).waitFor();

@@ -5,20 +5,17 @@ import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { scan } from "./qr-scanner.mjs";
 import { GifReader } from "omggif";
-import { DIST, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
+import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("node:test").TestContext} TestContext */
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 const STORY = "p=raft&scene=leader-cut-off";
 const AT_STEP = `${STORY}&t=545000`;
 /** A story that takes few frames: a message goes there and back. */

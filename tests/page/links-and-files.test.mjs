@@ -1,14 +1,11 @@
 // Links as mail delivers them, and scenario files as editors save them.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { launch, servePage } from "./harness.mjs";
+import { servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 /** Goes to another fragment, as a user does who pastes a link into the address bar. */
 const paste = (user, fragment) => user.page.evaluate((it) => { location.hash = it; }, fragment);

@@ -1,13 +1,10 @@
 // The views below the graph: the space-time diagram, the logs, a chart, and another run.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
   test(`the run is shown as a space-time diagram, which can be dragged: ${width} pixels`,

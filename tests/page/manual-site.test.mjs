@@ -2,16 +2,13 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { DIST, axeViolations, launch, openMonitoredPage, servePage } from "./harness.mjs";
+import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { read } from "./manual-pages.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const SITE = pathToFileURL(DIST);
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** The site is below a path, because the manual must not assume that it is at the root. */
 async function open(t, path, profile) {

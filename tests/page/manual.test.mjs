@@ -1,15 +1,12 @@
 // The host page in examples/, and the HTML, the script and the addresses of docs/embedding.md.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { DIST, launch, openMonitoredPage, serveFolders, serveHost } from "./harness.mjs";
+import { test } from "node:test";
+import { DIST, openMonitoredPage, serveFolders, serveHost } from "./harness.mjs";
 import { ROOT, blocks, read } from "./manual-pages.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const PAGE = "docs/embedding.md";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens a host page in which the site of the manual's examples is a real one. */
 async function openHost(t, html) {

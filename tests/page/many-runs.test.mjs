@@ -1,13 +1,10 @@
 // The same run under many seeds, as histograms.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
   test(`a longer election timeout is measured in 1000 runs: ${width} pixels`, async (t) => {

@@ -1,14 +1,11 @@
 // What the diagram shows agrees with the texts beside it. These tests look at the drawing itself.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { ACTIONS, EVENTS, VOTE_REQUEST } from "./expected-texts.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 async function open(t, scene, options) {
   const site = await servePage(t);

@@ -1,18 +1,15 @@
 // After a visit the page works without a network, and on request all of it does.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { programOf, serveChangingSite } from "./changing-site.mjs";
-import { axeViolations, launch, openMonitoredPage, serveHost } from "./harness.mjs";
+import { axeViolations, openMonitoredPage, serveHost } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { browser, ownBrowser } from "./shared-browser.mjs";
 
 const WITH_WORKERS = { serviceWorkers: "allow" };
 const KEEP = "Keep everything for offline use";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** The names of the files that the browser keeps for the folder of a page. */
 const keptFiles = (frame) => frame.evaluate(async () => {
@@ -111,6 +108,7 @@ test("on request everything is kept, also of the next release", async (t) => {
 });
 
 test("a tab of the release before keeps its files, and a subfolder has its own", async (t) => {
+  const browser = await ownBrowser(t);
   const site = await serveChangingSite(t);
   const old = await PageUser.open(t, browser, site.url, WITH_WORKERS);
   await waitUntilKept(old.page);

@@ -1,12 +1,13 @@
 // A student writes a node in the page, finds what breaks it, mends it and shares the run.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import {
-  axeViolations, launch, openMonitoredPage, serveHost, servePage,
+  axeViolations, openMonitoredPage, serveHost, servePage,
 } from "./harness.mjs";
 import { drop } from "./course-user.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const GOSSIP = `const node = require('faultline');
 const seen = new Set();
@@ -25,10 +26,6 @@ node.main();`;
 const ENDLESS = GOSSIP.replace("  seen.add(req.body.message);", "  while (seen.size >= 0) {}");
 /** A search, on a machine that does other work too. */
 const SEARCH = { timeout: 60_000 };
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 const open = (t, site, fragment) => PageUser.open(t, browser, site, { story: true, fragment });
 const editor = (user) => user.scope.getByRole("textbox", { name: /^The program of every node/ });

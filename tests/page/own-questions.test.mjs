@@ -1,15 +1,12 @@
 // A lecturer's own question has up to five answers, and texts have paragraphs, emphasis and code.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
-
 test("a question gets five answers, and its reader sees marks but no HTML", async (t) => {
   const site = await servePage(t);
   const fragment = `${scenarioFragment("none")}&t=100000`;

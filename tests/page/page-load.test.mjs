@@ -1,20 +1,17 @@
 // The page loads under any path and without other hosts, and shows an error screen after a panic.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { firstLoad, total } from "./first-load.mjs";
-import { axeViolations, launch, servePage, openMonitoredPage } from "./harness.mjs";
+import { axeViolations, servePage, openMonitoredPage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
 /** What a first visit may fetch, in bytes, compressed with brotli. */
 const FIRST_LOAD_MAX = 440_000;
 /** The same where the page has only its own packed files. */
 const PLAIN_FIRST_LOAD_MAX = 620_000;
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 test("the page opens with a running cluster, without errors and without requests to other hosts",
   async (t) => {

@@ -19,7 +19,7 @@ export class PageUser {
   }
 
   /**
-   * Opens `site` in a new browser profile, with a scenario of Raft or with any fragment. Unless
+   * Opens `site` with nothing stored yet, with a scenario of Raft or with any fragment. Unless
    * `story` is set, the page has the lab's panels instead of the story.
    */
   static async open(t, browser, site, options = {}) {

@@ -1,11 +1,12 @@
 // The page asks the browser to keep the reader's work, and says so where the browser may not.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import {
   COURSE, answerOwnStory, bar, button, courseFragment, items, link, visit,
 } from "./course-user.mjs";
-import { axeViolations, launch, serveHost, servePage } from "./harness.mjs";
+import { axeViolations, serveHost, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {"grants" | "refuses" | "prompts" | "lacks it"} Habit */
@@ -14,10 +15,6 @@ const ITEM = `${courseFragment(COURSE)}&item=1`;
 const REMINDER = /may delete .* Save a copy/;
 
 /** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
-
 /**
  * Replaces `navigator.storage`. It counts the requests in `requests`, and `grant()` answers a
  * prompt. This function runs in the browser.

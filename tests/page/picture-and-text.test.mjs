@@ -3,13 +3,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 const FRAGMENT = `${scenarioFragment("leader-cut-off")}&t=545000`;
 const open = async (t, options) =>

@@ -1,13 +1,10 @@
 // The playground: the reader's own run explains itself, and keeps a few controls in sight.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 /** Opens Raft's playground, paused while n1 leads, unless the options say otherwise. */
 async function open(t, options = {}) {

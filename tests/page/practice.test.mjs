@@ -3,13 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, download, link, visit } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 test("a student practises a problem, and a teacher prints it as an exam", async (t) => {
-  const browser = await launch();
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "c=paxos");
-  t.after(() => browser.close());
   await page.locator('a[href="#practice=paxos-value"]').click();
   await button(page, "Check answer").click();
   await page.getByRole("alert").getByText("Choose an answer first.").waitFor();

@@ -1,15 +1,12 @@
 // Protocols are loaded when they are first opened, without a reload of the page.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { launch, servePage, openMonitoredPage } from "./harness.mjs";
+import { servePage, openMonitoredPage } from "./harness.mjs";
 import { openStory, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock, holdChunk, holdTimers } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens the page; `files` collects the files of the program that it loads. */
 async function open(t, address = "?autoplay=0") {

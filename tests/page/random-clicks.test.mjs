@@ -3,18 +3,15 @@
 // RANDOM_CLICKS_SECONDS plays for longer, and RANDOM_CLICKS_SEED presses other things.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const SECONDS = Number(process.env.RANDOM_CLICKS_SECONDS ?? 12);
 const SEED = Number(process.env.RANDOM_CLICKS_SEED ?? 1);
 const KEYS = ["Space", "ArrowLeft", "ArrowRight", "Escape", "w", "n", "Shift+L", "Home", "End"];
 const WIDTHS = [[1280, 800], [390, 844]];
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Numbers from 0 to 1 that depend on the seed alone (mulberry32). */
 function generator(seed) {

@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { launch, servePage } from "./harness.mjs";
+import { servePage } from "./harness.mjs";
 import { observer } from "./release-observations.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const RELEASES = new URL("../release/", import.meta.url);
 /** Waiting longer than this is an error even on a slow machine. */
@@ -20,10 +21,6 @@ const TESTS = {
   work: "the courses, the progress and the programs in the browser are used",
   element: "the element has the same attributes, methods and events",
 };
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Today's value without the keys that the recorded one lacks: keys may be added. */
 function withKeysOf(recorded, today) {

@@ -2,13 +2,10 @@
 // does.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 const SIZES = [[1280, 800], [390, 844], [320, 568]];
 

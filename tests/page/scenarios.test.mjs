@@ -1,14 +1,11 @@
 // Opening scenarios: the library, the address bar and the browser's history.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock, holdTimers } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 test("in the library the group of the open protocol is expanded", async (t) => {
   const site = await servePage(t);

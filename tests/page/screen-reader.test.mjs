@@ -1,15 +1,12 @@
 // Using the page with a screen reader and the keyboard, without seeing the diagram.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Presses a key until the live region announces a text that matches. */
 async function pressUntilAnnounced(user, key, pattern) {

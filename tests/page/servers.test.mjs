@@ -3,17 +3,14 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { CONTENT_TYPES, DIST, launch, listenFarAway, openMonitoredPage } from "./harness.mjs";
+import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage } from "./harness.mjs";
 import { scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
 
 const PAXOS = scenarioFragment("two-phases", "paxos");
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens a page of a server that answers as `respond(name, body, response)` does. */
 async function open(t, respond, address = "", prepare = holdTimers(1_500)) {

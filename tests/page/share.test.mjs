@@ -2,15 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { launch, servePage } from "./harness.mjs";
 import { VOTE_REQUEST } from "./expected-texts.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Opens a run with a crash, and goes back from its end. */
 async function openRunWithEvents(t, site, prepare) {

@@ -1,31 +1,29 @@
 // The single HTML file runs from a disk and in any frame without a request, and carries a run.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { DIST, launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { DIST, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const SLOT = '<script id="faultline-opens" type="application/json">';
 const PAXOS = scenarioFragment("two-phases", "paxos");
 
-let browser, folder, empty;
-before(async () => {
-  browser = await launch();
-  folder = await mkdtemp(join(tmpdir(), "faultline-"));
-  empty = await readFile(`${DIST}faultline.html`, "utf8");
-});
-after(() => Promise.all([browser?.close(), rm(folder, { recursive: true })]));
+const empty = () => readFileSync(`${DIST}faultline.html`, "utf8");
 
 /** The file with its slot filled, as `docs/hosting.md` describes it. */
 const filled = (opens) =>
-  empty.replace(`${SLOT}{}`, () => SLOT + JSON.stringify(opens).replaceAll("<", "\\u003c"));
+  empty().replace(`${SLOT}{}`, () => SLOT + JSON.stringify(opens).replaceAll("<", "\\u003c"));
 
 /** Opens a file from the disk. Any other request is an error of the page. */
 async function openFromDisk(t, name, content, address = "") {
+  const folder = await mkdtemp(join(tmpdir(), "faultline-"));
+  t.after(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, name), content);
   const url = pathToFileURL(join(folder, name)).href;
   const { page, pageErrors } = await openMonitoredPage(t, browser, [url]);
@@ -45,7 +43,7 @@ async function saveAsWebPage(user) {
 }
 
 test("the file has all protocols and concepts, and requests nothing", async (t) => {
-  const user = await openFromDisk(t, "all.html", empty);
+  const user = await openFromDisk(t, "all.html", empty());
   await user.heading(/The first leader/).waitFor();
   await openStory(user.page, "Paxos", "Two phases");
   await user.heading(/Two phases/).waitFor();
@@ -119,9 +117,9 @@ test("saving says when the file is slow to arrive, and when the site lacks it", 
 
 test("a damaged file says so, and shows no other run", async (t) => {
   const damaged = [
-    empty.replace(`${SLOT}{}`, `${SLOT}{"fragment":"p=paxos`),
+    empty().replace(`${SLOT}{}`, `${SLOT}{"fragment":"p=paxos`),
     filled({ fragment: 7 }),
-    empty.replace(/(?<=data-file="page.wasm">.{100}).{4}/, "AAAA"),
+    empty().replace(/(?<=data-file="page.wasm">.{100}).{4}/, "AAAA"),
   ];
   for (const content of damaged) {
     const user = await openFromDisk(t, "damaged.html", content);

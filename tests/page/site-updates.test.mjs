@@ -1,17 +1,13 @@
 // After an update of the site, a page of the release before it never shows a wrong run.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { programOf, serveChangingSite } from "./changing-site.mjs";
-import { launch } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
 
 const PAXOS = scenarioFragment("two-phases", "paxos");
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** Runs in the page: tells the test when the document begins, and each title that it shows. */
 function reportTitles() {

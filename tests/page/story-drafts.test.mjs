@@ -2,13 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { LAB_PANELS, PageUser, openStory, scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser, ownBrowser } from "./shared-browser.mjs";
 
 const FRAGMENT = `${scenarioFragment("first-leader")}&t=200000`;
 const editor = (user) => user.page.getByRole("region", { name: "Story", exact: true });
@@ -20,9 +17,9 @@ async function draftTitles(user) {
   return drafts(user).locator("b").allInnerTexts();
 }
 
-async function open(t, prepare) {
+async function open(t, prepare, within = browser) {
   const site = await servePage(t);
-  return { site, user: await PageUser.open(t, browser, site, { fragment: FRAGMENT, prepare }) };
+  return { site, user: await PageUser.open(t, within, site, { fragment: FRAGMENT, prepare }) };
 }
 
 /** Another tab of the same browser. */
@@ -83,7 +80,7 @@ test("saving a story about one branch loses no other", async (t) => {
 });
 
 test("a draft outlives its tab with its run, and two tabs keep both versions", async (t) => {
-  const { site, user } = await open(t);
+  const { site, user } = await open(t, undefined, await ownBrowser(t));
   await user.press("Story");
   await title(user).fill("A crash");
   await user.actOnNode("n2", "Crash");

@@ -1,13 +1,10 @@
 // A story that the address or the embedding page starts plays through its questions.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { openMonitoredPage, serveHost, servePage } from "./harness.mjs";
 import { scenarioFragment } from "./page-object.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
+import { browser } from "./shared-browser.mjs";
 
 const FIRST_LEADER = scenarioFragment("first-leader");
 const SWARM = scenarioFragment("ten-thousand", "rumour");

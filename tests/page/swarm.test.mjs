@@ -1,14 +1,11 @@
 // Swarms of up to a million nodes: playing, stepping back, crashing nodes and sharing.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage, openMonitoredPage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage, openMonitoredPage } from "./harness.mjs";
 import { openStory, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { waitUntilStill } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** A slow machine needs a while for a million nodes. */
 const TIMEOUT_MS = 60_000;

@@ -1,14 +1,11 @@
 // The stage explains itself: what each mark means, and who asks whom for what.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 /** The first story at the moment when n4 asks for votes. */
 async function open(t, options = {}) {

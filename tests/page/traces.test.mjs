@@ -2,15 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { button, download, drop, visit } from "./course-user.mjs";
-import { axeViolations, launch, servePage } from "./harness.mjs";
+import { axeViolations, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
 
 const example = (name) => readFileSync(new URL(`../../examples/${name}`, import.meta.url), "utf8");
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
 
 test("a log and a history open as recordings, which neither branch nor become links", async (t) => {
   const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft");

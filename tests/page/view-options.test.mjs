@@ -1,15 +1,12 @@
 // Options that the user or the address sets: theme, motion, touch, and runs for watching only.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { launch, servePage } from "./harness.mjs";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
-
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser?.close());
 
 async function open(t, options) {
   const site = await servePage(t);

@@ -36,6 +36,7 @@ mod minify_wasm;
 mod sizes;
 mod build_fingerprint;
 mod test;
+mod test_groups;
 mod tidy;
 mod wasm_opt;
 

@@ -2,10 +2,11 @@
 
 use crate::{
     background_stages, bench, browser, build, compiler_wrapper, lint, new_protocol_check, paths,
-    refused_env_vars, released_programs, setup, shell, tidy,
+    refused_env_vars, released_programs, setup, shell, test_groups, tidy,
 };
 use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
+use std::path::PathBuf;
 use std::process::{Command, ExitCode, Stdio};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
@@ -106,6 +107,10 @@ const NEED_CHROMIUM: [&str; 2] = ["wasm", "browser"];
 
 /// These stages run what [`build_early`] builds.
 const NEED_EARLY_BUILDS: [&str; 3] = ["wasm", "page", "browser"];
+
+/// After so many minutes, a file of Node's tests or a group of such files counts as hung.
+const FILE_MINUTES_MAX: u32 = 10;
+const GROUP_MINUTES_MAX: u32 = 20;
 
 /// Set while [`at_full_length`] runs the tests.
 const NIGHTLY_VARIABLE: &str = "FAULTLINE_NIGHTLY";
@@ -254,7 +259,7 @@ fn no_std_check(mut cargo: Command, package: &str) -> Command {
 fn wasm(filters: &[String]) -> Result<TestCounts> {
     setup::install_for_page()?;
     let logs = bench::native_logs()?;
-    let mut node = node_tests("tests/bench", filters)?;
+    let mut node = node_tests(&test_files("tests/bench")?, FILE_MINUTES_MAX, filters)?;
     node.env("FAULTLINE_LOGS", logs).env("FAULTLINE_MODULE", bench::module(is_nightly())?);
     run_and_count(&mut node, parse_tap_summary)
 }
@@ -265,24 +270,34 @@ fn page() -> Result<TestCounts> {
 }
 
 fn browser_tests(filters: &[String]) -> Result<TestCounts> {
-    let mut node = node_tests("tests/page", filters)?;
+    let files = test_files("tests/page")?;
+    // At night every file runs alone, which shows that none depends on another.
+    let mut node = match is_nightly() {
+        true => node_tests(&files, FILE_MINUTES_MAX, filters)?,
+        false => node_tests(&test_groups::write(&files)?, GROUP_MINUTES_MAX, filters)?,
+    };
     node.envs(browser::others::variables()?);
     run_and_count(&mut node, parse_tap_summary)
 }
 
-/// Node's test runner for the `*.test.mjs` of a folder, three files at a time: a test of the
-/// page waits for much of its time.
-fn node_tests(folder: &str, filters: &[String]) -> Result<Command> {
-    let mut files: Vec<String> = Vec::new();
+/// The `*.test.mjs` of a folder.
+fn test_files(folder: &str) -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
     for entry in std::fs::read_dir(paths::in_repo(folder))? {
-        let name = entry?.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".test.mjs") {
-            files.push(format!("{folder}/{name}"));
+        let file = entry?.path();
+        if file.to_string_lossy().ends_with(".test.mjs") {
+            files.push(file);
         }
     }
     files.sort();
+    Ok(files)
+}
+
+/// Node's test runner, three files at a time: a test of the page waits for much of its time.
+fn node_tests(files: &[PathBuf], minutes_max: u32, filters: &[String]) -> Result<Command> {
     let mut node = shell::command("node");
-    node.args(["--test", "--test-reporter=tap", "--test-concurrency=3", "--test-timeout=600000"])
+    node.args(["--test", "--test-reporter=tap", "--test-concurrency=3"])
+        .arg(format!("--test-timeout={}", minutes_max * 60_000))
         .args(filters.iter().map(|filter| format!("--test-name-pattern={filter}")))
         .args(files)
         .env("CHROMIUM", browser::find_or_install()?);
