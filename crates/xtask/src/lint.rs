@@ -27,13 +27,27 @@ pub(crate) fn check() -> Result<TestCounts> {
 fn workspace_is_clean() -> Result<bool> {
     let mut cargo = test::cargo_as_for_tests("build");
     // `--all-targets` would also compile each library as a benchmark, which none of them has.
-    builds_without_warnings(cargo.args([
-        "--lib",
-        "--bins",
-        "--tests",
-        "--examples",
-        "--keep-going",
-    ]))
+    cargo.args(["--lib", "--tests", "--examples", "--keep-going"]);
+    for program in native_programs()? {
+        cargo.args(["--bin", &program]);
+    }
+    builds_without_warnings(&mut cargo)
+}
+
+/// The programs of the workspace, without wasm-bindgen and the page. The page never runs natively,
+/// and is linted with its unit tests and for its own target.
+fn native_programs() -> Result<Vec<String>> {
+    fn items(list: &Value) -> impl Iterator<Item = &Value> {
+        list.as_array().into_iter().flatten()
+    }
+    let mut cargo = shell::command("cargo");
+    cargo.args(["metadata", "--no-deps", "--format-version=1"]);
+    let metadata: Value = serde_json::from_str(&shell::stdout_of(&mut cargo)?)?;
+    let programs = items(&metadata["packages"])
+        .filter(|package| package["name"] != build::PAGE && package["name"] != build::BINDGEN)
+        .flat_map(|package| items(&package["targets"]))
+        .filter(|target| target["kind"][0] == "bin");
+    programs.map(|it| Ok(it["name"].as_str().context("a program has a name")?.to_owned())).collect()
 }
 
 /// A command of cargo for our wasm-bindgen alone, with the dependencies that the page's build has
@@ -97,6 +111,13 @@ mod tests {
         let mut cargo = Command::new("sh");
         cargo.args(["-c", &format!("echo '{message}'; exit {code}")]);
         builds_without_warnings(&mut cargo).expect("sh runs")
+    }
+
+    #[test]
+    fn programs_without_tests_are_linted_too() {
+        let programs = native_programs().expect("cargo lists them");
+        let has = |name: &str| programs.iter().any(|program| program == name);
+        assert!(has("faultline") && has("growth") && !has(build::PAGE), "{programs:?}");
     }
 
     #[test]
