@@ -193,9 +193,14 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
         return Ok(folder.clone());
     }
     // The build of the unit tests ends on one core, and this one has the other meanwhile.
-    let compiled = build::compile(shell::patient_command("cargo"), BENCH_PACKAGE, |cargo| {
+    let mut cargo = shell::patient_command("cargo");
+    cargo.arg(if with_binaryen { "rustc" } else { "build" });
+    let compiled = build::compile(&mut cargo, BENCH_PACKAGE, |cargo| {
         cargo.arg("--lib");
-        if !with_binaryen {
+        if with_binaryen {
+            // The page has link-time optimisation, which cargo drops if it also builds an rlib.
+            cargo.args(["--crate-type", "cdylib"]);
+        } else {
             // With the page's features, all below the lab is taken from the page's build. The page
             // itself has no library, and is not compiled.
             cargo.args(["--package", build::PAGE, "--features", "faultline-sim/chunks"]);

@@ -127,7 +127,7 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
     // Linking the page keeps one core busy for a minute: the other one compiles wasm-bindgen.
     let compiled = std::thread::scope(|scope| {
         let tools = scope.spawn(build_tools);
-        let compiled = compile(shell::command("cargo"), PAGE, |cargo| {
+        let compiled = compile(shell::command("cargo").arg("build"), PAGE, |cargo| {
             cargo.args(["--bin", PAGE, "--features", "chunks"]);
         });
         tools.join().expect("it does not panic")?;
@@ -148,17 +148,18 @@ fn build_program(debug_names: bool) -> Result<WasmProgramFiles> {
     Ok(files)
 }
 
-/// Compiles one of our packages to WebAssembly, as the page is; gives the file.
+/// Compiles one of our packages to WebAssembly, as the page is; gives the file. `cargo` has its
+/// subcommand already.
 pub(crate) fn compile(
-    mut cargo: Command,
+    cargo: &mut Command,
     package: &str,
     arguments: impl FnOnce(&mut Command),
 ) -> Result<PathBuf> {
     eprintln!("Compiling {package} to WebAssembly (one to three minutes)");
-    cargo.args(["build", "--profile", "web", "--target", setup::WASM_TARGET]);
+    cargo.args(["--profile", "web", "--target", setup::WASM_TARGET]);
     arguments(cargo.args(["--package", package]));
     // With its output: a progress bar, or what the compiler has to say.
-    ensure!(shell::run_on_stderr(&mut cargo)?.success(), "{package} did not build");
+    ensure!(shell::run_on_stderr(cargo)?.success(), "{package} did not build");
     let folder = paths::target().join(setup::WASM_TARGET).join("web");
     // A library's file is named like its module, a program's like its package.
     let library = folder.join(format!("{}.wasm", package.replace('-', "_")));
