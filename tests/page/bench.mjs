@@ -177,7 +177,8 @@ async function jumps(browser, site, t, servers, seconds) {
     Number.parseFloat(document.querySelector(".clock")?.textContent) >= seconds, seconds,
   { timeout: 120_000 });
   await settled(page);
-  const { x, y, width, height } = await page.getByRole("slider").boundingBox();
+  const timeline = page.getByRole("slider", { name: "Timeline" });
+  const { x, y, width, height } = await timeline.boundingBox();
   const work = await mainThreadClock(page);
   const spent = [];
   for (let jump = 0; jump < JUMPS; jump += 1) {
