@@ -46,9 +46,25 @@ pub struct Remark<'a> {
     pub place: &'a Cell<Option<WordsPlace>>,
 }
 
-/// Where some words were drawn.
+/// Where some words were drawn on the last two stages, the latest first. The page lays a moment out
+/// on a second stage for screen readers, which must not displace what is known of the first.
+#[derive(Clone, Copy, Default)]
+pub struct WordsPlace([Option<PlaceOnStage>; 2]);
+
+impl WordsPlace {
+    pub(crate) fn on(self, stage: Point) -> Option<PlaceOnStage> {
+        self.0.into_iter().flatten().find(|it| it.setting.0 == stage)
+    }
+
+    pub(crate) fn with(self, place: PlaceOnStage) -> Self {
+        let other = self.0.into_iter().flatten().find(|it| it.setting.0 != place.setting.0);
+        Self([Some(place), other])
+    }
+}
+
+/// Where they were drawn on one stage.
 #[derive(Clone, Copy)]
-pub struct WordsPlace {
+pub(crate) struct PlaceOnStage {
     /// The size of the stage, and the area that they pointed at.
     pub(crate) setting: (Point, Option<Rect>),
     /// Their box, and which way of wrapping them it has; `None` if there was no space.

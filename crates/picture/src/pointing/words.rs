@@ -8,7 +8,7 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::graph::places::SPACIOUS;
-use crate::input::direction::{Direction, WordsPlace};
+use crate::input::direction::{Direction, PlaceOnStage, WordsPlace};
 use std::cell::Cell;
 
 const FONT: Font = Font::NAME;
@@ -117,7 +117,8 @@ pub(super) fn draw(
     forms.dedup();
     let whole = aims.iter().map(|it| it.whole.rect).reduce(Rect::joined);
     let setting = (canvas.picture.size, whole);
-    let kept = last_place.and_then(Cell::get).filter(|last| {
+    let known = last_place.and_then(Cell::get).unwrap_or_default();
+    let kept = known.on(canvas.picture.size).filter(|last| {
         last.setting == setting && last.found.is_none_or(|(rect, _)| obstacles.is_free(rect))
     });
     let (mut limit, mut best) = (f32::MAX, kept.and_then(|kept| kept.found));
@@ -136,7 +137,7 @@ pub(super) fn draw(
         best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, form)).or(best);
     }
     if let Some(last_place) = last_place {
-        last_place.set(Some(WordsPlace { setting, found: best }));
+        last_place.set(Some(known.with(PlaceOnStage { setting, found: best })));
     }
     let Some((rect, form)) = best else { return canvas.picture.left_out.push(words.into()) };
     let lines = &forms[form];
@@ -159,4 +160,25 @@ pub(super) fn draw(
         canvas.text(Point::new(rect.centre().x, middle), Align::Middle, line, FONT, Colour::Paper);
     }
     canvas.taken.push(rect);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_keep_their_place_while_another_stage_is_laid_out() {
+        let place = |width: f32, taken: &[Rect], known: Option<&Cell<Option<WordsPlace>>>| {
+            let mut canvas = Canvas { taken: taken.to_vec(), ..Canvas::default() };
+            canvas.picture.size = Point::new(width, 400.0);
+            draw(&mut canvas, "Look here", [&[], &[]], false, known);
+            canvas.taken[taken.len()]
+        };
+        let known = Cell::default();
+        let best = place(600.0, &[], None);
+        let displaced = place(600.0, &[best], Some(&known));
+        assert_ne!(displaced, best);
+        place(1_400.0, &[], Some(&known));
+        assert_eq!(place(600.0, &[], Some(&known)), displaced);
+    }
 }
