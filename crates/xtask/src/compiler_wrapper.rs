@@ -1,4 +1,4 @@
-//! Stands between cargo and the compiler when our crates are built for the tests, and does two
+//! Stands between cargo and the compiler when our crates are built for the tests, and does three
 //! things that a profile of cargo cannot.
 //!
 //! It compiles with clippy, which is the compiler with more lints. One build then serves the tests
@@ -8,12 +8,19 @@
 //! laws and goldens, which replay millions of events, and with its own unit tests, which take
 //! seconds. Optimising the second would take minutes. Build scripts and examples would also get
 //! the level of their package, although they run for a moment or not at all.
+//!
+//! And it gives the crates at level 1 only a few of LLVM's passes. Most of their code is not hot,
+//! and only needs the layers of iterators and other small functions to be inlined.
 
 use crate::shell;
 use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::OnceLock;
+
+/// What replaces the passes of level 1. They take three fifths of its time, with the whole compiler.
+const FEW_PASSES: &str = "passes=function(sroa,early-cse,simplifycfg),\
+    cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce";
 
 /// Lets this command of cargo compile the crates of the workspace through xtask.
 pub(crate) fn put_between(cargo: &mut Command) {
@@ -36,11 +43,7 @@ pub(crate) fn is_compiler(argument: &str) -> bool {
 /// Runs clippy, which takes the compiler as its first argument.
 pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
     let mut compiler = Command::new(clippy_beside(rustc));
-    compiler.arg(rustc).args(arguments);
-    if stays_unoptimised(arguments) {
-        // Of two levels the last one counts.
-        compiler.args(["-C", "opt-level=0", "-C", "codegen-units=16"]);
-    }
+    compiler.arg(rustc).args(arguments).args(more_options(arguments));
     let code = shell::run(&mut compiler)?.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
 }
@@ -49,6 +52,17 @@ pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
 fn clippy_beside(rustc: &str) -> PathBuf {
     let rustc = Path::new(rustc);
     rustc.with_file_name("clippy-driver").with_extension(rustc.extension().unwrap_or_default())
+}
+
+/// The options that follow those of cargo. Of two levels the last one counts.
+fn more_options(arguments: &[String]) -> &'static [&'static str] {
+    if stays_unoptimised(arguments) {
+        &["-C", "opt-level=0", "-C", "codegen-units=16"]
+    } else if arguments.iter().any(|argument| argument == "opt-level=1") {
+        &["-C", "no-prepopulate-passes", "-C", FEW_PASSES]
+    } else {
+        &[]
+    }
 }
 
 fn stays_unoptimised(arguments: &[String]) -> bool {
@@ -76,6 +90,17 @@ mod tests {
         assert!(!is_left("crates/check/tests/oracle.rs --test -C opt-level=2"));
         assert!(is_compiler("/opt/rust/bin/rustc") && is_compiler("rustc.exe"));
         assert!(!is_compiler("test"));
+    }
+
+    #[test]
+    fn only_a_library_at_level_1_gets_few_passes() {
+        let has_few = |line: &str| {
+            let arguments: Vec<_> = line.split(' ').map(str::to_owned).collect();
+            more_options(&arguments).contains(&FEW_PASSES)
+        };
+        assert!(has_few("crates/lab/src/lib.rs --crate-type lib -C opt-level=1"));
+        assert!(!has_few("crates/lab/src/lib.rs --test -C opt-level=1"));
+        assert!(!has_few("crates/sim/src/lib.rs --crate-type lib -C opt-level=2"));
     }
 
     #[test]
