@@ -98,6 +98,8 @@ async function leavesWhileTheProgramArrives({ tab, site, t }) {
 async function opensASharedLink({ tab, site, shared }) {
   await tab.goto(`${site}?autoplay=0&panels=sentence#${shared.fragment}`);
   await tab.waitFor(".sentence", shared.moment.at(-2));
+  // The clock is written in the first frame, which may come after the sentence.
+  await tab.waitFor(".clock", shared.moment.at(-1));
   await tab.waitFor(".node-button");
   assert.deepEqual(await tab.evaluate(moment), shared.moment);
   // A link has a digest of its events, and the page would say that they differ.
