@@ -132,6 +132,11 @@ export class PageUser {
     await waitUntilStill(this.frame());
   }
 
+  /** Waits until the text for screen readers is about the moment that the picture shows. */
+  async waitForPictureText() {
+    await this.scope.locator(".scene > [aria-busy=false]").waitFor({ state: "attached" });
+  }
+
   /** Selects a node and presses one of the buttons beside it. */
   async actOnNode(node, action) {
     const [called] = (await this.node(node).getAttribute("aria-label")).split(", ");

@@ -51,6 +51,7 @@ test("a screen reader gets the figure as a table, and the words of the cards", a
   // Also where the stage is too small for the figure.
   const user = await open(t, { viewport: { width: 320, height: 568 } });
   const table = user.page.getByRole("table", { name: "Figure" });
+  await user.waitForPictureText();
   assert.deepEqual(await table.getByRole("rowheader").allTextContents(),
     ["n1", "n2", "n3", "n4", "n5"]);
   assert.match(await table.textContent(), /2 of 5: too few/);
@@ -62,6 +63,7 @@ test("a screen reader gets the figure as a table, and the words of the cards", a
     /term 2/);
   await user.page.keyboard.press("Home");
   await user.waitForRedraw();
+  await user.waitForPictureText();
   assert.doesNotMatch(await table.textContent(), /y=2/);
   assert.deepEqual(await axeViolations(user.page), []);
 });

@@ -106,7 +106,10 @@ test("clients, their requests and the written values are in sight", async (t) =>
   const { user } = await open(t, { fragment: "p=raft&scene=leader-cut-off" });
   const clients = user.page.getByRole("list", { name: "Clients" });
   const written = user.page.locator(".picture .in-figure text").filter({ hasText: /^x=\d$/ });
-  await user.seekUntil(async () => (await clients.getByText(/^c1 asks .* done$/).count()) > 0);
+  await user.seekUntil(async () => {
+    await user.waitForPictureText();
+    return (await clients.getByText(/^c1 asks .* done$/).count()) > 0;
+  });
   await written.first().waitFor();
   await user.seekUntil(() => user.page.locator(".picture .client", { hasText: "c1:" }).count());
   assert.deepEqual(user.pageErrors, []);

@@ -4,6 +4,7 @@ use crate::base::lab::{RequestRow, RequestState, Session};
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_lab::picture::{Mark, Point, Shape, Subject};
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 /// The stage for which the texts are laid out: on the screen, a small one leaves rows out.
@@ -11,6 +12,8 @@ const SIZE: Point = Point::new(1_400.0, 900.0);
 /// How many requests are told, and how many rows of the table.
 const REQUESTS_MAX: usize = 3;
 const ROWS_MAX: usize = 120;
+/// For how many milliseconds a moment is shown before it is put into words.
+const REST_MS: u32 = 100;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -19,20 +22,39 @@ pub(super) struct Props {
     pub(super) shown: Option<ViewVersion>,
 }
 
+/// The text takes a second layout, so it follows once the reader has stayed at a moment.
 #[component]
 pub(super) fn PictureText(props: &Props) -> Html {
-    let read = |session: &Session| {
-        let lines: Vec<String> = session.picture(SIZE).marks.iter().filter_map(line).collect();
-        let requests = session.latest_requests(REQUESTS_MAX);
-        html! {
-            <>
-                { list("page-picture-words", lines) }
-                { list("page-clients", requests.into_iter().map(request).collect()) }
-                { table(&session.figure_table()) }
-            </>
-        }
-    };
-    html! { <div class="visually-hidden">{ props.shown.map(|_| props.lab.read(read)) }</div> }
+    let written = use_state(|| (None, Html::default()));
+    let (lab, write) = (props.lab.clone(), written.setter());
+    use_effect_with(props.shown, move |&shown| {
+        let timer = match shown {
+            Some(_) => Some(Timeout::new(REST_MS, move || write.set((shown, lab.read(view))))),
+            None => {
+                write.set((None, Html::default()));
+                None
+            }
+        };
+        move || drop(timer)
+    });
+    let (version, text) = &*written;
+    html! {
+        <div class="visually-hidden" aria-busy={(*version != props.shown).to_string()}>
+            { text.clone() }
+        </div>
+    }
+}
+
+fn view(session: &Session) -> Html {
+    let lines: Vec<String> = session.picture(SIZE).marks.iter().filter_map(line).collect();
+    let requests = session.latest_requests(REQUESTS_MAX);
+    html! {
+        <>
+            { list("page-picture-words", lines) }
+            { list("page-clients", requests.into_iter().map(request).collect()) }
+            { table(&session.figure_table()) }
+        </>
+    }
 }
 
 /// The words of a card, of a violation, or at what a step points at. A disc has only its id.
