@@ -150,9 +150,9 @@ test("in a frame the wheel scrolls the page around it, also over a zoomed stage"
   await page.waitForFunction(() => scrollY > 0);
   assert.equal(await inSight(), before);
   const touchActions = await user.node("n1").evaluate((button) =>
-    [button, button.closest(".scene"), button.closest(".stage")]
+    [button, ...[".node-list", ".scene", ".stage"].map((outer) => button.closest(outer))]
       .map((element) => getComputedStyle(element).touchAction));
-  assert.deepEqual(touchActions, ["auto", "auto", "pan-y"]);
+  assert.deepEqual(touchActions, ["auto", "auto", "auto", "pan-y"]);
 });
 
 test("a stroke that is drawn while its part of the program loads is carried out", async (t) => {

@@ -42,7 +42,9 @@ pub(super) fn view(link: &Scope<CodePanel>, props: &Props) -> Html {
                 <span>{ title }</span>
                 if entries.is_empty() { { ": " }{ words::plain("page-code-log-empty") } }
             </summary>
-            <div hidden={entries.is_empty()}><ol>{ for entries.iter().map(row) }</ol></div>
+            <div class="code-log-entries" hidden={entries.is_empty()}>
+                <ol>{ for entries.iter().map(row) }</ol>
+            </div>
         </details>
     }
 }

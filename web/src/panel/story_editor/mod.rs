@@ -137,8 +137,10 @@ impl Component for StoryEditor {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let problem = self.problem.clone().unwrap_or_default();
+        let is_pointing = self.pointing.is_some();
+        let class = classes!("panel", "story-editor", is_pointing.then_some("is-pointing"));
         html! {
-            <section class="panel story-editor" ref={self.form.clone()}
+            <section {class} ref={self.form.clone()}
                 aria-label={words::plain("page-write")}
                 onpointerenter={link.callback(|_| Msg::Look)}
                 onfocusin={link.callback(|_| Msg::Look)}>
