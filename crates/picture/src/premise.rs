@@ -10,7 +10,6 @@ use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::{Statement, StatementKind};
-use crate::input::target::Part;
 
 /// The height that a premise of one line takes from the stage.
 pub(crate) const HEIGHT: f32 = 24.0;
@@ -23,6 +22,14 @@ const SHARE_MAX: f32 = 0.25;
 const NARROW: f32 = 700.0;
 const INTO_MARGIN: f32 = 4.5;
 
+/// What the premise takes of the top of the stage.
+pub(crate) struct TopLine {
+    /// The height that it keeps for the whole run.
+    pub(crate) height: f32,
+    /// Where the rest of the line begins, unless the premise has all of it.
+    pub(crate) free_from: Option<f32>,
+}
+
 /// A statement in its place.
 struct Plate {
     kind: StatementKind,
@@ -31,9 +38,9 @@ struct Plate {
     lines: Vec<[String; 2]>,
 }
 
-/// Returns the height that the premise keeps at the top of the stage for the whole run, and draws
-/// it there unless something else has that line.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) -> f32 {
+/// Draws the premise at the top of the stage, unless something else has that line and leaves too
+/// little of it. That is `shared` pixels wide.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, shared: f32) -> TopLine {
     let (top, font) = (stage.top, font_for(stage));
     let stage = Rect { top: top - if font == Font::SMALL { INTO_MARGIN } else { 0.0 }, ..stage };
     let limit = stage.top + stage.size().y * SHARE_MAX;
@@ -44,22 +51,35 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) -> f32 
     let bottom = run.source.planned_premises().iter().map(bottom_of).fold(stage.top, f32::max);
     let statements = statements(run);
     let is_news = statements.iter().any(|it| !run.was_shown(it.since));
+    let plates = plates(&statements, font, stage);
+    let mut free_from = Some(stage.left);
     if !run.direction.is_accompanied() || has_line(run, is_news) {
-        let (fitting, others): (Vec<_>, Vec<_>) = plates(&statements, font, stage)
+        let (fitting, others): (Vec<_>, Vec<_>) = plates
             .into_iter()
             .partition(|it| it.rect.bottom <= bottom && it.rect.right <= stage.right);
         others.iter().for_each(|plate| plate.leave_out(canvas));
         // What the reader knows, or sees at the controls, is a quiet line of text.
         let is_known = run.direction.is_playground() || (run.direction.is_followed && !is_news);
-        draw_banner(canvas, &fitting, font, is_known && !is_pointed(run));
+        draw_banner(canvas, &fitting, font, is_known && !run.direction.points_at_premise());
+        free_from = free_from.filter(|_| fitting.is_empty());
+    } else if let Some(whole) = plates.iter().map(|it| it.rect).reduce(Rect::joined)
+        && run.direction.is_followed
+        && whole.bottom <= bottom.min(stage.top + HEIGHT)
+        && whole.right + 2.0 * GAP + shared <= stage.right
+    {
+        // The cause stays beside its result, as a quiet line of text.
+        draw_banner(canvas, &plates, font, true);
+        free_from = Some(whole.right + 2.0 * GAP);
     }
-    (bottom - top + 2.5).max(0.0)
+    TopLine { height: (bottom - top + 2.5).max(0.0), free_from }
 }
 
 /// When all else is there, draws a premise that is not in the top line where it covers nothing. A
 /// story has told it already, and a playground has the settings beside the picture.
 pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
-    let is_told = run.direction.is_followed && run.direction.has_premise && !is_pointed(run);
+    let is_told = run.direction.is_followed
+        && run.direction.has_premise
+        && !run.direction.points_at_premise();
     if is_told || canvas.has_mark(Subject::Premise) {
         return;
     }
@@ -86,11 +106,7 @@ fn statements(run: &ShownRun<'_>) -> Vec<Statement> {
     statements
 }
 
-fn is_pointed(run: &ShownRun<'_>) -> bool {
-    run.direction.targets().iter().any(|target| target.part == Part::Premise)
-}
-
-/// The top line says one thing at a time. What a step points at comes first. Otherwise the premise
+/// The top line stresses one thing at a time. What a step points at comes first. Otherwise the premise
 /// gives way to a violation, and to the tally unless a story has yet to tell it, or nothing else
 /// says why a property broke.
 fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
@@ -101,7 +117,8 @@ fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
         false => run.violation.is_some() && !run.direction.is_narrated(),
     };
     let is_first = tally.is_none() || is_needed;
-    !tally.as_deref().is_some_and(is_named) && (is_pointed(run) || (is_first && !run.has_banner()))
+    !tally.as_deref().is_some_and(is_named)
+        && (run.direction.points_at_premise() || (is_first && !run.has_banner()))
 }
 
 /// All statements share one frame.

@@ -17,7 +17,7 @@ use crate::graph::{
 };
 use crate::input::shown_run::ShownRun;
 use crate::pointing::{self, Pointing};
-use crate::premise;
+use crate::premise::{self, TopLine};
 use faultline_kernel::illustration::{Density, FigurePlace, Illustration};
 
 /// The smallest and the largest stage.
@@ -41,7 +41,7 @@ pub struct Parts<'a> {
 
 /// What the first picture of the page does not need.
 pub struct LaterParts {
-    draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect) -> f32,
+    draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect, f32) -> TopLine,
     draw_late_premise: fn(&mut Canvas, &ShownRun<'_>, Rect),
     fit_pattern: places::FitPattern,
     rubber_band: regions::RubberBand,
@@ -163,28 +163,34 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     canvas.picture
 }
 
-/// Writes the premise or else the protocol's count, and returns the height that they share. A
-/// picture that stands alone has both, because nothing else would tell the one that is left out.
+/// Writes the premise and the protocol's count, and returns the height that they share. A picture
+/// that stands alone has a line for each, because nothing else would tell one that is left out.
 fn draw_top_line(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
     later: Option<&LaterParts>,
     stage: Rect,
 ) -> f32 {
-    let later = later.filter(|_| run.direction.has_premise);
-    let height = later.map_or(0.0, |it| (it.draw_premise)(canvas, run, stage));
-    let Some((phrase, tint)) = &run.illustration.tally else { return height };
-    let text = run.say(phrase);
-    let is_long = Font::HEADING.width(&text) > stage.size().x;
-    let font = if is_long { Font::SMALL } else { Font::HEADING };
-    let (above, is_taken) = match run.direction.is_accompanied() {
-        true => (0.0, canvas.has_mark(Subject::Premise)),
-        false => (height, false),
+    let tally = run.illustration.tally.as_ref().map(|(phrase, tint)| (run.say(phrase), *tint));
+    let shared = match &tally {
+        Some((text, _)) => Font::HEADING.width(text),
+        None => pointing::banner::width(run),
     };
-    if !is_taken && canvas.fits(&text, font, stage.size().x) {
-        let middle = Point::new(stage.centre().x, stage.top + above + 9.0);
+    let TopLine { height, free_from } = match later.filter(|_| run.direction.has_premise) {
+        Some(later) => (later.draw_premise)(canvas, run, stage, shared),
+        None => TopLine { height: 0.0, free_from: Some(stage.left) },
+    };
+    let Some((text, tint)) = tally else { return height };
+    let font = if shared > stage.size().x { Font::SMALL } else { Font::HEADING };
+    let (above, left) = match run.direction.is_accompanied() {
+        true => (0.0, free_from),
+        false => (height, Some(stage.left)),
+    };
+    if let Some(left) = left.filter(|_| canvas.fits(&text, font, stage.size().x)) {
+        let x = stage.centre().x.max(left + font.width(&text) / 2.0);
+        let middle = Point::new(x, stage.top + above + 9.0);
         canvas.begin(Subject::Figure);
-        canvas.text(middle, Align::Middle, &text, font, colour_of(*tint).unwrap_or(Colour::Ink));
+        canvas.text(middle, Align::Middle, &text, font, colour_of(tint).unwrap_or(Colour::Ink));
     }
     height.max(above + TALLY_HEIGHT)
 }

@@ -150,7 +150,8 @@ pub(super) fn struck_texts(picture: &Picture) -> Vec<String> {
     shapes(picture).filter_map(struck).collect()
 }
 
-/// Of the premise, the tally and the banner of a violation, the top has only one.
+/// Of the premise, the tally and the banner of a violation, the top stresses only one. Beside that
+/// the premise may be plain text, in the same line.
 fn top_line_flaws(picture: &Picture) -> Vec<String> {
     let is_at_top = |wanted: &dyn Fn(Subject, Rect) -> bool| {
         shapes(picture).any(|it| matches!(it.1, Shape::Text(rect, ..) if wanted(it.0, *rect)))
@@ -158,9 +159,17 @@ fn top_line_flaws(picture: &Picture) -> Vec<String> {
     let has = |wanted| is_at_top(&|subject, rect| subject == wanted && rect.top < 24.0);
     let is_tally = |subject, rect: Rect| {
         let is_centred = (rect.centre().x - picture.size.x / 2.0).abs() < 0.5;
-        subject == Subject::Figure && is_centred && rect.top < 16.0
+        subject == Subject::Figure && (is_centred || has(Subject::Premise)) && rect.top < 16.0
     };
-    let lines = [has(Subject::Premise), has(Subject::Violation), is_at_top(&is_tally)];
+    let is_more_than_a_plain_line = |shape: &Shape| match shape {
+        Shape::Box(_, _, paint) => paint.fill.is_some() || paint.stroke.is_some(),
+        Shape::Text(rect, _, _, colour) => *colour != Colour::Soft || rect.top >= 24.0,
+        _ => false,
+    };
+    let is_stressed =
+        shapes(picture).any(|it| it.0 == Subject::Premise && is_more_than_a_plain_line(it.1));
+    let lines =
+        [has(Subject::Premise) && is_stressed, has(Subject::Violation), is_at_top(&is_tally)];
     let has_several = lines.iter().filter(|it| **it).count() > 1;
     Vec::from_iter(has_several.then(|| format!("several lines are at the top: {lines:?}")))
 }

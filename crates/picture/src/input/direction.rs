@@ -143,6 +143,10 @@ impl<'a> Direction<'a> {
         !self.targets().is_empty()
     }
 
+    pub(crate) fn points_at_premise(&self) -> bool {
+        self.targets().iter().any(|target| target.part == Part::Premise)
+    }
+
     /// Whether it points, but at no client.
     #[must_use]
     pub fn passes_over_clients(&self) -> bool {

@@ -15,16 +15,30 @@ const LINE_HEIGHT: f32 = 15.0;
 /// The space before the words, which has the sign, and that behind and between them.
 const INDENT: f32 = 26.0;
 const GAP: f32 = 7.0;
+const NAME_FONT: Font = Font { is_bold: false, ..Font::HEADING };
+
+/// Its heading and the name of the property, each with its width and the gap behind it.
+fn words(run: &ShownRun<'_>) -> Option<[(String, f32); 2]> {
+    let name = run.property_name(run.violation?.property);
+    let words = [(run.plain("picture-violated"), Font::HEADING), (name, NAME_FONT)];
+    Some(words.map(|(text, font)| {
+        let width = font.width(&text) + GAP;
+        (text, width)
+    }))
+}
+
+/// Its width in one line; zero if the picture has none.
+pub(crate) fn width(run: &ShownRun<'_>) -> f32 {
+    let words = words(run).filter(|_| run.has_banner());
+    words.map_or(0.0, |[(_, first), (_, second)]| INDENT + first + second)
+}
 
 /// Draws it as near to the upper right corner as there is free space, or to the lower one if the
 /// top line is taken: in one line, in two, without the name of the property, or as its sign alone.
 /// It is filled until its step is over.
 pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
-    let Some(violation) = run.violation else { return };
-    let name = run.property_name(violation.property);
-    let (heading, obstacles) = (run.plain("picture-violated"), Obstacles::of(canvas, &[]));
-    let (bold, font) = (Font::HEADING, Font { is_bold: false, ..Font::HEADING });
-    let (first, second) = (bold.width(&heading) + GAP, font.width(&name) + GAP);
+    let Some([(heading, first), (name, second)]) = words(run) else { return };
+    let obstacles = Obstacles::of(canvas, &[]);
     let forms = [
         (first + second, 0.0, 0.0),
         (first.max(second), LINE_HEIGHT, 40.0),
@@ -32,7 +46,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
         (0.0, 0.0, 2_000.0),
     ];
     let (stage, mut limit, mut best) = (canvas.picture.size, f32::MAX, None);
-    let is_top_taken = run.illustration.tally.is_some() || canvas.has_mark(Subject::Premise);
+    let is_top_taken = run.illustration.tally.is_some() || run.direction.points_at_premise();
     for (form, (width, more, cost)) in forms.into_iter().enumerate() {
         if cost >= limit {
             break;
@@ -59,10 +73,10 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
     canvas.sign(Point::new(rect.left + INDENT / 2.0, rect.centre().y), 15.0, sign, ink);
     let start = Point::new(rect.left + INDENT, rect.top + HEIGHT / 2.0);
     if form < 3 {
-        canvas.text(start, Align::Left, &heading, bold, ink);
+        canvas.text(start, Align::Left, &heading, Font::HEADING, ink);
     }
     match [Point::new(first, 0.0), Point::new(0.0, LINE_HEIGHT)].get(form) {
-        Some(offset) => canvas.text(start + *offset, Align::Left, &name, font, ink),
+        Some(offset) => canvas.text(start + *offset, Align::Left, &name, NAME_FONT, ink),
         None => canvas.picture.left_out.push(name),
     }
 }

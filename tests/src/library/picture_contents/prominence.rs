@@ -37,14 +37,25 @@ fn without_a_story_a_violation_is_drawn_with_the_broken_rule_and_the_tally() {
 }
 
 #[test]
-fn a_violation_takes_the_line_of_the_premise() {
+fn a_violation_takes_the_line_of_the_premise_unless_both_have_space() {
     let Some(mut session) = story("raft", "forgotten-vote") else { return };
-    assert!(premise(&session.picture(STAGES[0])).contains("roken"));
+    let [wide, _, narrow] = STAGES;
+    assert!(premise(&session.picture(narrow)).contains("roken"));
     let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
     go_to(&mut session, last);
+    let pictures = [wide, narrow].map(|size| session.picture(size));
+    assert_eq!(pictures.each_ref().map(|it| premise(it).contains("roken")), [true, false]);
+    assert!(pictures.iter().all(|it| !texts(it, |it| it == Subject::Violation).is_empty()));
+}
+
+#[test]
+fn the_premise_of_a_story_stays_beside_its_tally() {
+    let Some(mut session) = story("pbft", "small-quorums") else { return };
+    let second = session.story().map(|it| it.moments[1]).expect("it has steps");
+    go_to(&mut session, second);
     let picture = session.picture(STAGES[0]);
-    assert_eq!(premise(&picture), "");
-    assert!(!texts(&picture, |it| it == Subject::Violation).is_empty());
+    assert!(premise(&picture).contains("roken"));
+    assert!(texts(&picture, |it| it == Subject::Figure).iter().any(|it| it.contains("2 of 4")));
 }
 
 #[test]
