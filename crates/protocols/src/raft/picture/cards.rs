@@ -1,7 +1,7 @@
 //! The cards of the servers in all views but the usual one, and the rows that several views have.
 
 use super::super::quorum::{ServerSet, majority};
-use super::super::{Command, Leader, Log, Role, note};
+use super::super::{Command, Leader, Log, Node, Role, note};
 use super::servers::{self, Server, running};
 use super::{Moment, has_details, log_grid, overview, past, share};
 use alloc::vec::Vec;
@@ -57,12 +57,19 @@ fn status(moment: &Moment<'_>, Server { id, node }: Server<'_>) -> Option<&'stat
     match &node.role {
         _ if node.voted_for.is_none() && has_noted(note::GRANTS_VOTE) => Some("forgot-vote"),
         Role::Leader(_) => (!believes_so).then_some("leads-without-vote"),
-        _ if believes_so && !is_member => Some("removed"),
+        _ if believes_so && !is_member && !has_rival_list(moment, node) => Some("removed"),
         Role::Follower if is_member && !believes_so => Some("added"),
         Role::Follower | Role::Candidate(_) => {
             (has_noted(note::LOSES_QUORUM) || has_noted(note::STEPS_DOWN)).then_some("resigned")
         }
     }
+}
+
+/// Whether a server's list of voters is in an entry that the foremost log contradicts.
+pub(super) fn has_rival_list(moment: &Moment<'_>, node: &Node) -> bool {
+    let index = node.configurations.last().map_or(0, |(index, _)| *index);
+    let other = servers::foremost(moment).and_then(|it| it.node.log.term_at(index));
+    other.zip(node.log.term_at(index)).is_some_and(|(other, own)| other != own)
 }
 
 fn value_tint(value: u32) -> Tint {

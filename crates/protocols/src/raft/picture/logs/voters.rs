@@ -5,11 +5,10 @@ use super::super::super::quorum::{ServerSet, majority};
 use super::super::super::{Configuration, Node, Role, note};
 use super::super::past::{self, number};
 use super::super::servers::{self, Server, running};
-use super::super::{Moment, share, verdict};
+use super::super::{Moment, cards, share, verdict};
 use super::frames::next_to_commit;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Illustration, Noted, Phrase, Region, Sign, Tint};
+use faultline_kernel::illustration::{Illustration, Phrase, Region, Sign, Tint};
 
 /// More areas than these could not be told apart.
 const AREAS_MAX: usize = 3;
@@ -109,28 +108,23 @@ fn decision<'a>(moment: &Moment<'a>, contender: Option<Server<'a>>) -> Option<De
     is_unsafe.then_some(Decision { decider, is_election: false, in_favour })
 }
 
-/// The lists of the foremost server, and of those who lead, are candidates or have made a list.
+/// The lists of the subject, the foremost server, and those who lead, contend or dissent.
 fn lists(moment: &Moment<'_>) -> Vec<List> {
-    let changes = past::notes(moment, &[note::CHANGES_CONFIGURATION]);
-    let maker = |node: &Node| -> Option<NodeId> {
-        let (index, _) = *node.configurations.last()?;
-        let term = u64::from(node.log.term_at(index)?);
-        let is_its = |it: &&Noted| number(it, "index") == index && number(it, "term") == term;
-        changes.iter().rfind(is_its).map(|change| change.node)
-    };
     let in_force = servers::in_force(moment).all_voters();
     let matters = |server: &Server<'_>| {
         (server.node.role != Role::Follower && in_force.contains(server.id))
             || server.leads()
-            || maker(server.node) == Some(server.id)
+            || cards::has_rival_list(moment, server.node)
+            || moment.subject.required.contains(&server.id)
     };
     let mut lists: Vec<List> = Vec::new();
     for Server { id, node } in running(moment).filter(matters).chain(servers::foremost(moment)) {
         let Configuration { voters, old, .. } = node.configuration();
-        let (name, tint) = match node.configurations.last().filter(|_| moment.config.joint) {
-            Some((0, _)) => ("old-list", OLD),
-            Some(_) => ("new-list", NEW),
-            None => ("list-of", maker(node).map_or(Tint::Plain, Tint::node)),
+        let (name, tint) = match (node.configurations.last(), moment.config.joint) {
+            (Some((0, _)), true) => ("old-list", OLD),
+            (_, true) => ("new-list", NEW),
+            (Some((0, _)) | None, _) => ("list-of", Tint::Plain),
+            (Some((at, _)), _) => ("list-of", Tint::Hue(node.log.term_at(*at).unwrap_or(0).into())),
         };
         for (voters, name, tint) in [(old, "old-list", OLD), (voters, name, tint)] {
             if !voters.is_empty() && lists.iter().all(|list| list.voters != voters) {
