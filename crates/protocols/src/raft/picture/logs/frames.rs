@@ -6,13 +6,14 @@ use super::super::servers::{Server, is_majority, running};
 use super::super::{Moment, log_grid, past, share};
 use super::Topic;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Column, Grid, Tint};
+use faultline_kernel::illustration::{Column, Grid, Phrase, Tint};
 
 pub(super) fn add(moment: &Moment<'_>, grid: &mut Grid, committed: u64, topic: Topic) {
     let leaders = || running(moment).filter(|server| server.leads());
-    // The commit line stays only while no leader knows where it is.
+    // Where terms or voters take up space, the commit line stays only while no leader knows of it.
     let is_known = leaders().any(|leader| leader.node.commit_index >= committed);
-    grid.columns.iter_mut().filter(|_| is_known).for_each(|column| column.line_after = None);
+    let has_line = !is_known || topic == Topic::Values;
+    grid.columns.iter_mut().filter(|_| !has_line).for_each(|column| column.line_after = None);
     for leader in leaders() {
         let list = leader.node.configuration();
         let copies = |index| leader.holders(moment, index).count();
@@ -29,8 +30,8 @@ pub(super) fn add(moment: &Moment<'_>, grid: &mut Grid, committed: u64, topic: T
             && list == leader.node.configuration_at(committed);
         let last = (is_own && (next.is_none() || is_contrast || is_news)).then_some(committed);
         // A verdict needs the space of two counts, and beside areas it would only repeat theirs.
-        let has_verdict =
-            topic == Topic::Terms || (topic == Topic::Values && (is_news || last.is_none()));
+        let has_space = is_news || last.is_none() || (!is_contrast && grid.columns.len() <= 3);
+        let has_verdict = topic == Topic::Terms || (topic == Topic::Values && has_space);
         for (index, column) in log_grid::indexes(moment).zip(&mut grid.columns) {
             // Of two leaders' entries at one index, a write matters more.
             let is_free = column.quorum.is_none() || is_write(leader, index);
@@ -84,6 +85,9 @@ fn frame(
     };
     let rows = counted.iter().map(NodeId::index).collect();
     column.quorum = Some((rows, share(id, counted.count(), voters.count())));
+    // The count displaces the words of the commit line, which stays only before an open entry.
+    let has_line = column.line_after.is_some() && index < leader.node.log.last_index();
+    column.line_after = has_line.then(Phrase::default);
     column.is_quorum_open = !is_committed;
     let is_safe = is_committed && is_enough && leader.is_of_own_term(index);
     column.quorum_tint = if is_safe { Tint::Good } else { Tint::Warning };

@@ -6,7 +6,7 @@ mod entries;
 mod frames;
 mod voters;
 
-use super::super::{Config, Node};
+use super::super::{Config, Node, ReadMode};
 use super::servers::{self, Server, log_of, running};
 use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, log_grid, past};
 use alloc::{vec, vec::Vec};
@@ -147,15 +147,17 @@ fn grid(moment: &Moment<'_>, topic: Topic) -> Grid {
 /// What decides the next step: how much of the log a server has, by which list it counts, how its
 /// log ends while voters compare logs, or else what it has applied.
 fn rows(moment: &Moment<'_>, me: NodeId, topic: Topic) -> Vec<Row> {
-    let has_candidate = running(moment).any(Server::is_candidate);
     let has_values = running(moment).any(|server| !server.node.machine.variables.is_empty());
+    // A new leader shows its votes, unless it answers reads from what it has applied.
+    let is_elected = moment.config.read_mode == ReadMode::Log
+        && running(moment).any(|server| server.id == me && past::is_new_leader(moment, server));
     vec![match topic {
         Topic::Newcomers if moment.config.catch_up => return Vec::new(),
         Topic::Newcomers => cards::entries(moment, me),
         Topic::Values if moment.config.chunk > 0 => cards::entries(moment, me),
         Topic::Voters => own_list(moment, me),
-        Topic::Terms if has_candidate => last_entry(moment, me),
-        Topic::Terms if !has_values => cards::duty(moment, me),
+        Topic::Terms if running(moment).any(Server::is_candidate) => last_entry(moment, me),
+        Topic::Terms if is_elected || !has_values => cards::duty(moment, me),
         Topic::Values | Topic::Terms | Topic::Comparison => cards::variables(moment, me, "applied"),
     }]
 }
