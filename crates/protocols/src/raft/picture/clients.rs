@@ -67,7 +67,7 @@ fn minority_and_majority(moment: &Moment<'_>) -> Structure {
 }
 
 /// Each server with its copy of the data, or until all who have stored the last write have applied
-/// it, with what it has stored. Above them stands how many have the last write.
+/// it or while it is down, with what it has stored. Above them stands how many have the last write.
 fn with_copies(moment: &Moment<'_>) -> Illustration {
     let mut tally = <(Phrase, Tint)>::default();
     let mut is_waiting = false;
@@ -85,10 +85,11 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
         let lags = |it: Server<'_>| holders.contains(it.id) && it.node.commit_index < index;
         is_waiting = running(moment).any(lags);
     }
-    let mut picture = cards::picture(moment, &|me| match is_waiting {
-        true => vec![stored(moment, me)],
-        false => vec![cards::variables(moment, me, "its-copy")],
-    });
+    let mut picture =
+        cards::picture(moment, &|me| match is_waiting || moment.memory(me).is_none() {
+            true => vec![stored(moment, me)],
+            false => vec![cards::variables(moment, me, "its-copy")],
+        });
     cards::hide_terms(&mut picture);
     picture.hue_field = Some("entry");
     picture.tally = Some(tally);
@@ -96,11 +97,11 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-/// The last entry of a log, if it sets a variable.
+/// The last write among the latest entries of a log.
 fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
     let log = log_of(moment, me);
-    let last = log.entry(log.last_index()).map(|entry| entry.command);
-    let write = last.filter(|command| command.written_key().is_some());
+    let commands = log_grid::indexes(moment).filter_map(|index| Some(log.entry(index)?.command));
+    let write = commands.rev().find(|command| command.written_key().is_some());
     let words = write.map(|it| Content::Words(Phrase::of(it.label()), cards::command_tint(it)));
     Row::disk("stored", words.unwrap_or_default())
 }
@@ -114,7 +115,7 @@ fn operations(moment: &Moment<'_>) -> Lanes {
     let crashes = moment.past.crashes();
     for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
         let words = Phrase::new("is-down").with("server", server);
-        let crash = crashes.iter().rfind(|(_, crashed)| *crashed == server);
+        let crash = crashes.iter().rfind(|it| it.1 == server).filter(|it| it.0 < moment.now);
         lanes.bands.extend(crash.map(|(time, _)| Band::new(*time, words, Tint::Warning)));
     }
     let timeout = moment.config.election_timeout.max;
