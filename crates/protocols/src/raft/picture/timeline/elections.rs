@@ -68,11 +68,8 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
 fn latest_start(moment: &Moment<'_>, roles: &[Bar]) -> Option<Time> {
     let recent =
         || roles.iter().filter(|bar| !bar.cell.filled && past::is_recent(moment, bar.from));
-    let is_won = |bar: &&Bar| {
-        roles
-            .iter()
-            .any(|next| next.cell.filled && next.node == bar.node && Some(next.from) == bar.until)
-    };
+    let reigns = || roles.iter().filter(|bar| bar.cell.filled);
+    let is_won = |bar: &&Bar| reigns().any(|it| it.node == bar.node && Some(it.from) == bar.until);
     recent().rfind(is_won).or(recent().next_back()).map(|bar| bar.from)
 }
 
@@ -100,13 +97,8 @@ fn add_answers(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
         // The message with the higher term stays, as the cause.
         if answer.kind == note::STEPS_DOWN && !is_new {
             let term = number(&answer, "term");
-            let words = Some(Phrase::new("term").with("term", term));
-            lanes.arrows.push(LaneArrow::received(
-                answer.node,
-                answer.time,
-                words,
-                Tint::Hue(term),
-            ));
+            let (words, tint) = (Some(Phrase::new("term").with("term", term)), Tint::Hue(term));
+            lanes.arrows.push(LaneArrow::received(answer.node, answer.time, words, tint));
         }
     }
 }

@@ -8,7 +8,7 @@ mod pipeline;
 mod writes;
 
 use super::super::quorum::majority;
-use super::super::{Config, Configuration, ReadMode, Role, note};
+use super::super::{Config, Configuration, ReadMode, note};
 use super::past::{self, CANDIDACIES, number};
 use super::servers::{self, Server, log_of, running};
 use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, overview, share};
@@ -50,7 +50,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     } else {
         elections::add(moment, &mut lanes);
     }
-    if replies_overlap(moment.config) || moment.config.parallel_writes {
+    if has_details(moment) && (replies_overlap(moment.config) || moment.config.parallel_writes) {
         cards::hide_terms(&mut picture);
     }
     lanes.events.order_by(|event| event.time);
@@ -78,15 +78,16 @@ fn replies_overlap(config: &Config) -> bool {
 /// `votes` is the usual row with the votes of a candidate.
 fn rows(moment: &Moment<'_>, me: NodeId, votes: &Row) -> Vec<Row> {
     let config = moment.config;
-    let is_candidate = moment.memory(me).is_some_and(|it| matches!(it.role, Role::Candidate(_)));
     if config.read_mode == ReadMode::Lease {
         leases::rows(moment, me)
     } else if config.parallel_writes || config.sabotage.answer_before_saving {
         Vec::new()
-    } else if is_candidate {
+    } else if running(moment).any(|server| server.id == me && server.is_candidate()) {
         vec![votes.clone()]
     } else if config.window > 1 {
         vec![pipeline::window(moment, me).unwrap_or_else(|| cards::entries(moment, me))]
+    } else if config.read_mode == ReadMode::Index {
+        vec![cards::variables(moment, me, "its-copy")]
     } else {
         vec![cards::duty(moment, me)]
     }

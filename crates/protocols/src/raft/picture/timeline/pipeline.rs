@@ -143,11 +143,8 @@ fn add_round_trips(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) 
             let from =
                 lanes.bands.last().and_then(|band| band.until).unwrap_or(stream.writes[0].time);
             let tint = if count.is_multiple_of(2) { Tint::Good } else { Tint::Quiet };
-            lanes.bands.push(Band::new(
-                from,
-                Phrase::new("round-trip").with("number", count),
-                tint,
-            ));
+            let words = Phrase::new("round-trip").with("number", count);
+            lanes.bands.push(Band::new(from, words, tint));
         } else {
             lanes.events.pop();
         }
