@@ -31,7 +31,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let rows = |me: NodeId| vec![usual[me.index()].rows[0].clone(), cards::duty(moment, me)];
     let mut picture = cards::picture(moment, &rows);
     picture.figure = Some(Figure::Grid(grid(moment)));
-    picture.figure_place = FigurePlace::Right(41);
+    picture.figure_place = FigurePlace::Right(38);
     if moment.config.pre_vote && has_details(moment) {
         // There are fewer elections, and a ring would leave the cards too narrow for a countdown.
         picture.structure = cards::in_two_columns(moment);
@@ -63,6 +63,8 @@ fn grid(moment: &Moment<'_>) -> Grid {
     if let Some(support) = support(moment) {
         all.retain(|it| it.term.is_none() || it.term > last_won);
         grid.columns.extend((all.len() < grid.slots).then_some(support));
+        let needed = share("majority-of-list", majority(voters), voters);
+        grid.title = needed.with_phrase("name", Phrase::new("voters"));
     }
     let shown = all.drain(all.len().saturating_sub(COLUMNS_MAX)..);
     grid.columns.extend(shown.map(|candidacy| column(moment, candidacy, voters)));
