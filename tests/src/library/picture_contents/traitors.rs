@@ -79,14 +79,14 @@ fn what_a_traitor_told_each_replica_has_too_few_votes() {
     let Some(picture) = picture_at("pbft", "two-stories", 130_000) else { return };
     let told = [2, 3, 4].map(|replica| link(&picture, 1, replica));
     assert_eq!(told, [["#1 is x=2"], ["#1 is x=1"], ["#2 is x=2"]]);
-    assert_eq!(row(&picture, 3), ["n3", "2 of 3 votes", "x=1"]);
+    assert_eq!(row(&picture, 3), ["n3", "2 of 3 votes", "x=1", "0"]);
 }
 
 #[test]
 fn a_new_primary_is_told_what_was_prepared() {
     let Some(picture) = picture_at("pbft", "prepared-survives", 345_000) else { return };
     assert_has(&link(&picture, 3, 2), &["prepared #1: x=1"]);
-    assert_eq!(row(&picture, 1), ["n1", "executed", "x=1"]);
+    assert_eq!(row(&picture, 1), ["n1", "executed", "x=1", "1"]);
     assert_has(&figure(&picture), &["n2 heard these 3", "3 reports"]);
 }
 

@@ -16,7 +16,7 @@ use faultline_kernel::illustration::{
 
 /// How many of the latest numbers the table has, and for how many it always has slots.
 const NUMBERS_MAX: u64 = 6;
-const SLOTS: usize = 3;
+const SLOTS: usize = 2;
 
 /// A new primary, and the votes for it that it has counted.
 struct Change<'a> {
@@ -148,6 +148,8 @@ fn table(moment: &Moment<'_>, change: Option<&Change<'_>>) -> Grid {
     let last = last.max().unwrap_or(1);
     let mut grid = Grid::new(Phrase::new("numbers"), &ids).with_key("is-executed", "not-executed");
     grid.slots = SLOTS;
+    let counts = ids.iter().map(|id| Phrase::of(replica(moment, *id).map_or(0, |it| it.executed)));
+    grid.results = Some((Phrase::new("is-executed"), counts.map(|it| [it].into()).collect()));
     let reports =
         || change.iter().flat_map(|change| &change.heard).flat_map(|it| it.prepared.iter());
     for number in last.saturating_sub(NUMBERS_MAX) + 1..=last {

@@ -33,7 +33,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         add_replies(moment, me, &mut picture);
     }
     picture.structure = Structure::Tiers([replicas, all_clients].into());
-    picture.density = (config.f == 1).then_some(Density::Medium);
+    picture.density = (config.f == 1).then_some(Density::Sparse);
     picture
 }
 
