@@ -135,7 +135,7 @@ impl<'a> Watch<'a> {
         picture.cards = self.cards();
         picture.figure = Some(Figure::Lanes(lanes));
         picture.figure_place = FigurePlace::Alone;
-        picture.density = Some(Density::Medium);
+        picture.density = Some(Density::Sparse);
         picture
     }
 

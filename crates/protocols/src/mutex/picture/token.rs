@@ -40,7 +40,7 @@ pub(super) fn ring(moment: &Moment<'_>) -> Illustration {
     let link = |from| Trace::arrow(from, moment.config.successor(from), Tint::Quiet);
     picture.traces = Some(moment.node_ids().into_iter().map(link).collect());
     picture.has_much_traffic = true;
-    picture.density = density(moment, Density::Medium);
+    picture.density = density(moment, Density::Sparse);
     picture
 }
 

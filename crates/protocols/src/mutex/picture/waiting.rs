@@ -29,8 +29,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     picture.has_much_traffic = true;
     picture.tally = Some((cost(moment), Tint::Plain));
     picture.traces = Some(traces(moment));
-    let density = if config.nodes <= FEW { Density::Sparse } else { Density::Medium };
-    picture.density = (config.nodes <= SEVERAL).then_some(density);
+    picture.density = (config.nodes <= SEVERAL).then_some(Density::Sparse);
     if config.algorithm == Algorithm::Maekawa && config.nodes > FEW {
         picture.regions = quorums(moment);
     }

@@ -20,7 +20,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.tally = Some((words, Tint::Plain));
     picture.figure = Some(Figure::Lanes(lanes(moment)));
     picture.figure_place = FigurePlace::Alone;
-    picture.density = Some(Density::Medium);
+    picture.density = Some(Density::Sparse);
     picture.has_quiet_clients = true;
     picture
 }
