@@ -5,7 +5,7 @@ use super::super::log::{Log, Vote};
 use super::super::node_state::Node;
 use super::super::protocol_info::note;
 use super::super::{Disk, show};
-use super::{Moment, cards, notes, of_table};
+use super::{Moment, cards, notes, of_table, votes::promise};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::{CommandId, KvStore};
@@ -36,9 +36,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     add_repeats(&mut grid.columns, moment, &slots);
     let mut votes = slots.rev().flat_map(|slot| logs().filter_map(move |log| log.vote(slot)));
     let request = votes.find_map(|vote| vote.command.command_id);
-    let cards = cards::with_rows(moment, |_, node, _| match request {
-        Some(request) => [last_applied(node, request.client)].into(),
-        None => [cards::variables(node)].into(),
+    let cards = cards::with_rows(moment, |_, node, disk| match request {
+        Some(request) => [cards::variables(node), last_applied(node, request.client)].into(),
+        None => [cards::variables(node), Row::disk("on-disk", promise(disk.promised))].into(),
     });
     of_table(moment, grid, cards)
 }

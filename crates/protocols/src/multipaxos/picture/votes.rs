@@ -31,7 +31,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     of_table(moment, table.grid(Phrase::new("votes-for").with("slot", slot)), cards)
 }
 
-fn promise(ballot: Ballot) -> Content {
+pub(super) fn promise(ballot: Ballot) -> Content {
     if ballot == Ballot::NONE { Content::Nothing } else { Content::plain(ballot_phrase(ballot)) }
 }
 
