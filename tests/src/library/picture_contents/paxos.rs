@@ -122,6 +122,8 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
     assert!(["red", "ballot 1", "reported blue"].iter().all(|it| card.contains(it)), "{card:?}");
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(3))).contains(&"not heard in time"));
     assert_eq!(areas(&picture), [[3, 4]]);
+    assert!(["uses", "ballot 2"].iter().all(|it| card.contains(it)), "{card:?}");
+    assert!(texts(&picture, |it| it == Subject::Node(NodeId(2))).contains(&"reported blue"));
 }
 
 #[test]
@@ -257,6 +259,13 @@ fn different_proposals_end_in_one_decision_of_the_servers_that_run() {
 }
 
 #[test]
+fn the_arrows_of_rival_leaders_name_their_ballots() {
+    let Some(picture) = picture_at("paxos", "duel-led", 86_000) else { return };
+    let all = texts(&picture, |_| true);
+    assert!(["Prepare 2", "Accept 1: blue"].iter().all(|it| all.contains(it)), "{all:?}");
+}
+
+#[test]
 fn a_duel_of_leaders_lasts_while_one_does_not_hear_the_other() {
     let words = ["two leaders", "one leader"];
     for (time_us, count) in [(49_000, [0, 0]), (166_000, [1, 0]), (258_000, [1, 1])] {
@@ -312,6 +321,13 @@ fn a_log_says_what_became_of_a_repeated_request() {
         let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
         assert_eq!(counts(&picture, ["skipped: still x=2", "applied again: x=1"]), count);
     }
+}
+
+#[test]
+fn a_server_shows_its_values_beside_the_last_request_that_it_has_applied() {
+    let Some(picture) = picture_at("multipaxos", "asked-twice", 402_000) else { return };
+    let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
+    assert!(["x=2", "last of c1"].iter().all(|it| card.contains(it)), "{card:?}");
 }
 
 #[test]

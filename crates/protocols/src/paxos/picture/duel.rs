@@ -12,7 +12,7 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span, Time};
 
-/// The bars name the requests. Where they say who leads instead, the arrows name the values.
+/// The bars name the requests. Where they say who leads instead, the arrows name them.
 const WORDING: Wording =
     Wording { phase_1: "prepare", phase_2: "accept-value", refusal: "value-refused" };
 /// Of how many of the latest deeds the messages are drawn.
@@ -36,8 +36,9 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     for deed in last_of(&ballots.deeds, DEEDS_MAX) {
         if deed.begins_phase_2() || deed.act == Act::Starts && !is_whole {
             let tint = deed.proposal().map_or(Tint::Plain, Tint::Of);
-            let value = deed.proposal().filter(|_| has_leader && !is_whole);
-            let words = value.map(|value| Phrase::new(WORDING.phase_2).with("value", value));
+            let id = if deed.begins_phase_2() { "accept" } else { "prepare" };
+            let words = Phrase::new(id).with("ballot", deed.ballot).with("value", deed.proposal());
+            let words = (has_leader && !is_whole).then_some(words);
             let request = LaneArrow::sent(deed.node, deed.time, words, tint);
             lanes.arrows.extend(witnesses.iter().map(|to| request.clone().with_peer(*to)));
         } else if deed.report().is_some() && witnesses.contains(&deed.node) {

@@ -3,7 +3,7 @@
 use super::super::disk::Disk;
 use super::super::node_state::{Node, Phase};
 use super::super::show;
-use super::{Moment, cards, sources};
+use super::{Moment, cards, sources, table};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed};
 use crate::shared::consensus::ballot_picture::{ballot_phrase, replies, value};
@@ -81,7 +81,7 @@ fn place(moment: &Moment<'_>, member: &NodeSpec) -> [u8; 2] {
     place.map(|number| u8::try_from(number).unwrap_or(u8::MAX))
 }
 
-/// What a proposer wants, and its promises, or the report that binds it, or what it has learned.
+/// A proposer's wish and ballot, and then its promises, a binding report, or what it has learned.
 fn proposer_rows(
     moment: &Moment<'_>,
     ballots: &Ballots,
@@ -90,9 +90,8 @@ fn proposer_rows(
 ) -> Vec<Row> {
     let proposer = node.and_then(|node| node.proposer.as_ref());
     let start = ballots.starts().rfind(|start| start.node == me).filter(|_| node.is_some());
-    let report = start.and_then(|start| {
-        highest_report(ballots, start.ballot, &ballots.phase_1(moment, start.ballot).counted)
-    });
+    let counted = |ballot| ballots.phase_1(moment, ballot).counted;
+    let report = start.and_then(|it| highest_report(ballots, it.ballot, &counted(it.ballot)));
     let prepares = proposer.is_some_and(|it| matches!(it.phase, Phase::Preparing { .. }));
     let progress = match (node.and_then(show::vote_count).filter(|_| prepares), report) {
         (Some(promises), _) => Row::memory("promises", replies(&promises)),
@@ -102,8 +101,8 @@ fn proposer_rows(
         }
         _ => Row::memory("learned", value(node.and_then(|it| it.chosen).map(|it| it.value))),
     };
-    let wish = proposer.and_then(|proposer| proposer.client_value);
-    [Row::memory("wants", value(wish)), progress].into()
+    let wish = Row::memory("wants", value(proposer.and_then(|proposer| proposer.client_value)));
+    [wish, table::last_ballot(ballots, me), progress].into()
 }
 
 /// The vote from the highest ballot among those that these acceptors have reported.
@@ -115,8 +114,7 @@ fn highest_report(ballots: &Ballots, ballot: Ballot, counted: &[NodeId]) -> Opti
 /// Why the latest proposer has adopted a value that is not chosen: the acceptors that have reported
 /// it and those that it has not heard would be a quorum.
 fn add_doubt(picture: &mut Illustration, moment: &Moment<'_>, ballots: &Ballots) {
-    let start = ballots.starts().next_back().filter(|_| ballots.choices.is_empty());
-    let Some(start) = start else { return };
+    let (Some(start), []) = (ballots.starts().next_back(), &ballots.choices[..]) else { return };
     let phase_1 = ballots.phase_1(moment, start.ballot);
     let Some(vote) = highest_report(ballots, start.ballot, &phase_1.counted) else { return };
     let mut possible = ballots.acceptors.clone();
@@ -127,9 +125,9 @@ fn add_doubt(picture: &mut Illustration, moment: &Moment<'_>, ballots: &Ballots)
     if !phase_1.has_succeeded || possible.len() < moment.config.phase2_quorum.enough as usize {
         return;
     }
-    let is_unheard = |id: &&NodeId| !phase_1.counted.contains(id) && moment.memory(**id).is_some();
-    for acceptor in possible.iter().filter(is_unheard) {
-        picture.cards[acceptor.index()].status = Some(Phrase::new("unheard"));
+    for acceptor in possible.iter().filter(|id| moment.memory(**id).is_some()) {
+        let id = if phase_1.counted.contains(acceptor) { "reported" } else { "unheard" };
+        picture.cards[acceptor.index()].status = Some(Phrase::new(id).with("value", vote.value));
     }
     let name = Phrase::new("may-have-chosen").with("proposer", start.node);
     let region = Region::new(name.with("value", vote.value), possible, Tint::Warning);

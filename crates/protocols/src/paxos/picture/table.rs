@@ -44,7 +44,7 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
 }
 
 /// The last ballot of a proposer. It is a warning if another one has used it too.
-fn last_ballot(ballots: &Ballots, proposer: NodeId) -> Row {
+pub(super) fn last_ballot(ballots: &Ballots, proposer: NodeId) -> Row {
     let content = ballots.starts().rfind(|start| start.node == proposer).map(|start| {
         let is_shared = ballots.owners(start.ballot).len() > 1;
         let tint = if is_shared { Tint::Warning } else { Tint::Plain };
