@@ -315,3 +315,62 @@ fn every_focus_draws_a_run_with_every_kind_of_fault() {
         }
     }
 }
+
+fn on_card(picture: &Picture, node: u32) -> Vec<&str> {
+    texts(picture, |it| it == Subject::Node(NodeId(node)))
+}
+
+#[test]
+fn the_commit_line_stands_between_a_committed_write_and_an_open_one() {
+    let Some(picture) = picture_at("raft", "leader-cut-off", 335_000) else { return };
+    assert!(["commit line", "1 of 5: too few"].iter().all(|it| in_figure(&picture).contains(it)));
+}
+
+#[test]
+fn a_new_leader_shows_its_votes_beside_the_logs() {
+    let Some(picture) = picture_at("raft", "leader-cut-off", 511_500) else { return };
+    assert!(has(&on_card(&picture, 3), &["votes", "3 of 5"]));
+}
+
+#[test]
+fn the_list_of_the_subject_is_an_area() {
+    let Some(picture) = picture_at("raft", "newcomer", 240_000) else { return };
+    assert!(in_figure(&picture).contains(&"list of n2: it takes 2 of 2"));
+}
+
+#[test]
+fn a_server_on_a_rival_list_has_its_area_and_is_not_called_removed() {
+    let Some(picture) = picture_at("raft", "two-changes-at-once", 275_000) else { return };
+    assert!(in_figure(&picture).contains(&"list of n1: it takes 3 of 5"));
+    assert!(!on_card(&picture, 4).contains(&"removed, unaware"));
+}
+
+#[test]
+fn a_crashed_server_shows_the_write_on_its_disk() {
+    let Some(picture) = picture_at("raft", "one-service", 412_000) else { return };
+    assert!(has(&on_card(&picture, 4), &["stored", "x=1"]));
+}
+
+#[test]
+fn lanes_show_the_copies_from_which_reads_are_answered() {
+    if words::id(&["raft", "title"]).is_none() {
+        return;
+    }
+    let mut session = open(&library_scenario("raft", "stale-leader-answers").expect("it is there"));
+    go_to(&mut session, Time(752_000));
+    let picture = session.picture(Point::new(940.0, 560.0));
+    assert!(has(&on_card(&picture, 0), &["its copy", "x\u{a0}=\u{a0}1"]));
+    assert!(has(&on_card(&picture, 3), &["its copy", "x\u{a0}=\u{a0}2"]));
+}
+
+#[test]
+fn many_lanes_show_their_terms() {
+    let Some(picture) = picture_at("raft", "all-at-once", 1_450_000) else { return };
+    assert!(on_card(&picture, 3).contains(&"term 2"));
+}
+
+#[test]
+fn the_copies_of_a_write_are_not_headed_as_an_election() {
+    let Some(picture) = picture_at("raft", "partial-partition", 430_000) else { return };
+    assert!(in_figure(&picture).contains(&"voters: it takes 3 of 5"));
+}
