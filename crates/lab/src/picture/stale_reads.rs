@@ -20,12 +20,18 @@ pub(super) fn among(about: &ProtocolInfo, requests: &[PastRequest]) -> Vec<PastR
     let precedes = |one: &PastRequest, other: &PastRequest| {
         done(one).is_some_and(|(time, ..)| time < other.asked)
     };
+    // A session may have sent the same write again, which servers confirm and do not apply.
+    let may_repeat = |write: &PastRequest| {
+        let is_same = |it: &PastRequest| (it.kind, it.args) == (write.kind, write.args);
+        write.args[2] != Value::Nothing
+            && requests.iter().any(|it| it.asked < write.asked && is_same(it))
+    };
     let is_stale = |read: &&PastRequest| {
         let Some((.., value)) = done(read).filter(|_| is(read, "read")) else { return false };
         let changes = || requests.iter().filter(|it| !is(it, "read") && it.args[0] == read.args[0]);
         // Any change other than a write may have led to any value.
         let sources = || changes().filter(|it| !is(it, "write") || it.args[1] == value);
-        let newer = changes().rfind(|it| is(it, "write") && precedes(it, read));
+        let newer = changes().rfind(|it| is(it, "write") && precedes(it, read) && !may_repeat(it));
         (value == Value::Nothing || sources().next().is_some())
             && newer.is_some_and(|newer| sources().all(|source| precedes(source, newer)))
     };

@@ -220,6 +220,17 @@ fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
 }
 
 #[test]
+fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
+    for (protocol, scene) in [("raft", "duplicate-request"), ("multipaxos", "asked-twice")] {
+        let Some(mut session) = story(protocol, scene) else { continue };
+        let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
+        go_to(&mut session, last);
+        let arrows = lines(&session.picture(STAGES[0]), is_client);
+        assert_eq!(arrows[0].stroke.map(|line| line.0), Some(Colour::Good), "{scene}");
+    }
+}
+
+#[test]
 fn a_playing_story_draws_the_loss_that_it_tells() {
     let Some(mut session) = story("blockchain", "two-histories&t=1047000") else { return };
     apply(&mut session, Command::Continue);
