@@ -10,7 +10,8 @@
 //! the level of their package, although they run for a moment or not at all.
 //!
 //! And it gives the crates at level 1 only a few of LLVM's passes. Most of their code is not hot,
-//! and only needs the layers of iterators and other small functions to be inlined.
+//! and only needs the layers of iterators and other small functions to be inlined. The laws
+//! themselves stay unoptimised: even these passes take twice as long as they save there.
 
 use crate::shell;
 use anyhow::Result;
@@ -18,8 +19,6 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::OnceLock;
 
-/// The laws and goldens. They read millions of events themselves, unlike the rest of their package.
-const LAWS: &str = "tests/src/lib.rs";
 /// What replaces the passes of level 1. A crate then compiles in about two thirds of the time.
 const FEW_PASSES: &str = "passes=function(sroa,early-cse,simplifycfg),\
     cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce";
@@ -58,15 +57,10 @@ fn clippy_beside(rustc: &str) -> PathBuf {
 
 /// The options that follow those of cargo. Of two levels the last one counts.
 fn more_options(arguments: &[String]) -> &'static [&'static str] {
-    const LIGHT: &[&str] =
-        &["-Copt-level=1", "-Ccodegen-units=1", "-Cno-prepopulate-passes", "-C", FEW_PASSES];
-    let has = |wanted: &str| arguments.iter().any(|argument| argument == wanted);
-    if has("--test") && arguments.iter().any(|argument| Path::new(argument) == Path::new(LAWS)) {
-        LIGHT
-    } else if stays_unoptimised(arguments) {
-        &["-Copt-level=0", "-Ccodegen-units=16"]
-    } else if has("opt-level=1") {
-        LIGHT
+    if stays_unoptimised(arguments) {
+        &["-C", "opt-level=0", "-C", "codegen-units=16"]
+    } else if arguments.iter().any(|argument| argument == "opt-level=1") {
+        &["-C", "no-prepopulate-passes", "-C", FEW_PASSES]
     } else {
         &[]
     }
@@ -100,14 +94,12 @@ mod tests {
     }
 
     #[test]
-    fn only_the_laws_and_libraries_at_level_1_get_few_passes() {
+    fn only_a_library_at_level_1_gets_few_passes() {
         let has_few = |line: &str| {
             let arguments: Vec<_> = line.split(' ').map(str::to_owned).collect();
             more_options(&arguments).contains(&FEW_PASSES)
         };
         assert!(has_few("crates/lab/src/lib.rs --crate-type lib -C opt-level=1"));
-        assert!(has_few("tests/src/lib.rs --test"));
-        assert!(!has_few("tests/src/lib.rs --crate-type lib"));
         assert!(!has_few("crates/lab/src/lib.rs --test -C opt-level=1"));
         assert!(!has_few("crates/sim/src/lib.rs --crate-type lib -C opt-level=2"));
     }
