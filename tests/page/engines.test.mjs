@@ -83,16 +83,20 @@ async function leavesWhileAFileArrives({ tab, site }) {
 }
 
 async function leavesWhileTheProgramArrives({ tab, site, t }) {
-  await tab.goto(await listenFarAway(t, async (request, response) => {
+  const slowSite = await listenFarAway(t, async (request, response) => {
     const answer = await fetch(new URL(request.url.replace(/^\/$/, ""), site));
     const body = Buffer.from(await answer.arrayBuffer());
     response.writeHead(answer.status, { "Content-Type": answer.headers.get("Content-Type") });
     if (request.url.includes(".wasm")) response.write(body.subarray(0, body.length >> 1));
     else response.end(body);
-  }));
-  await tab.until(() => document.querySelector("progress").value > 0);
-  await tab.goto(`${site}?autoplay=0`);
-  await tab.waitFor(".node-button");
+  });
+  // A compiler that is left waiting keeps one of the browser's few threads each time.
+  for (let visit = 0; visit < 2; visit += 1) {
+    await tab.goto(slowSite);
+    await tab.until(() => document.querySelector("progress").value > 0.3);
+    await tab.goto(`${site}?autoplay=0`);
+    await tab.waitFor(".node-button");
+  }
 }
 
 async function opensASharedLink({ tab, site, shared }) {

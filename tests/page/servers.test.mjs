@@ -133,7 +133,10 @@ test("a browser that is too old is told so", async (t) => {
   const lacks = [
     () => { delete globalThis.DecompressionStream; },
     () => { delete globalThis.WebAssembly; },
-    () => { WebAssembly.compileStreaming = () => WebAssembly.compile(new Uint8Array(8)); },
+    () => {
+      const { compile } = WebAssembly;
+      WebAssembly.compile = WebAssembly.compileStreaming = () => compile(new Uint8Array(8));
+    },
   ];
   for (const lack of lacks) {
     const { page } = await open(t, plain, "", (it) => it.addInitScript(lack));

@@ -97,15 +97,17 @@ async function unpacked(name, response) {
 
 /**
  * All bytes of a stream. If a `Response` read them, Firefox would log an error whenever the reader
- * leaves the page while a file arrives.
- * @type {(content: ReadableStream<Uint8Array>) => Promise<ArrayBuffer>}
+ * leaves the page while a file arrives. `count` is told how many have arrived so far.
+ * @type {(content: ReadableStream<Uint8Array>, count?: (bytes: number) => void) =>
+ *   Promise<ArrayBuffer>}
  */
-async function bytesOf(content) {
+async function bytesOf(content, count) {
   const reader = content.getReader();
   /** @type {(start: number) => Promise<Uint8Array<ArrayBuffer>>} */
   const readFrom = async (start) => {
     const { value } = await reader.read();
     if (!value) return new Uint8Array(start);
+    count?.(start + value.length);
     const all = await readFrom(start + value.length);
     all.set(value, start);
     return all;
@@ -178,7 +180,11 @@ function reloadIfUpdated(fragment) {
   return true;
 }
 
-/** Compiles the program while it arrives. If that is slow, the shell shows how far it is. */
+/**
+ * Gets and compiles the program. If that is slow, the shell shows how far it is.
+ * Compiling begins only when all is there. Firefox waits for ever for a script's stream if the
+ * reader leaves the page meanwhile, and may then have no thread left to compile for this site.
+ */
 function program() {
   let bytes = 0;
   let isSlow = false;
@@ -197,25 +203,16 @@ function program() {
     show();
   }, SLOW_MS);
   addEventListener("DOMContentLoaded", show);
-  return load(programName, (content) => new Promise((resolve, reject) => {
-    const reader = content.getReader();
-    // A failure rejects the promise and never reaches the `Response`, where Firefox would log it.
-    const counted = new ReadableStream({
-      pull: (stream) => reader.read().then(({ value }) => {
-        if (value) {
-          bytes += value.length;
-          stream.enqueue(value);
-          return show();
-        }
-        clearTimeout(timer);
-        // The compiler would blame the browser.
-        if (bytes < Number(programBytes)) throw new Error("the program is cut off");
-        stream.close();
-      }).catch(reject),
+  return load(programName, async (content) => {
+    const whole = await bytesOf(content, (count) => {
+      bytes = count;
+      show();
     });
-    const headers = { "Content-Type": "application/wasm" };
-    WebAssembly.compileStreaming(new Response(counted, { headers })).then(resolve, reject);
-  }));
+    clearTimeout(timer);
+    // The compiler would blame the browser.
+    if (bytes < Number(programBytes)) throw new Error("the program is cut off");
+    return WebAssembly.compile(whole);
+  });
 }
 
 /** From this very machine the plain program arrives sooner than the packed one is unpacked. */
