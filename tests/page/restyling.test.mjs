@@ -1,6 +1,6 @@
 // Marks enter and leave the picture in every frame, and the browser must not compute the styles of
 // the whole page for that. It does so if a rule with `:has()` styles other elements that no class
-// names, as `.a:has(.b) > *` does, wherever `.a` is. The elements are counted, and nothing is timed.
+// names, as `.a:has(.b) > *` does, wherever `.a` is. This counts, and times nothing.
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";

@@ -106,9 +106,9 @@ fn statements(run: &ShownRun<'_>) -> Vec<Statement> {
     statements
 }
 
-/// The top line stresses one thing at a time. What a step points at comes first. Otherwise the premise
-/// gives way to a violation, and to the tally unless a story has yet to tell it, or nothing else
-/// says why a property broke.
+/// The top line stresses one thing at a time. What a step points at comes first. Otherwise the
+/// premise gives way to a violation, and to the tally unless a story has yet to tell it, or nothing
+/// else says why a property broke.
 fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
     let tally = run.illustration.tally.as_ref().map(|(phrase, _)| run.say(phrase));
     let is_named = |text| run.direction.targets().iter().any(|it| run.is_named(it, text, true));
