@@ -1,6 +1,7 @@
 //! What happens in every frame: virtual time advances and the diagram is drawn. The clock and
 //! the panels follow less often.
 
+use crate::base::lab::Session;
 use crate::base::words;
 use crate::diagram::svg_element::{set, set_text};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -68,6 +69,10 @@ impl FrameLoop {
             self.step_without_motion(lab, now);
         } else {
             lab.advance(elapsed);
+        }
+        // The last picture stays: a new one would show a moment that the clock does not name.
+        if lab.read(Session::is_catching_up) {
+            return FrameOutcome { redraw_panels: false, needs_frame: true };
         }
         let has_news = follow();
         lab.draw();

@@ -73,6 +73,13 @@ impl Session {
         !self.tasks.is_empty()
     }
 
+    /// Whether a paused run is still being replayed up to the moment to which it has jumped. Until
+    /// it is there, the scene has the state of an earlier moment.
+    #[must_use]
+    pub fn is_catching_up(&self) -> bool {
+        !self.playing && self.tasks.iter().any(|task| matches!(task, PlaybackTask::SeekView))
+    }
+
     /// Continues the tasks for about `budget` events. Returns whether there are more.
     pub fn work(&mut self, budget: u32) -> bool {
         // A command that was given meanwhile counts more than the moment at which the scenario

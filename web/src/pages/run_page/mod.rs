@@ -184,8 +184,11 @@ impl Component for RunPage {
         }
         early_keys::follow(self.common.dialog.get(), self.is_dialog_loaded());
         self.lab.select(self.selected_node());
-        self.view_version = self.lab.view_version(self.view_version.epoch);
-        self.update_playground(ctx);
+        // Otherwise the parts of the page follow in the frame in which the run has caught up.
+        if !self.lab.read(Session::is_catching_up) {
+            self.view_version = self.lab.view_version(self.view_version.epoch);
+            self.update_playground(ctx);
+        }
         self.update_notice();
         self.waits_for_click = self.waits_for_click && !self.lab.read(Session::playing);
         self.request_frame(ctx);
