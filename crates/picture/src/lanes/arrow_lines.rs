@@ -3,69 +3,80 @@
 //! A line is solid as far as its message has come. It begins with a knob, and ends with a head or
 //! a cross.
 
+use super::Diagram;
 use super::way::{State, Way};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Role};
 
 /// The widths of arrows, each with the most arrows that are drawn so wide.
-const WIDTHS: [(usize, f32); 3] = [(6, 2.2), (16, 1.7), (usize::MAX, 1.3)];
+const WIDTHS: [(usize, f32); 3] = [(6, 2.2), (FEW, 1.7), (usize::MAX, 1.3)];
+const FEW: usize = 16;
 /// How much wider an arrow is that a step points at.
 const POINTED: f32 = 0.9;
 /// Half the side of the cross of a lost message.
 pub(super) const CROSS: f32 = 5.5;
 /// The length of the dashes with which an arrow begins that was sent before the left edge.
 const LEAD_IN: f32 = 24.0;
-
 /// How much wider the casing of a line on a bar is than the line.
 const CASING: f32 = 2.2;
 /// The width on a bar of an arrow that recedes.
 const OLD_ON_BAR: f32 = 0.7;
 
-/// An arrow that passes a lane on its way.
-pub(super) struct Passer {
-    ends: [Point; 2],
-    colour: Colour,
-    width: f32,
-    /// Where its line turns into dashes.
-    now: f32,
+/// The fewer arrows are news, the wider these are.
+pub(super) fn set_widths(ways: &mut [Way]) {
+    let news = ways.iter().filter(|way| !way.is_routine() && !way.is_old).count();
+    let wide = WIDTHS.iter().find(|(most, _)| news <= *most).map_or(1.0, |(_, width)| *width);
+    let thin = if ways.len() <= FEW { 1.5 } else { 1.2 };
+    for way in ways {
+        let is_aside = way.kind.is_none() || way.is_routine() || way.colour == Colour::Quiet;
+        let usual = if way.is_old || is_aside { thin } else { wide };
+        way.width = if way.is_pointed { wide + POINTED } else { usual };
+    }
 }
 
-impl Passer {
-    /// Its part within a bar, if it comes from one side of that lane and goes on to the other.
-    pub(super) fn within(&self, bar: Rect) -> Option<[Point; 2]> {
-        let [from, to] = self.ends;
-        let passes = from.y.min(to.y) < bar.top - 2.0 && from.y.max(to.y) > bar.bottom + 2.0;
-        if !passes || from.x.max(to.x) < bar.left || from.x.min(to.x) > bar.right {
-            return None;
-        }
-        let shares = |start: f32, whole: f32, edges: [f32; 2]| {
-            let whole = whole.abs().max(0.001).copysign(whole);
-            let [one, other] = edges.map(|edge| (edge - start) / whole);
-            [one.min(other), one.max(other)]
-        };
-        let across = shares(from.x, to.x - from.x, [bar.left, bar.right]);
-        let down = shares(from.y, to.y - from.y, [bar.top, bar.bottom]);
-        let [first, last] = [across[0].max(down[0]), across[1].min(down[1])];
-        (first < last).then(|| [from.towards(to, first), from.towards(to, last)])
+/// The part of an arrow within a bar, if it comes from one side of that lane and goes on to the
+/// other.
+pub(super) fn passage(way: &Way, bar: Rect) -> Option<[Point; 2]> {
+    let [from, to] = way.ends;
+    let passes = from.y.min(to.y) < bar.top - 2.0 && from.y.max(to.y) > bar.bottom + 2.0;
+    if !passes || matches!(way.state, State::Flying { has_arrow: false, .. }) {
+        return None;
     }
+    let shares = |start: f32, whole: f32, edges: [f32; 2]| {
+        let whole = whole.abs().max(0.001).copysign(whole);
+        let [one, other] = edges.map(|edge| (edge - start) / whole);
+        [one.min(other), one.max(other)]
+    };
+    let across = shares(from.x, to.x - from.x, [bar.left, bar.right]);
+    let down = shares(from.y, to.y - from.y, [bar.top, bar.bottom]);
+    let [first, last] = [across[0].max(down[0]), across[1].min(down[1])];
+    (first < last).then(|| [way.at(first), way.at(last)])
 }
 
 /// Draws once more what a bar has hidden of the arrows that only pass it, or they would seem to
 /// end there.
-pub(super) fn draw_over(canvas: &mut Canvas, passers: &[Passer], bar: Rect) {
-    for passer in passers {
-        let Some([from, to]) = passer.within(bar) else { continue };
+pub(super) fn draw_over(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: Rect) {
+    for way in diagram.ways.iter().rev() {
+        let Some([from, to]) = passage(way, bar) else { continue };
+        let width = if way.is_old { OLD_ON_BAR } else { way.width };
+        let is_ahead = matches!(way.state, State::Flying { now, .. } if from.x > now - 1.0);
         // The line reaches beyond the round ends of its casing.
         let more = (to - from).unit() * (CASING / 2.0 + 0.5);
-        canvas.path([from, to], Paint::line(Colour::Paper, passer.width + CASING));
-        let paint = Paint::line(passer.colour, passer.width);
-        canvas.path([from - more, to + more], paint.dashed_if(from.x > passer.now));
+        canvas.path([from, to], Paint::line(Colour::Paper, width + CASING));
+        canvas.path([from - more, to + more], Paint::line(way.colour, width).dashed_if(is_ahead));
+    }
+}
+
+/// Two slanted strokes that reach so far to each side.
+pub(super) fn draw_cross(canvas: &mut Canvas, centre: Point, reach: f32, paint: Paint) {
+    for arm in [Point::new(reach, reach), Point::new(reach, -reach)] {
+        canvas.path([centre - arm, centre + arm], paint);
     }
 }
 
 /// A head that grows with the width of its line.
-fn draw_head(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
+fn draw_head(canvas: &mut Canvas, way: &Way, width: f32) {
     let (tip, length) = (way.ends[1], 6.0 + 2.4 * width);
     let back = (way.ends[0] - tip).unit();
     let (base, wing) = (tip + back * length, back.turned() * length * 0.4);
@@ -73,23 +84,18 @@ fn draw_head(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
 }
 
 /// The end comes first, since the words of a step lead to the first shape of a mark.
-fn draw_way(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
-    let (length, is_lost) = (way.length(), matches!(way.state, State::Lost));
+fn draw_way(canvas: &mut Canvas, way: &Way) {
+    let (length, width) = (way.length(), way.width);
     // The line ends within the head, or its end would blunt the tip.
-    let last = if is_lost { 1.0 } else { (1.0 - 6.0 / length).max(0.0) };
+    let last = if way.is_lost() { 1.0 } else { (1.0 - 6.0 / length).max(0.0) };
     let come = way.share_come().min(last);
     let first = if way.is_cut_off { (LEAD_IN / length).min(come / 2.0) } else { 0.0 };
     let part = |from, to| [way.at(from), way.at(to)];
-    let cross = |canvas: &mut Canvas| {
-        let (centre, paint) = (way.ends[1], Paint::line(Colour::Warning, width + 1.0));
-        for arm in [Point::new(CROSS, CROSS), Point::new(CROSS, -CROSS)] {
-            canvas.path([centre - arm, centre + arm], paint);
-        }
-    };
-    match way.state {
-        State::Arrived { .. } => draw_head(canvas, way, width),
-        State::Lost => cross(canvas),
-        State::Flying { .. } => {}
+    way.begin(canvas, if way.has_dot() { way.link } else { way.subject });
+    if way.is_lost() {
+        draw_cross(canvas, way.ends[1], CROSS, Paint::line(Colour::Warning, width + 1.0));
+    } else if !way.is_flying() {
+        draw_head(canvas, way, width);
     }
     canvas.path(part(first, come), Paint::line(way.colour, width));
     let dashed = Paint::line(way.colour, width * 0.75).dashed_if(true);
@@ -98,11 +104,9 @@ fn draw_way(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
     } else if !way.is_routine() {
         canvas.path(part(0.0, 0.1 / length), Paint::line(way.colour, width + 3.0));
     }
-    if let State::Flying { subject, has_dot, .. } = way.state
-        && !(has_dot && (1.0 - come) * length < 14.0)
-    {
-        if has_dot {
-            canvas.begin(subject);
+    if way.is_flying() && !(way.has_dot() && (1.0 - come) * length < 14.0) {
+        if way.has_dot() {
+            canvas.begin(way.subject);
         }
         canvas.path(part(come, last), dashed);
         draw_head(canvas, way, width * 0.75);
@@ -110,36 +114,21 @@ fn draw_way(canvas: &mut Canvas, way: &Way<'_>, width: f32) {
 }
 
 /// Draws the arrows, the latest first: a step that points at a link means the first of its marks.
-/// Returns those that are higher than `pitch`, the least distance between two lanes.
-pub(super) fn draw(canvas: &mut Canvas, ways: &[Way<'_>], pitch: f32) -> Vec<Passer> {
-    let mut passers = Vec::new();
-    let news = ways.iter().filter(|way| !way.is_routine() && !way.is_old).count();
-    let wide = WIDTHS.iter().find(|it| news <= it.0).map_or(1.0, |it| it.1);
-    let thin = if ways.len() <= WIDTHS[1].0 { 1.5 } else { 1.2 };
+pub(super) fn draw(canvas: &mut Canvas, ways: &[Way]) {
     for way in ways.iter().rev() {
         if let State::Flying { has_arrow: false, .. } = way.state {
             canvas.begin(way.link);
             canvas.path(way.ends, Paint::rule(1.0));
-            continue;
-        }
-        let is_aside = way.kind.is_none() || way.is_routine() || way.colour == Colour::Quiet;
-        let width = if way.is_old || is_aside { thin } else { wide };
-        way.begin(canvas, if way.has_dot() { way.link } else { way.subject() });
-        let width = if way.is_pointed { wide + POINTED } else { width };
-        draw_way(canvas, way, width);
-        if (way.ends[1].y - way.ends[0].y).abs() > pitch {
-            let now = if let State::Flying { now, .. } = way.state { now - 1.0 } else { f32::MAX };
-            let width = if way.is_old { OLD_ON_BAR } else { width };
-            passers.push(Passer { ends: way.ends, colour: way.colour, width, now });
+        } else {
+            draw_way(canvas, way);
         }
     }
-    passers
 }
 
 /// The messages in flight, where they are now.
-pub(super) fn draw_dots(canvas: &mut Canvas, ways: &[Way<'_>]) {
+pub(super) fn draw_dots(canvas: &mut Canvas, ways: &[Way]) {
     for way in ways.iter().filter(|way| way.has_dot()) {
-        canvas.begin(way.subject());
+        canvas.begin(way.subject);
         canvas.disc(way.at(way.share_come()), 3.5, Paint::area(way.colour));
     }
 }

@@ -2,7 +2,7 @@
 //! walls and other arrows.
 
 use super::Diagram;
-use super::way::{State, Way};
+use super::way::Way;
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Paint, Role, Shape, Subject};
@@ -29,7 +29,7 @@ const FROM_CROSS: f32 = 18.0;
 const FROM_LANE: f32 = 26.0;
 
 /// Whether two arrows left one point with the same words, as those of a broadcast do.
-pub(super) fn are_siblings(one: &Way<'_>, other: &Way<'_>) -> bool {
+pub(super) fn are_siblings(one: &Way, other: &Way) -> bool {
     (one.ends[0].x - other.ends[0].x).abs() < 0.01
         && one.words.first() == other.words.first()
         && match (one.link, other.link) {
@@ -40,13 +40,12 @@ pub(super) fn are_siblings(one: &Way<'_>, other: &Way<'_>) -> bool {
 
 pub(super) struct Places<'a> {
     pub(super) diagram: &'a Diagram<'a>,
-    pub(super) ways: &'a [Way<'a>],
     /// The walls of partitions, and the cut.
     walls: Vec<[Point; 2]>,
 }
 
 impl<'a> Places<'a> {
-    pub(super) fn new(canvas: &Canvas, diagram: &'a Diagram<'a>, ways: &'a [Way<'a>]) -> Self {
+    pub(super) fn new(canvas: &Canvas, diagram: &'a Diagram<'a>) -> Self {
         let mut walls = Vec::new();
         for mark in &canvas.picture.marks {
             for shape in &mark.shapes {
@@ -57,11 +56,11 @@ impl<'a> Places<'a> {
                 }
             }
         }
-        Self { diagram, ways, walls }
+        Self { diagram, walls }
     }
 
     /// What it costs that the words of an arrow cover this.
-    pub(super) fn covering(&self, way: &Way<'_>, rect: Rect, is_beside: bool) -> f32 {
+    pub(super) fn covering(&self, way: &Way, rect: Rect, is_beside: bool) -> f32 {
         let gaps = self.diagram.rows.lines().map(|y| (rect.top - y).max(y - rect.bottom));
         let gap = gaps.fold(f32::MAX, f32::min);
         let mut cost = if gap < 3.0 { ON_LANE } else { (FROM_LANE - gap).max(0.0) * 0.45 };
@@ -69,11 +68,11 @@ impl<'a> Places<'a> {
             cost += ON_STRANGER;
         }
         let around = rect.grown(if is_beside { 9.0 } else { 3.0 });
-        let is_near = |it: &&Way<'_>| {
+        let is_near = |it: &&Way| {
             let [one, other] = it.ends.map(|end| end.x);
             one.min(other) < rect.right + 12.0 && one.max(other) > rect.left - 12.0
         };
-        for other in self.ways.iter().filter(is_near) {
+        for other in self.diagram.ways.iter().filter(is_near) {
             if other.head().gap_to(rect) < 5.0 || rect.grown(4.0).contains(other.ends[0]) {
                 cost += ON_END;
             } else if other.is_lost()
@@ -96,14 +95,17 @@ impl<'a> Places<'a> {
 
     /// What a share of an arrow costs. Words are best near the sender, where the message has been.
     /// Those of a message that moves go with it.
-    fn cost_of_share(&self, way: &Way<'_>, share: f32) -> f32 {
+    fn cost_of_share(&self, way: &Way, share: f32) -> f32 {
         let come = way.share_come();
         if way.has_dot() && self.diagram.is_alone {
             return ((share - come).abs() * way.length() * 0.2).min(ON_STRANGER / 2.0);
         }
-        let lost = if matches!(way.state, State::Lost) { 2.0 } else { 0.0 };
+        let lost = if way.is_lost() { 2.0 } else { 0.0 };
         let ahead = if share > come { 5.0 } else { 0.0 };
-        let passed = float(way.lanes_passed(self.diagram, share).min(2));
+        let (from, to) = (way.ends[0].y, way.at(share).y);
+        let between = from.min(to) + 2.0..from.max(to) - 2.0;
+        let passed =
+            float(self.diagram.rows.lines().filter(|y| between.contains(y)).count().min(2));
         4.5 * passed + 8.0 * (share - 0.5 * come).abs() + ahead + lost
     }
 
@@ -111,7 +113,7 @@ impl<'a> Places<'a> {
     pub(super) fn best(
         &self,
         canvas: &Canvas,
-        way: &Way<'_>,
+        way: &Way,
         size: Point,
         mut limit: f32,
     ) -> Option<(f32, Rect)> {

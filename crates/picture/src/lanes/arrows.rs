@@ -8,17 +8,17 @@
 //! At a step, arrows that had ended before the latest news are thin and pale, except those that it
 //! points at and up to three lost ones.
 
-use super::arrow_lines::CROSS;
-use super::past::shows_kind;
+use super::arrow_lines::{CROSS, set_widths};
+use super::past::{described, ended, shows_kind};
 use super::way::{State, Way};
-use super::{ARROWS_MAX, Diagram, faults, history, latest, periods};
+use super::{ARROWS_MAX, Diagram, clients, cut_links, faults, history, periods};
 use crate::base::geometry::{Point, float};
 use crate::base::shapes::{Colour, Subject, colour_of};
 use crate::graph::message_words::{of_sending, words_and_colour};
 use crate::input::scene::{MessageState, SceneMessage};
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::{Arrow, ArrowEnd};
-use faultline_kernel::illustration::{LaneArrow, LaneMessages, Lanes};
+use faultline_kernel::illustration::{LaneMessages, Lanes};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::FlightView;
 
@@ -39,30 +39,6 @@ const ONE_CROSS: f32 = 26.0;
 /// So few lost messages explain what follows, and do not recede.
 const CAUSES_MAX: usize = 3;
 
-/// What the protocol says of a message.
-pub(super) fn described<'a>(
-    run: &ShownRun<'_>,
-    lanes: &'a Lanes,
-    arrow: &Arrow,
-) -> Option<&'a LaneArrow> {
-    let handled = history(run).handled_at(arrow);
-    latest(&lanes.arrows, 2 * ARROWS_MAX).iter().rev().find(|it| {
-        let (node, peer, is_then) = match it.is_sent {
-            true => (arrow.from, arrow.to, it.time == handled),
-            false if it.time == LaneArrow::NOT_YET => {
-                (arrow.to, arrow.from, matches!(arrow.end, ArrowEnd::UnderWay(_)))
-            }
-            false => (arrow.to, arrow.from, arrow.end == ArrowEnd::Arrived(it.time)),
-        };
-        is_then && it.node == node && it.peer.is_none_or(|it| it == peer)
-    })
-}
-
-/// Whether the protocol wants a message drawn, whatever its kind.
-pub(super) fn is_stressed(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
-    described(run, lanes, arrow).is_some_and(|it| it.is_stressed)
-}
-
 fn kind_words(run: &ShownRun<'_>, arrow: &Arrow) -> String {
     let own = run.say_if_known(&[run.protocol.id, "picture", "sent", arrow.kind.id], &[]);
     own.unwrap_or_else(|| run.name_of_kind("message", arrow.kind.id))
@@ -76,28 +52,26 @@ pub(super) fn past_words(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> St
 }
 
 /// The arrows that are in sight: the past ones, those in flight, and then these of clients.
-pub(super) fn of<'a>(
-    diagram: &Diagram<'a>,
-    of_clients: impl Iterator<Item = Way<'a>>,
-) -> Vec<Way<'a>> {
+pub(super) fn of(diagram: &Diagram<'_>) -> Vec<Way> {
     let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
     let has_flights = diagram.is_alone || diagram.lanes.messages != LaneMessages::None;
     let has_flights = has_flights || !diagram.past.arrows.is_empty();
     let flights = if has_flights { history(diagram.run).flights() } else { Vec::new() };
     let flying = messages.filter_map(|message| flying(diagram, message, &flights));
+    let of_clients = clients::in_sight(diagram).flat_map(|(it, bar)| it.ways(diagram, bar));
     let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
-    let mut ways: Vec<Way<'a>> = past.chain(flying).chain(of_clients).collect();
+    let mut ways: Vec<Way> = past.chain(flying).chain(of_clients).collect();
     mark_step(diagram, &mut ways);
     mark_routine(diagram, &mut ways);
     let left = diagram.rows.area.left;
     ways.retain(|way| {
-        let is_meant = way.is_pointed || matches!(way.state, State::Flying { .. });
+        let is_meant = way.is_pointed || way.is_flying();
         !way.is_cut_off || is_meant || (!way.is_routine() && way.ends[1].x > left + IN_SIGHT_MIN)
     });
     for place in 1..ways.len() {
         let (before, [way, ..]) = ways.split_at_mut(place) else { continue };
-        let is_beside = |it: &&Way<'_>| {
+        let is_beside = |it: &&Way| {
             let off = it.ends[1] - way.ends[1];
             it.is_lost() && it.ends[0] == way.ends[0] && off.y == 0.0 && off.x.abs() < ONE_CROSS
         };
@@ -105,11 +79,12 @@ pub(super) fn of<'a>(
             way.ends = first.ends;
         }
     }
+    set_widths(&mut ways);
     ways
 }
 
 /// An arrow whose head is not under the dot of an event.
-fn short_of_dots<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Way<'a> {
+fn short_of_dots(diagram: &Diagram<'_>, mut way: Way) -> Way {
     let [start, end] = way.ends;
     let dots = diagram.events.iter().filter_map(|it| Some((diagram.at(it.node, it.time)?, it)));
     let depths = dots.map(|(dot, event)| event.radius() - (dot - end).length());
@@ -118,7 +93,7 @@ fn short_of_dots<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Way<'a> {
 }
 
 /// Finds the arrows that the step points at, and those that had ended before the latest news.
-fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
+fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way]) {
     let story = &diagram.run.direction;
     if !story.is_pointing() {
         return;
@@ -141,24 +116,19 @@ fn mark_step(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
     };
     let are_causes = ways.iter().filter(|way| way.is_lost()).count() <= CAUSES_MAX;
     for way in ways {
-        let is_flying = matches!(way.state, State::Flying { .. });
         let is_cause = are_causes && way.is_lost();
-        way.is_old = !(is_flying || is_cause || way.is_pointed) && way.ends[1].x <= before;
+        way.is_old = !(way.is_flying() || is_cause || way.is_pointed) && way.ends[1].x <= before;
     }
 }
 
 /// While an incident is in sight, routine messages that have arrived recede, unless they have led
 /// to it, the protocol has given them words, or there is nothing else to see.
-fn mark_routine(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
+fn mark_routine(diagram: &Diagram<'_>, ways: &mut [Way]) {
     let is_in_sight = |time| diagram.axis.x(time) >= diagram.rows.area.left;
-    let is_background = |way: &Way<'_>| {
-        let is_plain = matches!(way.state, State::Arrived { has_own_words: false });
-        way.is_routine() && is_plain && !way.is_pointed
-    };
-    let is_news = |way: &Way<'_>| way.is_pointed || way.is_lost() || !way.is_routine();
+    let is_news = |way: &Way| way.is_pointed || way.is_lost() || !way.is_routine();
     if diagram.decisive.time().is_some_and(is_in_sight) && ways.iter().any(is_news) {
         for way in ways {
-            way.is_old = is_background(way);
+            way.is_old = way.is_routine() && way.state == State::Arrived && !way.is_pointed;
         }
     }
 }
@@ -167,8 +137,7 @@ fn mark_routine(diagram: &Diagram<'_>, ways: &mut [Way<'_>]) {
 /// where that would pass `space`. So arrows end in the order in which their messages arrive.
 fn ahead(diagram: &Diagram<'_>, flight: &FlightView, space: f32) -> f32 {
     let Diagram { axis, now, latency, .. } = diagram;
-    let first = axis.times().next().unwrap_or(*now);
-    let lately = Time(now.0.saturating_sub(*latency as u64)).max(first);
+    let lately = Time(now.0.saturating_sub(*latency as u64)).max(axis.first());
     let scale = (axis.x(*now) - axis.x(lately)) / float(now.since(lately).0.max(1));
     let width = float(flight.arrives.0.saturating_sub(now.0)) * scale.max(axis.scale());
     width * space / (width * width + space * space).sqrt().max(1.0)
@@ -182,7 +151,7 @@ fn anchor(diagram: &Diagram<'_>, node: NodeId, time: Time, peer: NodeId) -> Opti
 }
 
 /// An arrow that begins no further left than the lanes do, if it ends in sight.
-fn in_sight<'a>(diagram: &Diagram<'_>, mut way: Way<'a>) -> Option<Way<'a>> {
+fn in_sight(diagram: &Diagram<'_>, mut way: Way) -> Option<Way> {
     let left = diagram.rows.area.left;
     way.is_cut_off = way.ends[0].x < left;
     way.ends[0].x = way.ends[0].x.max(left);
@@ -196,7 +165,9 @@ fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Opti
     let (start, aim) = (rows.y(arrow.from)?, diagram.at(arrow.to, time)?);
     let (whole, side) = ((aim.y - start).abs(), (aim.y - start).signum());
     let least = periods::half_height(diagram) + CROSS + 2.0;
-    let way = match faults::wall_between(diagram, time, [arrow.from, arrow.to]) {
+    let ends = [arrow.from, arrow.to];
+    let wall = faults::wall_between(diagram, time, ends);
+    let way = match wall.or_else(|| cut_links::wall_between(diagram, time, ends)) {
         Some(wall) => (wall - start).abs() - CROSS - 2.0,
         None if share > 0.9 => whole - least,
         None => whole - (rows.pitch * 0.34).max(least),
@@ -204,49 +175,35 @@ fn lost_at(diagram: &Diagram<'_>, arrow: &Arrow, time: Time, share: f32) -> Opti
     Some(Point::new(aim.x, start + way * side))
 }
 
-fn past<'a>(diagram: &Diagram<'a>, arrow: &Arrow) -> Option<Way<'a>> {
+fn past(diagram: &Diagram<'_>, arrow: &Arrow) -> Option<Way> {
     let Diagram { run, lanes, .. } = diagram;
-    if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end
-        && diagram.axis.x(time) <= diagram.rows.area.left
-    {
-        return None;
-    }
+    let time = ended(arrow).filter(|time| diagram.axis.x(*time) > diagram.rows.area.left)?;
     let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
-    let end = match arrow.end {
-        ArrowEnd::UnderWay(_) => return None,
-        ArrowEnd::Arrived(time) => {
-            let end = anchor(diagram, arrow.to, time, arrow.from)?;
-            let dots = diagram.events.iter().filter(|it| it.node == arrow.to && it.time == time);
-            let reach = periods::reach(diagram, arrow.to, time);
-            end + (start - end).unit() * dots.map(|it| it.radius() - reach).fold(1.0, f32::max)
-        }
-        ArrowEnd::Lost(time, share) => lost_at(diagram, arrow, time, share)?,
-    };
     let own = described(run, lanes, arrow);
-    let is_told = own.is_some_and(|it| colour_of(it.tint).is_some());
-    let (said, colour) = if is_told { None } else { of_sending(run, arrow.event) }.unzip();
+    let (end, state) = if let ArrowEnd::Lost(_, share) = arrow.end {
+        (lost_at(diagram, arrow, time, share)?, State::Lost)
+    } else {
+        let end = anchor(diagram, arrow.to, time, arrow.from)?;
+        let dots = diagram.events.iter().filter(|it| it.node == arrow.to && it.time == time);
+        let reach = periods::reach(diagram, arrow.to, time);
+        let short = dots.map(|it| it.radius() - reach).fold(1.0, f32::max);
+        (end + (start - end).unit() * short, own.map_or(State::Arrived, |_| State::Described))
+    };
+    let tint = own.and_then(|it| colour_of(it.tint));
+    let (said, colour) = if tint.is_some() { None } else { of_sending(run, arrow.event) }.unzip();
     // Ink is left to the messages in flight, so that the present stands out.
-    let colour = own.and_then(|it| colour_of(it.tint)).or(colour.filter(|it| *it != Colour::Ink));
+    let colour = tint.or(colour.filter(|it| *it != Colour::Ink)).unwrap_or(Colour::Soft);
     let words = match own {
         Some(own) => own.words.iter().map(|words| run.say(words)).collect(),
         None => said.into_iter().chain([kind_words(run, arrow)]).collect(),
     };
-    let state = match arrow.end {
-        ArrowEnd::Lost(..) => State::Lost,
-        _ => State::Arrived { has_own_words: own.is_some() },
-    };
-    let (link, colour) = (Subject::Link(arrow.from, arrow.to), colour.unwrap_or(Colour::Soft));
-    let way = Way::new(link, [start, end], colour, state);
+    let way = Way::new(Subject::Link(arrow.from, arrow.to), [start, end], colour, state);
     let mut last_hop = run.evidence.hops.iter().take(1).flatten();
     let is_pointed = diagram.decisive.is_cause(arrow) || last_hop.any(|it| it.event == arrow.event);
     in_sight(diagram, Way { words, kind: Some(arrow.kind), is_pointed, ..way })
 }
 
-fn flying<'a>(
-    diagram: &Diagram<'a>,
-    message: &'a SceneMessage,
-    flights: &[FlightView],
-) -> Option<Way<'a>> {
+fn flying(diagram: &Diagram<'_>, message: &SceneMessage, flights: &[FlightView]) -> Option<Way> {
     let (run, name) = (diagram.run, message.name);
     let is_same = |it: &&Arrow| {
         (it.from, it.to, it.sent, it.kind.id) == (name.from, name.to, name.sent_us, message.kind.id)
@@ -281,16 +238,13 @@ fn flying<'a>(
     };
     let stressed = own.filter(|it| it.is_stressed && is_worded && !is_held);
     let words = stressed.and_then(|it| it.words.as_ref()).map(|it| run.say(it)).or(words);
-    let own = own.and_then(|it| colour_of(it.tint));
+    let words = words.into_iter().collect();
+    let colour = own.and_then(|it| colour_of(it.tint)).unwrap_or(colour);
     // Beside a graph, the message itself is there.
     let link = Subject::Link(name.from, name.to);
     let subject = if diagram.is_alone { Subject::Message(name) } else { link };
     let has_dot = !(has_arrow && run.direction.is_pointing());
-    let state = State::Flying { message, now: present.x, has_arrow, has_dot, subject };
-    let ends = [start, present + Point::new(ahead, short)];
-    let way = Way::new(link, ends, own.unwrap_or(colour), state);
-    in_sight(
-        diagram,
-        Way { words: words.into_iter().collect(), kind: Some(message.kind), is_pointed, ..way },
-    )
+    let state = State::Flying { now: present.x, has_arrow, has_dot, is_held };
+    let way = Way::new(link, [start, present + Point::new(ahead, short)], colour, state);
+    in_sight(diagram, Way { subject, words, kind: Some(message.kind), is_pointed, ..way })
 }

@@ -37,15 +37,32 @@ const UNEVEN_FROM: f32 = 28.0;
 /// How many times as much as usual an axis would have to take to show a time.
 pub(super) type Needed<'a> = &'a dyn Fn(Time) -> f32;
 
+/// A time at which something happened, with the width that its words want.
+#[derive(Clone, Copy)]
+pub(super) struct Knot {
+    pub(super) time: Time,
+    pub(super) words: f32,
+}
+
+impl Knot {
+    pub(super) fn bare(time: Time) -> Self {
+        Self { time, words: 0.0 }
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Axis {
-    /// The times of events with their positions, the present last. Between them time runs evenly.
-    knots: Vec<(Time, f32)>,
+    /// The times of events, the present last, and their positions. Between them time runs evenly.
+    times: Vec<Time>,
+    positions: Vec<f32>,
     /// The pixels for a microsecond where nothing is wished.
     scale: f32,
-    /// The left end of the lanes, and the positions between which the knots may lie.
+    /// The microseconds that a message usually takes.
+    latency: f32,
+    /// The left end of the lanes, and the positions between which the times may lie.
     edge: f32,
     ends: [f32; 2],
+    has_window: bool,
     is_elastic: bool,
     is_uneven: bool,
 }
@@ -58,8 +75,9 @@ struct Gap {
 
 impl Gap {
     fn least(&self, generosity: f32) -> f32 {
-        let cut = self.wished.iter().zip(CUT_BELOW).map(|it| it.0 * (generosity / it.1).min(1.0));
-        cut.fold(self.wished[Need::Slope as usize] * generosity, f32::max)
+        let cut = |(width, below): (&f32, f32)| width * (generosity / below).min(1.0);
+        let slope = self.wished[Need::Slope as usize] * generosity;
+        self.wished.iter().zip(CUT_BELOW).map(cut).fold(slope, f32::max)
     }
 }
 
@@ -75,136 +93,136 @@ fn greatest(most: f32, fits: &dyn Fn(f32) -> bool) -> f32 {
     if fits(most) {
         return most;
     }
-    let halve =
-        |(low, step): (f32, f32), _| (if fits(low + step) { low + step } else { low }, step / 2.0);
-    (0..16).fold((0.0, most / 2.0), halve).0
+    let (mut low, mut step) = (0.0, most);
+    for _ in 0..16 {
+        step /= 2.0;
+        low += if fits(low + step) { step } else { 0.0 };
+    }
+    low
 }
 
-/// The times of these events and the present, in order, each with the widest of its words.
-fn times_of(events: &[(Time, f32)], now: Time) -> Vec<(Time, f32)> {
-    let mut times = sorted_by_key(events, |event| [event.0.0, 0, 0]);
-    times.push((now, 0.0));
-    times.dedup_by(|next, one| {
-        one.1 = if one.0 == next.0 { one.1.max(next.1) } else { one.1 };
-        one.0 == next.0
-    });
-    times
+/// These knots and the present, in order. Of those at one time, the widest is kept.
+fn in_order(knots: &[Knot], now: Time) -> Vec<Knot> {
+    let mut knots = sorted_by_key(knots, |it| [it.time.0, 0, 0]);
+    knots.push(Knot::bare(now));
+    let widest = |all: &[Knot]| all.iter().map(|it| it.words).fold(0.0, f32::max);
+    let at_one_time = knots.chunk_by(|one, next| one.time == next.time);
+    at_one_time.map(|all| Knot { words: widest(all), ..all[0] }).collect()
 }
 
 impl Axis {
-    /// An axis between two positions for as many of these events as have space. Each has the width
-    /// of its words. `latency` is in microseconds. `lengthening` may have it take more of them.
+    /// An axis between two positions for as many of these knots as have space. `latency` is in
+    /// microseconds. `lengthening` may have it take more of them.
     pub(super) fn elastic(
-        events: &[(Time, f32)],
+        knots: &[Knot],
         now: Time,
         latency: f32,
         [edge, right]: [f32; 2],
         lengthening: &dyn Fn(Needed<'_>) -> f32,
     ) -> Self {
-        let times = times_of(events, now);
+        let knots = in_order(knots, now);
         let squeezed = SQUEEZED[usize::from(right - edge >= SHORT_AXIS)];
-        let gaps = || latest(&times, KNOTS_MAX).windows(2).rev();
-        let width_of = |two: &[(Time, f32)]| {
-            squeezed_width(two[0].1, micros([two[0].0, two[1].0]) / latency, squeezed)
-        };
+        let gaps = latest(&knots, KNOTS_MAX).windows(2).rev().map(|two| {
+            let times = [two[0].time, two[1].time];
+            (times, squeezed_width(two[0].words, micros(times) / latency, squeezed))
+        });
         let needed = |time: Time| {
-            let widths = gaps().take_while(|two| two[1].0 > time).map(width_of);
-            (LEAD + widths.sum::<f32>()) / (right - edge).max(1.0)
+            let later = gaps.clone().take_while(|([_, until], _)| *until > time);
+            (LEAD + later.map(|(_, width)| width).sum::<f32>()) / (right - edge).max(1.0)
         };
         let (mut first, mut rest) = (now, (right - edge) * lengthening(&needed));
-        for two in gaps() {
-            let (span, width) = (micros([two[0].0, two[1].0]), width_of(two));
-            let hidden = (span * (1.0 - rest / width).max(0.0)) as u64;
-            (first, rest) = (Time(two[0].0.0 + hidden).min(first), rest - width);
+        for ([from, until], width) in gaps {
+            let hidden = (micros([from, until]) * (1.0 - rest / width).max(0.0)) as u64;
+            (first, rest) = (Time(from.0 + hidden).min(first), rest - width);
             if rest <= 0.0 {
                 break;
             }
         }
         let ends = [edge + rest.clamp(0.0, LEAD), right];
         let whole = micros([first, now]).max(LATENCIES_MIN * latency);
-        Self { is_elastic: true, edge, ..Self::since(first, times, whole, ends) }
+        Self { is_elastic: true, edge, latency, ..Self::since(first, &knots, whole, ends) }
     }
 
-    /// An axis on which equal times have equal widths: the window, or all since the first event.
+    /// An axis on which equal times have equal widths: the window, or all since the first knot.
     pub(super) fn linear(
-        events: &[(Time, f32)],
+        knots: &[Knot],
         now: Time,
-        (window, latency): (Option<Span>, f32),
+        latency: f32,
         [edge, right]: [f32; 2],
+        window: Option<Span>,
     ) -> Self {
-        let times = times_of(events, now);
-        let first = times[0].0.max(Time(window.map_or(0, |it| now.0.saturating_sub(it.0))));
+        let knots = in_order(knots, now);
+        let first = knots[0].time.max(Time(window.map_or(0, |it| now.0.saturating_sub(it.0))));
         let all = micros([first, now]).max(LATENCIES_MIN * latency);
-        let whole = window.map_or(all, |it| float(it.0.max(1)));
-        Self { edge, ..Self::since(first, times, whole, [edge + 8.0, right]) }
+        let (whole, has_window) = (window.map_or(all, |it| float(it.0.max(1))), window.is_some());
+        Self { has_window, edge, latency, ..Self::since(first, &knots, whole, [edge + 8.0, right]) }
     }
 
     /// An axis from a time on that has the width for `whole` microseconds, and no positions yet.
-    fn since(first: Time, mut knots: Vec<(Time, f32)>, whole: f32, ends: [f32; 2]) -> Self {
-        knots.retain(|it| it.0 > first);
-        knots.insert(0, (first, 0.0));
-        Self { knots, scale: (ends[1] - ends[0]).max(1.0) / whole, ends, ..Self::default() }
+    fn since(first: Time, knots: &[Knot], whole: f32, ends: [f32; 2]) -> Self {
+        let later = knots.iter().map(|it| it.time).filter(|time| *time > first);
+        let times = std::iter::once(first).chain(later).collect();
+        Self { times, scale: (ends[1] - ends[0]).max(1.0) / whole, ends, ..Self::default() }
     }
 
-    /// The gaps between the knots, with what these wishes want for each.
+    /// The gaps between the times, with what these wishes want for each.
     fn gaps(&self, wishes: &[Wish]) -> Vec<Gap> {
-        let gap =
-            |two: &[(Time, f32)]| Gap { micros: micros([two[0].0, two[1].0]), wished: [0.0; 4] };
-        let mut gaps: Vec<Gap> = self.knots.windows(2).map(gap).collect();
+        let gap = |two: &[Time]| Gap { micros: micros([two[0], two[1]]), wished: [0.0; 4] };
+        let mut gaps: Vec<Gap> = self.times.windows(2).map(gap).collect();
         for wish in wishes {
             let [from, until] = wish.times;
-            let first = self.knots.partition_point(|it| it.0 <= from).saturating_sub(1);
-            let within = self.knots[first..].windows(2).take_while(|two| two[0].0 < until);
+            let first = self.times.partition_point(|time| *time <= from).saturating_sub(1);
+            let within = self.times[first..].windows(2).take_while(|two| two[0] < until);
             for (gap, two) in gaps[first..].iter_mut().zip(within) {
-                let width = wish.scale * micros([two[0].0.max(from), two[1].0.min(until)]);
                 let wished = &mut gap.wished[wish.need as usize];
-                *wished = wished.max(width);
+                *wished = wished.max(wish.scale * micros([two[0].max(from), two[1].min(until)]));
             }
         }
         gaps
     }
 
-    /// Gives the events their positions. The more a true scale lacks, the more of the axis goes to
-    /// the wishes and the less to idle times, unless the picture says how long waits took.
-    /// Each of `weights` says how many times a microsecond counts from a time on.
-    pub(super) fn grant(
-        &mut self,
-        wishes: &[Wish],
-        weights: &[(Time, f32)],
-        latency: f32,
-        has_waits: bool,
-        is_left: bool,
-    ) {
-        let (mut gaps, space) = (self.gaps(wishes), (self.ends[1] - self.ends[0]).max(1.0));
-        let sum = |gaps: &[Gap], of: &dyn Fn(&Gap) -> f32| gaps.iter().map(of).sum::<f32>();
-        let lack = sum(&gaps, &|it| (it.least(1.0) - self.scale * it.micros).max(0.0));
+    /// The width that each gap gets at least. The more a true scale lacks, the more of the axis
+    /// goes to the wishes and the less to idle times, unless the picture says how long waits took.
+    fn least_widths(&self, mut gaps: Vec<Gap>, space: f32, has_waits: bool) -> Vec<f32> {
+        let lack: f32 =
+            gaps.iter().map(|it| (it.least(1.0) - self.scale * it.micros).max(0.0)).sum();
         let mut generosity = 1.0;
         if lack > 0.0 {
             let lack = if self.is_elastic { ((lack - UNEVEN_FROM) / space).max(0.0) } else { 0.0 };
             for gap in &mut gaps {
-                let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * latency);
+                let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * self.latency);
                 let wished = &mut gap.wished[Need::Balance as usize];
                 *wished = wished.max(long * (4.0 * lack).min(if has_waits { 0.4 } else { 1.0 }));
             }
             let most = if has_waits { 1.0 } else { (1.0 + 12.0 * lack).min(GENEROSITY_MAX) };
             generosity = greatest(most, &|it| {
                 let share = if it > CUT_BELOW[1] { usize::from(!has_waits) } else { 2 };
-                sum(&gaps, &|gap| gap.least(it)) <= WISHED_SHARES[share] * space
+                gaps.iter().map(|gap| gap.least(it)).sum::<f32>() <= WISHED_SHARES[share] * space
             });
         }
-        let whole = sum(&gaps, &|it| it.micros);
-        for (gap, knot) in gaps.iter_mut().zip(&self.knots) {
-            gap.wished[0] = gap.least(generosity);
-            gap.micros *= weights.iter().rfind(|it| it.0 <= knot.0).map_or(1.0, |it| it.1);
-        }
-        let length = |scale: f32| sum(&gaps, &|it| it.wished[0].max(scale * it.micros));
-        self.scale = greatest(self.scale, &|scale| length(scale) <= space + 0.01);
-        let length = length(self.scale);
+        gaps.iter().map(|gap| gap.least(generosity)).collect()
+    }
+
+    /// Gives the events their positions. Each of `weights` says how many times a microsecond counts
+    /// from a time on.
+    pub(super) fn grant(&mut self, wishes: &[Wish], weights: &[(Time, f32)], has_waits: bool) {
+        let (gaps, space) = (self.gaps(wishes), (self.ends[1] - self.ends[0]).max(1.0));
+        let whole: f32 = gaps.iter().map(|gap| gap.micros).sum();
+        let weight = |time| weights.iter().rfind(|(at, _)| at <= time).map_or(1.0, |it| it.1);
+        let weighted: Vec<f32> =
+            gaps.iter().zip(&self.times).map(|(gap, time)| gap.micros * weight(time)).collect();
+        let least = self.least_widths(gaps, space, has_waits);
+        let widths =
+            |scale: f32| least.iter().zip(&weighted).map(move |(it, time)| it.max(scale * time));
+        self.scale = greatest(self.scale, &|scale| widths(scale).sum::<f32>() <= space + 0.01);
+        let length: f32 = widths(self.scale).sum();
         self.is_uneven = length - self.scale * whole > UNEVEN_FROM;
-        let mut x = self.ends[0] + if is_left { 0.0 } else { (space - length) * SPARE_BEFORE };
-        for (place, knot) in self.knots.iter_mut().enumerate() {
-            knot.1 = x;
-            x += gaps.get(place).map_or(0.0, |it| it.wished[0].max(self.scale * it.micros));
+        let mut x =
+            self.ends[0] + if self.has_window { 0.0 } else { (space - length) * SPARE_BEFORE };
+        self.positions.push(x);
+        for width in widths(self.scale) {
+            x += width;
+            self.positions.push(x);
         }
     }
 
@@ -224,22 +242,26 @@ impl Axis {
     }
 
     /// The times of the events in sight, and the present.
-    pub(super) fn times(&self) -> impl Iterator<Item = Time> {
-        self.knots.iter().map(|it| it.0)
+    pub(super) fn times(&self) -> &[Time] {
+        &self.times
+    }
+
+    /// The earliest time in sight.
+    pub(super) fn first(&self) -> Time {
+        self.times[0]
     }
 
     /// The position of a time that is not later than the present.
     pub(super) fn x(&self, time: Time) -> f32 {
-        let place = self.knots.partition_point(|it| it.0 <= time);
-        match (place.checked_sub(1).map(|it| self.knots[it]), self.knots.get(place)) {
-            (Some(one), Some(next)) => {
-                one.1 + (next.1 - one.1) * micros([one.0, time]) / micros([one.0, next.0])
+        let Some(last) = self.times.partition_point(|it| *it <= time).checked_sub(1) else {
+            let before = self.scale * micros([time, self.first()]);
+            return if self.is_elastic { self.edge - 1.0 } else { self.positions[0] - before };
+        };
+        match (&self.times[last..], &self.positions[last..]) {
+            (&[from, until, ..], &[left, right, ..]) => {
+                left + (right - left) * micros([from, time]) / micros([from, until])
             }
-            (Some(last), None) => last.1,
-            (None, Some(first)) if !self.is_elastic => {
-                first.1 - self.scale * micros([time, first.0])
-            }
-            (None, _) => self.edge - 1.0,
+            _ => self.positions[last],
         }
     }
 }
@@ -253,14 +275,14 @@ mod tests {
     /// Each event wants 50 pixels before the next one.
     fn axis(events: &[u64], now: u64) -> Axis {
         let past = events.iter().filter(|time| **time <= now);
-        let events: Vec<_> = past.map(|time| (Time(*time), 50.0)).collect();
-        let wish = |two: &[(Time, f32)]| {
-            let times = [two[0].0, two[1].0];
+        let events: Vec<_> = past.map(|time| Knot { time: Time(*time), words: 50.0 }).collect();
+        let wish = |two: &[Knot]| {
+            let times = [two[0].time, two[1].time];
             Wish { times, scale: 50.0 / micros(times).max(600.0), need: Need::Words }
         };
-        let wishes: Vec<Wish> = times_of(&events, Time(now)).windows(2).map(wish).collect();
+        let wishes: Vec<Wish> = in_order(&events, Time(now)).windows(2).map(wish).collect();
         let mut axis = Axis::elastic(&events, Time(now), LATENCY, [0.0, 500.0], &|_| 1.0);
-        axis.grant(&wishes, &[], LATENCY, false, false);
+        axis.grant(&wishes, &[], false);
         axis
     }
 

@@ -3,10 +3,11 @@
 //! A bar that still lasts ends in a point at "now"; if its `until` lies ahead, the rest is dashed.
 //! A label that does not fit goes beside its bar, or in a story on two lines.
 
-use super::arrow_lines::draw_over;
+use super::arrow_lines::{draw_over, passage};
+use super::notes::{draw_note, note_size};
 use super::periods::{Period, centres_within};
 use super::widths::micros;
-use super::{Diagram, clients, draw_note, note_size, outages, step};
+use super::{Diagram, clients, outages, step};
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
@@ -85,7 +86,7 @@ pub(super) fn draw<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<Dra
         draw_rest(canvas, diagram, bar, rect);
         let drawn = DrawnBar::new(canvas, subject, &bar.look, rect, until.is_none());
         outages::draw_on_bar(canvas, diagram, bar, drawn.inner());
-        draw_over(canvas, &diagram.passers, rect);
+        draw_over(canvas, diagram, rect);
         Some(DrawnBar { duration, ..drawn })
     };
     diagram.bars.iter().filter_map(draw).collect()
@@ -94,17 +95,9 @@ pub(super) fn draw<'a>(canvas: &mut Canvas, diagram: &'a Diagram<'_>) -> Vec<Dra
 /// What is left of a bar whose end is known and lies ahead: dashed, and open if it has no space.
 fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rect) {
     let Some(until) = bar.until.filter(|it| *it > diagram.now) else { return };
-    let (end, last) = (
-        rect.right + diagram.axis.scale() * micros([diagram.now, until]),
-        diagram.rows.area.right - 10.0,
-    );
-    let left = (rect.right - TIP).max(rect.left);
-    let rest = Rect {
-        left,
-        right: end.min(last).max(left),
-        top: rect.top + 0.7,
-        bottom: rect.bottom - 0.7,
-    };
+    let end = rect.right + diagram.axis.scale() * micros([diagram.now, until]);
+    let (left, last) = ((rect.right - TIP).max(rect.left), diagram.rows.area.right - 10.0);
+    let rest = Rect { left, right: end.min(last).max(left), ..rect.grown(-0.7) };
     let (corners, line) = (rest.corners(), Paint::line(bar.look.colour, 1.4).dashed_if(true));
     canvas.begin(Subject::Figure);
     canvas.path(corners, Paint::area(Colour::Paper));
@@ -114,7 +107,7 @@ fn draw_rest(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &Period, rect: Rec
     } else {
         corners.chunks(2).for_each(|edge| canvas.path(edge, line));
     }
-    draw_over(canvas, &diagram.passers, rest);
+    draw_over(canvas, diagram, rest);
 }
 
 /// Whether enough of a bar is in the picture to be drawn.
@@ -130,6 +123,14 @@ fn is_stub(diagram: &Diagram<'_>, look: &SmallBox, rect: Rect) -> bool {
         && !look.text.is_empty()
 }
 
+/// A line of words in a bar, with its duration if that has space behind them.
+struct Line<'a> {
+    place: Rect,
+    words: &'a str,
+    time: &'a str,
+    font: Font,
+}
+
 /// Writes the words of bars in them, and returns the bars that have no space for that.
 pub(super) fn write_within<'a, 'b>(
     canvas: &mut Canvas,
@@ -138,107 +139,92 @@ pub(super) fn write_within<'a, 'b>(
 ) -> Vec<&'b DrawnBar<'a>> {
     let mut too_short = Vec::new();
     // A later bar lies on an earlier one.
-    for bar @ &DrawnBar { look, rect, mark, .. } in bars.iter().rev() {
-        let inner = bar.inner();
-        let hatched = outages::on_lane(diagram, bar.subject);
-        let is_plain = |place: &Rect| hatched.clone().all(|it| it.gap_to(*place) >= 0.0);
-        let passing: Vec<_> = diagram.passers.iter().filter_map(|it| it.within(rect)).collect();
-        let is_clear =
-            |place: &Rect| !passing.iter().any(|it| place.grown(2.0).is_crossed(it[0], it[1]));
+    for bar in bars.iter().rev() {
         let time = bar.duration.map(|span| duration_words(diagram.run, span)).unwrap_or_default();
-        let place = |(text, time, font): (&'_ str, &'_ str, Font)| {
-            let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
-            let size = font.measure(text) + Point::new(more, 0.0);
-            if size.x + 5.0 > inner.size().x {
-                return None;
-            }
-            let centres = centres_within(inner.grown(-2.5), size.x, rect.centre().y);
-            let mut free = centres
-                .into_iter()
-                .map(|it| Rect::around(it, size))
-                .filter(|it| canvas.is_free(*it));
-            let mut plain = free.clone().filter(is_plain);
-            let place = plain.clone().find(is_clear).or_else(|| plain.next()).or(free.next())?;
-            Some((place, text.to_owned(), time.to_owned(), font))
-        };
-        let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, look.text.as_str());
-        let forms =
-            [(text, &*time, large), (text, &time, small), (text, "", large), (text, "", small)];
-        let number = || place((number_of(diagram, bar, bars)?, "", large));
-        let mut is_timed = time.is_empty();
-        let whole = forms.into_iter().find_map(place);
-        let is_told = diagram.run.direction.has_story();
-        let folded =
-            (is_told && whole.is_none()).then(|| in_two_lines(canvas, diagram, bar)).flatten();
-        match whole.or_else(number) {
-            _ if folded.is_some() => {
-                add_lines(canvas, bar, folded.as_slice().as_flattened(), &is_clear)
-            }
-            _ if text.is_empty() && time.is_empty() => {}
-            Some((place, text, time, font)) => {
-                if !is_plain(&place) {
-                    let ground =
-                        if look.is_filled { look.paint() } else { Paint::area(Colour::Paper) };
-                    let corners = place.grown(2.5).corners().into();
-                    canvas.picture.marks[mark].shapes.push(Shape::Path(corners, ground));
-                } else if !is_clear(&place) {
-                    let ground = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
-                    add_ground(&mut canvas.picture.marks[mark].shapes, look, ground);
-                }
-                let thin = Font { is_bold: false, ..font };
-                let words = Rect { right: place.left + font.width(&text), ..place };
-                let behind = Rect { left: place.right - thin.width(&time), ..place };
-                is_timed |= !time.is_empty();
-                let texts = [(words, text, font), (behind, time, thin)];
-                let texts = texts.into_iter().filter(|it| !it.1.is_empty());
-                let shapes =
-                    texts.map(|(rect, text, font)| Shape::Text(rect, text, font, look.ink()));
-                canvas.picture.marks[mark].shapes.extend(shapes);
-            }
-            None if !text.is_empty() && !is_stub(diagram, look, rect) => too_short.push(bar),
-            None => {}
+        let (large, small, text) = (diagram.rows.font(), Font::SMALL_BOLD, bar.look.text.as_str());
+        let line = |words, time, font| in_one_line(canvas, diagram, bar, words, time, font);
+        let forms = [(&*time, large), (&time, small), ("", large), ("", small)];
+        let whole = forms.into_iter().find_map(|(time, font)| line(text, time, font));
+        let lines = (whole.map(|it| vec![it]))
+            .or_else(|| in_two_lines(canvas, diagram, bar))
+            .or_else(|| Some(vec![line(number_of(diagram, bar, bars)?, "", large)?]))
+            .unwrap_or_default();
+        if lines.is_empty() && !text.is_empty() && !is_stub(diagram, bar.look, bar.rect) {
+            too_short.push(bar);
         }
-        canvas.taken.push(rect);
-        if !is_timed {
+        lines.iter().for_each(|line| add_line(canvas, diagram, bar, line));
+        canvas.taken.push(bar.rect);
+        if !time.is_empty() && lines.iter().all(|line| line.time.is_empty()) {
             write_duration(canvas, diagram, bar, &time);
         }
     }
     too_short
 }
 
-/// Adds lines of words to a bar, with a ground below those that are not clear of arrows.
-fn add_lines(
-    canvas: &mut Canvas,
-    bar: &DrawnBar<'_>,
-    lines: &[Shape],
-    is_clear: &dyn Fn(&Rect) -> bool,
-) {
-    let shapes = &mut canvas.picture.marks[bar.mark].shapes;
-    for line in lines {
-        if let Shape::Text(place, ..) = line
-            && !is_clear(place)
-        {
-            add_ground(shapes, bar.look, place.within(bar.rect.grown(-1.0)));
-        }
-    }
-    shapes.extend_from_slice(lines);
+/// Whether a place in a bar has the stripes of an outage.
+fn is_striped(diagram: &Diagram<'_>, bar: &DrawnBar<'_>, place: Rect) -> bool {
+    outages::on_lane(diagram, bar.subject).any(|it| it.gap_to(place) < 0.0)
 }
 
-/// Restores the look of a bar behind its words, where an arrow passes.
-fn add_ground(shapes: &mut Vec<Shape>, look: &SmallBox, place: Rect) {
-    let paper = (!look.is_filled).then_some(Paint::area(Colour::Paper));
-    let paints = paper.into_iter().chain([Paint { stroke: None, ..look.paint() }]);
-    shapes.extend(paints.map(|paint| Shape::Path(place.corners().into(), paint)));
+/// Whether an arrow passes a place in a bar.
+fn is_passed(diagram: &Diagram<'_>, bar: &DrawnBar<'_>, place: Rect) -> bool {
+    let mut passages = diagram.ways.iter().filter_map(|way| passage(way, bar.rect));
+    passages.any(|[from, to]| place.grown(2.0).is_crossed(from, to))
+}
+
+/// The words stand off the stripes if they can, and then clear of arrows.
+fn in_one_line<'a>(
+    canvas: &Canvas,
+    diagram: &Diagram<'_>,
+    bar: &DrawnBar<'_>,
+    words: &'a str,
+    time: &'a str,
+    font: Font,
+) -> Option<Line<'a>> {
+    let more = if time.is_empty() { 0.0 } else { font.width(time) + TIME_GAP };
+    let (size, inner) = (font.measure(words) + Point::new(more, 0.0), bar.inner());
+    if size.x == 0.0 || size.x + 5.0 > inner.size().x {
+        return None;
+    }
+    let centres = centres_within(inner.grown(-2.5), size.x, bar.rect.centre().y);
+    let mut free =
+        centres.into_iter().map(|it| Rect::around(it, size)).filter(|it| canvas.is_free(*it));
+    let mut plain = free.clone().filter(|it| !is_striped(diagram, bar, *it));
+    let clear = plain.clone().find(|it| !is_passed(diagram, bar, *it));
+    Some(Line { place: clear.or_else(|| plain.next()).or_else(|| free.next())?, words, time, font })
+}
+
+/// Adds a line to the mark of its bar, whose look is restored behind it where stripes or arrows are.
+fn add_line(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, line: &Line<'_>) {
+    let (&Line { place, words, time, font }, look) = (line, bar.look);
+    let shapes = &mut canvas.picture.marks[bar.mark].shapes;
+    if is_striped(diagram, bar, place) || is_passed(diagram, bar, place) {
+        let ground = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
+        let corners = ground.within(bar.rect.grown(-1.0)).corners();
+        let paper = (!look.is_filled).then_some(Paint::area(Colour::Paper));
+        let paints = paper.into_iter().chain([Paint { stroke: None, ..look.paint() }]);
+        shapes.extend(paints.map(|paint| Shape::Path(corners.into(), paint)));
+    }
+    let thin = Font { is_bold: false, ..font };
+    let front = Rect { right: place.left + font.width(words), ..place };
+    let behind = Rect { left: place.right - thin.width(time), ..place };
+    for (rect, text, font) in [(front, words, font), (behind, time, thin)] {
+        if !text.is_empty() {
+            shapes.push(Shape::Text(rect, text.to_owned(), font, look.ink()));
+        }
+    }
 }
 
 /// The words of a bar in two lines, if it is high enough. A step finds only words in one line.
-fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> Option<[Shape; 2]> {
+fn in_two_lines<'a>(
+    canvas: &Canvas,
+    diagram: &Diagram<'_>,
+    bar: &DrawnBar<'a>,
+) -> Option<Vec<Line<'a>>> {
     let (font, text, inner) = (Font::SMALL_BOLD, bar.look.text.as_str(), bar.inner());
-    let is_hatched = outages::on_lane(diagram, bar.subject).any(|it| it.gap_to(inner) < 0.0);
-    if inner.size().y < 2.0 * font.line_height() - 1.0
-        || is_hatched
-        || step::names(diagram.run, text)
-    {
+    let has_space =
+        inner.size().y >= 2.0 * font.line_height() - 1.0 && !is_striped(diagram, bar, inner);
+    if !has_space || !diagram.run.direction.has_story() || step::names(diagram.run, text) {
         return None;
     }
     let width = |lines: &[&str; 2]| font.width(lines[0]).max(font.width(lines[1]));
@@ -248,16 +234,17 @@ fn in_two_lines(canvas: &Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>) -> O
         let is_at_sign = lines[0].ends_with(':') || lines[1].starts_with('→');
         if is_at_sign && width(lines) + 4.0 <= inner.size().x { 0.0 } else { width(lines) }
     };
-    let lines = splits.reduce(|best, next| if cost(&next) < cost(&best) { next } else { best })?;
+    let lines = splits.min_by(|one, other| cost(one).total_cmp(&cost(other)))?;
     let size = Point::new(width(&lines), font.line_height());
     let centres = centres_within(inner.grown(-2.0), size.x, inner.centre().y);
     let is_free =
         |it: &Point| size.x + 4.0 <= inner.size().x && canvas.is_free(Rect::around(*it, size));
     let centre = centres.into_iter().find(is_free)?;
-    Some([(lines[0], -0.5), (lines[1], 0.5)].map(|(line, off)| {
-        let rect = Rect::around(centre + Point::new(0.0, off * size.y), font.measure(line));
-        Shape::Text(rect, line.to_owned(), font, bar.look.ink())
-    }))
+    let line = |words, off: f32| {
+        let place = Rect::around(centre + Point::new(0.0, off * size.y), font.measure(words));
+        Line { place, words, time: "", font }
+    };
+    Some(vec![line(lines[0], -0.5), line(lines[1], 0.5)])
 }
 
 /// The number in which the words of a bar end, if a wider one on its lane has the same words before
@@ -290,12 +277,11 @@ fn write_duration(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>
     let off = (rect.size() + size) * 0.5 + Point::new(4.0, 2.5);
     let sides = [(off.x, 0.0), (0.0, -off.y), (0.0, off.y), (-off.x, 0.0)];
     let centres = sides.map(|(x, y)| rect.centre() + Point::new(x, y));
-    let calls = clients::in_sight(diagram);
     let is_free = |centre: &Point| {
         let (y, place) = (Some(centre.y), Rect::around(*centre, size));
         let on_lane =
             diagram.bars.iter().filter(|it| it.node.and_then(|it| diagram.rows.y(it)) == y);
-        let calls = calls.iter().map(|it| it.1);
+        let calls = clients::in_sight(diagram).map(|(_, rect)| rect);
         on_lane.filter_map(|it| it.rect(diagram)).chain(calls).all(|it| it.gap_to(place) >= 2.0)
     };
     let centres = centres.into_iter().filter(is_free);

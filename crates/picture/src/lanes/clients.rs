@@ -13,6 +13,7 @@
 //! A client other than `c1` has a lane while it has asked within the last 2000 events; its row is
 //! kept for it, outside the other lanes. Lanes without nodes show only what the clients were told.
 
+use super::axis::Knot;
 use super::bars::DrawnBar;
 use super::way::{State, Way};
 use super::{Diagram, history, periods};
@@ -144,18 +145,24 @@ impl Operation {
 
     /// Its times, each with the width that it wants on the axis. The space behind its end is also
     /// for the beginning of the next bar.
-    pub(super) fn knots(&self) -> impl Iterator<Item = (Time, f32)> {
+    pub(super) fn knots(&self) -> impl Iterator<Item = Knot> {
         let width = Font::NAME.width(&self.look.text);
         let behind = if self.ended == Some(self.called) { 1.6 } else { 0.8 };
-        let ends = [Some((self.called, width * 0.5)), self.ended.map(|it| (it, width * behind))];
-        ends.into_iter().flatten().chain(self.legs.iter().map(|leg| (leg.time, 0.0)))
+        let end = self.ended.map(|time| Knot { time, words: width * behind });
+        let legs = self.legs.iter().map(|leg| Knot::bare(leg.time));
+        legs.chain([Knot { time: self.called, words: width * 0.5 }]).chain(end)
+    }
+
+    /// When it was called, and when it ended or else the present.
+    pub(super) fn times(&self, now: Time) -> [Time; 2] {
+        [self.called, self.ended.unwrap_or(now)]
     }
 
     /// What is in sight of its bar.
     fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
         let (rows, x) = (&diagram.rows, |time| diagram.axis.x(time));
         let y = rows.clients().find(|it| it.0 == self.client)?.1;
-        let [left, right] = diagram.stretch(self.called, self.ended.unwrap_or(diagram.now))?;
+        let [left, right] = diagram.stretch(self.times(diagram.now))?;
         let is_widened = self.ended == Some(self.called)
             && diagram.axis.is_elastic()
             && !diagram.times_operations();
@@ -179,7 +186,7 @@ impl Operation {
     }
 
     /// Its arrows, which are upright. A request and its answer at one time stand side by side.
-    pub(super) fn ways<'a>(&self, diagram: &Diagram<'a>, bar: Rect) -> Vec<Way<'a>> {
+    pub(super) fn ways(&self, diagram: &Diagram<'_>, bar: Rect) -> Vec<Way> {
         let way = |leg: &Leg| {
             let is_pair = |it: &Leg| it.time == leg.time && it.is_answer != leg.is_answer;
             let apart = if self.legs.iter().any(is_pair) { OVERHANG + 1.0 } else { 0.0 };
@@ -192,7 +199,7 @@ impl Operation {
                 if leg.is_answer { [at_node, at_client] } else { [at_client, at_node] };
             let (end, state) = match leg.is_lost {
                 true => (end + (start - end).unit() * 14.0, State::Lost),
-                false => (end, State::Arrived { has_own_words: false }),
+                false => (end, State::Arrived),
             };
             let colour = if leg.words.is_some() { Colour::Warning } else { self.look.colour };
             let way = Way::new(Subject::Client(self.client), [start, end], colour, state);
@@ -211,7 +218,7 @@ impl Operation {
     ) -> DrawnBar<'_> {
         let subject = Subject::Client(self.client);
         let mut bar = DrawnBar::new(canvas, subject, &self.look, rect, self.ended.is_none());
-        super::arrow_lines::draw_over(canvas, &diagram.passers, rect);
+        super::arrow_lines::draw_over(canvas, diagram, rect);
         let duration = self.ended.unwrap_or(diagram.now).since(self.called);
         bar.duration = diagram.times_operations().then_some(duration);
         let answer = self.legs.last().filter(|leg| leg.is_answer);
@@ -224,8 +231,9 @@ impl Operation {
     }
 }
 
-/// The places of the operations that are in sight, with their bars.
-pub(super) fn in_sight(diagram: &Diagram<'_>) -> Vec<(usize, Rect)> {
-    let all = diagram.operations.iter().enumerate();
-    all.filter_map(|(place, it)| Some((place, it.rect(diagram)?))).collect()
+/// The operations that are in sight, with their bars.
+pub(super) fn in_sight<'a>(
+    diagram: &'a Diagram<'_>,
+) -> impl Iterator<Item = (&'a Operation, Rect)> {
+    diagram.operations.iter().filter_map(|it| Some((it, it.rect(diagram)?)))
 }

@@ -85,7 +85,7 @@ impl Cut {
         let off = off + if is_second { BRACKET_PITCH } else { 0.0 };
         let half = diagram.rows.pitch / 2.0;
         let y = far + side * if self.is_wall(diagram) { -half } else { off.min(half) };
-        let ends = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
+        let ends = diagram.stretch([self.from, self.until.unwrap_or(diagram.now)])?;
         Some((ends.map(|x| Point::new(x, y)), side))
     }
 
@@ -131,9 +131,12 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         };
         let links = lines.iter().filter(|it| it.1 == *line).map(|it| link(it.0));
         let (word, links) = (diagram.run.plain("picture-link-cut"), diagram.run.list(links));
+        let size = |links: &str| {
+            let more = if links.is_empty() { 0.0 } else { Font::SMALL.width(links) + 5.0 };
+            Font::SMALL_BOLD.measure(&word) + Point::new(more + 8.0, 0.0)
+        };
         let placed = |links| {
-            let more = if str::is_empty(links) { 0.0 } else { Font::SMALL.width(links) + 5.0 };
-            let size = Font::SMALL_BOLD.measure(&word) + Point::new(more + 8.0, 0.0);
+            let size = size(links);
             let inset = Point::new(size.x / 2.0 + 12.0, 0.0);
             let along =
                 [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (*start + inset).towards(*end - inset, it));
@@ -145,10 +148,8 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         };
         // Between narrow lanes, the words stand above them all.
         let above = || {
-            let size =
-                Font::SMALL_BOLD.measure(&word) + Point::new(Font::SMALL.width(&links) + 13.0, 0.0);
             let centres = [0.5, 1.0, 0.0].map(|it| Point::new(start.towards(*end, it).x, 0.0));
-            Some((diagram.place(canvas, size, centres)?, links.as_str()))
+            Some((diagram.place(canvas, size(&links), centres)?, links.as_str()))
         };
         if let Some((rect, links)) =
             [links.as_str(), ""].into_iter().find_map(placed).or_else(above)

@@ -1,6 +1,8 @@
 //! What happened on a lane: a dot, with its stamp and its words above or below it.
 
-use super::{Diagram, EVENTS_MAX, latest, note_size, periods, step};
+use super::arrow_lines::draw_cross;
+use super::notes::note_size;
+use super::{Diagram, EVENTS_MAX, latest, periods, step};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -50,6 +52,13 @@ impl Event {
         if self.is_crash || self.is_refusal { CRASH_RADIUS } else { DOT_RADIUS }
     }
 
+    /// Its words and its stamp as one text.
+    pub(super) fn text(&self) -> String {
+        let parts = std::iter::once(&self.words).chain(self.stamp.iter().map(|cell| &cell.text));
+        parts.filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The sizes of its stamp and of its words.
     fn parts(&self) -> [Point; 2] {
         let stamp = match self.stamp.iter().map(|cell| cell.size().x + 1.0).sum() {
             width @ 1.0.. => Point::new(width - 1.0, CELL_HEIGHT),
@@ -113,9 +122,7 @@ pub(super) fn draw_dots(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.sign(point, 15.0, icondata_lu::LuX.data, Colour::Paper);
         } else if event.is_refusal {
             canvas.disc(point, CRASH_RADIUS - 1.0, Paint::outline(event.colour, 1.4));
-            for arm in [Point::new(3.8, 3.8), Point::new(3.8, -3.8)] {
-                canvas.path([point - arm, point + arm], Paint::line(event.colour, 2.6));
-            }
+            draw_cross(canvas, point, 3.8, Paint::line(event.colour, 2.6));
         }
         canvas.taken.push(Rect::around(point, Point::default()).grown(event.radius()));
     }
@@ -161,12 +168,13 @@ fn places(diagram: &Diagram<'_>, event: &Event, dot: Point) -> Vec<(Rect, bool, 
                 continue;
             }
             for (side, cost) in [(quiet, cost), (-quiet, cost + 1.0)] {
-                let middle = dot.y + side * (distance + size.y / 2.0);
+                let down = side * (distance + size.y / 2.0);
+                let middle = dot.y + down;
                 let mut lanes = (0..diagram.rows.nodes.len()).map(|row| diagram.rows.middle(row));
                 let is_astray = lanes.any(|y| (y - middle).abs() + 4.0 < (dot.y - middle).abs());
                 let cost = if is_astray { cost + ON_LANE + CROSSED } else { cost };
                 places.extend(SHIFTS.map(|shift| {
-                    let off = Point::new(shift * size.x, side * (distance + size.y / 2.0));
+                    let off = Point::new(shift * size.x, down);
                     (Rect::around(dot + off, size), is_stacked, cost + 10.0 * shift * shift)
                 }));
             }
@@ -210,12 +218,11 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>, font: Font) {
         }
         match best {
             Some((_, rect, is_stacked)) => {
-                let is_bare = periods::reach(diagram, event.node, event.time) == 0.0;
-                draw_label(canvas, event, (point, is_bare), rect, is_stacked);
+                draw_label(canvas, diagram, event, point, rect, is_stacked)
             }
             // Words that are about to leave the picture may go a little earlier.
             None if point.x < area.left + event.width() => {}
-            None => canvas.picture.left_out.push(super::table::event_words(event)),
+            None => canvas.picture.left_out.push(event.text()),
         }
     }
 }
@@ -231,11 +238,11 @@ fn parts_in([stamp, words]: [Point; 2], dot: Point, rect: Rect, is_stacked: bool
     [Rect::around(stamp_at, stamp), Rect::around(words_at, words)].map(|it| it.moved_into(rect))
 }
 
-/// `is_bare` says that no bar is under the dot.
 fn draw_label(
     canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
     event: &Event,
-    (dot, is_bare): (Point, bool),
+    dot: Point,
     rect: Rect,
     is_stacked: bool,
 ) {
@@ -251,11 +258,9 @@ fn draw_label(
     }
     // A step that points at the words outlines their event with them.
     let both = rect.joined(Rect::around(dot, Point::default()).grown(event.radius()));
-    canvas.boxed(
-        if is_bare && both.size().y <= OUTLINED_MAX { both } else { rect },
-        4.0,
-        Paint::default(),
-    );
+    let is_bare = periods::reach(diagram, event.node, event.time) == 0.0;
+    let outline = if is_bare && both.size().y <= OUTLINED_MAX { both } else { rect };
+    canvas.boxed(outline, 4.0, Paint::default());
     let mut corner = stamp.corners()[0];
     for cell in &event.stamp {
         let rect = Rect::at(corner, cell.size());

@@ -2,13 +2,13 @@
 //!
 //! A partition separates only nodes, so its wall has a gate for each arrow of a client.
 
+use super::notes::{draw_note, note_size};
 use super::way::Way;
-use super::{Diagram, EVENTS_MAX, cut_links, draw_note, history, note_size};
+use super::{Diagram, EVENTS_MAX, history};
 use crate::base::canvas::{Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
-use crate::input::space_time::SpaceTime;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Input, Party};
 
@@ -16,25 +16,16 @@ use faultline_sim::{Input, Party};
 const WALL_MIN: f32 = 26.0;
 const GATE: f32 = 9.0;
 
-/// When faults began and ended.
-pub(super) fn times(past: &SpaceTime) -> impl Iterator<Item = Time> {
-    let partitions = past.partitions.iter().flat_map(|(from, until)| [*from, *until]);
-    past.lines.iter().map(|line| line.from).chain(partitions)
-}
-
 /// A line is solid up to the present, and faint in the future.
 pub(super) fn draw_lines(canvas: &mut Canvas, diagram: &Diagram<'_>) {
     let (area, now) = (diagram.rows.area, diagram.axis.x(diagram.now));
-    for (_, y) in diagram.rows.clients() {
+    let clients = diagram.rows.clients().map(|(_, y)| (Subject::Figure, y, 1.2));
+    let nodes = diagram.rows.nodes.iter().enumerate();
+    let nodes = nodes.map(|(row, node)| (Subject::InFigure(*node), diagram.rows.middle(row), 2.0));
+    for (subject, y, width) in clients.chain(nodes) {
         let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, y));
-        canvas.begin(Subject::Figure);
-        canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 1.2));
-        canvas.arrow(&along([now, area.right]), Paint::rule(2.0));
-    }
-    for (row, node) in diagram.rows.nodes.iter().enumerate() {
-        let along = |ends: [f32; 2]| ends.map(|x| Point::new(x, diagram.rows.middle(row)));
-        canvas.begin(Subject::InFigure(*node));
-        canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, 2.0));
+        canvas.begin(subject);
+        canvas.path(along([area.left, now]), Paint::line(Colour::Quiet, width));
         canvas.arrow(&along([now, area.right]), Paint::rule(2.0));
     }
 }
@@ -43,8 +34,8 @@ pub(super) fn draw_lines(canvas: &mut Canvas, diagram: &Diagram<'_>) {
 struct Partition {
     /// Its left and right end.
     ends: [f32; 2],
-    /// The side of the node of each lane.
-    sides: Vec<usize>,
+    /// The walls between all neighbouring lanes whose nodes are on different sides.
+    walls: Vec<[Point; 2]>,
     lasts: bool,
     /// Whether it has ended, and no other has taken its place.
     is_healed: bool,
@@ -63,17 +54,12 @@ fn side_at(diagram: &Diagram<'_>, time: Time, node: NodeId) -> usize {
     groups.map_or(0, side)
 }
 
-/// The height of the first wall that a message meets which is lost at this time.
+/// The height of the first wall of a partition that a message meets which is lost at this time.
 pub(super) fn wall_between(
     diagram: &Diagram<'_>,
     time: Time,
     [from, to]: [NodeId; 2],
 ) -> Option<f32> {
-    let at_cut = || cut_links::wall_between(diagram, time, [from, to]);
-    partition_between(diagram, time, [from, to]).or_else(at_cut)
-}
-
-fn partition_between(diagram: &Diagram<'_>, time: Time, [from, to]: [NodeId; 2]) -> Option<f32> {
     let rows = &diagram.rows;
     diagram.past.partitions.iter().find(|it| (it.0..=it.1).contains(&time))?;
     let (own, start) = (side_at(diagram, time, from), rows.y(from)?);
@@ -89,7 +75,7 @@ fn partition_between(diagram: &Diagram<'_>, time: Time, [from, to]: [NodeId; 2])
 fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
     let (rows, present) = (&diagram.rows, &diagram.run.scene.sides);
     let partition = |(place, (from, until)): (usize, &(Time, Time))| {
-        let [left, right] = diagram.stretch(*from, *until)?;
+        let [left, right] = diagram.stretch([*from, *until])?;
         let lasts = place == 0 && !present.is_empty();
         let ends = [left, if lasts { right.max(left + WALL_MIN) } else { right }];
         let is_healed = !lasts && diagram.past.partitions[..place].iter().all(|it| it.0 != *until);
@@ -97,34 +83,28 @@ fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
             true => present.iter().position(|side| side.contains(node)).unwrap_or(0),
             false => side_at(diagram, *from, *node),
         };
-        Some(Partition { ends, sides: rows.nodes.iter().map(side).collect(), lasts, is_healed })
+        let apart = (1..rows.nodes.len())
+            .filter(|row| side(&rows.nodes[row - 1]) != side(&rows.nodes[*row]));
+        let wall =
+            |row: usize| ends.map(|x| Point::new(x, rows.middle(row - 1) + rows.pitch / 2.0));
+        Some(Partition { ends, walls: apart.map(wall).collect(), lasts, is_healed })
     };
     let most = if rows.nodes.is_empty() { 0 } else { EVENTS_MAX };
     diagram.past.partitions.iter().enumerate().take(most).filter_map(partition).collect()
 }
 
-impl Partition {
-    /// The walls between all neighbouring lanes whose nodes are on different sides.
-    fn walls(&self, diagram: &Diagram<'_>) -> Vec<[Point; 2]> {
-        let rows = &diagram.rows;
-        let apart = self.sides.windows(2).enumerate().filter(|(_, two)| two[0] != two[1]);
-        let wall = |row| self.ends.map(|x| Point::new(x, rows.middle(row) + rows.pitch / 2.0));
-        apart.map(|(row, _)| wall(row)).collect()
-    }
-}
-
 /// For the time of a partition, walls stand between its sides, and a side between two is shaded.
 /// It parts only nodes: the arrows of clients go through gates.
-pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: &[Way<'_>]) {
-    for partition in partitions(diagram) {
-        let (walls, paint) = (partition.walls(diagram), Paint::line(Colour::Warning, 3.5));
+pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>) {
+    let paint = Paint::line(Colour::Warning, 3.5);
+    for Partition { walls, is_healed, .. } in partitions(diagram) {
         canvas.begin(Subject::Partition);
         if let [[first, _], [_, last]] = walls[..] {
             canvas.boxed(Rect::at(first, last - first), 0.0, Paint::faint(Colour::Warning));
         }
         for [start, end] in walls {
-            let passes = |it: &&Way<'_>| (it.ends[0].y < start.y) != (it.ends[1].y < start.y);
-            let gates = ways.iter().filter(|it| it.kind.is_none()).filter(passes);
+            let passes = |it: &&Way| (it.ends[0].y < start.y) != (it.ends[1].y < start.y);
+            let gates = diagram.ways.iter().filter(|it| it.kind.is_none()).filter(passes);
             let mut left = start.x;
             while left < end.x {
                 let ahead = gates.clone().map(|it| it.ends[0].x).filter(|x| x + GATE > left);
@@ -134,7 +114,7 @@ pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: 
                 }
                 left = gate + GATE;
             }
-            if partition.is_healed {
+            if is_healed {
                 let post = Point::new(0.0, 7.0);
                 canvas.path([end - post, end + post], Paint::line(Colour::Good, 3.5));
             }
@@ -142,11 +122,11 @@ pub(super) fn draw_partitions(canvas: &mut Canvas, diagram: &Diagram<'_>, ways: 
     }
 }
 
-/// Names partitions, their ends and cut links, where there is space.
+/// Names partitions and their ends, where there is space.
 pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
-    for partition in partitions(diagram) {
-        let (word, walls) = (diagram.run.plain("picture-partition"), partition.walls(diagram));
-        let ([left, right], size) = (partition.ends, pill_size(&word));
+    for Partition { ends: [left, right], walls, lasts, is_healed } in partitions(diagram) {
+        let word = diagram.run.plain("picture-partition");
+        let size = pill_size(&word);
         // The word stays within the time of the partition, if that is wide enough.
         let inset = Point::new((size.x / 2.0 + 6.0).min((right - left) / 2.0), 0.0);
         let along = |[start, end]: &[Point; 2]| {
@@ -155,11 +135,11 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         let is_long = right - left > size.x + WALL_MIN;
         let on_walls = walls.iter().filter(|_| is_long).flat_map(along);
         let off = Point::new(size.x / 2.0 + 3.0, 0.0);
-        let behind = walls.iter().filter(|_| partition.lasts).map(|it| it[1] + off);
+        let behind = walls.iter().filter(|_| lasts).map(|it| it[1] + off);
         let others = walls.iter().map(|it| it[0] - off).chain(walls.iter().flat_map(along));
         let above = Point::new(f32::midpoint(left, right), diagram.rows.area.top);
         let place = diagram.place(canvas, size, on_walls.chain(behind).chain(others));
-        let paint = match partition.lasts {
+        let paint = match lasts {
             true => Paint::area(Colour::Warning),
             false => Paint::outline(Colour::Warning, 1.0),
         };
@@ -168,7 +148,7 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.pill(rect, &word, paint);
             canvas.taken.push(rect);
         }
-        if partition.is_healed {
+        if is_healed {
             let word = diagram.run.plain("picture-healed");
             let size = note_size(&word, Font::SMALL_BOLD);
             let sides = [(size.x / 2.0 + 4.0, 0.0), (0.0, -16.0), (0.0, 16.0)];
@@ -179,5 +159,4 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             }
         }
     }
-    cut_links::write(canvas, diagram);
 }

@@ -17,6 +17,7 @@ mod decisive;
 mod events;
 mod faults;
 mod heads;
+mod notes;
 mod outages;
 mod past;
 mod periods;
@@ -28,17 +29,16 @@ mod violation;
 mod way;
 mod widths;
 
-use crate::base::canvas::{Align, Canvas};
+use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint};
 use crate::figure::{Drawn, FigureStage};
 use crate::graph::arrangement::{Arrangement, Detail};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::History;
-use crate::input::space_time::{ArrowEnd, SpaceTime};
+use crate::input::space_time::SpaceTime;
 use aside::Aside;
-use axis::{Axis, Needed};
+use axis::Axis;
 use bars::DrawnBar;
 use clients::Operation;
 use decisive::Decisive;
@@ -53,8 +53,6 @@ use way::Way;
 /// How many things of each kind are drawn: the latest.
 const ARROWS_MAX: usize = 160;
 const EVENTS_MAX: usize = 60;
-/// A place that more arrows cross is no worse.
-const CROSSINGS_MAX: usize = 4;
 /// The height of the title, of the line for the words of bands, and of the axis.
 const BAND: f32 = 18.0;
 /// The least distance between lanes, and the one that arrows need beside a graph.
@@ -96,7 +94,7 @@ impl Drawn for Lanes {
         let rows = Rows::new(canvas, run, self, nodes, aside.rest);
         aside.draw(canvas, run);
         let left = heads::draw_cards(canvas, run, self, &rows);
-        let mut diagram = Diagram::new(run, self, rows.right_of(left), true);
+        let diagram = Diagram::new(run, self, rows.right_of(left), true);
         diagram.draw(canvas);
         // Clients belong to the present, so they stand at that point of a lane.
         let present = |node| diagram.at(node, diagram.now).unwrap_or_default();
@@ -148,9 +146,7 @@ struct Diagram<'a> {
     bars: Vec<Period>,
     bands: Vec<Period>,
     operations: Vec<Operation>,
-    /// The lines of the arrows, once these have their places.
-    lines: Vec<[Point; 2]>,
-    passers: Vec<arrow_lines::Passer>,
+    ways: Vec<Way>,
     outages: Vec<outages::Outage>,
     cuts: Vec<cut_links::Cut>,
     /// Whether it is the whole stage.
@@ -160,79 +156,51 @@ struct Diagram<'a> {
 impl<'a> Diagram<'a> {
     fn new(run: &'a ShownRun<'a>, lanes: &'a Lanes, rows: Rows, is_alone: bool) -> Self {
         let now = run.scene.moment.time;
-        let latency = float(run.latency.0.max(100));
         let decisive = Decisive::of(run);
         let RecentPast { past, from, complete_since } =
             RecentPast::of(run, lanes, &rows.nodes, &decisive);
         let window = lanes.window.map(|it| decisive.window(it, complete_since, now));
         // What has left a window, with a margin, is not put into words.
         let since = window.map_or(0, |it| now.0.saturating_sub(it.0.saturating_add(it.0 / 8)));
-        let since = Time(since);
-        let events = events::of(run, lanes, &past, since);
-        let operations = clients::operations(run, lanes);
-        let (bars, bands) = (periods::bars(run, lanes, since), periods::bands(run, lanes));
-        // The times at which something happened, each with the width that its words want.
-        let mut knots: Vec<(Time, f32)> = events.iter().map(|it| (it.time, it.width())).collect();
-        knots.extend(bars.iter().chain(&bands).flat_map(|it| it.knots(lanes.filled_width)));
-        let begins =
-            lanes.events.iter().map(|it| it.time).chain(lanes.bars.iter().map(|it| it.from));
-        knots.extend(begins.filter(|it| *it < since).take(1).map(|time| (time, 0.0)));
-        knots.extend(operations.iter().flat_map(Operation::knots));
-        knots.extend(lanes.cut.iter().map(|it| (it.1, 0.0)));
-        knots.extend(faults::times(&past).filter(|time| *time > from).map(|time| (time, 0.0)));
-        for arrow in &past.arrows {
-            knots.push((arrow.sent, 0.0));
-            if let ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) = arrow.end {
-                knots.push((time, 0.0));
-            }
-        }
-        let (outages, cuts) =
-            (outages::of(run, &past, &rows.nodes, from), cut_links::of(run, &rows.nodes));
-        let of_cuts = cuts.iter().flat_map(|it| [Some(it.from), it.until]).flatten();
-        knots.extend(of_cuts.filter(|time| *time > from).map(|time| (time, 0.0)));
-        for knot in &mut knots {
-            *knot = if knot.0 < from { (from, 0.0) } else { (knot.0.min(now), knot.1) };
-        }
-        let future = widths::future(run, lanes, &knots, rows.area.size().x, is_alone);
-        let ends = [rows.area.left, rows.area.right - future];
-        let lengthening = |needed: Needed<'_>| decisive.lengthening(complete_since, needed);
-        let axis = match past::is_elastic(lanes) {
-            true => Axis::elastic(&knots, now, latency, ends, &lengthening),
-            false => Axis::linear(&knots, now, (window, latency), ends),
-        };
         let mut diagram = Self {
             run,
             lanes,
-            rows,
-            axis,
+            axis: Axis::default(),
             from,
             now,
-            latency,
+            latency: float(run.latency.0.max(100)),
+            events: events::of(run, lanes, &past, Time(since)),
+            bars: periods::bars(run, lanes, Time(since)),
+            bands: periods::bands(run, lanes),
+            operations: clients::operations(run, lanes),
+            ways: Vec::new(),
+            outages: outages::of(run, &past, &rows.nodes, from),
+            cuts: cut_links::of(run, &rows.nodes),
+            rows,
             past,
             decisive,
-            events,
-            bars,
-            bands,
-            operations,
-            lines: Vec::new(),
-            passers: Vec::new(),
-            outages,
-            cuts,
             is_alone,
         };
+        let knots = widths::knots(&diagram, Time(since));
+        let ends = [diagram.rows.area.left, widths::present(&diagram, &knots)];
+        diagram.axis = match past::is_elastic(lanes) {
+            true => Axis::elastic(&knots, now, diagram.latency, ends, &|needed| {
+                diagram.decisive.lengthening(complete_since, needed)
+            }),
+            false => Axis::linear(&knots, now, diagram.latency, ends, window),
+        };
         let wishes = widths::wishes(&diagram, &knots, ends[1] - ends[0]);
-        let (weights, has_waits) = (widths::weights(&diagram), diagram.has_waits());
-        diagram.axis.grant(&wishes, &weights, latency, has_waits, lanes.window.is_some());
-        let mut bars = std::mem::take(&mut diagram.bars);
-        bars.retain(|bar| bars::is_in_sight(&diagram, bar));
-        diagram.bars = bars;
+        diagram.axis.grant(&wishes, &widths::weights(&diagram), diagram.has_waits());
+        let bars = std::mem::take(&mut diagram.bars);
+        diagram.bars = bars.into_iter().filter(|bar| bars::is_in_sight(&diagram, bar)).collect();
+        diagram.ways = arrows::of(&diagram);
         diagram
     }
 
     /// Whether operations say how long they took: also where an uneven axis would hide a long wait.
     fn times_operations(&self) -> bool {
-        let took = |it: &Operation| widths::micros([it.called, it.ended.unwrap_or(self.now)]);
-        let is_long = |it: &Operation| took(it) > LONG_WAIT * self.latency;
+        let is_long =
+            |it: &Operation| widths::micros(it.times(self.now)) > LONG_WAIT * self.latency;
         self.lanes.times_operations
             || (self.axis.is_elastic() && self.operations.iter().any(is_long))
     }
@@ -242,41 +210,36 @@ impl<'a> Diagram<'a> {
         self.lanes.times_operations || self.bars.iter().any(|it| it.is_timed)
     }
 
-    fn draw(&mut self, canvas: &mut Canvas) {
-        let calls = clients::in_sight(self);
-        let ways = calls.iter().flat_map(|(place, rect)| self.operations[*place].ways(self, *rect));
-        let arrows = arrows::of(self, ways);
-        self.lines = arrows.iter().map(|way| way.ends).collect();
+    fn draw(&self, canvas: &mut Canvas) {
         periods::draw_bands(canvas, self);
         periods::draw_before_cut(canvas, self);
-        faults::draw_partitions(canvas, self, &arrows);
+        faults::draw_partitions(canvas, self);
         scale::draw(canvas, self);
         faults::draw_lines(canvas, self);
-        let has_clients = clients::count(self.lanes) > 0;
-        let pitch = if has_clients { self.rows.client_pitch } else { f32::MAX };
-        self.passers = arrow_lines::draw(canvas, &arrows, pitch.min(self.rows.pitch));
+        arrow_lines::draw(canvas, &self.ways);
         cut_links::draw(canvas, self);
         outages::draw(canvas, self);
         let mut bars = bars::draw(canvas, self);
-        bars.extend(calls.iter().map(|(it, rect)| self.operations[*it].draw(canvas, self, *rect)));
+        bars.extend(clients::in_sight(self).map(|(it, rect)| it.draw(canvas, self, rect)));
         periods::draw_cut(canvas, self);
-        arrow_lines::draw_dots(canvas, &arrows);
+        arrow_lines::draw_dots(canvas, &self.ways);
         events::draw_dots(canvas, self);
         outages::draw_restarts(canvas, self);
         let pauses = outages::write_within(canvas, self);
         let too_short = bars::write_within(canvas, self, &bars);
         canvas.taken.extend(self.outages.iter().filter_map(|it| it.rect(self)));
-        self.write_states(canvas, &too_short, &arrows);
+        self.write_states(canvas, &too_short);
         outages::write_beside(canvas, self, &pauses);
         faults::write(canvas, self);
-        arrow_words::write(canvas, self, &arrows);
+        cut_links::write(canvas, self);
+        arrow_words::write(canvas, self);
     }
 
     /// The words of events, short bars and bands. If one of them has no space, they may hide the
     /// heads of arrows, then all are small, and then those of the bars choose first.
-    fn write_states(&self, canvas: &mut Canvas, bars: &[&DrawnBar<'_>], ways: &[Way<'_>]) {
+    fn write_states(&self, canvas: &mut Canvas, bars: &[&DrawnBar<'_>]) {
         let (marks, left_out) = (canvas.picture.marks.len(), canvas.picture.left_out.len());
-        let taken = canvas.taken.len();
+        let (taken, ways) = (canvas.taken.len(), &self.ways[..]);
         let (large, small) = (self.rows.font(), Font::SMALL_BOLD);
         let attempts =
             [(large, ways, false), (large, &[], false), (small, &[], false), (small, &[], true)];
@@ -305,55 +268,8 @@ impl<'a> Diagram<'a> {
     }
 
     /// The left and right end of what is in sight of a stretch of time.
-    fn stretch(&self, from: Time, until: Time) -> Option<[f32; 2]> {
-        let [left, right] = [from, until].map(|time| self.axis.x(time.min(self.now)));
+    fn stretch(&self, times: [Time; 2]) -> Option<[f32; 2]> {
+        let [left, right] = times.map(|time| self.axis.x(time.min(self.now)));
         (right > self.rows.area.left).then(|| [left.max(self.rows.area.left), right.max(left)])
     }
-
-    /// How many arrows pass through a place or touch it.
-    fn crossings(&self, rect: Rect) -> usize {
-        let rect = rect.grown(2.0);
-        self.lines.iter().filter(|line| is_crossed(rect, **line)).take(CROSSINGS_MAX).count()
-    }
-
-    /// The first of the free places around these points that the fewest arrows cross, moved into
-    /// the area.
-    fn place(
-        &self,
-        canvas: &Canvas,
-        size: Point,
-        centres: impl IntoIterator<Item = Point>,
-    ) -> Option<Rect> {
-        let area = self.rows.area;
-        let places = centres.into_iter().map(|it| Rect::around(it, size).moved_into(area));
-        let mut best = (usize::MAX, None);
-        for rect in places.filter(|rect| size.x <= area.size().x && canvas.is_free(*rect)) {
-            match self.crossings(rect) {
-                0 => return Some(rect),
-                count if count < best.0 => best = (count, Some(rect)),
-                _ => {}
-            }
-        }
-        best.1
-    }
-}
-
-/// Whether a line enters a rectangle. Most are at another time, which is quick to see.
-fn is_crossed(rect: Rect, [from, to]: [Point; 2]) -> bool {
-    if from.x.max(to.x) <= rect.left || from.x.min(to.x) >= rect.right {
-        return false;
-    }
-    from.y.max(to.y) > rect.top && from.y.min(to.y) < rect.bottom && rect.is_crossed(from, to)
-}
-
-fn note_size(text: &str, font: Font) -> Point {
-    font.measure(text) + Point::new(6.0, 2.0)
-}
-
-/// Words on a ground that hides the lines behind them.
-fn draw_note(canvas: &mut Canvas, rect: Rect, text: &str, font: Font, colour: Colour) {
-    let colour = if colour == Colour::Quiet { Colour::Soft } else { colour };
-    canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
-    canvas.text(rect.centre(), Align::Middle, text, font, colour);
-    canvas.taken.push(rect);
 }

@@ -4,8 +4,9 @@
 //! restart have a mark, which keeps its label until a later step.
 
 use super::bars::TIP;
+use super::notes::{draw_note, note_size};
 use super::periods::{self, Period};
-use super::{Diagram, EVENTS_MAX, draw_note, note_size, step};
+use super::{Diagram, EVENTS_MAX, step};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -43,13 +44,8 @@ pub(super) fn of(
         let (mut next, mut is_down) = (now, condition == Condition::Down);
         for (from, until, is_pause) in runs.take(EVENTS_MAX) {
             if until < next || is_down {
-                all.push(Outage {
-                    node,
-                    from: until,
-                    until: next,
-                    is_pause: false,
-                    lasts: is_down,
-                });
+                let lasts = is_down;
+                all.push(Outage { node, from: until, until: next, is_pause: false, lasts });
             }
             if is_pause {
                 let lasts = until == now && condition == Condition::Paused;
@@ -64,7 +60,7 @@ pub(super) fn of(
 impl Outage {
     /// What is in sight of it.
     pub(super) fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
-        let [left, right] = diagram.stretch(self.from, self.until)?;
+        let [left, right] = diagram.stretch([self.from, self.until])?;
         let left = if self.from <= diagram.from { diagram.rows.area.left } else { left };
         let (y, half) = (diagram.rows.y(self.node)?, periods::half_height(diagram));
         Some(Rect { left, top: y - half, right, bottom: y + half })
@@ -85,7 +81,7 @@ impl Outage {
 }
 
 /// Slanted strokes across a rectangle, as one area that gets from each to the next along its edge.
-fn hatching(rect: Rect, width: f32) -> Vec<Point> {
+fn draw_hatching(canvas: &mut Canvas, rect: Rect, width: f32, colour: Colour) {
     let slant = rect.size().y / 2.0;
     let stroke = |place: usize| {
         let corner = |(x, y)| Point::new(rect.left + float(place) * HATCH_PITCH + x, y);
@@ -93,11 +89,7 @@ fn hatching(rect: Rect, width: f32) -> Vec<Point> {
             .map(corner)
     };
     let fits = |place: &usize| float(*place) * HATCH_PITCH + slant + width <= rect.size().x;
-    (0..).take_while(fits).flat_map(stroke).collect()
-}
-
-fn draw_hatching(canvas: &mut Canvas, rect: Rect, width: f32, colour: Colour) {
-    let points = hatching(rect, width);
+    let points: Vec<Point> = (0..).take_while(fits).flat_map(stroke).collect();
     if !points.is_empty() {
         canvas.path(points, Paint::area(colour));
     }
@@ -109,10 +101,8 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         let Some(rect) = outage.rect(diagram) else { continue };
         // It does not show beside the point of a bar that lasts as well.
         let is_covered = outage.lasts && outage.bars(diagram).any(|it| it.until.is_none());
-        let rect = Rect {
-            right: (rect.right - if is_covered { TIP } else { 0.0 }).max(rect.left),
-            ..rect
-        };
+        let right = if is_covered { (rect.right - TIP).max(rect.left) } else { rect.right };
+        let rect = Rect { right, ..rect };
         let radius = (rect.size().x / 2.0).min(4.0);
         canvas.begin(Subject::InFigure(outage.node));
         if outage.is_pause {
@@ -121,12 +111,12 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.boxed(rect, radius, Paint::outline(Colour::Warning, 1.1));
             draw_hatching(canvas, rect.grown(-1.0), 1.3, Colour::Quiet);
         }
-        super::arrow_lines::draw_over(canvas, &diagram.passers, rect);
+        super::arrow_lines::draw_over(canvas, diagram, rect);
     }
 }
 
 /// The places of the outages of a lane.
-pub(super) fn on_lane(diagram: &Diagram<'_>, lane: Subject) -> impl Iterator<Item = Rect> + Clone {
+pub(super) fn on_lane(diagram: &Diagram<'_>, lane: Subject) -> impl Iterator<Item = Rect> {
     let own = diagram.outages.iter().filter(move |it| Subject::InFigure(it.node) == lane);
     own.filter_map(|it| it.rect(diagram))
 }

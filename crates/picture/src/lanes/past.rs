@@ -1,10 +1,10 @@
 //! The recent past that lanes show.
 
 use super::decisive::Decisive;
-use super::{ARROWS_MAX, EVENTS_MAX, arrows, clients, history};
+use super::{ARROWS_MAX, EVENTS_MAX, clients, history, latest};
 use crate::input::shown_run::ShownRun;
-use crate::input::space_time::{Arrow, SpaceTime};
-use faultline_kernel::illustration::{LaneMessages, Lanes};
+use crate::input::space_time::{Arrow, ArrowEnd, SpaceTime};
+use faultline_kernel::illustration::{LaneArrow, LaneMessages, Lanes};
 use faultline_kernel::{MessageKind, NodeId, Time};
 use faultline_sim::MarkLevel;
 
@@ -26,10 +26,7 @@ impl RecentPast {
     ) -> Self {
         if let LaneMessages::Only(ids) = lanes.messages {
             let is_known = |id: &&str| run.protocol.messages.iter().any(|kind| kind.id == *id);
-            debug_assert!(
-                ids.iter().all(is_known),
-                "lanes name a kind of message that is not there"
-            );
+            debug_assert!(ids.iter().all(is_known), "lanes name an unknown kind of message");
         }
         let (now, horizon) = (run.scene.moment.time, history(run).horizon());
         // On an even axis, an earlier beginning would leave too little for what the view is about.
@@ -43,29 +40,54 @@ impl RecentPast {
         let has_stressed = lanes.arrows.iter().any(|it| it.is_stressed);
         past.arrows.retain(|arrow| {
             let has_lanes = nodes.contains(&arrow.from) && nodes.contains(&arrow.to);
-            let is_stressed = || has_stressed && arrows::is_stressed(run, lanes, arrow);
-            has_lanes
-                && arrow.from != arrow.to
-                && (shows(run, lanes, arrow, decisive) || is_stressed())
+            let is_shown = || shows(run, lanes, arrow, decisive);
+            let is_stressed = || has_stressed && is_stressed(run, lanes, arrow);
+            has_lanes && arrow.from != arrow.to && (is_shown() || is_stressed())
         });
-        let dropped = [
-            last_dropped(&past.arrows, ARROWS_MAX).map(|arrow| arrow.sent),
-            last_dropped(&lanes.events, EVENTS_MAX).map(|event| event.time),
-            last_dropped(&lanes.bars, EVENTS_MAX).and_then(|bar| bar.until),
+        let last_dropped = [
+            past.arrows.iter().nth_back(ARROWS_MAX).map(|arrow| arrow.sent),
+            lanes.events.iter().nth_back(EVENTS_MAX).map(|event| event.time),
+            lanes.bars.iter().nth_back(EVENTS_MAX).and_then(|bar| bar.until),
         ];
-        let complete_since = dropped.into_iter().flatten().fold(horizon, Time::max);
+        let complete_since = last_dropped.into_iter().flatten().fold(horizon, Time::max);
         past.arrows.drain(..past.arrows.len().saturating_sub(ARROWS_MAX));
         if lanes.arrows.iter().any(|it| it.is_hidden) {
-            past.arrows
-                .retain(|it| arrows::described(run, lanes, it).is_none_or(|it| !it.is_hidden));
+            past.arrows.retain(|it| described(run, lanes, it).is_none_or(|it| !it.is_hidden));
         }
         Self { past, from, complete_since }
     }
 }
 
-/// The item before the last so many.
-fn last_dropped<T>(all: &[T], kept: usize) -> Option<&T> {
-    all.iter().nth_back(kept)
+/// What the protocol says of a message.
+pub(super) fn described<'a>(
+    run: &ShownRun<'_>,
+    lanes: &'a Lanes,
+    arrow: &Arrow,
+) -> Option<&'a LaneArrow> {
+    let handled = history(run).handled_at(arrow);
+    latest(&lanes.arrows, 2 * ARROWS_MAX).iter().rev().find(|it| {
+        let (node, peer, is_then) = match it.is_sent {
+            true => (arrow.from, arrow.to, it.time == handled),
+            false if it.time == LaneArrow::NOT_YET => {
+                (arrow.to, arrow.from, matches!(arrow.end, ArrowEnd::UnderWay(_)))
+            }
+            false => (arrow.to, arrow.from, arrow.end == ArrowEnd::Arrived(it.time)),
+        };
+        is_then && it.node == node && it.peer.is_none_or(|it| it == peer)
+    })
+}
+
+/// Whether the protocol wants a message drawn, whatever its kind.
+pub(super) fn is_stressed(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> bool {
+    described(run, lanes, arrow).is_some_and(|it| it.is_stressed)
+}
+
+/// When a message arrived or was lost.
+pub(super) fn ended(arrow: &Arrow) -> Option<Time> {
+    match arrow.end {
+        ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) => Some(time),
+        ArrowEnd::UnderWay(_) => None,
+    }
 }
 
 /// Whether words and messages may widen their times on the axis.
@@ -79,7 +101,7 @@ fn shows(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow, decisive: &Decisive) 
         // A routine message is news if it has led to what has just happened.
         LaneMessages::News if decisive.is_cause(arrow) => true,
         LaneMessages::To(node) => arrow.to == node,
-        LaneMessages::Described => arrows::described(run, lanes, arrow).is_some(),
+        LaneMessages::Described => described(run, lanes, arrow).is_some(),
         _ => shows_kind(lanes, arrow.kind),
     }
 }

@@ -1,8 +1,10 @@
 //! What lasts or spans lanes: the times of bars, bands across all lanes, and the cut.
 
+use super::axis::Knot;
 use super::bars::DrawnBar;
+use super::notes::{draw_note, note_size};
 use super::outages::Outage;
-use super::{BAND, Diagram, EVENTS_MAX, draw_note, latest, note_size};
+use super::{BAND, Diagram, EVENTS_MAX, latest};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
@@ -29,10 +31,15 @@ pub(super) struct Period {
 
 impl Period {
     /// Its times, each with the width that it wants on the axis.
-    pub(super) fn knots(&self, filled_width: u8) -> impl Iterator<Item = (Time, f32)> {
+    pub(super) fn knots(&self, filled_width: u8) -> impl Iterator<Item = Knot> {
         let more = if self.look.is_filled { f32::from(filled_width) } else { 0.0 };
-        let begin = (self.from, self.look.size().x * WIDTH_SHARE + more);
-        std::iter::once(begin).chain(self.until.map(|until| (until, 0.0)))
+        let begin = Knot { time: self.from, words: self.look.size().x * WIDTH_SHARE + more };
+        std::iter::once(begin).chain(self.until.map(Knot::bare))
+    }
+
+    /// When it began, and when it ends or else the present.
+    pub(super) fn times(&self, now: Time) -> [Time; 2] {
+        [self.from, self.until.unwrap_or(now)]
     }
 
     /// Whether it is a bar on the lane of this node at this time.
@@ -42,7 +49,7 @@ impl Period {
 
     /// What is in sight of it.
     pub(super) fn rect(&self, diagram: &Diagram<'_>) -> Option<Rect> {
-        let [left, right] = diagram.stretch(self.from, self.until.unwrap_or(diagram.now))?;
+        let [left, right] = diagram.stretch(self.times(diagram.now))?;
         let (area, half) = (diagram.rows.area, half_height(diagram));
         let (top, bottom) = match self.node {
             Some(node) => diagram.rows.y(node).map(|y| (y - half, y + half))?,
@@ -119,10 +126,8 @@ pub(super) fn draw_before_cut(canvas: &mut Canvas, diagram: &Diagram<'_>) {
         let (top, bottom) = (area.top + BAND, area.bottom - BAND);
         let around = [(last.x, bottom), (area.left, bottom), (area.left, top), (first.x, top)];
         canvas.begin(Subject::Figure);
-        canvas.path(
-            [&line[..], &around.map(|(x, y)| Point::new(x, y))].concat(),
-            Paint::faint(Colour::Good),
-        );
+        let outline = [&line[..], &around.map(|(x, y)| Point::new(x, y))].concat();
+        canvas.path(outline, Paint::faint(Colour::Good));
     }
 }
 
@@ -147,62 +152,66 @@ pub(super) fn write_beside(
     bars: &[&DrawnBar<'_>],
     font: Font,
 ) {
-    let bars = bars.iter().map(|bar| (Some(bar.subject), bar.look, bar.rect.grown(bar.rim)));
-    let bands = diagram.bands.iter().rev();
-    let bands = bands.filter_map(|band| Some((None, &band.look, band.rect(diagram)?)));
-    for (subject, look @ SmallBox { text, colour, .. }, rect) in bars.chain(bands) {
-        let place = |font: Font| {
-            let size = note_size(text, font);
-            let off = size.y / 2.0 + 2.5;
-            let heights = match subject {
-                // A dot on the bar may be higher than it.
-                Some(_) => vec![
-                    rect.top - off,
-                    rect.bottom + off,
-                    rect.top - off - 2.0,
-                    rect.bottom + off + 2.0,
-                ],
-                None => vec![
-                    rect.top + size.y / 2.0,
-                    rect.top + size.y + off,
-                    rect.bottom - size.y / 2.0,
-                    rect.centre().y,
-                ],
-            };
-            let behind = Point::new(rect.right + size.x / 2.0 + 2.5, rect.centre().y);
-            let before = Point::new(rect.left - size.x / 2.0 - 2.5, rect.centre().y);
-            let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
-            // The words of a bar that has just begun continue it.
-            let is_last = subject.is_some() && rect.right >= diagram.axis.x(diagram.now) - 0.5;
-            let has_space = behind.x + size.x / 2.0 <= diagram.rows.area.right;
-            let first = (is_last && has_space).then_some(behind).into_iter();
-            Some((diagram.place(canvas, size, first.chain(centres).chain([behind, before]))?, font))
+    for bar in bars {
+        let (rect, look) = (bar.rect.grown(bar.rim), bar.look);
+        let Some((place, font)) = place_words(canvas, diagram, &look.text, font, rect, false)
+        else {
+            continue;
         };
+        // The last mark of a client is its latest bar, at which a step may point.
+        let is_client = matches!(bar.subject, Subject::Client(_));
+        canvas.begin(if is_client { Subject::Figure } else { bar.subject });
+        draw_note(canvas, place, &look.text, font, look.colour);
+        // A step that points at the words outlines the bar with them.
+        if rect.size().x <= place.size().x + 30.0 {
+            canvas.boxed(place.joined(rect), 5.0, Paint::default());
+        }
+    }
+    for band in diagram.bands.iter().rev() {
+        let (Some(rect), text) = (band.rect(diagram), &band.look.text) else { continue };
         // The words of a narrow band would reach into the next one.
-        let is_wide = subject.is_some() || font.width(text) + 8.0 <= rect.size().x;
-        let large = is_wide.then(|| place(font)).flatten();
-        match (large.or_else(|| place(Font::SMALL_BOLD)), subject) {
-            (Some((place, font)), Some(subject)) => {
-                // The last mark of a client is its latest bar, at which a step may point.
-                let is_client = matches!(subject, Subject::Client(_));
-                canvas.begin(if is_client { Subject::Figure } else { subject });
-                draw_note(canvas, place, text, font, *colour);
-                // A step that points at the words outlines the bar with them.
-                if rect.size().x <= place.size().x + 30.0 {
-                    canvas.boxed(place.joined(rect), 5.0, Paint::default());
-                }
-            }
-            (Some((place, font)), None) => {
-                canvas.begin(Subject::Figure);
-                canvas.text(place.centre(), Align::Middle, text, font, look.ink());
-                canvas.taken.push(place);
-            }
-            // Words that are about to leave the picture may go a little earlier.
-            (None, _) if rect.left <= diagram.rows.area.left => {}
-            (None, _) => canvas.picture.left_out.push(text.clone()),
+        let font = if font.width(text) + 8.0 <= rect.size().x { font } else { Font::SMALL_BOLD };
+        if let Some((place, font)) = place_words(canvas, diagram, text, font, rect, true) {
+            canvas.begin(Subject::Figure);
+            canvas.text(place.centre(), Align::Middle, text, font, band.look.ink());
+            canvas.taken.push(place);
         }
     }
     write_cut(canvas, diagram);
+}
+
+/// The place of the words beside a bar or within a band, in this font or else in small type.
+fn place_words(
+    canvas: &mut Canvas,
+    diagram: &Diagram<'_>,
+    text: &str,
+    font: Font,
+    rect: Rect,
+    is_band: bool,
+) -> Option<(Rect, Font)> {
+    let Rect { left, top, right, bottom } = rect;
+    let place = |font: Font| {
+        let size = note_size(text, font);
+        let (off, middle) = (size * 0.5 + Point::new(2.5, 2.5), rect.centre().y);
+        let heights = match is_band {
+            true => [top + size.y / 2.0, top + size.y + off.y, bottom - size.y / 2.0, middle],
+            // A dot on the bar may be higher than it.
+            false => [top - off.y, bottom + off.y, top - off.y - 2.0, bottom + off.y + 2.0],
+        };
+        let [behind, before] = [right + off.x, left - off.x].map(|x| Point::new(x, middle));
+        let centres = heights.into_iter().flat_map(|y| centres_within(rect, size.x, y));
+        // The words of a bar that has just begun continue it.
+        let is_last = !is_band && right >= diagram.axis.x(diagram.now) - 0.5;
+        let has_space = behind.x + size.x / 2.0 <= diagram.rows.area.right;
+        let first = (is_last && has_space).then_some(behind).into_iter();
+        Some((diagram.place(canvas, size, first.chain(centres).chain([behind, before]))?, font))
+    };
+    let found = place(font).or_else(|| place(Font::SMALL_BOLD));
+    // Words that are about to leave the picture may go a little earlier.
+    if found.is_none() && left > diagram.rows.area.left {
+        canvas.picture.left_out.push(text.to_owned());
+    }
+    found
 }
 
 pub(super) fn cut_name(run: &ShownRun<'_>) -> String {

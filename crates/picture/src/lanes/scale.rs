@@ -30,7 +30,7 @@ pub(super) fn time_words(run: &ShownRun<'_>, time: Time) -> String {
 /// The round times in sight that are about so many pixels apart, or more.
 fn round_times(diagram: &Diagram<'_>, pitch: f32, least: u64) -> impl Iterator<Item = Time> {
     let Diagram { axis, now, .. } = diagram;
-    let first = axis.times().next().unwrap_or(*now);
+    let first = axis.first();
     let width = (axis.x(*now) - axis.x(first)).max(1.0);
     let wanted = ((micros([first, *now]) * pitch / width) as u64).max(least);
     let power = 10_u64.pow(wanted.ilog10());
@@ -110,7 +110,8 @@ fn times_of_events(diagram: &Diagram<'_>) -> impl Iterator<Item = Time> {
     let events = diagram.events.iter().rev().map(|it| it.time);
     let calls = diagram.operations.iter().rev().map(|it| it.called);
     let bars = diagram.bars.iter().rev().map(|it| it.from);
-    let all = outages.chain(events).chain(calls).chain(bars).chain(diagram.axis.times());
+    let all =
+        outages.chain(events).chain(calls).chain(bars).chain(diagram.axis.times().iter().copied());
     all.filter(|time| diagram.from < *time && *time < diagram.now)
         .filter(|time| diagram.axis.x(*time) >= diagram.rows.area.left)
 }

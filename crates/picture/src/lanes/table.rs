@@ -1,10 +1,9 @@
 //! The lanes as text: what happened last, in the order of time.
 
 use super::decisive::Decisive;
-use super::events::{self, Event};
 use super::past::RecentPast;
 use super::scale::time_words;
-use super::{EVENTS_MAX, arrows, clients, latest, periods};
+use super::{EVENTS_MAX, arrows, clients, events, latest, periods};
 use crate::base::sort::sorted_by_key;
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::ArrowEnd;
@@ -20,10 +19,9 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
     };
     let mut rows: Vec<(Time, String, String)> = Vec::new();
     let events = events::of(run, lanes, &past, Time::ZERO);
-    rows.extend(events.iter().map(|event| (event.time, run.name(event.node), event_words(event))));
-    for period in
-        periods::bars(run, lanes, Time::ZERO).into_iter().chain(periods::bands(run, lanes))
-    {
+    rows.extend(events.iter().map(|event| (event.time, run.name(event.node), event.text())));
+    let bars = periods::bars(run, lanes, Time::ZERO);
+    for period in bars.into_iter().chain(periods::bands(run, lanes)) {
         let place = period.node.map(|node| run.name(node)).unwrap_or_default();
         rows.push((period.from, place, lasting(period.look.text, period.until)));
     }
@@ -31,11 +29,8 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
         rows.push((it.called, run.client_name(it.client), lasting(it.look.text, it.ended)));
     }
     for line in past.lines.iter().filter(|line| line.paused) {
-        rows.push((
-            line.from,
-            run.name(line.node),
-            lasting(run.plain("picture-paused"), Some(line.until)),
-        ));
+        let what = lasting(run.plain("picture-paused"), Some(line.until));
+        rows.push((line.from, run.name(line.node), what));
     }
     for (from, until) in &past.partitions {
         rows.push((*from, String::new(), lasting(run.plain("picture-partition"), Some(*until))));
@@ -65,10 +60,4 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
     let headings =
         ["picture-time", "picture-where", "picture-what-happened"].map(|id| run.plain(id)).into();
     std::iter::once(headings).chain(latest(&rows, EVENTS_MAX).iter().map(row)).collect()
-}
-
-/// The words of an event, and its stamp.
-pub(super) fn event_words(event: &Event) -> String {
-    let parts = std::iter::once(&event.words).chain(event.stamp.iter().map(|cell| &cell.text));
-    parts.filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
 }

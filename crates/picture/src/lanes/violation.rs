@@ -31,7 +31,7 @@ pub(super) fn draw(canvas: &mut Canvas, diagram: &Diagram<'_>, present: &Arrange
     let nodes = Arrangement { detail: present.detail, outlines: outlines.collect(), area };
     let (left_out, is_named) = (canvas.picture.left_out.len(), !is_past(run));
     let lines_before = canvas.lines.len();
-    diagram.lines.iter().for_each(|line| canvas.keep_clear(line));
+    diagram.ways.iter().for_each(|way| canvas.keep_clear(&way.ends));
     let arrows = lines_before..canvas.lines.len();
     callouts::draw_violation(canvas, run, &nodes, is_named);
     if is_named && canvas.picture.left_out.len() > left_out {

@@ -1,25 +1,26 @@
 //! One arrow between two lanes, and its geometry. Messages and clients both have such arrows.
 
 use super::arrow_lines::CROSS;
-use super::{Diagram, is_crossed};
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Subject};
-use crate::input::scene::SceneMessage;
 use crate::input::shown_run::ShownRun;
 use crate::input::target::{Part, Target};
-use faultline_kernel::{ExchangeRole, MessageKind};
+use faultline_kernel::MessageKind;
 
 /// An arrow in its place.
-pub(super) struct Way<'a> {
+pub(super) struct Way {
     pub(super) link: Subject,
+    /// Its message if that is in flight and not in a graph as well, or else its link.
+    pub(super) subject: Subject,
     pub(super) ends: [Point; 2],
     pub(super) colour: Colour,
     /// What it says, and then the same in fewer words.
     pub(super) words: Vec<String>,
     /// The kind of its message. What clients ask and are told has none.
-    pub(super) kind: Option<&'a MessageKind>,
-    pub(super) state: State<'a>,
+    pub(super) kind: Option<&'static MessageKind>,
+    pub(super) state: State,
+    pub(super) width: f32,
     /// Whether it was sent before the left edge, where it begins on the lane of its sender.
     pub(super) is_cut_off: bool,
     /// Whether the step points at it, or it has led to what has just happened.
@@ -28,28 +29,39 @@ pub(super) struct Way<'a> {
     pub(super) is_old: bool,
 }
 
-pub(super) enum State<'a> {
-    /// It has arrived. The protocol may have given it its words.
-    Arrived {
-        has_own_words: bool,
-    },
+#[derive(PartialEq)]
+pub(super) enum State {
+    Arrived,
+    /// It has arrived, and the protocol has chosen its words.
+    Described,
     Lost,
     /// It has come as far as the line "now". Without an arrow it is a dot on a faint line.
     Flying {
-        message: &'a SceneMessage,
         now: f32,
         has_arrow: bool,
         has_dot: bool,
-        subject: Subject,
+        is_held: bool,
     },
 }
 
-impl<'a> Way<'a> {
+impl Way {
     /// An arrow without words.
-    pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State<'a>) -> Self {
+    pub(super) fn new(link: Subject, ends: [Point; 2], colour: Colour, state: State) -> Self {
         let (is_cut_off, is_pointed, is_old) = (false, false, false);
-        let (words, kind) = (Vec::new(), None);
-        Self { link, ends, colour, words, kind, state, is_cut_off, is_pointed, is_old }
+        let (subject, words, kind, width) = (link, Vec::new(), None, 0.0);
+        Self {
+            link,
+            subject,
+            ends,
+            colour,
+            words,
+            kind,
+            state,
+            width,
+            is_cut_off,
+            is_pointed,
+            is_old,
+        }
     }
 
     pub(super) fn length(&self) -> f32 {
@@ -61,15 +73,10 @@ impl<'a> Way<'a> {
         self.ends[0].towards(self.ends[1], share)
     }
 
+    /// Whether it enters a rectangle. Most are at another time, which is quick to see.
     pub(super) fn crosses(&self, rect: Rect) -> bool {
-        is_crossed(rect, self.ends)
-    }
-
-    /// How many lanes of others it has passed at a share of its way.
-    pub(super) fn lanes_passed(&self, diagram: &Diagram<'_>, share: f32) -> usize {
-        let (from, to) = (self.ends[0].y, self.at(share).y);
-        let between = from.min(to) + 2.0..from.max(to) - 2.0;
-        diagram.rows.lines().filter(|y| between.contains(y)).count()
+        let [from, to] = self.ends;
+        from.x.max(to.x) > rect.left && from.x.min(to.x) < rect.right && rect.is_crossed(from, to)
     }
 
     /// The share of its way that its message has come.
@@ -91,11 +98,6 @@ impl<'a> Way<'a> {
         matches!(self.state, State::Flying { has_dot: true, .. })
     }
 
-    /// Its message if that is in flight, or else its link.
-    pub(super) fn subject(&self) -> Subject {
-        if let State::Flying { subject, .. } = self.state { subject } else { self.link }
-    }
-
     /// Begins a mark of it, which recedes if it is old.
     pub(super) fn begin(&self, canvas: &mut Canvas, subject: Subject) {
         canvas.begin(subject);
@@ -106,7 +108,7 @@ impl<'a> Way<'a> {
 
     /// Those of its words by which a target names it.
     pub(super) fn words_named_by(&self, run: &ShownRun<'_>, target: Target<'_>) -> Option<&String> {
-        let is_on_link = matches!(self.subject(), Subject::Link(..) | Subject::Client(_));
+        let is_on_link = matches!(self.subject, Subject::Link(..) | Subject::Client(_));
         let is_in_part = match (target.part, self.link) {
             (Part::Way(_), Subject::Link(from, to)) => target.part.has_way((from, to)),
             (Part::Figure(Some(node)), Subject::Link(from, _)) => is_on_link && node == from,
@@ -118,14 +120,14 @@ impl<'a> Way<'a> {
     }
 
     pub(super) fn is_lost(&self) -> bool {
-        matches!(self.state, State::Lost)
+        self.state == State::Lost
+    }
+
+    pub(super) fn is_flying(&self) -> bool {
+        matches!(self.state, State::Flying { .. })
     }
 
     pub(super) fn is_routine(&self) -> bool {
         self.kind.is_some_and(|kind| kind.routine)
-    }
-
-    pub(super) fn is_request(&self) -> bool {
-        self.kind.is_some_and(|kind| kind.exchange_role == ExchangeRole::Request)
     }
 }

@@ -14,16 +14,14 @@
 //! In a playground, the time since the latest fault or request counts nearly as much as all before
 //! it. That is at the cost of idle times, and of no wish.
 
-use super::arrows::is_stressed;
-use super::decisive::Stretch;
+use super::axis::Knot;
+use super::past::{ended, is_stressed};
 use super::periods::Period;
 use super::{Diagram, EVENTS_MAX, clients, history, latest, step};
 use crate::base::geometry::float;
-use crate::input::shown_run::ShownRun;
-use crate::input::space_time::{Arrow, ArrowEnd};
+use crate::input::space_time::Arrow;
 use crate::input::target::{Part, Target};
 use faultline_kernel::Time;
-use faultline_kernel::illustration::Lanes;
 
 /// The shares of the axis for the news of a step, and for words at most.
 const NEWS_SHARE: f32 = 0.4;
@@ -78,77 +76,88 @@ pub(super) fn micros([from, until]: [Time; 2]) -> f32 {
     float(until.0.saturating_sub(from.0))
 }
 
-/// The part of a width that lies right of the line "now". It has space for the ends of bars that
-/// are known to lie ahead.
-pub(super) fn future(
-    run: &ShownRun<'_>,
-    lanes: &Lanes,
-    events: &[(Time, f32)],
-    width: f32,
-    is_alone: bool,
-) -> f32 {
+/// The times at which something happened. `since` is when events and bars are first put into words.
+pub(super) fn knots(diagram: &Diagram<'_>, since: Time) -> Vec<Knot> {
+    let Diagram { lanes, past, events, bars, bands, operations, cuts, from, now, .. } = diagram;
+    let mut knots: Vec<_> =
+        events.iter().map(|it| Knot { time: it.time, words: it.width() }).collect();
+    knots.extend(bars.iter().chain(bands).flat_map(|it| it.knots(lanes.filled_width)));
+    knots.extend(operations.iter().flat_map(|it| it.knots()));
+    let begins = lanes.events.iter().map(|it| it.time).chain(lanes.bars.iter().map(|it| it.from));
+    knots.extend(begins.filter(|it| *it < since).take(1).map(Knot::bare));
+    knots.extend(lanes.cut.iter().map(|(_, time)| Knot::bare(*time)));
+    knots.extend(
+        past.arrows.iter().flat_map(|it| [Some(it.sent), ended(it)]).flatten().map(Knot::bare),
+    );
+    let partitions = past.partitions.iter().flat_map(|(from, until)| [*from, *until]);
+    let cuts = cuts.iter().flat_map(|it| [Some(it.from), it.until]).flatten();
+    let faults = past.lines.iter().map(|line| line.from).chain(partitions).chain(cuts);
+    knots.extend(faults.filter(|time| time > from).map(Knot::bare));
+    for knot in &mut knots {
+        *knot = if knot.time < *from {
+            Knot::bare(*from)
+        } else {
+            Knot { time: knot.time.min(*now), ..*knot }
+        };
+    }
+    knots
+}
+
+/// How far right the line "now" may be. It leaves space for the ends of bars that are known to lie
+/// ahead.
+pub(super) fn present(diagram: &Diagram<'_>, knots: &[Knot]) -> f32 {
+    let &Diagram { run, lanes, now, is_alone, .. } = diagram;
+    let width = diagram.rows.area.size().x;
     let least = match (is_alone, clients::count(lanes)) {
         (true, _) if step::has_callouts(run, lanes) => (width * 0.21).clamp(50.0, 160.0),
         (true, _) => (width * 0.14).clamp(40.0, 104.0),
         (false, 0) => 30.0,
         (false, _) => (width * 0.12).clamp(40.0, 90.0),
     };
-    let now = run.scene.moment.time;
     let last =
         latest(&lanes.bars, EVENTS_MAX).iter().filter_map(|it| it.until).fold(now, Time::max);
-    let first = events.iter().map(|it| it.0).fold(now, Time::min);
+    let first = knots.iter().map(|it| it.time).fold(now, Time::min);
     let past = lanes.window.map_or(micros([first, now]), |it| float(it.0));
     let ahead = micros([now, last]);
-    least.max(width * (ahead / (ahead + past).max(1.0)).min(AHEAD_SHARE) + 24.0)
+    let share = (ahead / (ahead + past).max(1.0)).min(AHEAD_SHARE);
+    diagram.rows.area.right - least.max(width * share + 24.0)
 }
 
 /// Collects wishes. Each begins at nothing, so nothing jumps.
 struct Wishes<'a> {
     diagram: &'a Diagram<'a>,
+    knots: &'a [Knot],
     space: f32,
     /// How much of what is asked for now is granted, from 0 to 1.
     strength: f32,
     all: Vec<Wish>,
 }
 
-/// The wishes of a diagram whose axis may be so long, and has events at these times.
-pub(super) fn wishes(diagram: &Diagram<'_>, events: &[(Time, f32)], space: f32) -> Vec<Wish> {
-    let mut wishes = Wishes { diagram, space, strength: 1.0, all: Vec::new() };
+/// The wishes of a diagram whose axis may be so long.
+pub(super) fn wishes(diagram: &Diagram<'_>, knots: &[Knot], space: f32) -> Vec<Wish> {
+    let mut wishes = Wishes { diagram, knots, space, strength: 1.0, all: Vec::new() };
     if diagram.lanes.is_to_scale {
         return wishes.all;
     }
-    if diagram.axis.is_elastic() {
-        wishes.of_words();
-        for arrow in &diagram.past.arrows {
-            let width =
-                if is_routine(diagram, arrow) { ROUTINE_WIDTH } else { arrow_width(diagram) };
-            wishes.of_arrow(arrow, width, Need::Slope);
-        }
-    }
-    let steps = diagram.run.direction.told_steps();
-    // From one step to the next, the wishes of the one give way to those of the other.
-    let next = steps.partition_point(|step| step.at <= diagram.now);
-    let last = next.checked_sub(1).map_or(Time::ZERO, |it| steps[it].at);
-    let whole = steps.get(next).map_or(last.0, |step| step.at.0.saturating_sub(last.0));
-    let progress = (micros([last, diagram.now]) / float(whole.max(1))).min(1.0);
-    for (step, strength) in [(next.wrapping_sub(1), 1.0 - progress), (next, progress)] {
-        if let Some(at) = steps.get(step).map(|it| it.at).filter(|_| strength > 0.0) {
-            let before = steps[..step].iter().map(|it| it.at).rfind(|it| *it < at);
-            let targets = steps[step].targets.iter();
-            let in_figure = targets.filter(|it| matches!(it.part, Part::Figure(_)));
-            wishes.strength = strength;
-            wishes.of_step(
-                [before.unwrap_or(Time::ZERO), at],
-                &in_figure.collect::<Vec<_>>(),
-                events,
-            );
-        }
-    }
+    wishes.of_story();
     // A view that wants an even axis keeps it, since incidents come much more often than steps.
-    for stretch in diagram.decisive.stretches.iter().filter(|_| diagram.axis.is_elastic()) {
-        wishes.of_stretch(stretch, events);
+    if !diagram.axis.is_elastic() {
+        return wishes.all;
     }
-    if diagram.lanes.times_operations && diagram.axis.is_elastic() {
+    // An incident with its causes gets what the news of a step get.
+    for stretch in &diagram.decisive.stretches {
+        let lead = diagram.decisive.lead_of(stretch);
+        wishes.strength = stretch.strength;
+        wishes.ask([lead, stretch.from], BEFORE_INCIDENT, 0.0, Need::Step);
+        wishes.of_step([lead, stretch.until], &[]);
+    }
+    wishes.strength = 1.0;
+    wishes.of_words();
+    for arrow in &diagram.past.arrows {
+        let width = if is_routine(diagram, arrow) { ROUTINE_WIDTH } else { arrow_width(diagram) };
+        wishes.of_arrow(arrow, width, Need::Slope);
+    }
+    if diagram.lanes.times_operations {
         wishes.keep_proportions();
     }
     wishes.all
@@ -164,13 +173,12 @@ pub(super) fn weights(diagram: &Diagram<'_>) -> Vec<(Time, f32)> {
     // A short wait must not look as long as a long one before it.
     let mut least = SINCE_INPUT_LATENCIES * diagram.latency;
     for bar in diagram.bars.iter().filter(|it| it.is_timed) {
-        least = least.max(micros([bar.from, bar.until.unwrap_or(*now)]));
+        least = least.max(micros(bar.times(*now)));
     }
     for it in diagram.operations.iter().filter(|_| lanes.times_operations) {
-        least = least.max(micros([it.called, it.ended.unwrap_or(*now)]));
+        least = least.max(micros(it.times(*now)));
     }
-    let first = axis.times().next().unwrap_or(*now);
-    let weight = |at| SINCE_INPUT * micros([first, at]) / micros([at, *now]).max(least);
+    let weight = |at| SINCE_INPUT * micros([axis.first(), at]) / micros([at, *now]).max(least);
     let inputs = latest(history(run).inputs_until(*now), EVENTS_MAX);
     inputs.iter().map(|input| (input.at, weight(input.at).max(1.0))).collect()
 }
@@ -204,8 +212,8 @@ impl Wishes<'_> {
     fn of_period(&self, period: &Period) -> Option<([Time; 2], f32)> {
         let Diagram { rows, events, now, lanes, .. } = self.diagram;
         period.node.map_or(Some(0.0), |node| rows.y(node))?;
-        let until = period.until.unwrap_or(*now);
-        self.diagram.axis.times().next().filter(|first| *first < until)?;
+        let until =
+            Some(period.until.unwrap_or(*now)).filter(|it| *it > self.diagram.axis.first())?;
         // Its words stand before the stripes of an outage.
         let outages = self.diagram.outages.iter().filter(|it| Some(it.node) == period.node);
         let ends = outages.map(|it| it.from).filter(|it| *it > period.from);
@@ -233,7 +241,7 @@ impl Wishes<'_> {
         for it in operations {
             let width = rows.font().width(&it.look.text) + 20.0;
             if it.ended != Some(it.called) {
-                self.ask_for_words([it.called, it.ended.unwrap_or(*now)], width);
+                self.ask_for_words(it.times(*now), width);
                 continue;
             }
             // One that took no time has half of the gaps to its neighbours.
@@ -248,10 +256,9 @@ impl Wishes<'_> {
     /// one grows with the square root of its duration, so that it leaves space for the rest.
     fn keep_proportions(&mut self) {
         let Diagram { operations, now, .. } = self.diagram;
-        let all = || operations.iter().map(|it| [it.called, it.ended.unwrap_or(*now)]);
+        let all = || operations.iter().map(|it| it.times(*now));
         let of_operations = self.all.iter().filter(|wish| all().any(|times| times == wish.times));
         let widened: Vec<_> = of_operations.map(|it| (micros(it.times), it.scale)).collect();
-        self.strength = 1.0;
         for times in all() {
             let beside = |(took, scale): &(f32, f32)| {
                 let ratio = micros(times) / took;
@@ -264,34 +271,33 @@ impl Wishes<'_> {
 
     /// Messages that take no longer than usual have one scale, so their slopes can be compared.
     fn of_arrow(&mut self, arrow: &Arrow, width: f32, need: Need) {
-        let until = match arrow.end {
-            ArrowEnd::Arrived(time) | ArrowEnd::Lost(time, _) => time,
-            ArrowEnd::UnderWay(_) => self.diagram.now,
-        };
+        let until = ended(arrow).unwrap_or(self.diagram.now);
         self.ask([arrow.sent, until], width, self.diagram.latency, need);
     }
 
-    /// An incident with its causes gets what the news of a step get.
-    fn of_stretch(&mut self, stretch: &Stretch, events: &[(Time, f32)]) {
-        let lead = self.diagram.decisive.lead_of(stretch);
-        self.strength = stretch.strength;
-        self.ask([lead, stretch.from], BEFORE_INCIDENT, 0.0, Need::Step);
-        self.of_step([lead, stretch.until], &[], events);
+    /// From one step to the next, the wishes of the one give way to those of the other.
+    fn of_story(&mut self) {
+        let (steps, now) = (self.diagram.run.direction.told_steps(), self.diagram.now);
+        let (passed, ahead) = steps.split_at(steps.partition_point(|step| step.at <= now));
+        let last = passed.last().map_or(Time::ZERO, |step| step.at);
+        let whole = ahead.first().map_or(float(last.0), |step| micros([last, step.at]));
+        let progress = (micros([last, now]) / whole.max(1.0)).min(1.0);
+        for (step, strength) in [(passed.last(), 1.0 - progress), (ahead.first(), progress)] {
+            let Some(step) = step.filter(|_| strength > 0.0) else { continue };
+            let before = steps.iter().map(|it| it.at).rfind(|at| *at < step.at);
+            self.strength = strength;
+            self.of_step([before.unwrap_or(Time::ZERO), step.at], &step.targets);
+        }
     }
 
     /// `before` and `at` are the times of the step before and of this one, which has `targets`.
-    fn of_step(
-        &mut self,
-        [before, at]: [Time; 2],
-        targets: &[&Target<'_>],
-        events: &[(Time, f32)],
-    ) {
+    fn of_step(&mut self, [before, at]: [Time; 2], targets: &[Target<'_>]) {
         let diagram = self.diagram;
         let is_new = |time: Time| before < time && time <= at;
         let arrows = latest(&diagram.past.arrows, ASKING_MAX).iter();
         let arrows = arrows.filter(|it| is_new(it.sent) && !is_routine(diagram, it));
-        let is_named =
-            |words: &str| targets.iter().any(|it| diagram.run.is_named(it, words, false));
+        let in_figure = || targets.iter().filter(|it| matches!(it.part, Part::Figure(_)));
+        let is_named = |words: &str| in_figure().any(|it| diagram.run.is_named(it, words, false));
         let is_pointed = |period: &Period| {
             let mut within = diagram.events.iter().filter(|it| period.covers(it.node, it.time));
             is_named(&period.look.text) || within.any(|event| is_named(&event.words))
@@ -312,8 +318,8 @@ impl Wishes<'_> {
             self.of_arrow(arrow, NEW_ARROW_FACTOR * arrow_width(diagram), Need::Slope);
             self.of_arrow(arrow, STEEP_WIDTH, Need::Words);
         }
-        let news = || events.iter().map(|it| it.0).filter(|it| is_new(*it));
-        if let Some((first, last)) = news().min().zip(news().max()) {
+        let news = self.knots.iter().map(|it| it.time).filter(|it| is_new(*it));
+        if let Some((first, last)) = news.clone().min().zip(news.max()) {
             self.ask([last, at], BEFORE_NOW, micros([last, at]), Need::Step);
             // Beside a long wait, a short one must stay short.
             let share =
@@ -328,7 +334,7 @@ impl Wishes<'_> {
         for it in &diagram.operations {
             if it.ended.is_none_or(is_new) || is_new(it.called) {
                 let width = diagram.rows.font().width(&it.look.text) + 16.0;
-                self.of_meant([it.called, it.ended.unwrap_or(diagram.now)], width, at);
+                self.of_meant(it.times(diagram.now), width, at);
             }
         }
     }
