@@ -9,3 +9,4 @@ pub(crate) mod scripts;
 pub(crate) mod shapes;
 pub(crate) mod sort;
 pub(crate) mod spread;
+pub(crate) mod text_block;

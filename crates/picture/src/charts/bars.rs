@@ -103,11 +103,8 @@ impl Drawn for Histogram {
                 true => Point::new(area.left, area.bottom - below + line * LINE),
                 false => Point::new(area.right, area.top + (3.0 - line) * LINE),
             });
-            labels.place(
-                canvas,
-                (run.named_value(name, count), Font::HEADING, Colour::Warning),
-                &centres,
-            );
+            let label = (run.named_value(name, count), Font::HEADING, Colour::Warning);
+            labels.place(canvas, label, &centres);
         }
         if self.samples.is_empty() {
             let label = (run.plain("picture-none-yet"), Font::SMALL, Colour::Soft);

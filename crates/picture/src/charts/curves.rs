@@ -178,13 +178,8 @@ fn draw_axes(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, plot: &Plot
         // The 0 of the other axis stands before the corner.
         let left = left.max(plot.area.left - 4.0);
         if left > written_until {
-            canvas.text(
-                Point::new(left, foot.y + 12.0),
-                Align::Left,
-                &text,
-                Font::SMALL,
-                Colour::Soft,
-            );
+            let start = Point::new(left, foot.y + 12.0);
+            canvas.text(start, Align::Left, &text, Font::SMALL, Colour::Soft);
             written_until = left + width + 2.0;
         }
     }
@@ -200,7 +195,8 @@ fn levels(chart: &Chart) -> impl Iterator<Item = (u64, &Phrase, Tint)> {
 fn draw_lines(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
-    (chart, plot): (&Chart, &Plot),
+    chart: &Chart,
+    plot: &Plot,
     labels: &mut Labels,
 ) {
     let font = Font::HEADING;
@@ -323,7 +319,7 @@ impl Drawn for Chart {
                 labels.place(canvas, (text, font, colour(series.tint)), &[centre]);
             }
         }
-        draw_lines(canvas, run, (self, &plot), &mut labels);
+        draw_lines(canvas, run, self, &plot, &mut labels);
         labels.write(canvas);
     }
 

@@ -65,7 +65,7 @@ pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc], has_h
 
 /// Arrowheads on a stretch that begins at a share of a turn, and has this share as its length.
 fn draw_heads(canvas: &mut Canvas, circle: &Circle, [first, length]: [f32; 2], colour: Colour) {
-    let count = (length * circle.radius * std::f32::consts::TAU / HEAD_PITCH) as usize;
+    let count = (length * circle.length() / HEAD_PITCH) as usize;
     for head in 0..count {
         let turn = first + length * (float(head) + 0.5) / float(count);
         let ahead = Point::at_turn(turn).turned() * 2.5;

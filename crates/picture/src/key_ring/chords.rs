@@ -59,7 +59,7 @@ impl<'a> Stage<'a> {
         let ahead = |position: u64| (self.circle.turn(position) - start).rem_euclid(1.0);
         let whole = ahead((*seats.get(arrow.to.index())?)?);
         let leaps = seats.iter().flatten().any(|it| ahead(*it) > 0.0 && ahead(*it) < whole);
-        let turn = std::f32::consts::TAU * self.circle.radius;
+        let turn = self.circle.length();
         let low = if leaps { self.radius + 2.0 } else { RIM };
         let cut = ((self.radius + 4.0).powi(2) - low * low).max(9.0).sqrt() / turn;
         let length = whole - 2.0 * cut;

@@ -23,6 +23,12 @@ pub(super) struct Circle {
 }
 
 impl Circle {
+    /// A circle of `size` positions, each at its true place.
+    pub(super) fn uniform(centre: Point, radius: f32, size: u64) -> Self {
+        let anchors = vec![(0.0, 0.0), (1.0, 1.0)];
+        Self { centre, radius, size: size.max(1), anchors, is_even: false }
+    }
+
     /// A circle of `size` positions, on which those of `nodes` are `pitch` apart if they can be.
     pub(super) fn new(centre: Point, radius: f32, size: u64, nodes: &[u64], pitch: f32) -> Self {
         let size = size.max(1);
@@ -35,13 +41,7 @@ impl Circle {
         };
         let gaps = (0..turns.len()).map(|place| (place, gap_before(place)));
         let Some((first, gap)) = gaps.max_by(|one, other| one.1.total_cmp(&other.1)) else {
-            return Self {
-                centre,
-                radius,
-                size,
-                anchors: vec![(0.0, 0.0), (1.0, 1.0)],
-                is_even: false,
-            };
+            return Self::uniform(centre, radius, size);
         };
         turns[..first].iter_mut().for_each(|turn| *turn += 1.0);
         turns.rotate_left(first);
@@ -66,13 +66,12 @@ impl Circle {
             let turn = float(sorted[place % sorted.len()] % size) / float(size);
             (turn + float(place / sorted.len()), first + float(place) / float(sorted.len()))
         };
-        Self {
-            centre,
-            radius,
-            size,
-            anchors: (0..=sorted.len()).map(anchor).collect(),
-            is_even: true,
-        }
+        let anchors = (0..=sorted.len()).map(anchor).collect();
+        Self { centre, radius, size, anchors, is_even: true }
+    }
+
+    pub(super) fn length(&self) -> f32 {
+        self.radius * std::f32::consts::TAU
     }
 
     /// The share of a turn at which a position is drawn, from 0 up to 1.

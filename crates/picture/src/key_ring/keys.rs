@@ -3,11 +3,12 @@
 use super::Stage;
 use super::arcs::BAND;
 use super::circle::FEW;
-use super::nodes::{beside, write};
+use super::nodes::beside;
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
 use faultline_kernel::illustration::RingKey;
 
@@ -29,8 +30,7 @@ pub(super) fn paint(cell: &SmallBox) -> Paint {
 
 impl Stage<'_> {
     fn key_font(&self) -> Font {
-        let length = self.circle.radius * std::f32::consts::TAU;
-        let is_large = length / float(self.ring.keys.len().max(16)) >= LARGE_PITCH;
+        let is_large = self.circle.length() / float(self.ring.keys.len().max(16)) >= LARGE_PITCH;
         if is_large { Font::TITLE } else { Font::SMALL_BOLD }
     }
 
@@ -40,33 +40,35 @@ impl Stage<'_> {
         let (mut places, mut dots) = (Vec::new(), Vec::new());
         for key in &self.ring.keys {
             match self.ring.keys.len() <= NAMED_MAX {
-                true => places.push(self.place_key(canvas, key, self.key_font())),
+                true => places.push(self.place_key(canvas, key)),
                 false => self.draw_dot(canvas, key, &mut dots),
             }
         }
         places
     }
 
+    /// The name of a key, above its position if that is shown.
+    fn key_words(&self, key: &RingKey, cell: &SmallBox) -> TextBlock {
+        let mut block = TextBlock::default();
+        block.add([cell.text.clone()], self.key_font(), cell.ink());
+        block.add(self.position(key.position), Font::SMALL, cell.ink());
+        block
+    }
+
     pub(super) fn draw_keys(&self, canvas: &mut Canvas, places: &[Option<Rect>]) {
         canvas.begin(Subject::Figure);
         for (key, place) in self.ring.keys.iter().zip(places) {
-            let Some(rect) = *place else { continue };
-            let cell = SmallBox::of(self.run, &key.cell);
-            let position = self.position(key.position).map(|it| (it, Font::SMALL, cell.ink()));
+            let (Some(rect), cell) = (*place, SmallBox::of(self.run, &key.cell)) else { continue };
             canvas.boxed(rect, 5.0, paint(&cell));
-            let name = (cell.text.clone(), self.key_font(), cell.ink());
-            write(canvas, &std::iter::once(name).chain(position).collect(), rect);
+            self.key_words(key, &cell).write(canvas, rect.centre());
         }
     }
 
     /// A key stands inside the ring where names or long arrows take the space around it.
-    fn place_key(&self, canvas: &mut Canvas, key: &RingKey, font: Font) -> Option<Rect> {
+    fn place_key(&self, canvas: &mut Canvas, key: &RingKey) -> Option<Rect> {
         let (cell, turn) = (SmallBox::of(self.run, &key.cell), self.circle.turn(key.position));
-        let height = font.line_height() + 5.0;
-        let mut size = Point::new((font.width(&cell.text) + 9.0).max(height), height);
-        if let Some(position) = self.position(key.position).map(|it| Font::SMALL.measure(&it)) {
-            size = Point::new(size.x.max(position.x + 9.0), size.y + position.y + 1.0);
-        }
+        let size = self.key_words(key, &cell).size() + Point::new(9.0, 4.0);
+        let size = Point::new(size.x.max(self.key_font().line_height() + 5.0), size.y);
         let place = |side: f32, depth: f32, shift: f32| {
             let direction = Point::at_turn(turn);
             let near = self.circle.at(turn, side * (BAND + depth)) + direction.turned() * shift;
@@ -91,9 +93,8 @@ impl Stage<'_> {
 
     /// A dot, unless there is one at its place already.
     fn draw_dot(&self, canvas: &mut Canvas, key: &RingKey, taken: &mut Vec<bool>) {
-        let (turn, length) =
-            (self.circle.turn(key.position), self.circle.radius * std::f32::consts::TAU);
-        let slot = (turn * length / DOT_PITCH) as usize;
+        let turn = self.circle.turn(key.position);
+        let slot = (turn * self.circle.length() / DOT_PITCH) as usize;
         taken.resize(taken.len().max(slot + 1), false);
         if !std::mem::replace(&mut taken[slot], true) {
             let colour = colour_of(key.cell.tint).unwrap_or(Colour::Soft);

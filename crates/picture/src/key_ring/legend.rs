@@ -1,11 +1,11 @@
 //! The words about a key ring as a whole: what is going on, and what its parts mean.
 
-use super::nodes::{self, Lines};
 use super::{Stage, arcs, chords, keys};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
 use crate::graph::routes::Route;
 use faultline_kernel::illustration::{RingPart, Trace};
@@ -32,15 +32,13 @@ const CENTRES: [[f32; 2]; 11] = [
 
 impl Stage<'_> {
     /// The first phrases of the middle as lines.
-    fn headlines(&self, count: usize, size: f32, width: f32) -> Lines {
-        let lines = self.ring.centre[..count].iter().enumerate().flat_map(|(place, phrase)| {
-            let (font, colour) = match place {
-                0 => (Font { size, is_bold: true }, Colour::Ink),
-                _ => (Font { size: (size - 4.0).max(12.0), is_bold: false }, Colour::Ink),
-            };
-            font.wrap(&self.run.say(phrase), width).into_iter().map(move |it| (it, font, colour))
-        });
-        lines.collect()
+    fn headlines(&self, count: usize, size: f32, width: f32) -> TextBlock {
+        let (mut block, mut font) = (TextBlock::default(), Font { size, is_bold: true });
+        for phrase in &self.ring.centre[..count] {
+            block.add(font.wrap(&self.run.say(phrase), width), font, Colour::Ink);
+            font = Font { size: (size - 4.0).max(12.0), is_bold: false };
+        }
+        block
     }
 
     /// The lines stand in the column beside the ring if there is one, and else in its middle, where
@@ -52,7 +50,7 @@ impl Stage<'_> {
         let wrapped = |count: usize, size: f32, share: f32| {
             let width = column.map_or(share * self.circle.radius, |it| it.size().x - 6.0);
             let lines = self.headlines(count, size, width);
-            let size = nodes::size_of(&lines) + Point::new(6.0, 6.0);
+            let size = lines.size() + Point::new(6.0, 6.0);
             let corner = column.map(|column| Rect::at(column.corners()[0], size));
             let centres =
                 CENTRES.map(|[x, y]| self.circle.centre + Point::new(x, y) * self.circle.radius);
@@ -75,7 +73,8 @@ impl Stage<'_> {
             if chords::crossing(chords, rect) > 0 {
                 canvas.boxed(rect, 8.0, Paint::area(Colour::Paper));
             }
-            nodes::write(canvas, &lines, rect);
+            lines.write(canvas, rect.centre());
+            canvas.taken.push(rect);
             if column.is_some_and(|it| it.contains(rect.centre())) {
                 top = rect.bottom + 12.0;
             }
@@ -132,13 +131,10 @@ impl Stage<'_> {
             RingPart::Chord => ring.chords.iter().find(|it| chords::is_news(it))?,
             _ => ring.chords.iter().find(|it| it.is_weak)?,
         };
+        let paint = chords::paint(arrow);
         match chords::is_in_vain(arrow) {
-            true => chords::draw_in_vain(
-                canvas,
-                &[start, end - Point::new(5.0, 0.0)],
-                chords::paint(arrow),
-            ),
-            false => canvas.arrow(&[start, end], chords::paint(arrow)),
+            true => chords::draw_in_vain(canvas, &[start, end - Point::new(5.0, 0.0)], paint),
+            false => canvas.arrow(&[start, end], paint),
         }
         Some(())
     }

@@ -14,9 +14,9 @@ use crate::base::shapes::{Colour, Paint, Subject, colour_of};
 use crate::figure::{Drawn, FigureStage};
 use crate::graph::arrangement::{Arrangement, Detail};
 use crate::graph::node_contents::NodeContents;
-use crate::input::scene::SceneNode;
 use crate::input::shown_run::ShownRun;
 use circle::Circle;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{KeyRing, Phrase, RingArc};
 
 /// The least radius of a ring that is the whole stage.
@@ -65,25 +65,32 @@ impl Drawn for KeyRing {
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
-        Stage::new(run, self, area, false).draw(canvas, |node| Subject::InFigure(node.id));
+        Stage::new(run, self, area, false).draw(canvas, Subject::InFigure);
     }
 
+    /// Several rings stand side by side, or on a tall stage one below the other.
     fn draw_alone(
         &self,
         canvas: &mut Canvas,
         run: &ShownRun<'_>,
         area: Rect,
     ) -> Option<FigureStage> {
-        if !self.beside.is_empty() {
-            return draw_several(canvas, run, self, area);
-        }
-        let stage = Stage::new(run, self, area, true);
-        if stage.circle.radius < RADIUS_MIN {
+        let (size, count) = (area.size(), float(self.beside.len() + 1));
+        let step = if size.x > size.y { Point::new(size.x, 0.0) } else { Point::new(0.0, size.y) };
+        let own = size - step * (1.0 - 1.0 / count);
+        let stage = |(place, ring)| {
+            let corner = area.corners()[0] + step * (float(place) / count);
+            Stage::new(run, ring, Rect::at(corner, own), self.beside.is_empty())
+        };
+        let stages: Vec<_> =
+            std::iter::once(self).chain(&self.beside).enumerate().map(stage).collect();
+        let outline = |node: usize| stages.iter().find_map(|it| Some(it.outline(it.places[node]?)));
+        let outlines = (0..run.scene.nodes.len()).map(outline).collect::<Option<_>>()?;
+        if stages[0].circle.radius < RADIUS_MIN {
             return None;
         }
-        stage.draw(canvas, |node| Subject::Node(node.id));
-        let outlines = stage.places.iter().flatten().map(|centre| stage.outline(*centre)).collect();
-        let nodes = Arrangement { detail: Detail::Disc(stage.radius), outlines, area };
+        stages.iter().for_each(|it| it.draw(canvas, Subject::Node));
+        let nodes = Arrangement { detail: Detail::Disc(stages[0].radius), outlines, area };
         Some(FigureStage { nodes, is_complete: false })
     }
 
@@ -117,32 +124,6 @@ impl Drawn for KeyRing {
     }
 }
 
-/// Rings side by side, or on a tall stage one below the other.
-fn draw_several(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    first: &KeyRing,
-    area: Rect,
-) -> Option<FigureStage> {
-    let (size, count) = (area.size(), float(first.beside.len() + 1));
-    let step = if size.x > size.y { Point::new(size.x, 0.0) } else { Point::new(0.0, size.y) };
-    let own = size - step * (1.0 - 1.0 / count);
-    let stage = |(place, ring)| {
-        let corner = area.corners()[0] + step * (float(place) / count);
-        Stage::new(run, ring, Rect::at(corner, own), false)
-    };
-    let stages: Vec<Stage<'_>> =
-        std::iter::once(first).chain(&first.beside).enumerate().map(stage).collect();
-    let outline = |node: usize| stages.iter().find_map(|it| Some(it.outline(it.places[node]?)));
-    let outlines = (0..run.scene.nodes.len()).map(outline).collect::<Option<_>>()?;
-    if stages[0].circle.radius < RADIUS_MIN {
-        return None;
-    }
-    stages.iter().for_each(|it| it.draw(canvas, |node| Subject::Node(node.id)));
-    let nodes = Arrangement { detail: Detail::Disc(stages[0].radius), outlines, area };
-    Some(FigureStage { nodes, is_complete: false })
-}
-
 /// For each node its first position, if it has one.
 fn first_seats(run: &ShownRun<'_>, ring: &KeyRing) -> Vec<Option<u64>> {
     let mut seats = vec![None; run.scene.nodes.len()];
@@ -152,17 +133,6 @@ fn first_seats(run: &ShownRun<'_>, ring: &KeyRing) -> Vec<Option<u64>> {
         }
     }
     seats
-}
-
-/// The space around a ring for what is written beside its nodes.
-fn margin(ring: &KeyRing, [has_names, has_positions, is_small]: [bool; 3]) -> Point {
-    match (has_names, has_positions) {
-        _ if ring.has_nodes_within => Point::new(16.0, 16.0),
-        _ if is_small => Point::new(72.0, 36.0),
-        (true, _) => Point::new(76.0, 54.0),
-        (_, true) => Point::new(76.0, 46.0),
-        _ => Point::new(44.0, 40.0),
-    }
 }
 
 impl<'a> Stage<'a> {
@@ -175,7 +145,14 @@ impl<'a> Stage<'a> {
         let has_names = run.illustration.cards.iter().any(|card| card.name.is_some());
         let has_positions = ring.shows_positions && area.size().x >= POSITIONS_WIDTH_MIN;
         let is_small = has_names && ring.bars.is_some() && ring.landmarks.is_empty();
-        let margin = margin(ring, [has_names, has_positions, is_small]);
+        // What is written beside the nodes needs space around the ring, and between two of them.
+        let (margin, gap) = match (has_names, has_positions) {
+            _ if ring.has_nodes_within => (Point::new(16.0, 16.0), 0.0),
+            _ if is_small => (Point::new(72.0, 36.0), 12.0),
+            (true, _) => (Point::new(76.0, 54.0), 34.0),
+            (_, true) => (Point::new(76.0, 46.0), 26.0),
+            _ => (Point::new(44.0, 40.0), 26.0),
+        };
         let spare = area.size().x - area.size().y - 2.0 * (margin.x - margin.y);
         let column = Rect { right: area.left + spare.min(COLUMN_WIDTH_BEST), ..area };
         let column = (others == 0 && spare >= COLUMN_WIDTH_MIN).then_some(column);
@@ -191,21 +168,11 @@ impl<'a> Stage<'a> {
         let share = ring_radius * std::f32::consts::TAU / float(positions.len().max(1));
         let best = (ring_radius * 0.125).min(share * 0.22).clamp(15.0, 24.0);
         let radius = (share * 0.36).clamp(2.0, if is_small { SMALL_RADIUS } else { best });
-        // Names need space between two nodes, and so does an arrow.
-        let pitch = 2.0 * radius
-            + if is_small {
-                12.0
-            } else if has_names {
-                34.0
-            } else {
-                26.0
-            };
+        let (centre, pitch) = (space.centre(), 2.0 * radius + gap);
         let circle = match ring.landmarks.is_empty() {
-            _ if ring.has_nodes_within => {
-                Circle::new(space.centre(), ring_radius, ring.size, &[], 0.0)
-            }
-            true => Circle::new(space.centre(), ring_radius, ring.size, &positions, pitch),
-            false => Circle::even(space.centre(), ring_radius, ring.size, &ring.landmarks),
+            _ if ring.has_nodes_within => Circle::uniform(centre, ring_radius, ring.size),
+            true => Circle::new(centre, ring_radius, ring.size, &positions, pitch),
+            false => Circle::even(centre, ring_radius, ring.size, &ring.landmarks),
         };
         let side = if is_wide { space.left - area.left } else { area.size().x };
         let mut beside = (0..others).map(|place| {
@@ -220,12 +187,13 @@ impl<'a> Stage<'a> {
             None => beside.next(),
         };
         let places = seats.iter().map(place).collect();
+        let has_others = others > 0;
         Self {
             run,
             ring,
             area,
             column,
-            has_others: others > 0,
+            has_others,
             circle,
             radius,
             seats,
@@ -236,14 +204,11 @@ impl<'a> Stage<'a> {
     }
 
     /// All that has words comes after the first node, and so stays in front of messages.
-    fn draw(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
+    fn draw(&self, canvas: &mut Canvas, subject: fn(NodeId) -> Subject) {
         canvas.begin(Subject::Figure);
-        arcs::draw(
-            canvas,
-            &self.circle,
-            &self.ring.arcs,
-            self.ring.rim.is_empty() && self.ring.keys.is_empty() && !self.ring.has_nodes_within,
-        );
+        let KeyRing { rim, keys, has_nodes_within, .. } = self.ring;
+        let has_heads = rim.is_empty() && keys.is_empty() && !has_nodes_within;
+        arcs::draw(canvas, &self.circle, &self.ring.arcs, has_heads);
         self.draw_further_seats(canvas);
         self.ring.sweeps.iter().take(SWEEPS_MAX).for_each(|it| self.draw_sweep(canvas, it));
         let chords = self.chords();
@@ -307,7 +272,7 @@ impl<'a> Stage<'a> {
     /// An arrow on the band, which ends at the node or the key that stands at its last position.
     fn draw_sweep(&self, canvas: &mut Canvas, sweep: &RingArc) {
         let first = self.circle.turn(sweep.after);
-        let cut = (self.radius + 2.0) / (std::f32::consts::TAU * self.circle.radius);
+        let cut = (self.radius + 2.0) / self.circle.length();
         let length = (self.circle.turn(sweep.last) - first).rem_euclid(1.0) - cut;
         let at = |piece: u8| self.circle.at(first + length * f32::from(piece) / 32.0, 0.0);
         if length > 0.0 {

@@ -3,37 +3,19 @@
 use super::Stage;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
-use crate::base::geometry::{Point, Rect, float};
+use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::text_block::TextBlock;
 use crate::graph::node_contents::NodeContents;
 use crate::graph::nodes::draw_halo;
 use crate::input::scene::{Condition, SceneNode};
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::RingPart;
 
 /// By which shares of a turn a label may miss the direction away from the ring, the best first.
 const TURNS_ASIDE: [f32; 9] = [0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24];
 /// The width at which a status is wrapped.
 const LABEL_WIDTH: f32 = 120.0;
-
-/// Lines that stand one below the other.
-pub(super) type Lines = Vec<(String, Font, Colour)>;
-
-pub(super) fn size_of(lines: &Lines) -> Point {
-    let widest = lines.iter().map(|(text, font, _)| font.width(text)).fold(0.0, f32::max);
-    Point::new(widest, lines.iter().map(|(_, font, _)| font.line_height() + 1.0).sum())
-}
-
-/// Writes them in the middle of a rectangle, which is then taken.
-pub(super) fn write(canvas: &mut Canvas, lines: &Lines, rect: Rect) {
-    let mut top = rect.centre().y - size_of(lines).y / 2.0;
-    for (text, font, colour) in lines {
-        let height = font.line_height() + 1.0;
-        let middle = Point::new(rect.centre().x, top + height / 2.0);
-        canvas.text(middle, Align::Middle, text, *font, *colour);
-        top += height;
-    }
-    canvas.taken.push(rect);
-}
 
 /// The rectangle of this size that touches a point, and lies in this direction from it.
 pub(super) fn beside(point: Point, direction: Point, size: Point) -> Rect {
@@ -46,13 +28,12 @@ impl Stage<'_> {
         Rect::around(centre, Point::default()).grown(self.radius)
     }
 
-    pub(super) fn draw_nodes(&self, canvas: &mut Canvas, subject: fn(&SceneNode) -> Subject) {
+    pub(super) fn draw_nodes(&self, canvas: &mut Canvas, subject: fn(NodeId) -> Subject) {
         let nodes = self.run.scene.nodes.iter().zip(&self.places);
         let nodes = nodes.filter_map(|(node, place)| Some((node, (*place)?)));
-
         for (node, centre) in nodes {
             let contents = NodeContents::of(self.run, node);
-            canvas.begin(subject(node));
+            canvas.begin(subject(node.id));
             self.draw_disc(canvas, node, &contents, centre);
             let outline = self.outline(centre);
             draw_halo(canvas, node, contents.is_witness, outline, self.radius);
@@ -77,17 +58,36 @@ impl Stage<'_> {
         let id = node.id.to_string();
         let fonts = [Font::TITLE, Font::HEADING, Font::SMALL_BOLD];
         let fits = |font: &Font| font.width(&id) + 2.5 * font.size - 27.0 <= 2.0 * self.radius;
-        match contents.sign.filter(|_| contents.tag.is_some()) {
-            Some(sign) => canvas.sign(at, self.radius * 1.15, sign, ink),
-            None => {
-                if let Some(font) = fonts.into_iter().find(fits) {
-                    canvas.text(at, Align::Middle, &id, font, ink);
-                }
-            }
+        if let Some(sign) = contents.sign.filter(|_| contents.tag.is_some()) {
+            canvas.sign(at, self.radius * 1.15, sign, ink);
+        } else if let Some(font) = fonts.into_iter().find(fits) {
+            canvas.text(at, Align::Middle, &id, font, ink);
         }
     }
 
-    /// The name if it is not the id, the position, and the status if it says more than the role.
+    /// The lines of a node's status, if that says more than its role, with their font and colour.
+    fn status(&self, node: &SceneNode, contents: &NodeContents) -> (Vec<String>, Font, Colour) {
+        let card = self.run.illustration.cards.get(node.id.index());
+        let said = card.and_then(|card| card.status.as_ref());
+        let is_in_legend = self.ring.legend.iter().any(|(part, _)| *part == RingPart::Down);
+        if node.condition == Condition::Down && is_in_legend {
+            return (
+                Vec::from_iter(said.map(|it| self.run.say(it))),
+                Font::HEADING,
+                Colour::Warning,
+            );
+        }
+        let (font, colour) = match card.is_some_and(|card| card.is_filled) {
+            true => (Font::HEADING, contents.colour),
+            false => (Font::SMALL, Colour::Soft),
+        };
+        let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
+        let text = if is_usual && said.is_none() { "" } else { &contents.status[0] };
+        (font.wrap(text, LABEL_WIDTH), font, colour)
+    }
+
+    /// The name if it is not the id, the position, and the status. The position gives way first,
+    /// since it is in the table as well, and then all of the status.
     fn draw_label(
         &self,
         canvas: &mut Canvas,
@@ -95,53 +95,42 @@ impl Stage<'_> {
         contents: &NodeContents,
         at: Point,
     ) {
+        let seat = self.seats[node.id.index()];
+        let away =
+            if seat.is_some() { (at - self.circle.centre).unit() } else { Point::new(1.0, 0.0) };
         let font = if self.radius >= 19.0 { Font::TITLE } else { Font::HEADING };
-        let name = contents.tag.iter().map(|_| (contents.name.clone(), font, Colour::Ink));
-        let mut lines: Lines = name.collect();
-        // The position comes before the status: "crashed at 3504" would be read as a time.
-        let position = self.seats[node.id.index()].and_then(|seat| self.position(seat));
-        let mut line_of_position = position.is_some().then_some(lines.len());
-        lines.extend(position.map(|position| (position, Font::SMALL, Colour::Soft)));
-        let card = self.run.illustration.cards.get(node.id.index());
-        let is_usual = node.condition == Condition::Up && node.clock_ppm == 1_000_000;
-        let is_explained = node.condition == Condition::Down
-            && self.ring.legend.iter().any(|it| it.0 == RingPart::Down);
-        let said = card.and_then(|it| it.status.as_ref()).filter(|_| is_explained);
-        lines.extend(said.map(|it| (self.run.say(it), Font::HEADING, Colour::Warning)));
-        if !is_explained && (!is_usual || card.is_some_and(|card| card.status.is_some())) {
-            let (font, colour) = match card.is_some_and(|card| card.is_filled) {
-                true => (Font::HEADING, contents.colour),
-                false => (Font::SMALL, Colour::Soft),
-            };
-            let status = font.wrap(&contents.status[0], LABEL_WIDTH);
-            lines.extend(status.into_iter().map(|line| (line, font, colour)));
-        }
-        let has_seat = self.seats[node.id.index()].is_some();
-        let away = if has_seat { (at - self.circle.centre).unit() } else { Point::new(1.0, 0.0) };
-        while !lines.is_empty() {
-            let place = |aside: f32, distance: f32| {
-                let turn = Point::at_turn(aside);
-                let direction = away * -turn.y + away.turned() * turn.x;
-                let reach = self.radius / direction.x.abs().max(direction.y.abs()) + distance;
-                beside(at + direction * reach, direction, size_of(&lines)).moved_into(self.area)
-            };
-            let distance = |step: usize| 4.0 + 8.0 * float(step);
-            let mut places =
-                (0..3).flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, distance(it))));
-            // Where no space is left outside, a status may stand within the ring.
-            let within = TURNS_ASIDE.map(|aside| place(0.5 + aside, distance(1)));
-            let has_space = |rect: &Rect| self.has_space(canvas, *rect);
-            if let Some(rect) = places.find(has_space).or(within.into_iter().find(has_space)) {
-                return write(canvas, &lines, rect);
+        let name = contents.tag.as_ref().map(|_| contents.name.clone());
+        let position = seat.and_then(|seat| self.position(seat));
+        let (status, status_font, colour) = self.status(node, contents);
+        for (position, lines) in [(position, &status[..]), (None, &status), (None, &[])] {
+            let mut block = TextBlock::default();
+            block.add(name.clone(), font, Colour::Ink);
+            // The position comes before the status: "crashed at 3504" would be read as a time.
+            block.add(position, Font::SMALL, Colour::Soft);
+            block.add(lines.to_vec(), status_font, colour);
+            if block.size().y > 0.0
+                && let Some(rect) = self.label_place(canvas, at, away, block.size())
+            {
+                canvas.picture.left_out.extend_from_slice(&status[lines.len()..]);
+                canvas.taken.push(rect);
+                return block.write(canvas, rect.centre());
             }
-            // The position is in the table as well.
-            if let Some(line) = line_of_position.take() {
-                lines.remove(line);
-                continue;
-            }
-            // A status is shown whole or not at all, and gives way to the name.
-            let kept = usize::from(lines.len() > 1 && contents.tag.is_some());
-            canvas.picture.left_out.extend(lines.drain(kept..).map(|line| line.0));
         }
+        canvas.picture.left_out.extend(name.into_iter().chain(status));
+    }
+
+    /// A free place beside the node at a point, best in the direction `away`.
+    fn label_place(&self, canvas: &Canvas, at: Point, away: Point, size: Point) -> Option<Rect> {
+        let place = |aside: f32, distance: f32| {
+            let turn = Point::at_turn(aside);
+            let direction = away * -turn.y + away.turned() * turn.x;
+            let reach = self.radius / direction.x.abs().max(direction.y.abs()) + distance;
+            beside(at + direction * reach, direction, size).moved_into(self.area)
+        };
+        let outside =
+            [4.0, 12.0, 20.0].into_iter().flat_map(|it| TURNS_ASIDE.map(|aside| place(aside, it)));
+        // Where no space is left outside, a status may stand within the ring.
+        let within = TURNS_ASIDE.map(|aside| place(0.5 + aside, 12.0));
+        outside.chain(within).find(|rect| self.has_space(canvas, *rect))
     }
 }

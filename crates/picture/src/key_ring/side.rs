@@ -78,11 +78,8 @@ impl Stage<'_> {
             }
         }
         let right = area.left + float(cells.len().min(in_line)) * PITCH.x;
-        canvas.taken.push(Rect {
-            bottom,
-            right: right.max(start.x + Font::SMALL_BOLD.width(&name)),
-            ..area
-        });
+        let right = right.max(start.x + Font::SMALL_BOLD.width(&name));
+        canvas.taken.push(Rect { bottom, right, ..area });
         Some(Rect { top: bottom + GAP, ..area })
     }
 }

@@ -10,6 +10,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
 use crate::graph::arrangement::{Arrangement, Detail};
 use crate::graph::walls;
@@ -61,7 +62,9 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, area: R
     for (branch, rect) in branches.iter().zip(&rects) {
         canvas.begin(Subject::Figure);
         match branch.column {
-            Some(percent) => draw_column(canvas, run, branch, (*rect, is_turned), percent),
+            Some(percent) => {
+                draw_column(canvas, &SmallBox::of(run, &branch.cell), *rect, percent, is_turned)
+            }
             None => draw_box(canvas, run, branch, *rect),
         }
     }
@@ -109,40 +112,26 @@ fn is_label(branch: &Branch) -> bool {
     is_bare && !branch.cell.filled && branch.cell.tint == Tint::Plain
 }
 
-fn height_of(lines: &[String], font: Font) -> f32 {
-    float(lines.len()) * (font.line_height() + 1.0)
-}
-
-/// The lines of a text, unless they need more than this space.
-fn wrapped(text: &str, font: Font, space: Point) -> Option<Vec<String>> {
-    let lines = if text.is_empty() { Vec::new() } else { font.wrap(text, space.x) };
-    let fits = lines.iter().all(|it| font.width(it) <= space.x);
-    (fits && height_of(&lines, font) <= space.y).then_some(lines)
-}
-
-fn write(canvas: &mut Canvas, lines: &[String], middle: Point, font: Font, colour: Colour) {
-    for (place, line) in lines.iter().enumerate() {
-        let off = (float(place) + 0.5 - float(lines.len()) / 2.0) * (font.line_height() + 1.0);
-        canvas.text(middle + Point::new(0.0, off), Align::Middle, line, font, colour);
-    }
+/// The heading of a box: large if it fits in one line.
+fn heading(canvas: &mut Canvas, text: &str, space: Point, ink: Colour) -> TextBlock {
+    let large = TextBlock::within(Point::new(space.x, space.y.min(20.0)), text, Font::NAME, ink);
+    let small = |text| TextBlock::within(space, text, Font::SMALL_BOLD, ink);
+    large.or_else(|| small(text)).unwrap_or_else(|| {
+        // The last word is what sets it apart, as in “Block 7”.
+        canvas.picture.left_out.push(text.to_owned());
+        text.rsplit(' ').next().filter(|it| it.len() <= 3).and_then(small).unwrap_or_default()
+    })
 }
 
 fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect) {
-    let (look, space) = (SmallBox::of(run, &branch.cell), rect.size() - Point::new(6.0, 2.0));
-    let in_one_line = wrapped(&look.text, Font::NAME, Point::new(space.x, space.y.min(20.0)));
-    let font = if in_one_line.is_some() { Font::NAME } else { Font::SMALL_BOLD };
-    let name = in_one_line.or_else(|| wrapped(&look.text, font, space)).unwrap_or_else(|| {
-        // The last word is what sets it apart, as in “Block 7”.
-        canvas.picture.left_out.push(look.text.clone());
-        let last = look.text.rsplit(' ').next().filter(|it| it.len() <= 3);
-        last.and_then(|it| wrapped(it, font, space)).unwrap_or_default()
-    });
+    let look = SmallBox::of(run, &branch.cell);
+    let name = heading(canvas, &look.text, rect.size() - Point::new(6.0, 2.0), look.ink());
     if is_label(branch) {
-        return write(canvas, &name, rect.centre(), font, Colour::Soft);
+        return name.write(canvas, rect.centre());
     }
     let is_bare = branch.chips.is_empty() && branch.lines.is_empty() && branch.remark.is_none();
     let margin = if rect.size().y < LOW_BOX { 3.0 } else { 9.0 };
-    let bottom = (rect.top + height_of(&name, font) + margin).min(rect.bottom);
+    let bottom = (rect.top + name.size().y + margin).min(rect.bottom);
     let heading = if is_bare { rect } else { Rect { bottom, ..rect } };
     canvas.boxed(rect, RADIUS, Paint::area(Colour::Paper));
     if !branch.cell.is_struck {
@@ -154,7 +143,7 @@ fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect
     if down.any(|node| branch.cell.text == Phrase::of(node.id)) {
         canvas.cross(Point::new(rect.right - 2.0, rect.top + 2.0), CRASH_RADIUS, true);
     }
-    write(canvas, &name, heading.centre(), font, look.ink());
+    name.write(canvas, heading.centre());
     let mut body = Rect { top: heading.bottom, ..rect }.grown(-2.0);
     let lines = branch.lines.iter().map(|it| (it, Font::SMALL));
     let lines: Vec<_> = lines.chain(branch.remark.iter().map(|it| (it, Font::HEADING))).collect();
@@ -165,25 +154,25 @@ fn draw_box(canvas: &mut Canvas, run: &ShownRun<'_>, branch: &Branch, rect: Rect
         let is_roomy = body.size().y >= kept + ROOMY_LINE * float(place + 1);
         let font =
             if is_roomy && large.width(&text) + 8.0 <= body.size().x { large } else { *font };
-        let Some(own) = wrapped(&text, font, body.size() - Point::new(2.0, kept)) else {
+        let space = body.size() - Point::new(2.0, kept);
+        let Some(block) = TextBlock::within(space, &text, font, Colour::Ink) else {
             canvas.picture.left_out.push(text);
             continue;
         };
-        let least = height_of(&own, font);
-        let share = if kept > 0.0 { least + 3.0 } else { body.size().y / float(place + 1) };
-        body.bottom -= share.max(least);
-        let middle = Point::new(body.centre().x, body.bottom + share.max(least) / 2.0);
+        let (least, share) = (block.size().y, body.size().y / float(place + 1));
+        let height = if kept > 0.0 { least + 3.0 } else { share.max(least) };
+        body.bottom -= height;
         canvas.begin(Subject::Figure);
-        write(canvas, &own, middle, font, Colour::Ink);
+        block.write(canvas, Point::new(body.centre().x, body.bottom + height / 2.0));
     }
     draw_chips(canvas, run, &branch.chips[..branch.chips.len().min(DRAWN_MAX)], body.grown(-2.0));
 }
 
 /// The chips are equally large, in as few rows as let them be largest.
 fn draw_chips(canvas: &mut Canvas, run: &ShownRun<'_>, chips: &[Cell], area: Rect) {
-    let looks: Vec<SmallBox> = chips.iter().map(|it| SmallBox::of(run, it)).collect();
     let captions: Vec<_> = chips.iter().map(|it| it.above.as_ref().map(|it| run.say(it))).collect();
-    let widths = chips.iter().zip(&looks).map(|(chip, look)| {
+    let widths = chips.iter().map(|chip| {
+        let look = SmallBox::of(run, chip);
         look.size().x + if chip.sign.is_some() && !look.text.is_empty() { 15.0 } else { 0.0 }
     });
     let least = Point::new(widths.fold(CHIP.x, f32::max), CHIP.y);
@@ -211,12 +200,12 @@ fn draw_chips(canvas: &mut Canvas, run: &ShownRun<'_>, chips: &[Cell], area: Rec
     let width = size.x.max(caption.x) + if caption.y > 0.0 { WIDE_GAP } else { CHIP_GAP };
     let width = width.min(area.size().x / float(columns));
     let pitch = Point::new(width, size.y + caption.y + CHIP_GAP);
-    for (place, ((chip, look), words)) in chips.iter().zip(&looks).zip(&captions).enumerate() {
+    for (place, (chip, words)) in chips.iter().zip(&captions).enumerate() {
         let off = |place: usize, count: usize| float(place) + 0.5 - float(count) / 2.0;
         let (x, y) = (off(place % columns, columns), off(place / columns, rows));
         let middle = area.centre() + Point::new(x * pitch.x, y * pitch.y + caption.y / 2.0);
         canvas.begin(Subject::Figure);
-        draw_chip(canvas, run, (chip, look), Rect::around(middle, size), scale);
+        draw_chip(canvas, run, chip, Rect::around(middle, size), scale);
         if let Some(words) = words.as_ref().filter(|_| caption.y > 0.0) {
             let at = middle - Point::new(0.0, f32::midpoint(size.y, CAPTION_HEIGHT) + 1.0);
             canvas.begin(Subject::Figure);
@@ -227,19 +216,14 @@ fn draw_chips(canvas: &mut Canvas, run: &ShownRun<'_>, chips: &[Cell], area: Rec
     }
 }
 
-fn draw_chip(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    (chip, look): (&Cell, &SmallBox),
-    rect: Rect,
-    scale: f32,
-) {
+fn draw_chip(canvas: &mut Canvas, run: &ShownRun<'_>, chip: &Cell, rect: Rect, scale: f32) {
+    let look = SmallBox::of(run, chip);
     if look.text.is_empty() && chip.sign.is_none() && !chip.filled {
         return canvas.boxed(rect, 4.0, Paint::line(look.colour, 1.2).dashed_if(true));
     }
     canvas.boxed(rect, 4.0, look.paint());
     if scale < 1.0 {
-        return canvas.picture.left_out.extend(Some(look.text.clone()).filter(|it| !it.is_empty()));
+        return canvas.picture.left_out.extend(Some(look.text).filter(|it| !it.is_empty()));
     }
     let (font, mut middle) = (Font { size: 12.0 * scale, is_bold: true }, rect.centre());
     if let Some(sign) = chip.sign {
@@ -248,9 +232,7 @@ fn draw_chip(
         canvas.sign(at, 13.0 * scale, run.sign(sign), look.ink());
         middle.x += 8.0 * scale;
     }
-    if !look.text.is_empty() {
-        canvas.text(middle, Align::Middle, &look.text, font, look.ink());
-    }
+    canvas.text(middle, Align::Middle, &look.text, font, look.ink());
     if chip.is_struck {
         let [_, one, _, other] = rect.grown(-2.0).corners();
         canvas.path([one, other], Paint::line(look.ink(), 1.6));
@@ -258,14 +240,8 @@ fn draw_chip(
 }
 
 /// A column has its text at its end.
-fn draw_column(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    branch: &Branch,
-    (rect, is_turned): (Rect, bool),
-    percent: u8,
-) {
-    let (look, share) = (SmallBox::of(run, &branch.cell), f32::from(percent.min(100)) / 100.0);
+fn draw_column(canvas: &mut Canvas, look: &SmallBox, rect: Rect, percent: u8, is_turned: bool) {
+    let share = f32::from(percent.min(100)) / 100.0;
     let size = Font::TITLE.measure(&look.text) + Point::new(8.0, 6.0);
     let inset = rect.size() * 0.22;
     let (bar, at) = if is_turned {
@@ -322,26 +298,26 @@ fn draw_arrow(
         return;
     }
     let (font, is_level) = (Font::SMALL_BOLD, along.x.abs() > 2.5 * along.y.abs());
+    let ink = if look.colour == Colour::Quiet { Colour::Soft } else { look.colour };
     let off = if cell.is_struck { 11.0 } else { 8.0 };
     let place = |width: f32, side: f32| {
-        let lines = wrapped(&look.text, font, Point::new(width, 50.0))?;
-        let widest = lines.iter().map(|it| font.width(it)).fold(0.0, f32::max);
-        let size = Point::new(widest, height_of(&lines, font));
+        let block = TextBlock::within(Point::new(width, 50.0), &look.text, font, ink)?;
+        let size = block.size();
         let shift = match is_level {
             true => Point::new(0.0, size.y / 2.0 + off + (along.y / along.x).abs() * size.x / 2.0),
             false => Point::new(size.x / 2.0 + off + (along.x / along.y).abs() * size.y / 2.0, 0.0),
         };
         let rect = Rect::around(start.towards(end, 0.5) + shift * side, size);
         (area.encloses(rect) && taken.iter().all(|it| it.gap_to(rect) > 0.0))
-            .then_some((lines, rect))
+            .then_some((block, rect))
     };
     let first = if is_level { -along.x.signum() } else { -along.y.signum() };
     let widths = if is_level { [(end.x - start.x).abs() - 4.0; 2] } else { [170.0, 80.0] };
     let mut places = widths.into_iter().flat_map(|it| [first, -first].map(|side| place(it, side)));
-    let Some((lines, rect)) = places.find_map(|it| it) else {
+    let Some((block, rect)) = places.find_map(|it| it) else {
         return canvas.picture.left_out.push(look.text);
     };
     canvas.begin(Subject::Figure);
-    write(canvas, &lines, rect.centre(), font, SmallBox { is_filled: false, ..look }.ink());
+    block.write(canvas, rect.centre());
     taken.push(rect);
 }

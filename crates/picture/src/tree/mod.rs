@@ -38,42 +38,10 @@ impl Drawn for Tree {
         let below = Rect { top: area.bottom - 7.0, bottom: area.bottom - 7.0, ..area };
         let key_height = if behind.is_some() || self.key.is_empty() { 0.0 } else { 18.0 };
         let body = Rect { top: area.top + TITLE_HEIGHT, bottom: area.bottom - key_height, ..area };
-        if self.branches.first().is_some_and(|it| it.area.is_some()) {
-            board::draw(canvas, run, self, body);
-            return draw_key(canvas, run, &self.key, behind.unwrap_or(below));
+        match self.branches.first().is_some_and(|it| it.area.is_some()) {
+            true => board::draw(canvas, run, self, body),
+            false => draw_levels(canvas, run, self, body),
         }
-        let headings: Vec<String> = self.levels.iter().map(|level| run.say(level)).collect();
-        let stressed = self.stressed.as_ref().map(|word| run.say(word));
-        let branches = self.branches.iter().take(THINGS_MAX);
-        let things: Vec<Thing> =
-            branches.map(|it| Thing::of(run, it, stressed.as_deref())).collect();
-        let laid_out = |factor: f32| {
-            let mut inner = reduced(body, factor);
-            if self.grows_down {
-                let widths = headings.iter().map(|it| Font::SMALL.width(it) + 8.0);
-                inner.left += widths.fold(0.0, f32::max);
-            } else if !headings.is_empty() {
-                inner.top += HEADINGS_HEIGHT;
-            }
-            (factor, levels::place(self, &things, inner))
-        };
-        let is_whole = |place: &Option<Placed>| place.is_some_and(|it| it.form == Form::Stacked);
-        let mut larger = FACTORS.into_iter().filter(|_| !self.is_flow).map(laid_out);
-        let larger = larger.find(|(_, (places, _))| places.iter().all(is_whole));
-        let (factor, (places, strips)) = larger.unwrap_or_else(|| laid_out(1.0));
-        let first_mark = canvas.picture.marks.len();
-        canvas.begin(Subject::Figure);
-        draw_headings(canvas, self, &headings, &strips, reduced(body, factor));
-        match self.is_flow {
-            true => draw_flows(canvas, self, &things, &places),
-            false => draw_lines(canvas, self, &things, &places),
-        }
-        for (thing, place) in things.iter().zip(&places) {
-            if let Some(place) = place {
-                thing.draw(canvas, place.form, place.rect, stressed.as_deref());
-            }
-        }
-        magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
         draw_key(canvas, run, &self.key, behind.unwrap_or(below));
     }
 
@@ -108,6 +76,41 @@ impl Drawn for Tree {
         let rows = self.branches.iter().enumerate().take(THINGS_MAX).map(row);
         std::iter::once(headings).chain(rows).collect()
     }
+}
+
+/// Draws the things in levels, magnified if they have the space.
+fn draw_levels(canvas: &mut Canvas, run: &ShownRun<'_>, tree: &Tree, body: Rect) {
+    let headings: Vec<String> = tree.levels.iter().map(|level| run.say(level)).collect();
+    let stressed = tree.stressed.as_ref().map(|word| run.say(word));
+    let branches = tree.branches.iter().take(THINGS_MAX);
+    let things: Vec<Thing> = branches.map(|it| Thing::of(run, it, stressed.as_deref())).collect();
+    let laid_out = |factor: f32| {
+        let mut inner = reduced(body, factor);
+        if tree.grows_down {
+            let widths = headings.iter().map(|it| Font::SMALL.width(it) + 8.0);
+            inner.left += widths.fold(0.0, f32::max);
+        } else if !headings.is_empty() {
+            inner.top += HEADINGS_HEIGHT;
+        }
+        (factor, levels::place(tree, &things, inner))
+    };
+    let is_whole = |place: &Option<Placed>| place.is_some_and(|it| it.form == Form::Stacked);
+    let mut larger = FACTORS.into_iter().filter(|_| !tree.is_flow).map(laid_out);
+    let larger = larger.find(|(_, (places, _))| places.iter().all(is_whole));
+    let (factor, (places, strips)) = larger.unwrap_or_else(|| laid_out(1.0));
+    let first_mark = canvas.picture.marks.len();
+    canvas.begin(Subject::Figure);
+    draw_headings(canvas, tree, &headings, &strips, reduced(body, factor));
+    match tree.is_flow {
+        true => draw_flows(canvas, tree, &things, &places),
+        false => draw_lines(canvas, tree, &things, &places),
+    }
+    for (thing, place) in things.iter().zip(&places) {
+        if let Some(place) = place {
+            thing.draw(canvas, place.form, place.rect, stressed.as_deref());
+        }
+    }
+    magnify(&mut canvas.picture.marks[first_mark..], body.corners()[0], factor);
 }
 
 fn draw_headings(
@@ -186,13 +189,13 @@ fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
     let onwards = if tree.grows_down { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
     for ((branch, thing), place) in tree.branches.iter().zip(things).zip(places) {
         let Some(Placed { ends: [end, _], .. }) = *place else { continue };
-        for (parent, place) in
-            branch.parents.iter().filter_map(|it| things.get(*it).zip(places.get(*it)))
-        {
+        for parent in &branch.parents {
+            let Some((parent, place)) = things.get(*parent).zip(places.get(*parent)) else {
+                continue;
+            };
             let tip = place.map_or(end - onwards * 5.0, |place| place.ends[1]);
             let has_head = tree.points_back && (end - tip).dot(onwards) >= 2.0 * HEAD_LENGTH;
-            let head = if has_head { HEAD_LENGTH } else { 0.0 };
-            let start = tip + onwards * head;
+            let start = if has_head { tip + onwards * HEAD_LENGTH } else { tip };
             // Where several lines meet, each has the colour of what it brings.
             let colour = if branch.parents.len() > 1 { parent.look.colour } else { Colour::Soft };
             let paint = match thing.look.is_filled && parent.look.is_filled {
@@ -200,11 +203,8 @@ fn draw_lines(canvas: &mut Canvas, tree: &Tree, things: &[Thing], places: &[Opti
                 false => Paint::line(Colour::Quiet, 1.6),
             };
             let curve = curve(start, end, onwards);
-            match head > 0.0 {
-                true => {
-                    let back: Vec<Point> = curve.into_iter().rev().chain([tip]).collect();
-                    canvas.arrow(&back, paint);
-                }
+            match has_head {
+                true => canvas.arrow(&Vec::from_iter(curve.into_iter().rev().chain([tip])), paint),
                 false => canvas.path(curve, paint),
             }
         }

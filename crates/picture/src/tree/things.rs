@@ -46,9 +46,9 @@ pub(super) struct Thing {
     lines: Vec<String>,
     /// The parts of the lines that have a colour.
     pub(super) chips: Vec<Chip>,
-    /// Whether it is still to come.
     /// Its lines and its remark as one list.
     in_one_line: String,
+    /// Whether it is still to come.
     is_open: bool,
     remark: Option<String>,
     tags: Vec<(NodeId, String, Paint)>,
@@ -119,7 +119,7 @@ impl Thing {
             || (dot == Form::Dot && !self.tags.is_empty())
     }
 
-    pub(super) fn heading_width(&self) -> f32 {
+    fn heading_width(&self) -> f32 {
         Font::SMALL_BOLD.width(&self.look.text) + 2.0 * PADDING
     }
 
@@ -220,13 +220,8 @@ impl Thing {
         if !is_dot {
             let (text, ink) = (&self.look.text, self.look.ink());
             let start = heading.centre() - Point::new(Font::SMALL_BOLD.width(text) / 2.0, 0.0);
-            stress(
-                canvas,
-                start,
-                text,
-                Font::SMALL_BOLD,
-                stressed.filter(|_| !self.look.is_filled),
-            );
+            let word = stressed.filter(|_| !self.look.is_filled);
+            stress(canvas, start, text, Font::SMALL_BOLD, word);
             canvas.text(heading.centre(), Align::Middle, text, Font::SMALL_BOLD, ink);
         }
         if !matches!(form, Form::Stacked | Form::Row) {
