@@ -198,8 +198,10 @@ fn in_one_line<'a>(
 fn add_line(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, line: &Line<'_>) {
     let (&Line { place, words, time, font }, look) = (line, bar.look);
     let shapes = &mut canvas.picture.marks[bar.mark].shapes;
-    if is_striped(diagram, bar, place) || is_passed(diagram, bar, place) {
-        let ground = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
+    let is_striped = is_striped(diagram, bar, place);
+    if is_striped || is_passed(diagram, bar, place) {
+        let wider = Rect { top: place.top, bottom: place.bottom, ..place.grown(1.5) };
+        let ground = if is_striped { place.grown(2.5) } else { wider };
         let corners = ground.within(bar.rect.grown(-1.0)).corners();
         let paper = (!look.is_filled).then_some(Paint::area(Colour::Paper));
         let paints = paper.into_iter().chain([Paint { stroke: None, ..look.paint() }]);
