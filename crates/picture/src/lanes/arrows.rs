@@ -60,7 +60,6 @@ pub(super) fn of(diagram: &Diagram<'_>) -> Vec<Way> {
     let flights = if has_flights { history(diagram.run).flights() } else { Vec::new() };
     let flying = messages.filter_map(|message| flying(diagram, message, &flights));
     let of_clients = clients::in_sight(diagram).flat_map(|(it, bar)| it.ways(diagram, bar));
-    let of_clients = of_clients.map(|way| short_of_dots(diagram, way));
     let mut ways: Vec<Way> = past.chain(flying).chain(of_clients).collect();
     mark_step(diagram, &mut ways);
     mark_routine(diagram, &mut ways);
@@ -81,15 +80,6 @@ pub(super) fn of(diagram: &Diagram<'_>) -> Vec<Way> {
     }
     set_widths(&mut ways);
     ways
-}
-
-/// An arrow whose head is not under the dot of an event.
-fn short_of_dots(diagram: &Diagram<'_>, mut way: Way) -> Way {
-    let [start, end] = way.ends;
-    let dots = diagram.events.iter().filter_map(|it| Some((diagram.at(it.node, it.time)?, it)));
-    let depths = dots.map(|(dot, event)| event.radius() - (dot - end).length());
-    way.ends[1] = end + (start - end).unit() * depths.fold(0.0, f32::max);
-    way
 }
 
 /// Finds the arrows that the step points at, and those that had ended before the latest news.
