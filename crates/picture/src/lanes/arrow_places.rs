@@ -16,6 +16,8 @@ const STUB: f32 = 44.0;
 /// What it costs to stand beside the arrow, and to hide all of it.
 const BESIDE: f32 = 7.0;
 const HIDING: f32 = 22.0;
+/// Words that would leave less of their arrow in sight than this had better stand beside it.
+const IN_SIGHT_MIN: f32 = 64.0;
 /// What it costs to cover an arrow of the same fan, and to be near one that says something else.
 const ON_SIBLING: f32 = 6.0;
 const NEAR_STRANGER: f32 = 8.0;
@@ -131,7 +133,8 @@ impl<'a> Places<'a> {
                 continue;
             }
             let hidden = (size.x / along.x.abs().max(0.01)).min(size.y / along.y.abs().max(0.01));
-            let hiding = if moves { 0.0 } else { HIDING * hidden / way.length() };
+            let crowding = if way.length() - hidden < IN_SIGHT_MIN { BESIDE } else { 0.0 };
+            let hiding = if moves { 0.0 } else { HIDING * hidden / way.length() + crowding };
             // The round end of the pill is next to the line.
             let across = along.turned();
             let to_end = Point::new(((size.x - size.y) / 2.0).copysign(across.x), 0.0);

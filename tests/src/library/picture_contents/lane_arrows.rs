@@ -78,3 +78,22 @@ fn a_fan_in_flight_is_solid_and_then_dashed_and_has_at_most_one_pill() {
     assert_eq!(forms.collect::<Vec<_>>(), [[false, true]; 2]);
     assert!(texts(&picture, is_message).len() <= 1);
 }
+
+#[test]
+fn the_words_of_a_short_arrow_stand_beside_it() {
+    if faultline_lab::words::id(&["queue", "title"]).is_none() {
+        return;
+    }
+    let story = faultline_lab::library_scenario("queue", "slow-consumer").expect("it is there");
+    let mut session = open(&story);
+    session.tell_story();
+    go_to(&mut session, story.steps[1].at_us);
+    let picture = session.picture(Point::new(940.0, 560.0));
+    let is_named = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text == "A1 again");
+    let label = picture.marks.iter().find(|it| it.shapes.iter().any(is_named)).expect("it is said");
+    let rect = words(label).next().expect("it has words");
+    let arrow = picture.marks.iter().find(|it| it.subject == label.subject && tip(it).is_some());
+    for shape in &arrow.expect("it has an arrow").shapes {
+        assert!(!matches!(shape, Shape::Path(line, _) if rect.is_crossed(line[0], line[1])));
+    }
+}
