@@ -33,6 +33,9 @@ const CUT_BELOW: [f32; 3] = [0.14, 0.28, 0.56];
 const GENEROSITY_MAX: f32 = 2.0;
 /// An axis is uneven if wishes have added more pixels than these.
 const UNEVEN_FROM: f32 = 28.0;
+/// It stays to scale if that allows this much generosity, and gives that up over so many pixels.
+const MODEST: f32 = 0.4;
+const TRANSITION: f32 = 12.0;
 
 /// How many times as much as usual an axis would have to take to show a time.
 pub(super) type Needed<'a> = &'a dyn Fn(Time) -> f32;
@@ -184,18 +187,26 @@ impl Axis {
     /// The width that each gap gets at least. The more a true scale lacks, the more of the axis
     /// goes to the wishes and the less to idle times, unless the picture says how long waits took.
     fn least_widths(&self, mut gaps: Vec<Gap>, space: f32, has_waits: bool) -> Vec<f32> {
-        let lack: f32 =
-            gaps.iter().map(|it| (it.least(1.0) - self.scale * it.micros).max(0.0)).sum();
-        let mut generosity = 1.0;
+        let lack_at = |scale: f32, generosity: f32| -> f32 {
+            gaps.iter().map(|it| (it.least(generosity) - scale * it.micros).max(0.0)).sum()
+        };
+        let (lack, mut generosity) = (lack_at(self.scale, 1.0), 1.0);
         if lack > 0.0 {
-            let lack = if self.is_elastic { ((lack - UNEVEN_FROM) / space).max(0.0) } else { 0.0 };
+            // What wishes add to an axis that still counts as even, the other times have to give.
+            let added = UNEVEN_FROM - 0.5;
+            let shrunk = self.scale * (1.0 - added / space).max(0.0);
+            let even = greatest(1.0, &|it| lack_at(shrunk, it) <= added).max(MODEST);
+            // It grows from 0 to 1, so that nothing jumps when the true scale is given up.
+            let unevenness = ((lack_at(shrunk, MODEST) - added) / TRANSITION).clamp(0.0, 1.0);
+            let lack = unevenness * ((lack - UNEVEN_FROM) / space).max(0.0);
+            let lack = if self.is_elastic { lack } else { 0.0 };
             for gap in &mut gaps {
                 let long = LONG_WIDTH * gap.micros / (gap.micros + HALF_LONG * self.latency);
                 let wished = &mut gap.wished[Need::Balance as usize];
                 *wished = wished.max(long * (4.0 * lack).min(if has_waits { 0.4 } else { 1.0 }));
             }
             let most = if has_waits { 1.0 } else { (1.0 + 12.0 * lack).min(GENEROSITY_MAX) };
-            generosity = greatest(most, &|it| {
+            generosity = greatest(even + (most - even) * unevenness, &|it| {
                 let share = if it > CUT_BELOW[1] { usize::from(!has_waits) } else { 2 };
                 gaps.iter().map(|gap| gap.least(it)).sum::<f32>() <= WISHED_SHARES[share] * space
             });
@@ -301,6 +312,18 @@ mod tests {
         let axis = axis(&[0, 50_000, 300_000], 400_000);
         let [first, second, third] = [0, 50_000, 300_000].map(|time| axis.x(Time(time)));
         assert!(!axis.is_uneven() && (third - second - 5.0 * (second - first)).abs() < 0.1);
+    }
+
+    #[test]
+    fn an_axis_stays_to_scale_if_that_only_makes_an_arrow_a_little_steeper() {
+        let times = [Time::ZERO, Time(10_000)];
+        let is_uneven = |now: u64| {
+            let knots = times.map(Knot::bare);
+            let mut axis = Axis::elastic(&knots, Time(now), LATENCY, [0.0, 500.0], &|_| 1.0);
+            axis.grant(&[Wish { times, scale: 120.0 / LATENCY, need: Need::Slope }], &[], false);
+            axis.is_uneven()
+        };
+        assert!(!is_uneven(70_000) && is_uneven(700_000));
     }
 
     #[test]
