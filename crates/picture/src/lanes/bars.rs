@@ -194,7 +194,7 @@ fn in_one_line<'a>(
     Some(Line { place: clear.or_else(|| plain.next()).or_else(|| free.next())?, words, time, font })
 }
 
-/// Adds a line to the mark of its bar, whose look is restored behind it where stripes or arrows are.
+/// Adds a line to the mark of its bar, on a ground that hides stripes and arrows.
 fn add_line(canvas: &mut Canvas, diagram: &Diagram<'_>, bar: &DrawnBar<'_>, line: &Line<'_>) {
     let (&Line { place, words, time, font }, look) = (line, bar.look);
     let shapes = &mut canvas.picture.marks[bar.mark].shapes;
