@@ -3,7 +3,7 @@
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::Cell;
 
@@ -24,7 +24,7 @@ pub(crate) struct SmallBox {
 
 impl SmallBox {
     pub(crate) fn of(run: &ShownRun<'_>, cell: &Cell) -> Self {
-        let colour = colour_of(cell.tint).unwrap_or(Colour::Soft);
+        let colour = colour_or_soft(cell.tint);
         Self { text: run.say(&cell.text), colour, is_filled: cell.filled }
     }
 

@@ -10,6 +10,7 @@ use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::shown_run::ShownRun;
 use crate::input::source::{Statement, StatementKind};
+use crate::input::target::Part;
 
 /// The height that a premise of one line takes from the stage.
 pub(crate) const HEIGHT: f32 = 24.0;
@@ -34,8 +35,9 @@ pub(crate) struct TopLine {
 struct Plate {
     kind: StatementKind,
     rect: Rect,
-    /// The lines, each as its bold beginning and the rest.
-    lines: Vec<[String; 2]>,
+    /// The bold beginning of its first line.
+    heading: String,
+    lines: Vec<String>,
 }
 
 /// Draws the premise at the top of the stage, unless something else has that line and leaves too
@@ -60,7 +62,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, shared:
         others.iter().for_each(|plate| plate.leave_out(canvas));
         // What the reader knows, or sees at the controls, is a quiet line of text.
         let is_known = run.direction.is_playground() || (run.direction.is_followed && !is_news);
-        draw_banner(canvas, &fitting, font, is_known && !run.direction.points_at_premise());
+        draw_banner(canvas, &fitting, font, is_known && !run.direction.points_at(Part::Premise));
         free_from = free_from.filter(|_| fitting.is_empty());
     } else if let Some(whole) = plates.iter().map(|it| it.rect).reduce(Rect::joined)
         && run.direction.is_followed
@@ -79,7 +81,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, shared:
 pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
     let is_told = run.direction.is_followed
         && run.direction.has_premise
-        && !run.direction.points_at_premise();
+        && !run.direction.points_at(Part::Premise);
     if is_told || canvas.has_mark(Subject::Premise) {
         return;
     }
@@ -118,7 +120,7 @@ fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
     };
     let is_first = tally.is_none() || is_needed;
     !tally.as_deref().is_some_and(is_named)
-        && (run.direction.points_at_premise() || (is_first && !run.has_banner()))
+        && (run.direction.points_at(Part::Premise) || (is_first && !run.has_banner()))
 }
 
 /// All statements share one frame.
@@ -160,17 +162,17 @@ fn plates(statements: &[Statement], font: Font, stage: Rect) -> Vec<Plate> {
     let (mut plates, mut corner, mut bottom) = (Vec::new(), stage.corners()[0], stage.top - GAP);
     let frame = SIGN_WIDTH + 2.0 * PADDING.x;
     for Statement { kind, headings, text, .. } in statements {
-        let forms = headings.iter().map(|it| wrapped(it, text, font, stage.size().x - frame));
-        let lines = forms.min_by_key(Vec::len).unwrap_or_default();
-        let widths = lines.iter().map(|[bold, rest]| indent(bold, font) + font.width(rest));
+        let forms = headings.iter().map(|it| (it, wrapped(it, text, font, stage.size().x - frame)));
+        let Some((heading, lines)) = forms.min_by_key(|(_, lines)| lines.len()) else { continue };
+        let width = font.widest(&lines).max(indent(heading, font) + font.width(&lines[0]));
         let height = float(lines.len()) * font.line_height() + 2.0 * padding(font).y;
-        let size = Point::new(widths.fold(0.0, f32::max) + frame, height);
+        let size = Point::new(width + frame, height);
         if corner.x + size.x > stage.right {
             corner = Point::new(stage.left, bottom + GAP);
         }
         let rect = Rect::at(corner, size);
         (corner.x, bottom) = (rect.right + 1.5 * GAP, bottom.max(rect.bottom));
-        plates.push(Plate { kind: *kind, rect, lines });
+        plates.push(Plate { kind: *kind, rect, heading: heading.clone(), lines });
     }
     plates
 }
@@ -188,18 +190,16 @@ fn indent(heading: &str, font: Font) -> f32 {
     if heading.is_empty() { 0.0 } else { bold(font).width(heading) + GAP }
 }
 
-fn wrapped(heading: &str, text: &str, font: Font, width: f32) -> Vec<[String; 2]> {
+fn wrapped(heading: &str, text: &str, font: Font, width: f32) -> Vec<String> {
     let first = font.wrap(text, width - indent(heading, font)).into_iter().next();
     let first = first.unwrap_or_default();
     let rest = font.wrap(text.strip_prefix(&first).unwrap_or_default(), width);
-    let mut lines = vec![[heading.to_owned(), first]];
-    lines.extend(rest.into_iter().map(|line| [String::new(), line]));
-    lines
+    [vec![first], rest].concat()
 }
 
 impl Plate {
     fn leave_out(&self, canvas: &mut Canvas) {
-        canvas.picture.left_out.extend(self.lines.iter().map(|line| line.join(" ")));
+        canvas.picture.left_out.extend(self.lines.iter().cloned());
     }
 
     fn draw(&self, canvas: &mut Canvas, font: Font, ink: Colour) {
@@ -212,11 +212,11 @@ impl Plate {
         start.y += font.line_height() / 2.0;
         canvas.sign(start + Point::new(7.0, 0.0), 14.0, sign.data, colour);
         start.x += SIGN_WIDTH;
-        for [heading, text] in &self.lines {
-            canvas.text(start, Align::Left, heading, bold(font), ink);
-            let behind = start + Point::new(indent(heading, font), 0.0);
-            canvas.text(behind, Align::Left, text, font, ink);
-            start.y += font.line_height();
+        canvas.text(start, Align::Left, &self.heading, bold(font), ink);
+        let mut next = start + Point::new(indent(&self.heading, font), 0.0);
+        for line in &self.lines {
+            canvas.text(next, Align::Left, line, font, ink);
+            next = Point::new(start.x, next.y + font.line_height());
         }
     }
 }

@@ -6,6 +6,7 @@
 use crate::base::canvas::{Align, Canvas, MARGIN};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::magnify::magnify;
 use crate::base::shapes::{Colour, Picture, Subject, colour_of};
 use crate::figure::{self, Drawn, FigureStage};
 use crate::graph::arrangement::Arrangement;
@@ -13,10 +14,11 @@ use crate::graph::flights::{self, Flight};
 use crate::graph::node_contents::NodeContents;
 use crate::graph::nodes::draw_node;
 use crate::graph::{
-    callouts, discs, messages, network, places, regions, rubber_band, traces, walls,
+    callouts, clients, discs, message_labels, messages, network, places, regions, rubber_band,
+    traces, walls,
 };
 use crate::input::shown_run::ShownRun;
-use crate::pointing::{self, Pointing};
+use crate::pointing;
 use crate::premise::{self, TopLine};
 use faultline_kernel::illustration::{Density, FigurePlace, Illustration};
 
@@ -76,7 +78,7 @@ pub fn lay_out(run: &ShownRun<'_>, parts: Parts<'_>, size: Point) -> Picture {
     let band = pointing::band_height(&run.direction, size);
     let mut picture = draw(run, parts, size * (1.0 / times), band);
     if times > 1.0 {
-        picture.magnify(times);
+        magnify(&mut picture.marks, Point::default(), times);
     }
     picture.size = size;
     picture
@@ -102,7 +104,7 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(run, node)).collect();
     let first_mark = canvas.picture.marks.len();
     let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, run, parts, &contents, stage);
-    let mut pointing = Pointing::new(run, first_mark..canvas.picture.marks.len());
+    let mut figure = first_mark..canvas.picture.marks.len();
     // Nodes that the figure has drawn keep their places, and with all that it has drawn after them
     // they stay in front of the network.
     let first_node =
@@ -111,10 +113,10 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
         let fit_pattern = parts.later.map(|it| it.fit_pattern);
         places::move_nodes(&run.direction, &mut nodes, &contents, size, fit_pattern);
     }
-    let (mut walls, mut flights, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut walls, mut flights, mut areas) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
-        labels = regions::draw(&mut canvas, run, &nodes, parts.later.map(|it| it.rubber_band));
+        areas = regions::draw(&mut canvas, run, &nodes, parts.later.map(|it| it.rubber_band));
         walls = walls::of(scene, &nodes);
         walls::draw(&mut canvas, &walls);
         flights = flights::of(run, &nodes, &walls, &canvas.taken);
@@ -126,14 +128,14 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
         messages::draw_ways(&mut canvas, &flights, run.direction.is_pointing());
         if let Some(front) = front {
             canvas.picture.marks.extend(front);
-            pointing = Pointing::new(run, first_mark..canvas.picture.marks.len());
+            figure.end = canvas.picture.marks.len();
         } else {
             for (node, contents) in scene.nodes.iter().zip(&contents) {
                 draw_node(&mut canvas, run, &nodes, node, contents);
             }
         }
     }
-    regions::name(&mut canvas, &labels, &nodes);
+    regions::name(&mut canvas, &areas, &nodes);
     if let Some(later) = parts.later {
         (later.draw_late_premise)(&mut canvas, run, whole);
     }
@@ -143,23 +145,21 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
         }
         callouts::draw_deadline(&mut canvas, run, &nodes);
     }
-    callouts::draw_clients(&mut canvas, run, &nodes);
+    clients::draw(&mut canvas, run, &nodes);
     if flights.iter().any(|it| it.is_pointed) {
         network::keep_clear(&mut canvas, &flights);
     }
     let (mut pointed, others): (Vec<_>, Vec<_>) = flights.into_iter().partition(|it| it.is_pointed);
-    messages::draw_words(&mut canvas, run, &pointed, nodes.area);
+    message_labels::draw(&mut canvas, run, &pointed, nodes.area);
     walls::name(&mut canvas, run, &walls, nodes.area);
-    pointing.draw_words(&mut canvas);
-    messages::draw_words(&mut canvas, run, &others, nodes.area);
+    pointing::draw_words(&mut canvas, run, figure.clone());
+    message_labels::draw(&mut canvas, run, &others, nodes.area);
     if let Some(later) = parts.later.filter(|_| !is_complete) {
         pointed.extend(others);
         (later.name_traces)(&mut canvas, run, &nodes, &pointed);
     }
-    pointing.light(&mut canvas);
-    if run.has_banner() {
-        pointing::banner::draw(&mut canvas, run);
-    }
+    pointing::light(&mut canvas, run, figure);
+    pointing::banner::draw(&mut canvas, run);
     canvas.picture
 }
 
@@ -214,9 +214,14 @@ fn arrange(
     };
     canvas.picture.awaits_figure = figure::is_awaited(run);
     if let Some(figure) = parts.figure.filter(|_| !canvas.picture.awaits_figure) {
-        if run.illustration.figure_place == FigurePlace::Alone
-            && let Some(stage) = draw_alone(canvas, run, figure, parts.later, area)
-        {
+        let whole_stage = match parts.later {
+            _ if run.illustration.figure_place != FigurePlace::Alone => None,
+            Some(later) if figure.stands_above_nodes() => {
+                (later.draw_above_nodes)(canvas, run, figure, area)
+            }
+            _ => figure.draw_alone(canvas, run, area),
+        };
+        if let Some(stage) = whole_stage {
             return stage;
         }
         // On a phone, the names of the nodes matter more than a figure that nobody has asked for.
@@ -234,18 +239,4 @@ fn arrange(
         Arrangement::of_discs(run, Rect { bottom: edge, ..area })
     });
     FigureStage { nodes, is_complete: false }
-}
-
-/// Draws a figure as the whole stage, if it can be that.
-fn draw_alone(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    figure: &dyn Drawn,
-    later: Option<&LaterParts>,
-    area: Rect,
-) -> Option<FigureStage> {
-    match figure.stands_above_nodes() {
-        true => (later?.draw_above_nodes)(canvas, run, figure, area),
-        false => figure.draw_alone(canvas, run, area),
-    }
 }

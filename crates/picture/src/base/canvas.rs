@@ -59,7 +59,7 @@ impl Canvas {
     }
 
     pub(crate) fn disc(&mut self, centre: Point, radius: f32, paint: Paint) {
-        self.boxed(Rect::around(centre, Point::default()).grown(radius), radius, paint);
+        self.boxed(Rect::of(centre).grown(radius), radius, paint);
     }
 
     pub(crate) fn path(&mut self, points: impl Into<Vec<Point>>, paint: Paint) {
@@ -92,6 +92,22 @@ impl Canvas {
         let rect = Rect::around(at + Point::new(size.x * shift, 0.0), size);
         if !text.is_empty() {
             self.add(Shape::Text(rect, text.to_owned(), font, colour));
+        }
+    }
+
+    /// Lines above each other, `pitch` apart, whose middle is at the height of `at`.
+    pub(crate) fn paragraph(
+        &mut self,
+        at: Point,
+        align: Align,
+        lines: &[String],
+        font: Font,
+        pitch: f32,
+        colour: Colour,
+    ) {
+        for (place, line) in lines.iter().enumerate() {
+            let down = (float(place) - float(lines.len() - 1) / 2.0) * pitch;
+            self.text(at + Point::new(0.0, down), align, line, font, colour);
         }
     }
 

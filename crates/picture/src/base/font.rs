@@ -64,6 +64,11 @@ impl Font {
         text.chars().map(|letter| f32::from(width(letter))).sum::<f32>() * self.size / 1000.0
     }
 
+    /// The width of the longest of these lines.
+    pub(crate) fn widest(self, lines: &[String]) -> f32 {
+        lines.iter().map(|line| self.width(line)).fold(0.0, f32::max)
+    }
+
     pub(crate) fn measure(self, text: &str) -> Point {
         Point::new(self.width(text), self.line_height())
     }

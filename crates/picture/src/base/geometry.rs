@@ -56,6 +56,11 @@ impl Point {
         Self::new(-self.y, self.x)
     }
 
+    /// With `x` and `y` exchanged, unless it is to lead `across`.
+    pub(crate) fn oriented(self, across: bool) -> Self {
+        if across { self } else { Self::new(self.y, self.x) }
+    }
+
     /// The point at a share of the way to another.
     #[must_use]
     pub fn towards(self, other: Self, share: f32) -> Self {
@@ -125,6 +130,11 @@ impl Rect {
         Self::at(centre - size * 0.5, size)
     }
 
+    /// The rectangle of a point, which has no size.
+    pub(crate) fn of(point: Point) -> Self {
+        Self::at(point, Point::default())
+    }
+
     /// Its width and height.
     #[must_use]
     pub fn size(self) -> Point {
@@ -190,13 +200,22 @@ impl Rect {
         [(left, top), (right, top), (right, bottom), (left, bottom)].map(|(x, y)| Point::new(x, y))
     }
 
+    /// The closed line along its edges.
+    pub(crate) fn border(self) -> [Point; 5] {
+        let [first, second, third, fourth] = self.corners();
+        [first, second, third, fourth, first]
+    }
+
     /// Whether the straight line between two points enters it.
     #[must_use]
     pub fn is_crossed(self, from: Point, to: Point) -> bool {
-        let along = to - from;
-        let box_of_line =
-            Self::around(from + along * 0.5, Point::new(along.x.abs(), along.y.abs()));
-        self.gap_to(box_of_line) < 0.0 && {
+        // Most lines lie wholly beyond one of its edges, which is quick to see.
+        let is_near = smaller(from.x, to.x) < self.right
+            && larger(from.x, to.x) > self.left
+            && smaller(from.y, to.y) < self.bottom
+            && larger(from.y, to.y) > self.top;
+        is_near && {
+            let along = to - from;
             let sides = self.corners().map(|corner| (corner - from).dot(along.turned()) > 0.0);
             sides.contains(&true) && sides.contains(&false)
         }

@@ -1,6 +1,7 @@
 //! Points, fonts, shapes, and the canvas on which they are put. It knows nothing of a run.
 
 pub(crate) mod canvas;
+pub(crate) mod cheapest;
 pub(crate) mod font;
 pub(crate) mod geometry;
 pub(crate) mod magnify;

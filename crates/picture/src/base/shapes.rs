@@ -3,7 +3,6 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect};
-use super::magnify::magnify;
 use faultline_kernel::illustration::Tint;
 use faultline_kernel::{NodeId, Value};
 use faultline_sim::{ClientId, MessageId};
@@ -23,13 +22,6 @@ pub struct Picture {
     /// Whether a story leaves the figure out because it is still blank. The nodes have the whole
     /// stage, and move aside when it appears.
     pub awaits_figure: bool,
-}
-
-impl Picture {
-    /// Makes it so many times as large.
-    pub(crate) fn magnify(&mut self, times: f32) {
-        magnify(&mut self.marks, Point::default(), times);
-    }
 }
 
 /// The shapes of one thing.
@@ -71,7 +63,7 @@ impl Mark {
 
     /// Whether it is a message or a line between two nodes.
     pub(crate) fn is_of_way(&self) -> bool {
-        matches!(self.subject, Subject::Message(_) | Subject::Link(..))
+        self.subject.way().is_some()
     }
 
     /// Whether one of its shapes has this role.
@@ -106,6 +98,17 @@ pub enum Subject {
     Pointer,
     /// A setting of the run that the line at the top states.
     Premise,
+}
+
+impl Subject {
+    /// The two nodes of a message or a link.
+    pub(crate) fn way(self) -> Option<(NodeId, NodeId)> {
+        match self {
+            Self::Link(from, to) => Some((from, to)),
+            Self::Message(name) => Some((name.from, name.to)),
+            _ => None,
+        }
+    }
 }
 
 /// A shape.
@@ -245,6 +248,11 @@ pub enum Colour {
 
 /// The values that are drawn in the colour that they name.
 pub const COLOUR_NAMES: [&str; 6] = ["blue", "red", "green", "amber", "violet", "teal"];
+
+/// The colour of a tint, or else the soft one.
+pub(crate) fn colour_or_soft(tint: Tint) -> Colour {
+    colour_of(tint).unwrap_or(Colour::Soft)
+}
 
 /// The colour of a tint, if it has one.
 pub(crate) fn colour_of(tint: Tint) -> Option<Colour> {

@@ -46,10 +46,8 @@ fn has_names(run: &ShownRun<'_>) -> bool {
 /// step without that row, it leaves out those that the figure has. If none has crashed, it names
 /// the nodes that are cut off from the largest side.
 fn list_faults(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect, has_row: bool) {
-    let is_in_figure =
-        |node| canvas.picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
     let crashed = run.scene.nodes.iter().filter(|it| it.condition == Condition::Down);
-    let listed = crashed.filter(|it| has_row || !is_in_figure(it.id));
+    let listed = crashed.filter(|it| has_row || !canvas.has_mark(Subject::InFigure(it.id)));
     let (mut id, mut names) = ("picture-crashed-nodes", run.list(listed.map(|it| run.name(it.id))));
     if names.is_empty() && has_row {
         let sides = &run.scene.sides;

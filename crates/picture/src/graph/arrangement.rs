@@ -124,7 +124,7 @@ impl Arrangement {
                 }
                 _ => return None,
             };
-            outlines.push(Rect::at(Point::new(x, y), Point::default()));
+            outlines.push(Rect::of(Point::new(x, y)));
         }
         let mut nodes = Self { detail: DETAILS[0].0, outlines, area };
         let last = if contents.iter().any(|node| node.tag.is_some()) { 10 } else { 8 };
@@ -145,7 +145,7 @@ impl Arrangement {
     }
 
     fn stretch(&mut self, contents: &[NodeContents], details: &[(Detail, f32)], gap: f32) -> bool {
-        let centres = self.outlines.iter().map(|it| Rect::around(it.centre(), Point::default()));
+        let centres = self.outlines.iter().map(|it| Rect::of(it.centre()));
         let whole = centres.reduce(Rect::joined).unwrap_or_default();
         for (detail, _) in details {
             let sizes = contents.iter().map(|node| cards::size(node, *detail));
@@ -176,7 +176,7 @@ impl Arrangement {
 }
 
 pub(super) fn are_apart(all: &[Rect], gap: f32) -> bool {
-    (0..all.len()).all(|one| all[..one].iter().all(|it| it.gap_to(all[one]) >= gap))
+    (0..all.len()).all(|one| all[..one].iter().all(|it| distance(*it, all[one]) >= gap))
 }
 
 /// The space that cards in a large area leave at its edge, for the areas around them.
@@ -292,7 +292,7 @@ fn in_tiers(
     across: bool,
 ) -> Option<Vec<Rect>> {
     // Here `x` leads from tier to tier, and `y` along a tier.
-    let turn = |point: Point| if across { point } else { Point::new(point.y, point.x) };
+    let turn = |point: Point| point.oriented(across);
     let space = turn(area.size());
     let extent = |tier: &[usize]| largest(tier.iter().map(|node| turn(sizes[*node])));
     let depth: f32 = tiers.iter().map(|tier| extent(tier).x).sum();
@@ -326,10 +326,7 @@ fn at_places(
     gap: f32,
     across: bool,
 ) -> Option<Vec<Rect>> {
-    let point = |&[x, y]: &[u8; 2]| match across {
-        true => Point::new(x.into(), y.into()),
-        false => Point::new(y.into(), x.into()),
-    };
+    let point = |&[x, y]: &[u8; 2]| Point::new(x.into(), y.into()).oriented(across);
     let (last, size) = (largest(places.iter().map(point)), largest(sizes.iter().copied()));
     let free = area.size() - size;
     let pitch = Point::new(

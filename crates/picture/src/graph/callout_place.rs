@@ -1,9 +1,10 @@
 //! Finds the place beside a node at which a callout and its arrow cover least.
 
 use super::arrangement::Arrangement;
+use super::network;
 use crate::base::canvas::Canvas;
+use crate::base::cheapest::Cheapest;
 use crate::base::geometry::{Point, Rect, crossing, float};
-use crate::base::shapes::{Role, Shape, Subject};
 
 /// The best length of the arrow of a callout.
 const ARROW_BEST: f32 = 36.0;
@@ -20,45 +21,28 @@ pub(super) const COVERING_COST: f32 = 200.0;
 
 /// The shortest line from a callout to its node that avoids their round corners.
 pub(super) fn connector(callout: Rect, node: Rect) -> [Point; 2] {
-    let inner = |rect: Rect| rect.grown(-(rect.size().y / 2.0).min(12.0));
+    let inset = |rect: Rect| (rect.size().y / 2.0).min(12.0);
+    let inner = |rect: Rect| rect.grown(-inset(rect));
     let on_node = inner(node).nearest_to(callout.centre());
     let on_callout = inner(callout).nearest_to(on_node);
     let along = (on_node - on_callout).unit();
-    let inset = |rect: Rect| (rect.size().y / 2.0).min(12.0);
     [on_callout + along * inset(callout), on_node - along * (inset(node) + 2.0)]
 }
 
-/// The pieces of the lines between a few nodes that a callout keeps off, such as the route of a
-/// lookup.
-fn routes<'a>(canvas: &'a Canvas, nodes: &Arrangement) -> Vec<&'a [Point]> {
-    let mut pieces = Vec::new();
-    if nodes.outlines.len() <= ROUTED_NODES_MAX {
-        for mark in &canvas.picture.marks {
-            if let (Subject::Link(..), Some(Shape::Path(points, paint))) =
-                (mark.subject, mark.shapes.first())
-                && paint.stroke.is_some()
-                && paint.role != Role::Rule
-            {
-                pieces.extend(points.windows(2));
-            }
-        }
-    }
-    pieces.truncate(PIECES_MAX);
-    pieces
-}
-
-/// The best free place beside a node, and its cost: near, and away from where messages pass.
+/// The best free place beside a node: near, and away from where messages pass.
 pub(super) fn place(
     canvas: &Canvas,
     nodes: &Arrangement,
     node: Rect,
     size: Point,
     limit: f32,
-) -> Option<(f32, Rect)> {
+) -> Cheapest<Rect> {
     let outwards = (node.centre() - nodes.area.centre()).unit();
     let others = || nodes.outlines.iter().filter(|other| !node.encloses(**other)).take(16);
-    let routes = routes(canvas, nodes);
-    let (area, mut best, mut least) = (nodes.area.grown(-2.0), None, limit);
+    let is_few = nodes.outlines.len() <= ROUTED_NODES_MAX;
+    let lines = if is_few { network::lines(&canvas.picture) } else { Vec::new() };
+    let pieces = || lines.iter().flat_map(|(_, line)| line.windows(2)).take(PIECES_MAX);
+    let (area, mut best) = (nodes.area.grown(-2.0), Cheapest::below(limit));
     for turn in 0..DIRECTIONS {
         let direction = Point::at_turn(f32::from(turn) / f32::from(DIRECTIONS));
         let scale = 1.0 / direction.x.abs().max(direction.y.abs());
@@ -70,7 +54,7 @@ pub(super) fn place(
             let off = (end - start).length() - ARROW_BEST;
             let mut cost = off.max(-1.5 * off) - 10.0 * direction.dot(outwards);
             let is_inside = nodes.area.encloses(rect) && rect.gap_to(node) >= 11.0;
-            if cost >= least || !is_inside || !canvas.is_free(rect) {
+            if cost >= best.cost || !is_inside || !canvas.is_free(rect) {
                 continue;
             }
             let mut add = |count: usize, each: f32| cost += float(count) * each;
@@ -78,8 +62,8 @@ pub(super) fn place(
             let is_between = |it: &&Rect| it.is_crossed(start, end) && !it.contains(node.centre());
             add(canvas.taken.iter().filter(is_between).count().min(2), CROSSING_COST);
             add(others().filter(|it| rect.is_crossed(node.centre(), it.centre())).count(), 20.0);
-            let is_covered = |it: &&&[Point]| rect.grown(6.0).is_crossed(it[0], it[1]);
-            add(routes.iter().filter(is_covered).take(3).count(), 60.0);
+            let is_covered = |it: &&[Point]| rect.grown(6.0).is_crossed(it[0], it[1]);
+            add(pieces().filter(is_covered).take(3).count(), 60.0);
             // Nearer to another node, it would seem to belong there.
             let off = |other: &Rect| (rect.centre() - other.centre()).length();
             add(others().filter(|other| off(other) < off(&node)).count().min(1), 80.0);
@@ -93,10 +77,7 @@ pub(super) fn place(
                 add(is_crossed.into(), if is_wall { 350.0 } else { 50.0 });
                 add((is_wall && rect.grown(4.0).is_crossed(line[0], line[1])).into(), 150.0);
             }
-            cost += 90.0 * canvas.hidden(rect.grown(5.0), &[]);
-            if cost < least {
-                (best, least) = (Some((cost, rect)), cost);
-            }
+            best.offer(cost + 90.0 * canvas.hidden(rect.grown(5.0), &[]), rect);
         }
     }
     best

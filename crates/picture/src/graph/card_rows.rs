@@ -1,12 +1,14 @@
 //! The rows of a card: a label, and what the node holds by its kind.
 
-use super::node_contents::{Holding, Line};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{CardPart, Colour, Paint, Role};
+use crate::base::shapes::{CardPart, Colour, Paint, Role, colour_of};
 use crate::cells::{CELL_HEIGHT, SmallBox};
-use faultline_kernel::VoteCount;
+use crate::input::scene::{Condition, SceneNode};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::{Cell, Content, Row, Tint};
+use faultline_kernel::{StoredIn, VoteCount};
 
 /// The width of a vote or of a dot in a queue, with its gap.
 const DOT_WIDTH: f32 = 11.0;
@@ -29,62 +31,92 @@ pub(super) fn chip(canvas: &mut Canvas, end: Point, space: f32, text: &str, pain
     width
 }
 
-/// Draws a line along `row`, which has no height. The value matters most, then the label.
-pub(super) fn draw(canvas: &mut Canvas, line: &Line, mut row: Rect) {
-    let whole_row = row.grown(ROW_REACH);
-    if let Some(share) = line.bar {
-        let whole = Rect { top: row.top + 8.0, bottom: row.top + 11.0, ..row };
-        meter(canvas, whole, share, None, Role::RowBar);
+/// Draws a row along `line`, which has no height. The value matters most, then the label.
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    node: &SceneNode,
+    row: &Row,
+    line: Rect,
+) {
+    if let Some([part, whole]) = row.bar {
+        let track = Rect { top: line.top + 8.0, bottom: line.top + 11.0, ..line };
+        meter(canvas, track, share(part, whole), None, Role::RowBar);
     }
-    let needed = match &line.holding {
-        Holding::Words(text, _) => Font::SMALL_BOLD.width(text) + 3.0,
-        _ => 0.0,
+    // Only a protocol's own cards say what is in memory.
+    let is_lost = node.condition == Condition::Down
+        && row.stored_in != StoredIn::Disk
+        && !run.illustration.cards.is_empty()
+        && !matches!(row.content, Content::Blank | Content::Timer);
+    let words = match &row.content {
+        Content::Words(words, _) if !is_lost => Some(run.say(words)),
+        _ => None,
     };
-    let spare = row.size().x - needed - Font::SMALL.width(&line.label);
-    if line.is_on_disk && row.size().x > DISK_SIGN_ROW_MIN && spare >= DISK_SIGN_WIDTH {
-        let centre = Point::new(row.left + 6.0, row.top);
-        canvas.sign(centre, 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
-        row.left += DISK_SIGN_WIDTH;
-        canvas.part(CardPart::Disk, Rect { right: row.left, ..whole_row });
-    }
-    if !line.label.is_empty() && canvas.fits(&line.label, Font::SMALL, row.size().x - needed) {
-        let start = Point::new(row.left, row.top);
-        canvas.text(start, Align::Left, &line.label, Font::SMALL, Colour::Soft);
-        row.left += Font::SMALL.width(&line.label) + 3.0;
-    }
-    let (end, space) = (Point::new(row.right, row.top), row.size().x);
-    let track = Rect { left: row.left + 5.0, top: row.top - 3.0, bottom: row.top + 4.0, ..row };
-    let mut write = |text: &str, font, colour| {
-        if canvas.fits(text, font, space + 0.1) {
-            canvas.text(end, Align::Right, text, font, colour);
-        }
-    };
-    match &line.holding {
-        Holding::Blank if line.label.is_empty() => {
-            let start = Point::new(row.left, row.top);
+    let needed = words.as_ref().map_or(0.0, |text| Font::SMALL_BOLD.width(text) + 3.0);
+    let (words, whole) = (words.unwrap_or_default(), line.grown(ROW_REACH));
+    let rest = Rect { left: label(canvas, run, row, line, needed), ..line };
+    let track = Rect { left: rest.left + 5.0, top: rest.top - 3.0, bottom: rest.top + 4.0, ..rest };
+    match &row.content {
+        _ if is_lost => write(canvas, &run.plain("picture-lost"), Font::SMALL, Colour::Soft, rest),
+        Content::Blank if run.say(&row.label).is_empty() => {
+            let [start, end, ..] = rest.corners();
             canvas.path([start, end], Paint::rule(1.0).dashed_if(true));
         }
-        Holding::Blank => {}
-        Holding::Words(text, Some(Colour::Quiet)) | Holding::Absent(text) => {
-            write(text, Font::SMALL, Colour::Soft);
+        Content::Blank => {}
+        Content::Words(_, tint) => match colour_of(*tint) {
+            Some(Colour::Quiet) => write(canvas, &words, Font::SMALL, Colour::Soft, rest),
+            Some(colour) if pill_size(&words).x - 4.0 <= rest.size().x && row.bar.is_none() => {
+                chip(canvas, rest.corners()[1], rest.size().x, &words, Paint::area(colour));
+            }
+            ink => write(canvas, &words, Font::SMALL_BOLD, ink.unwrap_or(Colour::Ink), rest),
+        },
+        Content::Votes(count) => {
+            canvas.part(CardPart::Votes, whole);
+            votes(canvas, run, count, rest);
         }
-        Holding::Words(text, Some(colour))
-            if pill_size(text).x - 4.0 <= space && line.bar.is_none() =>
+        Content::Timer if !node.countdowns.is_empty() => {
+            canvas.part(CardPart::Timer, whole);
+            timer(canvas, track, node.countdowns[0].left);
+        }
+        Content::Meter(part, whole, tint) => {
+            meter(canvas, track, share(*part, *whole), colour_of(*tint), Role::Plain);
+        }
+        Content::Cells(cells, more) | Content::Log(cells, more)
+            if !cells.is_empty() || *more > 0 =>
         {
-            chip(canvas, end, space, text, Paint::area(*colour));
+            boxes(canvas, run, cells, *more, matches!(row.content, Content::Log(..)), rest);
         }
-        Holding::Words(text, ink) => write(text, Font::SMALL_BOLD, ink.unwrap_or(Colour::Ink)),
-        Holding::Votes(count, text) => {
-            canvas.part(CardPart::Votes, whole_row);
-            votes(canvas, count, text, row);
-        }
-        Holding::Timer(share) => {
-            canvas.part(CardPart::Timer, whole_row);
-            timer(canvas, track, *share);
-        }
-        Holding::Meter(share, colour) => meter(canvas, track, *share, *colour, Role::Plain),
-        Holding::Cells { cells, more, is_log } => boxes(canvas, cells, *more, *is_log, row),
-        Holding::Dots(colours, more) => dots(canvas, colours, *more, row),
+        Content::Dots(tints, more) => dots(canvas, tints, *more, rest),
+        _ => write(canvas, "–", Font::SMALL, Colour::Soft, rest),
+    }
+}
+
+pub(super) fn share(part: u64, whole: u64) -> f32 {
+    float(part) / float(whole.max(1))
+}
+
+/// The sign of the disk and the label, as far as they leave the width that the value needs. Returns
+/// where they end.
+fn label(canvas: &mut Canvas, run: &ShownRun<'_>, row: &Row, line: Rect, needed: f32) -> f32 {
+    let (text, mut left) = (run.say(&row.label), line.left);
+    let has_space = line.size().x - needed - Font::SMALL.width(&text) >= DISK_SIGN_WIDTH;
+    if row.stored_in == StoredIn::Disk && line.size().x > DISK_SIGN_ROW_MIN && has_space {
+        let centre = Point::new(left + 6.0, line.top);
+        canvas.sign(centre, 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
+        left += DISK_SIGN_WIDTH;
+        canvas.part(CardPart::Disk, Rect { right: left, ..line.grown(ROW_REACH) });
+    }
+    if !text.is_empty() && canvas.fits(&text, Font::SMALL, line.right - left - needed) {
+        canvas.text(Point::new(left, line.top), Align::Left, &text, Font::SMALL, Colour::Soft);
+        left += Font::SMALL.width(&text) + 3.0;
+    }
+    left
+}
+
+/// A text at the end of a row, if it has space.
+fn write(canvas: &mut Canvas, text: &str, font: Font, colour: Colour, row: Rect) {
+    if canvas.fits(text, font, row.size().x + 0.1) {
+        canvas.text(Point::new(row.right, row.top), Align::Right, text, font, colour);
     }
 }
 
@@ -106,12 +138,11 @@ fn meter(canvas: &mut Canvas, whole: Rect, share: f32, colour: Option<Colour>, r
 }
 
 /// "2 of 5", and where there is space a dot for each voter.
-fn votes(canvas: &mut Canvas, votes: &VoteCount, text: &str, row: Rect) {
-    if !canvas.fits(text, Font::SMALL_BOLD, row.size().x) {
-        return;
-    }
+fn votes(canvas: &mut Canvas, run: &ShownRun<'_>, votes: &VoteCount, row: Rect) {
+    let count = [("count", votes.yes.len().into()), ("whole", u64::from(votes.of).into())];
+    let text = &run.shared("picture-count", &count);
     let colour = if votes.yes.len() >= votes.enough as usize { Colour::Good } else { Colour::Ink };
-    canvas.text(Point::new(row.right, row.top), Align::Right, text, Font::SMALL_BOLD, colour);
+    write(canvas, text, Font::SMALL_BOLD, colour, row);
     let first = row.right - Font::SMALL_BOLD.width(text) - float(votes.of) * DOT_WIDTH + 2.0;
     for voter in (0..votes.of as usize).filter(|_| first - 5.0 >= row.left) {
         let paint = match voter < votes.yes.len() {
@@ -123,7 +154,15 @@ fn votes(canvas: &mut Canvas, votes: &VoteCount, text: &str, row: Rect) {
 }
 
 /// The last cells of a log or the first ones of anything else, and the number of the others.
-fn boxes(canvas: &mut Canvas, cells: &[SmallBox], more: u64, is_log: bool, row: Rect) {
+fn boxes(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    cells: &[Cell],
+    more: u64,
+    is_log: bool,
+    row: Rect,
+) {
+    let cells: Vec<SmallBox> = cells.iter().map(|cell| SmallBox::of(run, cell)).collect();
     let shown = |count: usize| if is_log { &cells[cells.len() - count..] } else { &cells[..count] };
     let rest = |count: usize| match more + (cells.len() - count) as u64 {
         0 => String::new(),
@@ -150,15 +189,9 @@ fn boxes(canvas: &mut Canvas, cells: &[SmallBox], more: u64, is_log: bool, row: 
 }
 
 /// A tube with a dot for each thing that waits, and their number. Many dots move closer together.
-fn dots(canvas: &mut Canvas, colours: &[Colour], more: u64, row: Rect) {
-    let count = (colours.len() as u64 + more).to_string();
-    canvas.text(
-        Point::new(row.right, row.top),
-        Align::Right,
-        &count,
-        Font::SMALL_BOLD,
-        Colour::Ink,
-    );
+fn dots(canvas: &mut Canvas, tints: &[Tint], more: u64, row: Rect) {
+    let count = (tints.len() as u64 + more).to_string();
+    write(canvas, &count, Font::SMALL_BOLD, Colour::Ink, row);
     let right = row.right - Font::SMALL_BOLD.width(&count).max(14.0) - 3.0;
     let tube = Rect { left: row.left + 1.0, top: row.top - 7.5, right, bottom: row.top + 7.5 };
     if tube.size().x < 2.0 * DOT_WIDTH {
@@ -166,10 +199,11 @@ fn dots(canvas: &mut Canvas, colours: &[Colour], more: u64, row: Rect) {
     }
     canvas.boxed(tube, 7.5, Paint::faint(Colour::Soft));
     let space = tube.size().x - 15.0;
-    let pitch = (space / float(colours.len().max(2) - 1)).clamp(4.0, DOT_WIDTH);
-    for (place, colour) in colours.iter().enumerate().take((space / pitch) as usize + 1) {
+    let pitch = (space / float(tints.len().max(2) - 1)).clamp(4.0, DOT_WIDTH);
+    for (place, tint) in tints.iter().enumerate().take((space / pitch) as usize + 1) {
         let centre = Point::new(tube.left + 7.5 + float(place) * pitch, row.top);
-        let paint = Paint { stroke: Some((Colour::Paper, 0.8)), ..Paint::area(*colour) };
+        let colour = colour_of(*tint).unwrap_or(Colour::Hue(1));
+        let paint = Paint { stroke: Some((Colour::Paper, 0.8)), ..Paint::area(colour) };
         canvas.disc(centre, 5.0, paint);
     }
 }

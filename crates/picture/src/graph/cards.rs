@@ -11,6 +11,7 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint};
 use crate::input::scene::{Condition, SceneNode};
+use crate::input::shown_run::ShownRun;
 
 const PADDING: f32 = 8.0;
 pub(crate) const HEADING_HEIGHT: f32 = 45.0;
@@ -28,7 +29,7 @@ pub(crate) fn size(contents: &NodeContents, detail: Detail) -> Point {
         Detail::Card(width, rows_max) => {
             let needed = Font::NAME.width(&contents.name) + 2.0 * PADDING;
             let width = if contents.is_idle { NAME_ONLY } else { width };
-            let rows = match contents.lines.len().min(rows_max) {
+            let rows = match contents.rows.len().min(rows_max) {
                 0 => 0.0,
                 rows => float(rows) * LINE_HEIGHT + 6.0,
             };
@@ -39,16 +40,17 @@ pub(crate) fn size(contents: &NodeContents, detail: Detail) -> Point {
     }
 }
 
-pub(crate) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContents, outline: Rect) {
+pub(crate) fn draw(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    node: &SceneNode,
+    contents: &NodeContents,
+    outline: Rect,
+) {
     if contents.is_idle && node.condition == Condition::Up {
         canvas.boxed(outline, CORNER_RADIUS, Paint::outline(Colour::Rule, 1.0));
-        return canvas.text(
-            outline.centre(),
-            Align::Middle,
-            &contents.name,
-            Font::SMALL,
-            Colour::Soft,
-        );
+        let (centre, name) = (outline.centre(), &contents.name);
+        return canvas.text(centre, Align::Middle, name, Font::SMALL, Colour::Soft);
     }
     let paint = Paint::outline(contents.colour, 1.8).dashed_if(node.condition != Condition::Up);
     canvas.boxed(outline, CORNER_RADIUS, paint);
@@ -62,7 +64,7 @@ pub(crate) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
     }
     let (left, right) = (outline.left + PADDING, outline.right - PADDING);
     let row = |middle: f32| Rect::at(Point::new(left, middle), Point::new(right - left, 0.0));
-    name(canvas, contents, row(outline.top + 16.0), node.condition == Condition::Down);
+    name(canvas, run, contents, row(outline.top + 16.0), node.condition == Condition::Down);
     // Thin letters are narrower, and the protocol's own words say more than the role.
     let fonts = contents.status.iter().flat_map(|it| [(it, Font::SMALL_BOLD), (it, Font::SMALL)]);
     let mut fonts = fonts.filter(|_| outline.size().y > NAME_HEIGHT + 1.0);
@@ -80,8 +82,14 @@ pub(crate) fn draw(canvas: &mut Canvas, node: &SceneNode, contents: &NodeContent
         canvas.text(start, Align::Left, status, font, contents.on_heading(colour));
     }
     let rows = ((outline.bottom - top) / LINE_HEIGHT) as usize;
-    for (place, line) in contents.lines.iter().enumerate().take(rows) {
-        card_rows::draw(canvas, line, row(top + 2.0 + (float(place) + 0.5) * LINE_HEIGHT));
+    for (place, own) in contents.rows.iter().enumerate().take(rows) {
+        card_rows::draw(
+            canvas,
+            run,
+            node,
+            own,
+            row(top + 2.0 + (float(place) + 0.5) * LINE_HEIGHT),
+        );
     }
 }
 
@@ -111,9 +119,15 @@ fn upper_part(card: Rect, bottom: f32) -> Vec<Point> {
 }
 
 /// The first line. The id gives way to the sign, and the sign to the name and the chip.
-fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect, is_down: bool) {
+fn name(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    contents: &NodeContents,
+    mut row: Rect,
+    is_down: bool,
+) {
     let (end, needed) = (Point::new(row.right, row.top), Font::NAME.width(&contents.name));
-    if let Some(tag) = contents.tag.as_ref().filter(|_| !contents.is_in_story) {
+    if let Some(tag) = contents.tag.as_ref().filter(|_| !run.direction.has_story()) {
         if needed + SIGN_WIDTH + Font::SMALL.width(tag) + 4.0 <= row.size().x {
             canvas.text(end, Align::Right, tag, Font::SMALL, contents.on_heading(Colour::Soft));
         }
@@ -130,11 +144,6 @@ fn name(canvas: &mut Canvas, contents: &NodeContents, mut row: Rect, is_down: bo
         }
         row.left += SIGN_WIDTH;
     }
-    canvas.text(
-        Point::new(row.left, row.top),
-        Align::Left,
-        &contents.name,
-        Font::NAME,
-        contents.on_heading(Colour::Ink),
-    );
+    let ink = contents.on_heading(Colour::Ink);
+    canvas.text(Point::new(row.left, row.top), Align::Left, &contents.name, Font::NAME, ink);
 }

@@ -13,6 +13,8 @@ use faultline_kernel::illustration::Card;
 
 /// The height that the legend takes: two lines.
 pub(crate) const LEGEND_HEIGHT: f32 = 34.0;
+/// A narrower disc has no name on it.
+const NAMED_WIDTH_MIN: f32 = 28.0;
 
 /// How a disc is painted, the share of its width that its corners take, and what it is called.
 fn look(run: &ShownRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
@@ -25,11 +27,8 @@ fn look(run: &ShownRun<'_>, node: &SceneNode) -> (Paint, f32, String) {
     };
     let corners = if shape == RoleShape::Square { 0.2 } else { 0.5 };
     let absent = |fill, colour, word| {
-        (
-            Paint { fill: Some(fill), ..Paint::line(colour, 1.8).dashed_if(true) },
-            0.5,
-            run.plain(word),
-        )
+        let paint = Paint { fill: Some(fill), ..Paint::line(colour, 1.8).dashed_if(true) };
+        (paint, 0.5, run.plain(word))
     };
     let paint = match (node.condition, shape) {
         (Condition::Down, _) => return absent(Colour::Rule, Colour::Soft, "picture-crashed"),
@@ -51,13 +50,17 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, ou
     let (paint, corners, _) = look(run, node);
     let width = outline.size().x;
     canvas.boxed(outline, width * corners, paint);
-    if node.condition == Condition::Down {
-        // The cross leaves a name in sight.
-        let (centre, radius) = match width >= 28.0 {
-            true => (Point::new(outline.right - 6.0, outline.top - 1.0), 7.0),
-            false => (outline.centre(), width * 0.4),
-        };
-        canvas.cross(centre + Point::new(0.0, (width - 28.0).max(0.0) * 0.4), radius, true);
+    let is_down = node.condition == Condition::Down;
+    if width < NAMED_WIDTH_MIN {
+        if is_down {
+            canvas.cross(outline.centre(), width * 0.4, true);
+        }
+        return;
+    }
+    if is_down {
+        // The cross leaves the name in sight.
+        let y = outline.top - 1.0 + (width - NAMED_WIDTH_MIN) * 0.4;
+        canvas.cross(Point::new(outline.right - 6.0, y), 7.0, true);
     }
     // "Server A" is "A", unless the name of another node ends in the same way.
     let end = |node: &SceneNode| run.name(node.id).rsplit(' ').next().map(str::to_owned);
@@ -65,13 +68,11 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, ou
         run.scene.nodes.iter().all(|it| it.id == node.id || end(it).as_ref() != Some(own))
     };
     let own = end(node).filter(|own| own.len() == 1 && is_unique(own));
-    let (id, ink) = (
-        own.unwrap_or_else(|| abbreviated(run.source.short_name(node.id), node)),
-        paint.stroke.map_or(Colour::Paper, |_| Colour::Ink),
-    );
+    let id = own.unwrap_or_else(|| abbreviated(run.source.short_name(node.id), node));
+    let ink = if paint.stroke.is_some() { Colour::Ink } else { Colour::Paper };
     let large = Font { size: (width / 3.0).floor().max(Font::SMALL.size), is_bold: true };
     let font = if large.width(&id) + 10.0 <= width { large } else { Font::SMALL_BOLD };
-    if font.width(&id) + 4.0 <= width && width >= 28.0 {
+    if font.width(&id) + 4.0 <= width {
         canvas.text(outline.centre(), Align::Middle, &id, font, ink);
     }
 }

@@ -8,7 +8,7 @@ use super::routes::Route;
 use super::walls::Wall;
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Subject};
-use crate::input::scene::{Condition, MessageState, SceneMessage};
+use crate::input::scene::{MessageState, SceneMessage};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::{ExchangeRole, MessageKind, NodeId};
 
@@ -80,7 +80,7 @@ impl Flight {
             way,
             kind,
             fate: Fate::Flying,
-            route: Route::between(nodes, way.0.index(), way.1.index()),
+            route: Route::between(nodes, way),
             progress: 1.0,
             end: 1.0,
             is_blocked: false,
@@ -135,7 +135,7 @@ impl Flight {
     }
 
     /// Whether its arrow joins these nodes, in either direction.
-    pub(crate) fn joins(&self, one: NodeId, other: NodeId) -> bool {
+    pub(crate) fn joins(&self, (one, other): (NodeId, NodeId)) -> bool {
         self.has_arrow && (self.way == (one, other) || self.way == (other, one))
     }
 }
@@ -179,11 +179,10 @@ pub(crate) fn of(
             MessageState::Held => Fate::Held,
             MessageState::Lost { .. } => Fate::Lost,
         };
-        let is_down = run.scene.nodes[way.1.index()].condition == Condition::Down;
         flights.push(Flight {
             fate,
             progress: message.progress,
-            is_in_vain: is_down && (!is_lost || message.progress > 0.99),
+            is_in_vain: run.scene.is_down(way.1) && (!is_lost || message.progress > 0.99),
             words,
             colour,
             is_pointed,
@@ -204,7 +203,7 @@ pub(crate) fn of(
         let is_directed = step.is_pointing() || step.is_narrated();
         let right = if is_directed { aside(run, &flights, place) } else { KEPT_RIGHT };
         let flight = &mut flights[place];
-        flight.route.move_right(nodes, [flight.way.0.index(), flight.way.1.index()], right);
+        flight.route.move_right(nodes, flight.way, right);
         flight.locate(run, walls, step.is_pointing());
         if flight.fate == Fate::Lost && flight.has_arrow {
             flight.keep_cross_off(taken);
@@ -218,9 +217,9 @@ pub(crate) fn of(
 fn aside(run: &ShownRun<'_>, flights: &[Flight], place: usize) -> f32 {
     let Flight { way, route, fate, .. } = &flights[place];
     let turn = |it: &Flight| {
-        let number = if let Fate::Arrived(number) = it.fate { number.unwrap_or(0) } else { 9 };
+        let number = if let Fate::Arrived(number) = it.fate { number } else { Some(usize::MAX) };
         let is_reply = it.kind.exchange_role != ExchangeRole::Request;
-        2 * (2 * number + usize::from(is_reply)) + usize::from(it.way.0 > it.way.1)
+        (number, is_reply, it.way.0 > it.way.1)
     };
     let arrows = || flights.iter().take(WORDED_MAX).filter(|it| it.has_arrow);
     let on = |way| arrows().filter(|it| it.way == way).map(turn).min();
@@ -228,7 +227,7 @@ fn aside(run: &ShownRun<'_>, flights: &[Flight], place: usize) -> f32 {
         matches!(fate, Fate::Arrived(_)) || obstacle(run.scene, &[], *way, route).is_none();
     match on(*way).zip(on((way.1, way.0))) {
         Some((own, oncoming)) => APART * route.side(own < oncoming),
-        None if passes && is_cut(run.scene, way.0, way.1) => BESIDE_CUT,
+        None if passes && is_cut(run.scene, *way) => BESIDE_CUT,
         None => 0.0,
     }
 }

@@ -64,11 +64,6 @@ fn described(
         (ExchangeRole::Refusal, _) => Colour::Warning,
         (_, false) => fields.iter().map(tint).find_map(colour_of).unwrap_or(Colour::Ink),
     };
-    (
-        brief
-            .map(|brief| run.verbatim(brief))
-            .or(words)
-            .unwrap_or_else(|| run.name_of_kind("message", kind.id)),
-        colour,
-    )
+    let words = brief.map(|brief| run.verbatim(brief)).or(words);
+    (words.unwrap_or_else(|| run.name_of_kind("message", kind.id)), colour)
 }

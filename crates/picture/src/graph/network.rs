@@ -9,8 +9,8 @@ use super::flights::Flight;
 use super::routes::Route;
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject, colour_of};
-use crate::input::scene::{Condition, CutLink, LinkKind, Scene};
+use crate::base::shapes::{Colour, Paint, Picture, Role, Shape, Subject, colour_or_soft};
+use crate::input::scene::{CutLink, LinkKind, Scene};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Tint, Trace};
@@ -32,46 +32,50 @@ pub(crate) fn draw_cuts(
     flights: &[Flight],
 ) {
     let (scene, step) = (run.scene, &run.direction);
+    let is_directed = step.is_pointing()
+        || (step.is_narrated() && step.is_followed && !run.evidence.is_about_fault);
     for link in &scene.cut_links {
         let (from, to) = cut_direction(link);
         let is_pointed = |way| run.is_at_message(way, Some(""));
-        let is_idle = scene.nodes[from.index()].condition == Condition::Down;
-        let is_web = scene.cut_links.len() > CUTS_ASIDE_MAX;
-        let is_aside = run.illustration.has_much_traffic && (is_web || is_idle);
-        let is_directed = step.is_pointing()
-            || (step.is_narrated() && step.is_followed && !run.evidence.is_about_fault);
+        let is_aside = run.illustration.has_much_traffic
+            && (scene.cut_links.len() > CUTS_ASIDE_MAX || scene.is_down(from));
         if is_aside && is_directed && !is_pointed((from, to)) && !is_pointed((to, from)) {
             continue;
         }
-        let is_stopped = flights.iter().any(|it| it.joins(from, to) && it.is_blocked);
+        let is_stopped = flights.iter().any(|it| it.joins((from, to)) && it.is_blocked);
         // A wall says it, or at a step the cross of the message.
         if !(scene.is_partitioned(from, to) || is_stopped && step.is_pointing()) {
-            let route = Route::between(nodes, from.index(), to.index());
-            draw_cut(canvas, link, &route.0, route.at(0.5), is_stopped);
+            draw_cut(canvas, link, &Route::between(nodes, (from, to)), is_stopped);
         }
     }
+}
+
+/// The links, traces and arrows that have been drawn and are not faint, each with its two nodes.
+pub(super) fn lines(picture: &Picture) -> Vec<((NodeId, NodeId), &[Point])> {
+    let lines = picture.marks.iter().filter_map(|mark| match (mark.subject, mark.shapes.first()) {
+        (Subject::Link(from, to), Some(Shape::Path(points, paint))) if paint.role != Role::Rule => {
+            paint.stroke.map(|_| ((from, to), &points[..]))
+        }
+        _ => None,
+    });
+    lines.collect()
 }
 
 /// Keeps words off the straight links and traces that no message uses, whose words they would seem
 /// to be.
 pub(crate) fn keep_clear(canvas: &mut Canvas, flights: &[Flight]) {
-    for mark in 0..canvas.picture.marks.len() {
-        let Mark { subject, shapes, .. } = &canvas.picture.marks[mark];
-        if let (Subject::Link(from, to), Some(Shape::Path(points, paint))) =
-            (*subject, shapes.first())
-            && let [start, end] = points[..]
-            && paint.stroke.is_some()
-            && paint.role != Role::Rule
-            && !(is_used(flights, from, to) || canvas.lines.contains(&[start, end]))
-        {
-            canvas.keep_clear(&[start, end]);
+    let unused = lines(&canvas.picture).into_iter().filter(|(way, _)| !is_used(flights, *way));
+    let straight: Vec<[Point; 2]> = unused.filter_map(|(_, line)| line.try_into().ok()).collect();
+    for line in straight {
+        if !canvas.lines.contains(&line) {
+            canvas.keep_clear(&line);
         }
     }
 }
 
 /// A line with the look of a trace.
 pub(crate) fn draw_line(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
-    let colour = colour_of(trace.tint).unwrap_or(Colour::Soft);
+    let colour = colour_or_soft(trace.tint);
     let paint = Paint::line(colour, if trace.is_weak { 1.1 } else { 1.8 }).dashed_if(trace.is_weak);
     match trace.is_arrow {
         true => canvas.arrow(way, paint),
@@ -80,8 +84,8 @@ pub(crate) fn draw_line(canvas: &mut Canvas, trace: &Trace, way: &[Point]) {
 }
 
 /// Whether the arrow of a message is drawn between two nodes.
-pub(crate) fn is_used(flights: &[Flight], one: NodeId, other: NodeId) -> bool {
-    flights.iter().any(|it| it.joins(one, other))
+pub(crate) fn is_used(flights: &[Flight], way: (NodeId, NodeId)) -> bool {
+    flights.iter().any(|it| it.joins(way))
 }
 
 /// The links that work.
@@ -95,12 +99,15 @@ pub(crate) fn draw_links(
     let ids = || (0..).map(NodeId).take(scene.nodes.len().min(LINKED_NODES_MAX));
     let pairs = ids().flat_map(|one| ids().filter(move |it| one < *it).map(move |it| (one, it)));
     let is_slight = |kind| matches!(kind, LinkKind::Plain | LinkKind::Weak);
-    let slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
-    let are_few = slight.count() <= PLAIN_LINKS_MAX;
+    let mut slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
+    let are_few = slight.nth(PLAIN_LINKS_MAX).is_none();
+    if !are_few && scene.overlay_links.is_none() {
+        return;
+    }
     let strong = Paint::line(Colour::Quiet, 2.2);
     // Where links are cut, those that work matter too.
     let plain = if scene.cut_links.is_empty() { Paint::rule(1.5) } else { strong };
-    for (one, other) in pairs {
+    for way @ (one, other) in pairs {
         let paint = match scene.link_kind(one, other) {
             LinkKind::Plain if are_few => plain,
             LinkKind::Weak if are_few => Paint::line(Colour::Quiet, 1.0).dashed_if(true),
@@ -108,25 +115,23 @@ pub(crate) fn draw_links(
             LinkKind::Plain | LinkKind::Weak | LinkKind::None => continue,
         };
         // The arrow of a message stands for its link.
-        if !is_cut(scene, one, other) && !is_used(flights, one, other) {
-            let paint =
-                if is_stale(run, (one, other)) { Paint::rule(1.5).dashed_if(true) } else { paint };
+        if !is_cut(scene, way) && !is_used(flights, way) {
+            let paint = if is_stale(run, way) { Paint::rule(1.5).dashed_if(true) } else { paint };
             canvas.begin(Subject::Link(one, other));
-            canvas.path(Route::between(nodes, one.index(), other.index()).0, paint);
+            canvas.path(Route::between(nodes, way).0, paint);
         }
     }
 }
 
 /// Whether a wall or a cut, in either direction, is between two nodes.
-pub(crate) fn is_cut(scene: &Scene, one: NodeId, other: NodeId) -> bool {
+pub(crate) fn is_cut(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool {
     scene.is_partitioned(one, other)
         || scene.cut_links.iter().any(|it| [(one, other), (other, one)].contains(&(it.from, it.to)))
 }
 
 /// Whether two nodes are cut off from each other, or one of them is down.
 pub(crate) fn is_severed(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool {
-    let is_down = |node: NodeId| scene.nodes[node.index()].condition == Condition::Down;
-    is_down(one) || is_down(other) || is_cut(scene, one, other)
+    scene.is_down(one) || scene.is_down(other) || is_cut(scene, (one, other))
 }
 
 /// Whether a line between two nodes would wrongly suggest that they are in touch. A story says
@@ -144,26 +149,20 @@ pub(crate) fn has_trail(run: &ShownRun<'_>, way: (NodeId, NodeId)) -> bool {
 }
 
 /// The ends of a cut link, in the direction that is cut if the other one works.
-pub(crate) fn cut_direction(link: &CutLink) -> (NodeId, NodeId) {
+fn cut_direction(link: &CutLink) -> (NodeId, NodeId) {
     if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) }
 }
 
 /// A dashed way with a cross. If only one direction is cut, it is an arrow. Where a message runs
 /// into the cross, the way is faint: the message's own line says it.
-pub(crate) fn draw_cut(
-    canvas: &mut Canvas,
-    link: &CutLink,
-    way: &[Point],
-    cross: Point,
-    stops_message: bool,
-) {
-    let (from, to) = cut_direction(link);
+fn draw_cut(canvas: &mut Canvas, link: &CutLink, route: &Route, stops_message: bool) {
+    let ((from, to), cross) = (cut_direction(link), route.at(0.5));
     let dashed = Paint::line(Colour::Warning, 1.5).dashed_if(true);
     let paint = if stops_message { Paint::rule(1.5) } else { dashed };
     canvas.begin(Subject::Link(from, to));
     match stops_message || link.cut_forth == link.cut_back {
-        true => canvas.path(way, paint),
-        false => canvas.arrow(way, paint),
+        true => canvas.path(&*route.0, paint),
+        false => canvas.arrow(&route.0, paint),
     }
     canvas.disc(cross, 10.0, Paint::outline(Colour::Warning, 1.8).with_role(Role::Cut));
     canvas.sign(cross, 16.0, icondata_lu::LuX.data, Colour::Warning);

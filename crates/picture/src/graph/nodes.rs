@@ -25,7 +25,7 @@ pub(crate) fn draw_node(
             radius
         }
         Detail::Card(..) => {
-            cards::draw(canvas, node, contents, outline);
+            cards::draw(canvas, run, node, contents, outline);
             cards::CORNER_RADIUS
         }
     };

@@ -50,7 +50,7 @@ pub(super) fn of_evidence(run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Flight
     // Losses that say the same are one fact, and need only one label.
     let losses = &run.evidence.losses;
     for loss in losses.iter().filter(|it| it.kind.id == losses[0].kind.id) {
-        let is_taken = flights.iter().any(|it| it.joins(loss.way.0, loss.way.1));
+        let is_taken = flights.iter().any(|it| it.joins(loss.way));
         if flights.len() < LOSSES_MAX && !is_taken && !used.contains(&loss.way) {
             let same = flight(loss).filter(|new| flights.iter().all(|it| it.words == new.words));
             used.extend(same.as_ref().map(|it| it.way));

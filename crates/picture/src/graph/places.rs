@@ -14,10 +14,15 @@ use crate::input::direction::{Direction, PLACE_MAX};
 
 /// A narrower or lower stage may have no free place for the words of a step.
 pub(crate) const SPACIOUS: Point = Point::new(760.0, 440.0);
-/// The radii that the discs of a pattern may have, each with the gap that they must keep, and how
-/// many they are at most.
-const PATTERN_RADII: [(f32, f32); 5] =
-    [(26.0, 36.0), (22.0, 10.0), (18.0, 10.0), (15.0, -2.0), (12.0, 0.0)];
+/// The discs that a pattern may have, each with the gap that they must keep, and how many they are
+/// at most.
+const PATTERN_DISCS: [(Detail, f32); 5] = [
+    (Detail::Disc(26.0), 36.0),
+    (Detail::Disc(22.0), 10.0),
+    (Detail::Disc(18.0), 10.0),
+    (Detail::Disc(15.0), -2.0),
+    (Detail::Disc(12.0), f32::MIN),
+];
 const PATTERN_MAX: usize = 20;
 /// The place in `DETAILS` of the card that a pattern gets if it has the space.
 const USUAL_CARD: usize = 2;
@@ -59,47 +64,30 @@ pub(crate) fn fit_pattern(
     size: Point,
 ) {
     let pattern: Vec<Point> = direction.pattern.iter().map(|it| on_stage(*it, size)).collect();
-    match nodes.detail {
-        Detail::Disc(_) => fit_discs(&pattern, nodes, contents),
+    let (own, rank) = (nodes.detail, nodes.rank());
+    let (details, gap_share) = match own {
+        // A few discs are as large as the pattern allows.
+        Detail::Disc(_) if pattern.len() <= PATTERN_MAX => (&PATTERN_DISCS[..], 1.0),
+        Detail::Disc(_) => (&[][..], 1.0),
         Detail::Card(..) if size.x < SPACIOUS.x && direction.has_story() => {
             // Where the cards have no space in the pattern, they stay where they were.
             let before = nodes.outlines.clone();
-            fit(&pattern, nodes, contents, nodes.detail);
+            fit(&pattern, nodes, contents, own);
             if !nodes.spread(contents) {
                 nodes.outlines = before;
             }
+            return;
         }
-        Detail::Card(..) => fit_cards(&pattern, nodes, contents),
-    }
-}
-
-/// Cards come as near to their usual size as the pattern asks for or allows.
-fn fit_cards(pattern: &[Point], nodes: &mut Arrangement, contents: &[NodeContents]) {
-    let (first, rank) = (nodes.detail, nodes.rank());
-    for (detail, gap) in &DETAILS[rank.min(USUAL_CARD)..=rank.max(USUAL_CARD)] {
-        fit(pattern, nodes, contents, *detail);
-        if are_apart(&nodes.outlines, gap * 0.7) {
+        // Cards come as near to their usual size as the pattern asks for or allows.
+        Detail::Card(..) => (&DETAILS[rank.min(USUAL_CARD)..=rank.max(USUAL_CARD)], 0.7),
+    };
+    for (detail, gap) in details {
+        fit(&pattern, nodes, contents, *detail);
+        if are_apart(&nodes.outlines, gap * gap_share) {
             return;
         }
     }
-    fit(pattern, nodes, contents, first);
-}
-
-/// A few discs are as large as the pattern allows.
-fn fit_discs(pattern: &[Point], nodes: &mut Arrangement, contents: &[NodeContents]) {
-    if pattern.len() > PATTERN_MAX {
-        return fit(pattern, nodes, contents, nodes.detail);
-    }
-    for (radius, gap) in PATTERN_RADII {
-        fit(pattern, nodes, contents, Detail::Disc(radius));
-        let is_apart = |(place, one): (usize, &Rect)| {
-            let distance = |other: &Rect| (one.centre() - other.centre()).length();
-            nodes.outlines[..place].iter().all(|it| distance(it) >= 2.0 * radius + gap)
-        };
-        if nodes.outlines.iter().enumerate().all(is_apart) {
-            break;
-        }
-    }
+    fit(&pattern, nodes, contents, own);
 }
 
 /// Puts the nodes at the points of a pattern, which shrinks where their area is too small for it.

@@ -7,12 +7,12 @@
 use super::arrangement::{Arrangement, Detail, padding};
 use super::rubber_band::Members;
 use crate::base::canvas::{Align, Canvas};
+use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Subject, colour_of};
+use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::Value;
-use faultline_kernel::illustration::Tint;
+use faultline_kernel::{NodeId, Value};
 
 /// How far the first area reaches beyond its nodes if there is space, how much further one that
 /// overlaps it, and how far each does at least.
@@ -28,93 +28,100 @@ const WIDE: f32 = 420.0;
 /// The share of its width to which a name is wrapped.
 const WRAPPED_SHARE: f32 = 0.65;
 
-/// The name of an area, its colour, and the line around each of its parts.
-pub(crate) type Label = (String, Colour, Vec<Vec<Point>>);
+/// An area that is drawn, and is yet to be named.
+pub(crate) struct Area {
+    name: String,
+    colour: Colour,
+    /// The rectangle around it, and the line around each of its parts.
+    whole: Rect,
+    lines: Vec<Vec<Point>>,
+}
 
 /// Finds the line around a tight area. The first load of the page does not have this code.
 pub(crate) type RubberBand = fn(&Members<'_>, bool) -> Option<Vec<Point>>;
 
-/// Draws the areas behind the nodes, and returns their names.
+/// Draws the data centres and the protocol's own areas behind the nodes.
 pub(crate) fn draw(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
     nodes: &Arrangement,
     rubber_band: Option<RubberBand>,
-) -> Vec<Label> {
+) -> Vec<Area> {
     let own = run.illustration.regions.iter();
-    let own = own.map(|it| (run.say(&it.name), &it.nodes, it.tint, it.is_tight));
+    let own = own.map(|it| (run.say(&it.name), &it.nodes, colour_or_soft(it.tint), it.is_tight));
     let sites = (1_u64..).zip(run.sites.iter()).map(|(number, (nodes, distance))| {
         let away = distance.map_or(Value::Nothing, Value::Span);
         let name = run.shared("picture-site", &[("number", number.into()), ("away", away.into())]);
-        (name, nodes, Tint::Plain, false)
+        (name, nodes, Colour::Soft, false)
     });
-    let sites = sites.filter(|_| run.sites.len() > 1);
-    let regions: Vec<_> = sites.chain(own).filter(|region| !region.1.is_empty()).collect();
-    // Below discs stands their legend.
-    let edge =
-        if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding(nodes.area) };
-    let mut labels = Vec::new();
-    for (place, (name, members, tint, is_tight)) in regions.iter().enumerate() {
-        let earlier = regions[..place].iter();
-        let overlaps = earlier.filter(|it| it.1.iter().any(|node| members.contains(node)));
-        let mut reach = REACH;
-        // It keeps off the nodes that do not belong to it.
+    let (mut areas, mut taken) = (Vec::new(), Vec::<NodeId>::new());
+    for (name, members, colour, is_tight) in sites.filter(|_| run.sites.len() > 1).chain(own) {
+        let outline = |node: NodeId| nodes.outlines[node.index()];
+        let inside: Vec<Rect> = members.iter().copied().map(outline).collect();
         let others = run.scene.nodes.iter().filter(|node| !members.contains(&node.id));
-        let others: Vec<Rect> = others.map(|node| nodes.outlines[node.id.index()]).collect();
-        for other in &others {
-            for node in *members {
-                reach = reach.min(other.gap_to(nodes.outlines[node.index()]) * 0.3);
-            }
-        }
-        let outer = float(overlaps.count().min(1));
-        let reach = reach.max(REACH_MIN) * (1.0 + REACH_STEP / REACH * outer);
-        let bounds = nodes.area.grown(edge - 0.3 * padding(nodes.area) * (1.0 - outer));
-        // Above stand the premise and the count.
-        let bounds = Rect { top: bounds.top.max(nodes.area.top), ..bounds };
-        let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
-        let own = members.iter().map(|node| {
-            let rect = nodes.outlines[node.index()].grown(reach);
-            let space = (rect.top - nodes.area.top - NAME_SPACE).max(0.0);
-            let more = if is_row { (reach * (ROW_TIMES - 1.0)).min(space) } else { 0.0 };
-            Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }.within(bounds)
-        });
-        let own: Vec<Rect> = own.collect();
-        let whole = own.iter().fold(own[0], |whole, rect| whole.joined(*rect));
-        let colour = colour_of(*tint).unwrap_or(Colour::Soft);
+        let outside: Vec<Rect> = others.map(|node| outline(node.id)).collect();
+        let is_outer = members.iter().any(|node| taken.contains(node));
+        let (reach, padded) = padded(nodes, &inside, &outside, is_outer);
+        let Some(whole) = padded.iter().copied().reduce(Rect::joined) else { continue };
+        taken.extend(members);
         let paint = Paint { stroke: Some((colour, 1.2)), ..Paint::faint(colour) };
         canvas.begin(Subject::Figure);
         // One area must not take in a node that does not belong to it: then each node gets its own.
-        let mut lines = Vec::new();
-        let is_clear = others.iter().all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
-        let bare: Vec<Rect> = members.iter().map(|it| nodes.outlines[it.index()]).collect();
-        let members =
-            Members { inside: &bare, padded: &own, radius: 8.0 + reach, outside: &others };
-        if let Some(line) = rubber_band.filter(|_| *is_tight).and_then(|it| it(&members, !is_clear))
-        {
+        let is_clear = outside.iter().all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
+        let radius = 8.0 + reach;
+        let members = Members { inside: &inside, padded: &padded, radius, outside: &outside };
+        let band = rubber_band.filter(|_| is_tight).and_then(|around| around(&members, !is_clear));
+        let lines = if let Some(line) = band {
             canvas.path(line.clone(), paint);
-            lines.push(line);
+            vec![line]
         } else {
-            for area in if is_clear { vec![whole] } else { own } {
-                canvas.boxed(area, 8.0 + reach, paint);
-                let [first, second, third, fourth] = area.corners();
-                lines.push(vec![first, second, third, fourth, first]);
-            }
-        }
+            let parts = if is_clear { vec![whole] } else { padded };
+            parts.iter().for_each(|part| canvas.boxed(*part, radius, paint));
+            parts.iter().map(|part| part.border().to_vec()).collect()
+        };
         canvas.areas.push(whole);
-        labels.push((name.clone(), colour, lines));
+        areas.push(Area { name, colour, whole, lines });
     }
-    labels
+    areas
+}
+
+/// How far an area reaches beyond its nodes, and each of them with that space. It keeps off the
+/// nodes that do not belong to it, and with `is_outer` lies around an earlier area.
+fn padded(
+    nodes: &Arrangement,
+    inside: &[Rect],
+    outside: &[Rect],
+    is_outer: bool,
+) -> (f32, Vec<Rect>) {
+    let gaps = outside.iter().flat_map(|other| inside.iter().map(|own| other.gap_to(*own) * 0.3));
+    let reach = gaps.fold(REACH, f32::min).max(REACH_MIN);
+    let reach = if is_outer { reach * (1.0 + REACH_STEP / REACH) } else { reach };
+    // Below discs stands their legend, and above all stand the premise and the count.
+    let padding = padding(nodes.area);
+    let edge = if let Detail::Disc(_) = nodes.detail { 1.0 } else { 4.0 - 0.4 * padding };
+    let bounds = nodes.area.grown(if is_outer { edge } else { edge - 0.3 * padding });
+    let bounds = Rect { top: bounds.top.max(nodes.area.top), ..bounds };
+    let is_row = nodes.outlines.windows(2).all(|two| (two[0].top - two[1].top).abs() < 1.0);
+    let pad = |outline: &Rect| {
+        let rect = outline.grown(reach);
+        let space = (rect.top - nodes.area.top - NAME_SPACE).max(0.0);
+        let more = if is_row { (reach * (ROW_TIMES - 1.0)).min(space) } else { 0.0 };
+        Rect { top: rect.top - more, bottom: rect.bottom + more, ..rect }.within(bounds)
+    };
+    (reach, inside.iter().map(pad).collect())
 }
 
 /// Writes the names of the areas. One that has no space in a line is wrapped.
-pub(crate) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
+pub(crate) fn name(canvas: &mut Canvas, areas: &[Area], nodes: &Arrangement) {
     let font = if nodes.area.size().x < WIDE { Font::SMALL_BOLD } else { Font::NAME };
-    for (place, (name, colour, _)) in labels.iter().enumerate().filter(|it| !it.1.0.is_empty()) {
+    for area @ Area { name, colour, .. } in areas.iter().filter(|it| !it.name.is_empty()) {
         let found = [f32::MAX, WRAPPED_SHARE].iter().find_map(|share| {
             let lines = font.wrap(name, share * font.width(name));
-            let widest = lines.iter().map(|line| font.width(line)).fold(0.0, f32::max);
-            let size = Point::new(widest + 14.0, float(lines.len()) * font.line_height() + 6.0);
-            Some((place_name(canvas, labels, place, nodes, size)?, lines))
+            let size = Point::new(
+                font.widest(&lines) + 14.0,
+                float(lines.len()) * font.line_height() + 6.0,
+            );
+            Some((place_name(canvas, area, areas, nodes, size)?, lines))
         });
         let Some((rect, lines)) = found else {
             canvas.picture.left_out.push(name.clone());
@@ -123,10 +130,7 @@ pub(crate) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
         canvas.begin(Subject::Figure);
         canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.2));
         let ink = if *colour == Colour::Quiet { Colour::Soft } else { *colour };
-        for (row, line) in lines.iter().enumerate() {
-            let middle = rect.top + 3.0 + (float(row) + 0.5) * font.line_height();
-            canvas.text(Point::new(rect.centre().x, middle), Align::Middle, line, font, ink);
-        }
+        canvas.paragraph(rect.centre(), Align::Middle, &lines, font, font.line_height(), ink);
         canvas.taken.push(rect);
     }
 }
@@ -135,18 +139,17 @@ pub(crate) fn name(canvas: &mut Canvas, labels: &[Label], nodes: &Arrangement) {
 /// area is, clear of walls, and of arrows if a step aside is enough for that.
 fn place_name(
     canvas: &Canvas,
-    labels: &[Label],
-    place: usize,
+    Area { whole, lines, .. }: &Area,
+    all: &[Area],
     nodes: &Arrangement,
     size: Point,
 ) -> Option<Rect> {
-    let (area, lines) = (nodes.area, &labels[place].2);
+    let area = nodes.area;
     let extent = |size: Point, along: Point| size.x * along.x.abs() + size.y * along.y.abs() + 0.01;
-    let whole = canvas.areas[place];
     // The middle of an area is the next best place, as if it were a short lower edge.
     let middle = [whole.centre() + Point::new(0.1, 0.0), whole.centre()];
     let middle = (lines.len() == 1).then_some(&middle[..]);
-    let (mut best, mut least) = (None, f32::MAX);
+    let mut best = Cheapest::below(f32::MAX);
     for edge in lines.iter().take(8).flat_map(|line| line.windows(2)).chain(middle) {
         let (length, out) = ((edge[1] - edge[0]).length(), (edge[0] - edge[1]).unit().turned());
         let reach = extent(size, out) / 2.0;
@@ -159,7 +162,7 @@ fn place_name(
                 let cost = cost + 20.0 * (share - 0.5).abs() + 12.0 * out.y + 36.0 * out.x.abs();
                 let cost = cost + (rect.centre() - wanted).length();
                 let cost = cost + if length < 30.0 { 25.0 } else { 12.0 };
-                if cost >= least || !canvas.is_free(rect) || size.x > area.size().x {
+                if cost >= best.cost || !canvas.is_free(rect) || size.x > area.size().x {
                     continue;
                 }
                 let is_in = |line: &&Vec<Point>| {
@@ -169,19 +172,16 @@ fn place_name(
                     })
                 };
                 // There is no way out of an area that encloses this one.
-                let others = labels.iter().zip(&canvas.areas).filter(|it| !it.1.encloses(whole));
-                let others = others.flat_map(|it| &it.0.2);
+                let others =
+                    all.iter().filter(|it| !it.whole.encloses(*whole)).flat_map(|it| &it.lines);
                 let walls = canvas.lines[canvas.walls.clone()].iter();
                 let walls = walls.filter(|it| rect.grown(5.0).is_crossed(it[0], it[1]));
                 let cost = cost + 70.0 * float(others.filter(is_in).count() + walls.count());
                 let cost = cost + 55.0 * canvas.hidden(rect.grown(5.0), &[]).min(2.0);
                 let is_near = nodes.outlines.iter().any(|it| it.gap_to(rect) < 6.0);
-                let cost = cost + if is_near { 9.0 } else { 0.0 };
-                if cost < least {
-                    (best, least) = (Some(rect), cost);
-                }
+                best.offer(cost + if is_near { 9.0 } else { 0.0 }, rect);
             }
         }
     }
-    best
+    best.found
 }

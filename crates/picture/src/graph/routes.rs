@@ -2,6 +2,7 @@
 
 use super::arrangement::{Arrangement, Detail};
 use crate::base::geometry::{Point, Rect, crossing};
+use faultline_kernel::NodeId;
 use std::cell::RefCell;
 
 /// With more nodes than this, all ways are straight, and both directions share one.
@@ -34,13 +35,13 @@ pub(crate) struct Route(pub(crate) Vec<Point>);
 
 impl Route {
     /// The way between two nodes, from edge to edge. It is the same in both directions.
-    pub(crate) fn between(nodes: &Arrangement, from: usize, to: usize) -> Self {
+    pub(crate) fn between(nodes: &Arrangement, (from, to): (NodeId, NodeId)) -> Self {
         if from > to {
-            let mut route = Self::between(nodes, to, from);
+            let mut route = Self::between(nodes, (to, from));
             route.0.reverse();
             return route;
         }
-        let count = nodes.outlines.len();
+        let (from, to, count) = (from.index(), to.index(), nodes.outlines.len());
         if count > BENT_NODES_MAX {
             return Self::bent(nodes, from, to, 0.0);
         }
@@ -92,7 +93,7 @@ impl Route {
     /// A straight way between the sides of two cards that face each other, across or down.
     fn between_sides(nodes: &Arrangement, ends: [usize; 2], is_across: bool) -> Option<Self> {
         let [one, other] = ends.map(|node| nodes.outlines[node]);
-        let turn = |it: Point| if is_across { it } else { Point::new(it.y, it.x) };
+        let turn = |it: Point| it.oriented(is_across);
         let port = |own: Rect, other: Rect| {
             let (half, off) = (turn(own.size() * 0.5), turn(other.centre() - own.centre()));
             let along = (half.y - 4.0) * off.y / (off.y.abs() + 3.0 * half.y + 60.0);
@@ -137,11 +138,11 @@ impl Route {
 
     /// Moves it to its right, so that the two directions can be told apart. A straight one still
     /// leads from edge to edge.
-    pub(crate) fn move_right(&mut self, nodes: &Arrangement, ends: [usize; 2], distance: f32) {
+    pub(crate) fn move_right(&mut self, nodes: &Arrangement, way: (NodeId, NodeId), distance: f32) {
         if distance == 0.0 || nodes.outlines.len() > BENT_NODES_MAX {
             return;
         }
-        let aside = (self.at(1.0) - self.at(0.0)).unit().turned() * distance;
+        let (ends, aside) = ([way.0.index(), way.1.index()], self.direction().turned() * distance);
         // The corners of the square around a disc are empty.
         let corner = if let Detail::Disc(radius) = nodes.detail { radius / 4.0 } else { 0.0 };
         let is_hit = |(node, it): (usize, &Rect)| {
@@ -150,7 +151,7 @@ impl Route {
             !ends.contains(&node) && self.0.windows(2).any(crosses)
         };
         if distance.abs() > 1.0 && nodes.outlines.iter().enumerate().any(is_hit) {
-            return self.move_right(nodes, ends, distance / 2.0);
+            return self.move_right(nodes, way, distance / 2.0);
         }
         self.0.iter_mut().for_each(|point| *point = *point + aside);
         if let [first, last] = &mut self.0[..] {
@@ -184,8 +185,19 @@ impl Route {
     /// On which side of an oncoming way it lies, 1 for its right: the first of the two is above the
     /// other, or at its left.
     pub(crate) fn side(&self, is_first: bool) -> f32 {
-        let right = (self.at(1.0) - self.at(0.0)).turned();
+        let right = self.direction().turned();
         if (right.y + 0.3 * right.x < 0.0) == is_first { 1.0 } else { -1.0 }
+    }
+
+    /// From its start to its end, with a length of one.
+    pub(crate) fn direction(&self) -> Point {
+        (self.at(1.0) - self.at(0.0)).unit()
+    }
+
+    /// How much of it a box of this size covers.
+    pub(crate) fn covered_by(&self, size: Point) -> f32 {
+        let along = self.direction();
+        (size.x / along.x.abs()).min(size.y / along.y.abs())
     }
 
     pub(crate) fn length(&self) -> f32 {

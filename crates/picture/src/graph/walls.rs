@@ -3,6 +3,7 @@
 
 use super::arrangement::{Arrangement, Detail};
 use crate::base::canvas::{Canvas, pill_size};
+use crate::base::cheapest::Cheapest;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::scene::Scene;
@@ -140,10 +141,10 @@ fn take_walls(walls: &mut Vec<Wall>, cell: &[Corner]) {
 
 pub(crate) fn draw(canvas: &mut Canvas, walls: &[Wall]) {
     let first = canvas.lines.len();
-    for (place, wall) in walls.iter().enumerate() {
-        if place == 0 {
-            canvas.begin(Subject::Partition);
-        }
+    if !walls.is_empty() {
+        canvas.begin(Subject::Partition);
+    }
+    for wall in walls {
         canvas.path(*wall, Paint::line(Colour::Warning, 4.0));
         canvas.keep_clear(wall);
     }
@@ -156,23 +157,19 @@ pub(crate) fn name(canvas: &mut Canvas, run: &ShownRun<'_>, walls: &[Wall], area
         return;
     }
     let word = run.plain("picture-partition");
-    let (mut best, mut furthest) = (None, f32::MIN);
+    let mut best = Cheapest::below(f32::MAX);
     for [start, end] in walls {
         for step in 1..16_u8 {
             let point = start.towards(*end, f32::from(step) / 16.0);
             let rect = Rect::around(point, pill_size(&word)).moved_into(area);
             let off = 4.0 * (rect.centre() - point).length() + 0.1 * (point.y - point.x);
-            let worth = (point - area.centre()).length() - off;
-            if worth <= furthest || !canvas.is_free(rect) {
-                continue;
-            }
-            let worth = worth - 200.0 * canvas.hidden(rect.grown(4.0), &[*start]);
-            if worth > furthest {
-                (best, furthest) = (Some(rect), worth);
+            let cost = off - (point - area.centre()).length();
+            if cost < best.cost && canvas.is_free(rect) {
+                best.offer(cost + 200.0 * canvas.hidden(rect.grown(4.0), &[*start]), rect);
             }
         }
     }
-    if let Some(rect) = best {
+    if let Some(rect) = best.found {
         canvas.begin(Subject::Partition);
         canvas.pill(rect, &word, Paint::area(Colour::Warning));
         canvas.taken.push(rect);

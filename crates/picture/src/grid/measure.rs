@@ -16,6 +16,17 @@ const SLOTS_MIN: usize = 4;
 /// The least height of a row that is then magnified.
 const ROW_MAGNIFIED_MIN: f32 = 25.0;
 
+/// A line of text in a cell.
+pub(super) struct CellLine {
+    pub(super) text: String,
+    pub(super) font: Font,
+    pub(super) is_struck: bool,
+}
+
+pub(super) fn widest(lines: &[CellLine]) -> f32 {
+    lines.iter().map(|line| line.font.width(&line.text)).fold(0.0, f32::max)
+}
+
 impl<'a> Table<'a> {
     pub(super) fn new(
         canvas: &mut Canvas,
@@ -86,15 +97,13 @@ impl<'a> Table<'a> {
         let lines_max = (self.row_height / Font::SMALL.line_height()) as usize;
         let lines = |phrases: &Vec<Phrase>| {
             let words: Vec<String> = phrases.iter().map(|phrase| self.run.say(phrase)).collect();
-            let has_lines = words.iter().all(|it| Font::SMALL.width(it) <= space);
-            match words.len() <= lines_max && has_lines {
+            match words.len() <= lines_max && Font::SMALL.widest(&words) <= space {
                 true => words,
                 false => Font::SMALL.wrap(&self.run.list(words), space),
             }
         };
         let rows: Vec<Vec<String>> = results.1.iter().map(lines).collect();
-        let widest = rows.iter().flatten().chain([&heading]).map(|line| Font::SMALL.width(line));
-        let widest = widest.fold(0.0, f32::max);
+        let widest = Font::SMALL.widest(&rows.concat()).max(Font::SMALL.width(&heading));
         if widest > space || rows.iter().any(|lines| lines.len() > lines_max) {
             return canvas.picture.left_out.push(heading);
         }
@@ -102,10 +111,11 @@ impl<'a> Table<'a> {
     }
 
     /// The lines of a cell: what is above its text, if there is space, and the text.
-    pub(super) fn lines(&self, cell: &Cell) -> Vec<(String, Font)> {
+    pub(super) fn lines(&self, cell: &Cell) -> Vec<CellLine> {
+        let line = |text, font, is_struck| CellLine { text: self.run.say(text), font, is_struck };
         let above = cell.above.iter().filter(|_| self.row_height >= ROW_FOR_TWO_LINES);
-        let above = above.map(|above| (self.run.say(above), Font::SMALL));
-        above.chain([(self.run.say(&cell.text), self.font)]).collect()
+        let above = above.map(|above| line(above, Font::SMALL, cell.is_above_struck));
+        above.chain([line(&cell.text, self.font, cell.is_struck)]).collect()
     }
 
     /// Finds the least widths of the columns. Those of a block share the width of its text.
@@ -125,8 +135,7 @@ impl<'a> Table<'a> {
                 let count = std::mem::take(parts) + 1;
                 let Some(cell) = cell else { continue };
                 *parts = if is_part(cell) { count } else { 0 };
-                let text =
-                    self.lines(cell).iter().fold(0.0, |most, it| it.1.width(&it.0).max(most));
+                let text = widest(&self.lines(cell));
                 let whole = text + 2.0 * PADDING + cell.sign.map_or(0.0, |_| SIGN_WIDTH) + GAP;
                 for width in self.widths.iter_mut().rev().take(count) {
                     *width = width.max(whole / float(count));

@@ -11,13 +11,13 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::magnify::{FACTORS, magnify, reduced};
-use crate::base::shapes::{Colour, Paint, Role, Subject, colour_of};
+use crate::base::shapes::{Colour, Paint, Role, Subject, colour_or_soft};
 use crate::cells::{SmallBox, draw_key, key_behind, key_width};
 use crate::figure::Drawn;
-use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::RoleShape;
 use faultline_kernel::illustration::{Cell, Column, FigurePlace, Grid, Phrase, Sign};
+use measure::{CellLine, widest};
 
 /// The height of the title, the headings, the line for quorums and the key together.
 const FRAME_HEIGHT: f32 = 4.0 * BAND;
@@ -38,8 +38,14 @@ const SIGN_WIDTH: f32 = 16.0;
 /// By how much a column is wider than it must be, if there is space.
 const EXTRA: f32 = 16.0;
 
-/// The left edge of a column, its width, and the gap between its cells and the next ones.
-type Band = [f32; 3];
+/// The space of a column.
+#[derive(Clone, Copy)]
+struct Band {
+    left: f32,
+    width: f32,
+    /// The gap between its cells and the next ones.
+    gap: f32,
+}
 
 impl Drawn for Grid {
     fn height_min(&self) -> f32 {
@@ -137,13 +143,13 @@ impl Table<'_> {
         // Wide columns have gutters, for the lines and the outlines between them.
         let gutter = if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { slot / 20.0 };
         let mut blocks = vec![None; self.grid.rows.len()];
-        for (column, &least) in self.grid.columns.iter().zip(widths).skip(first) {
+        for (index, &least) in widths.iter().enumerate().skip(first) {
             let even = if least > slot { least + extra } else { slot };
             let width = if is_even { even } else { least + spare };
             let gap = GAP + gutter.min(2.0 + (width - least) / 2.0);
-            self.column(canvas, column, [left, width, gap], &mut blocks);
+            self.column(canvas, index, Band { left, width, gap }, &mut blocks);
             left += width;
-            if let Some(meaning) = &column.line_after {
+            if let Some(meaning) = &self.grid.columns[index].line_after {
                 self.line(canvas, &self.run.say(meaning), left, area);
             }
         }
@@ -151,7 +157,7 @@ impl Table<'_> {
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
             for row in 0..self.grid.rows.len() {
-                self.empty_slot(canvas, row, [left, slot, GAP + gutter]);
+                self.empty_slot(canvas, row, Band { left, width: slot, gap: GAP + gutter });
             }
             left += slot;
         }
@@ -159,7 +165,7 @@ impl Table<'_> {
     }
 
     /// The space of a cell.
-    fn slot(&self, row: usize, [left, width, gap]: Band) -> Rect {
+    fn slot(&self, row: usize, Band { left, width, gap }: Band) -> Rect {
         let size = Point::new(width - gap, (self.row_height - GAP).min(ROW_FOR_TWO_LINES));
         Rect::around(Point::new(left + width / 2.0, self.middle(row)), size)
     }
@@ -170,8 +176,8 @@ impl Table<'_> {
         if self.grid.rows[row] == (Phrase::default(), None) {
             return;
         }
-        let [one, two, three, four] = self.slot(row, band).grown(-1.0).corners();
-        canvas.path([one, two, three, four, one], Paint::rule(1.0).with_role(Role::EmptyCell));
+        let frame = self.slot(row, band).grown(-1.0).border();
+        canvas.path(frame, Paint::rule(1.0).with_role(Role::EmptyCell));
     }
 
     fn middle(&self, row: usize) -> f32 {
@@ -205,14 +211,14 @@ impl Table<'_> {
         let indent = indent(self.run, self.grid);
         for (row, (name, node)) in self.grid.rows.iter().enumerate() {
             self.begin(canvas, row);
-            let nodes = &self.run.scene.nodes;
-            let is_down = node.is_some_and(|it| nodes[it.index()].condition == Condition::Down);
+            let scene = self.run.scene;
+            let is_down = node.is_some_and(|it| scene.is_down(it));
             let (font, colour) =
                 if is_down { (Font::SMALL, Colour::Soft) } else { (Font::SMALL_BOLD, Colour::Ink) };
             let start = Point::new(left + indent, self.middle(row));
             canvas.text(start, Align::Left, &self.run.say(name), font, colour);
             let before = start - Point::new(indent / 2.0 + 1.0, 0.0);
-            match node.filter(|_| indent > 0.0).map(|it| nodes[it.index()].role.shape) {
+            match node.filter(|_| indent > 0.0).map(|it| scene.nodes[it.index()].role.shape) {
                 Some(_) if is_down => canvas.cross(before, 7.0, true),
                 Some(RoleShape::Crowned) => {
                     canvas.sign(before, 15.0, self.run.sign(Sign::CROWN), Colour::Leader);
@@ -230,87 +236,79 @@ impl Table<'_> {
         }
         for (row, lines) in self.results.iter().enumerate() {
             self.begin(canvas, row);
-            for (place, line) in lines.iter().enumerate() {
-                let down =
-                    (float(place) - float(lines.len() - 1) / 2.0) * Font::SMALL.line_height();
-                let start = start(self.middle(row) + down);
-                canvas.text(start, Align::Left, line, Font::SMALL, Colour::Ink);
-            }
+            let (start, pitch) = (start(self.middle(row)), Font::SMALL.line_height());
+            canvas.paragraph(start, Align::Left, lines, Font::SMALL, pitch, Colour::Ink);
         }
     }
 
     /// `blocks` has for each row where the cells begin that join the next one.
-    fn column(
-        &self,
-        canvas: &mut Canvas,
-        column: &Column,
-        band: Band,
-        blocks: &mut [Option<Rect>],
-    ) {
-        let [left, width, gap] = band;
-        let next = self.grid.columns.iter().skip_while(|it| !std::ptr::eq(*it, column)).nth(1);
-        let at = |middle| Point::new(left + width / 2.0, middle);
-        let heading = self.run.say(&column.heading);
+    fn column(&self, canvas: &mut Canvas, index: usize, band: Band, blocks: &mut [Option<Rect>]) {
+        let (column, next) = (&self.grid.columns[index], self.grid.columns.get(index + 1));
+        let above = Point::new(band.left + band.width / 2.0, self.top - BAND / 2.0);
         canvas.begin(Subject::Figure);
-        canvas.text(at(self.top - BAND / 2.0), Align::Middle, &heading, Font::SMALL, Colour::Soft);
-        if let Some((rows, meaning)) = &column.quorum {
-            let colour = colour_of(column.quorum_tint).unwrap_or(Colour::Soft);
-            let fill = (!column.is_quorum_open).then_some(colour);
-            let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
-            for together in rows.chunk_by(|one, next| one + 1 == *next) {
-                let (top, inset) =
-                    (self.middle(together[0]) - self.row_height / 2.0, (gap - GAP) / 3.0);
-                let size = Point::new(width - 2.0 * inset, float(together.len()) * self.row_height);
-                let rect = Rect::at(Point::new(left + inset, top), size);
-                canvas.boxed(rect, 7.0, paint.dashed_if(column.is_quorum_open));
-            }
-            let below =
-                at(self.top + float(column.cells.len()) * self.row_height + BAND / 2.0 + 1.0);
-            canvas.text(
-                below,
-                Align::Middle,
-                &self.run.say(meaning),
-                Font::SMALL_BOLD,
-                if rows.is_empty() { Colour::Ink } else { colour },
-            );
-        }
+        canvas.text(
+            above,
+            Align::Middle,
+            &self.run.say(&column.heading),
+            Font::SMALL,
+            Colour::Soft,
+        );
+        self.quorum(canvas, column, band);
         for (row, (cell, block)) in column.cells.iter().zip(blocks).enumerate() {
             self.begin(canvas, row);
-            let Some(cell) = cell else {
-                *block = None;
-                self.empty_slot(canvas, row, band);
-                continue;
-            };
-            let (lines, rect) = (self.lines(cell), self.slot(row, band));
-            let rect = block.take().map_or(rect, |before| before.joined(rect));
-            let joins =
-                cell.joins_next && matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));
-            if joins && is_part(cell) {
-                *block = Some(rect);
+            let own = self.slot(row, band);
+            let rect = block.take().map_or(own, |before| before.joined(own));
+            let has_next = matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));
+            match cell {
+                None => self.empty_slot(canvas, row, band),
+                Some(cell) if has_next && is_part(cell) => *block = Some(rect),
+                Some(cell) => {
+                    let overlap = if has_next && cell.joins_next { band.gap + 10.0 } else { 0.0 };
+                    self.cell(canvas, cell, rect, overlap);
+                }
+            }
+        }
+    }
+
+    /// A frame around the rows of a column's quorum, and below them what it means.
+    fn quorum(&self, canvas: &mut Canvas, column: &Column, Band { left, width, gap }: Band) {
+        let Some((rows, meaning)) = &column.quorum else { return };
+        let colour = colour_or_soft(column.quorum_tint);
+        let fill = (!column.is_quorum_open).then_some(colour);
+        let paint = Paint { fill, is_faint: true, ..Paint::line(colour, 2.0) };
+        let inset = (gap - GAP) / 3.0;
+        for together in rows.chunk_by(|one, next| one + 1 == *next) {
+            let corner = Point::new(left + inset, self.middle(together[0]) - self.row_height / 2.0);
+            let size = Point::new(width - 2.0 * inset, float(together.len()) * self.row_height);
+            canvas.boxed(Rect::at(corner, size), 7.0, paint.dashed_if(column.is_quorum_open));
+        }
+        let bottom = self.top + float(column.cells.len()) * self.row_height;
+        let below = Point::new(left + width / 2.0, bottom + BAND / 2.0 + 1.0);
+        let ink = if rows.is_empty() { Colour::Ink } else { colour };
+        canvas.text(below, Align::Middle, &self.run.say(meaning), Font::SMALL_BOLD, ink);
+    }
+
+    /// Its box reaches by `overlap` beyond `rect`, to lie under the cell that it joins.
+    fn cell(&self, canvas: &mut Canvas, cell: &Cell, rect: Rect, overlap: f32) {
+        let (lines, look) = (self.lines(cell), SmallBox::of(self.run, cell));
+        canvas.boxed(Rect { right: rect.right + overlap, ..rect }, 5.0, look.paint());
+        let mut centre = rect.centre();
+        if let Some(sign) = cell.sign {
+            let before = centre - Point::new(widest(&lines) / 2.0 + widest(&lines).min(2.0), 0.0);
+            canvas.sign(before, 14.0, self.run.sign(sign), look.ink());
+            centre.x += SIGN_WIDTH / 2.0;
+        }
+        for (place, CellLine { text, font, is_struck }) in lines.iter().enumerate() {
+            // The first columns of a block may have left the grid.
+            if !canvas.fits(text, *font, rect.size().x) {
                 continue;
             }
-            let look = SmallBox::of(self.run, cell);
-            let right = rect.right + if joins { gap + 10.0 } else { 0.0 };
-            canvas.boxed(Rect { right, ..rect }, 5.0, look.paint());
-            let mut centre = rect.centre();
-            if let Some(sign) = cell.sign {
-                let widest = lines.iter().map(|it| it.1.width(&it.0)).fold(0.0, f32::max);
-                let before = centre - Point::new(widest / 2.0 + widest.min(2.0), 0.0);
-                canvas.sign(before, 14.0, self.run.sign(sign), look.ink());
-                centre.x += SIGN_WIDTH / 2.0;
-            }
-            for (place, (line, font)) in lines.iter().enumerate() {
-                // The first columns of a block may have left the grid.
-                if !canvas.fits(line, *font, rect.size().x) {
-                    continue;
-                }
-                let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
-                let middle = centre + Point::new(0.0, down);
-                canvas.text(middle, Align::Middle, line, *font, look.ink());
-                if if font.is_bold { cell.is_struck } else { cell.is_above_struck } {
-                    let half = Point::new(font.width(line) / 2.0 + 5.0, 0.0);
-                    canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.2));
-                }
+            let down = (float(place) - float(lines.len() - 1) / 2.0) * font.line_height();
+            let middle = centre + Point::new(0.0, down);
+            canvas.text(middle, Align::Middle, text, *font, look.ink());
+            if *is_struck {
+                let half = Point::new(font.width(text) / 2.0 + 5.0, 0.0);
+                canvas.path([middle - half, middle + half], Paint::line(look.ink(), 1.2));
             }
         }
     }

@@ -53,11 +53,11 @@ pub struct WordsPlace([Option<PlaceOnStage>; 2]);
 
 impl WordsPlace {
     pub(crate) fn on(self, stage: Point) -> Option<PlaceOnStage> {
-        self.0.into_iter().flatten().find(|it| it.setting.0 == stage)
+        self.0.into_iter().flatten().find(|it| it.stage == stage)
     }
 
     pub(crate) fn with(self, place: PlaceOnStage) -> Self {
-        let other = self.0.into_iter().flatten().find(|it| it.setting.0 != place.setting.0);
+        let other = self.0.into_iter().flatten().find(|it| it.stage != place.stage);
         Self([Some(place), other])
     }
 }
@@ -65,8 +65,10 @@ impl WordsPlace {
 /// Where they were drawn on one stage.
 #[derive(Clone, Copy)]
 pub(crate) struct PlaceOnStage {
-    /// The size of the stage, and the area that they pointed at.
-    pub(crate) setting: (Point, Option<Rect>),
+    /// The size of the stage.
+    pub(crate) stage: Point,
+    /// The area that they pointed at.
+    pub(crate) aim: Option<Rect>,
     /// Their box, and which way of wrapping them it has; `None` if there was no space.
     pub(crate) found: Option<(Rect, usize)>,
 }
@@ -143,8 +145,8 @@ impl<'a> Direction<'a> {
         !self.targets().is_empty()
     }
 
-    pub(crate) fn points_at_premise(&self) -> bool {
-        self.targets().iter().any(|target| target.part == Part::Premise)
+    pub(crate) fn points_at(&self, part: Part) -> bool {
+        self.targets().iter().any(|target| target.part == part)
     }
 
     /// Whether it points, but at no client.

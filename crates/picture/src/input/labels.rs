@@ -63,9 +63,8 @@ impl Labels {
 pub(crate) fn labels_of<'a>(all: &'a [Label], text: &str) -> Vec<&'a Label> {
     let own: Vec<&Label> = all.iter().filter(|label| label.text == text).collect();
     if own.is_empty() && has_words(text) {
-        let is_whole = |label: &&Label| {
-            label.text.replace('\u{a0}', " ").contains(&text.replace('\u{a0}', " "))
-        };
+        let line = text.replace('\u{a0}', " ");
+        let is_whole = |label: &&Label| label.text.replace('\u{a0}', " ").contains(&line);
         return all.iter().filter(is_whole).collect();
     }
     own

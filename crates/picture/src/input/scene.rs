@@ -71,6 +71,10 @@ impl Scene {
         }
     }
 
+    pub(crate) fn is_down(&self, node: NodeId) -> bool {
+        self.nodes[node.index()].condition == Condition::Down
+    }
+
     /// Whether a partition separates two nodes.
     #[must_use]
     pub fn is_partitioned(&self, one: NodeId, other: NodeId) -> bool {

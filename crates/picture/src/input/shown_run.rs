@@ -9,7 +9,9 @@ use super::source::{Argument, Source};
 use crate::input::labels::{Label, Labels};
 use crate::input::selector::Selector;
 use crate::input::target::{Place, Target};
-use faultline_kernel::illustration::{self, DecisiveEvent, Illustration, Phrase, Sign};
+use faultline_kernel::illustration::{
+    self, DecisiveEvent, Figure, Illustration, Lanes, Phrase, Sign,
+};
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_sim::ClientId;
 
@@ -63,6 +65,13 @@ impl ShownRun<'_> {
     #[must_use]
     pub fn is_promised(&self, time: Time, node: Option<NodeId>) -> bool {
         !node.is_some_and(|node| self.illustration.unpromised.contains(&(time, node)))
+    }
+
+    /// The figure, if it is lanes.
+    #[must_use]
+    pub fn lanes(&self) -> Option<&Lanes> {
+        let Some(Figure::Lanes(lanes)) = &self.illustration.figure else { return None };
+        Some(lanes)
     }
 
     /// Whether a violation is stated in a banner, and not beside its node.

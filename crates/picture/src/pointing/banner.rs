@@ -5,10 +5,12 @@
 
 use super::free_space::Obstacles;
 use crate::base::canvas::{Align, Canvas};
+use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::shown_run::ShownRun;
+use crate::input::target::Part;
 
 const HEIGHT: f32 = 20.0;
 const LINE_HEIGHT: f32 = 15.0;
@@ -17,52 +19,54 @@ const INDENT: f32 = 26.0;
 const GAP: f32 = 7.0;
 const NAME_FONT: Font = Font { is_bold: false, ..Font::HEADING };
 
-/// Its heading and the name of the property, each with its width and the gap behind it.
-fn words(run: &ShownRun<'_>) -> Option<[(String, f32); 2]> {
-    let name = run.property_name(run.violation?.property);
-    let words = [(run.plain("picture-violated"), Font::HEADING), (name, NAME_FONT)];
-    Some(words.map(|(text, font)| {
-        let width = font.width(&text) + GAP;
-        (text, width)
-    }))
+/// A way to write the banner, and what it costs in pixels of distance.
+struct Form {
+    /// The width of its words.
+    width: f32,
+    /// Where the name of the property begins, seen from the heading.
+    name_at: Option<Point>,
+    cost: f32,
+}
+
+/// Its heading and the name of the property, if the picture has a banner.
+fn words(run: &ShownRun<'_>) -> Option<[String; 2]> {
+    let violation = run.violation.filter(|_| run.has_banner())?;
+    Some([run.plain("picture-violated"), run.property_name(violation.property)])
+}
+
+/// In one line, in two, without the name of the property, or as its sign alone.
+fn forms(heading: &str, name: &str) -> [Form; 4] {
+    let (first, second) = (Font::HEADING.width(heading) + GAP, NAME_FONT.width(name) + GAP);
+    [
+        Form { width: first + second, name_at: Some(Point::new(first, 0.0)), cost: 0.0 },
+        Form { width: first.max(second), name_at: Some(Point::new(0.0, LINE_HEIGHT)), cost: 40.0 },
+        Form { width: first, name_at: None, cost: 900.0 },
+        Form { width: 0.0, name_at: None, cost: 2_000.0 },
+    ]
 }
 
 /// Its width in one line; zero if the picture has none.
 pub(crate) fn width(run: &ShownRun<'_>) -> f32 {
-    let words = words(run).filter(|_| run.has_banner());
-    words.map_or(0.0, |[(_, first), (_, second)]| INDENT + first + second)
+    words(run).map_or(0.0, |[heading, name]| INDENT + forms(&heading, &name)[0].width)
 }
 
 /// Draws it as near to the upper right corner as there is free space, or to the lower one if the
-/// top line is taken: in one line, in two, without the name of the property, or as its sign alone.
-/// It is filled until its step is over.
+/// top line is taken. It is filled until its step is over.
 pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
-    let Some([(heading, first), (name, second)]) = words(run) else { return };
-    let obstacles = Obstacles::of(canvas, &[]);
-    let forms = [
-        (first + second, 0.0, 0.0),
-        (first.max(second), LINE_HEIGHT, 40.0),
-        (first, 0.0, 900.0),
-        (0.0, 0.0, 2_000.0),
-    ];
-    let (stage, mut limit, mut best) = (canvas.picture.size, f32::MAX, None);
-    let is_top_taken = run.illustration.tally.is_some() || run.direction.points_at_premise();
-    for (form, (width, more, cost)) in forms.into_iter().enumerate() {
-        if cost >= limit {
-            break;
-        }
-        let wish = |rect: Rect, _| {
-            let (above, below) = (rect.top, stage.y - rect.bottom);
-            let (near, to_edge) = match is_top_taken {
-                true => (below, below),
-                false => (above, above.min(below + 40.0)),
-            };
-            (cost + to_edge * 0.5 + (near + stage.x - rect.right) * 0.1, None)
+    let Some([heading, name]) = words(run) else { return };
+    let (obstacles, stage) = (Obstacles::of(canvas, &[]), canvas.picture.size);
+    let is_top_taken = run.illustration.tally.is_some() || run.direction.points_at(Part::Premise);
+    let (forms, mut best) = (forms(&heading, &name), Cheapest::below(f32::MAX));
+    for (index, form) in forms.iter().enumerate() {
+        let cost = |rect: Rect| {
+            let below = stage.y - rect.bottom;
+            let near = if is_top_taken { below } else { rect.top };
+            form.cost + near.min(below + 40.0) * 0.5 + (near + stage.x - rect.right) * 0.1
         };
-        let size = Point::new(INDENT + width, HEIGHT + more);
-        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (form, it)).or(best);
+        let size = Point::new(INDENT + form.width, HEIGHT + form.name_at.unwrap_or_default().y);
+        obstacles.search(&mut best, size, index, &cost, &|rect| (cost(rect), None));
     }
-    let Some((form, rect)) = best else { return canvas.picture.left_out.push(heading) };
+    let Some((rect, index)) = best.found else { return canvas.picture.left_out.push(heading) };
     let (paint, ink) = match run.is_violation_new() {
         true => (Paint::area(Colour::Violation), Colour::Paper),
         false => (Paint::outline(Colour::Violation, 1.4), Colour::Violation),
@@ -72,11 +76,11 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>) {
     let sign = icondata_lu::LuTriangleAlert.data;
     canvas.sign(Point::new(rect.left + INDENT / 2.0, rect.centre().y), 15.0, sign, ink);
     let start = Point::new(rect.left + INDENT, rect.top + HEIGHT / 2.0);
-    if form < 3 {
+    if forms[index].width > 0.0 {
         canvas.text(start, Align::Left, &heading, Font::HEADING, ink);
     }
-    match [Point::new(first, 0.0), Point::new(0.0, LINE_HEIGHT)].get(form) {
-        Some(offset) => canvas.text(start + *offset, Align::Left, &name, NAME_FONT, ink),
+    match forms[index].name_at {
+        Some(offset) => canvas.text(start + offset, Align::Left, &name, NAME_FONT, ink),
         None => canvas.picture.left_out.push(name),
     }
 }

@@ -53,6 +53,7 @@ fn clear_of_texts(picture: &Picture, outline: Rect) -> Rect {
     let mut rect = outline;
     // After the first round it only grows, so that two texts do not push it to and fro.
     for round in 0..4 {
+        let before = rect;
         for letters in letters(picture) {
             if !is_struck(letters, rect) {
                 continue;
@@ -66,6 +67,9 @@ fn clear_of_texts(picture: &Picture, outline: Rect) -> Rect {
             ];
             let smaller = smaller.into_iter().find(|it| it.grown(YIELD_MAX).encloses(outline));
             rect = smaller.filter(|_| round == 0).unwrap_or(rect.joined(text));
+        }
+        if rect == before {
+            break;
         }
     }
     rect

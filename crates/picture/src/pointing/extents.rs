@@ -1,15 +1,20 @@
 //! The space that the shapes of a finished picture take.
 
-use crate::base::geometry::{Point, Rect};
+use crate::base::geometry::Rect;
 use crate::base::shapes::{Paint, Picture, Role, Shape};
 
-/// A box with the radius of its corners.
-pub(super) type Boxed = (Rect, f32, Paint);
+/// A box that a step can outline.
+#[derive(Clone, Copy)]
+pub(super) struct Boxed {
+    pub(super) rect: Rect,
+    pub(super) radius: f32,
+    pub(super) paint: Paint,
+}
 
-/// A shape if it is a box that a step can outline, which the ring of a violation is not.
+/// A shape if it is such a box, which the ring of a violation is not.
 pub(super) fn as_box(shape: &Shape) -> Option<Boxed> {
-    let Shape::Box(rect, radius, paint) = shape else { return None };
-    (paint.role != Role::ViolationRing).then_some((*rect, *radius, *paint))
+    let Shape::Box(rect, radius, paint) = *shape else { return None };
+    (paint.role != Role::ViolationRing).then_some(Boxed { rect, radius, paint })
 }
 
 /// Whether a shape is a place for a value that has none yet.
@@ -21,9 +26,7 @@ pub(super) fn is_slot(shape: &Shape) -> bool {
 pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
     match shape {
         Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
-        Shape::Path(points, _) => {
-            points.iter().map(|point| Rect::at(*point, Point::default())).reduce(Rect::joined)
-        }
+        Shape::Path(points, _) => points.iter().copied().map(Rect::of).reduce(Rect::joined),
     }
 }
 

@@ -3,18 +3,21 @@
 use super::extents::{bounds, is_slot, letters};
 use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
-use crate::base::geometry::{Point, Rect};
+use crate::base::cheapest::Cheapest;
+use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Picture, Role, Shape, Subject};
 
 /// The free space around a box.
 pub(super) const CLEARANCE: f32 = 3.0;
 /// At so many places across and down a box is tried.
-const PLACES: [u8; 2] = [40, 50];
+const COLUMNS: u8 = 40;
+const ROWS: u8 = 50;
 /// What it costs, in pixels of distance, to hide a line, an empty cell of a node's row or one that
 /// is yet to come, to lead the box's own line over a thing or across another line, and to stand
 /// nearer to either than `CROWDED`.
 const HIDING_COST: f32 = 170.0;
-const SLOT_COSTS: [f32; 2] = [125.0, 60.0];
+const OWN_SLOT_COST: f32 = 125.0;
+const LATER_SLOT_COST: f32 = 60.0;
 const CROSSING_COST: f32 = 340.0;
 const CUTTING_COST: f32 = 60.0;
 const CROWDING_COST: f32 = 20.0;
@@ -63,13 +66,13 @@ impl Obstacles {
             let Some(rect) = bounds(shape) else { continue };
             match shape {
                 _ if is_slot(shape) => {
-                    slots.push((rect, SLOT_COSTS[usize::from(mark.subject == Subject::Figure)]));
+                    let is_later = mark.subject == Subject::Figure;
+                    slots.push((rect, if is_later { LATER_SLOT_COST } else { OWN_SLOT_COST }));
                 }
                 Shape::Box(_, _, paint)
                     if is_large(&rect) || (paint.is_faint && rect.size().y > 64.0) =>
                 {
-                    let [one, two, three, four] = rect.corners();
-                    add(&[one, two, three, four, one], paint.stroke.map_or(RULE_WEIGHT, |_| 1.0));
+                    add(&rect.border(), paint.stroke.map_or(RULE_WEIGHT, |_| 1.0));
                 }
                 // The head of an arrow is solid.
                 Shape::Path(points, paint)
@@ -95,54 +98,42 @@ impl Obstacles {
         Self { stage, solid, texts: letters(&canvas.picture).collect(), slots, segments }
     }
 
-    /// The place for a box of this size that costs least, if that is less than `limit`, which then
-    /// becomes its cost. `wish` gives what a place costs in an empty picture, and its line; it may
-    /// give up at the limit that it is told.
-    pub(super) fn best_place(
+    /// Offers the free places for a box of this size, each with the number of its `form`. `wish`
+    /// gives what a place costs in an empty picture, and its line. `least` is quick, and gives what
+    /// a box costs at least anywhere within a rectangle.
+    pub(super) fn search(
         &self,
+        best: &mut Cheapest<(Rect, usize)>,
         size: Point,
-        limit: &mut f32,
-        wish: &dyn Fn(Rect, f32) -> (f32, Leader),
-    ) -> Option<Rect> {
-        let (spare, mut best) = (self.stage.size() - size, None);
-        let mut blocker: Option<Rect> = None;
-        // A first look at a few places lowers the limit, which spares the second most of its work.
+        form: usize,
+        least: &dyn Fn(Rect) -> f32,
+        wish: &dyn Fn(Rect) -> (f32, Leader),
+    ) {
+        let (stage, spare) = (self.stage, self.stage.size() - size);
+        // A first look at a few places lowers the cost, which spares the second most of its work.
         for stride in [5, 1].into_iter().filter(|_| spare.x >= 0.0 && spare.y >= 0.0) {
-            let (mut across, mut down) = (0, 0);
-            while down <= PLACES[1] {
-                let x =
-                    self.stage.left + spare.x - spare.x * f32::from(across) / f32::from(PLACES[0]);
-                let y = self.stage.top + spare.y * f32::from(down) / f32::from(PLACES[1]);
-                let rect = Rect::at(Point::new(x, y), size);
-                // What has blocked one place usually blocks the next, too.
-                if blocker.is_none_or(|solid| solid.gap_to(rect) >= CLEARANCE)
-                    && let (wished, line) = wish(rect, *limit)
-                    && wished < *limit
-                {
-                    blocker = self.blocker(rect);
-                    if blocker.is_none()
-                        && let Some(cost) = self.cost(rect, line, wished, *limit)
-                    {
-                        (*limit, best) = (cost, Some(rect));
-                    }
+            for down in (0..=ROWS).step_by(stride) {
+                let top = stage.top + spare.y * f32::from(down) / f32::from(ROWS);
+                let row = Rect { top, bottom: top + size.y, ..stage };
+                if least(row) >= best.cost {
+                    continue;
                 }
-                across += stride;
-                if across > PLACES[0] {
-                    (across, down) = (0, down + stride);
+                let mut near = self.solid.clone();
+                near.retain(|solid| solid.gap_to(row) < CROWDED);
+                for across in (0..=COLUMNS).step_by(stride) {
+                    let back = spare.x * f32::from(across) / f32::from(COLUMNS);
+                    let rect = Rect::at(Point::new(stage.left + spare.x - back, top), size);
+                    if least(rect) < best.cost && is_clear(&near, rect) {
+                        best.offer(self.cost(rect, wish(rect), &near, best.cost), (rect, form));
+                    }
                 }
             }
         }
-        best
     }
 
     /// Whether a box would cover nothing but lines.
     pub(super) fn is_free(&self, rect: Rect) -> bool {
-        self.blocker(rect).is_none()
-    }
-
-    /// Something solid that a box would cover.
-    fn blocker(&self, rect: Rect) -> Option<Rect> {
-        self.solid.iter().find(|solid| solid.gap_to(rect) < CLEARANCE).copied()
+        is_clear(&self.solid, rect)
     }
 
     /// Whether a line leads over a text, or over another thing than that at which it ends.
@@ -151,11 +142,12 @@ impl Obstacles {
             || self.texts.iter().any(|it| it.is_crossed(from, to))
     }
 
-    /// What a free place costs, with `wished` for its distance, if that is less than `limit`.
-    fn cost(&self, rect: Rect, line: Leader, wished: f32, limit: f32) -> Option<f32> {
-        let mut cost = 0.0;
-        for solid in &self.solid {
-            cost += if solid.gap_to(rect) < CROWDED { CROWDING_COST } else { 0.0 };
+    /// What a free place costs among these solid things. It stops counting at `limit`.
+    fn cost(&self, rect: Rect, (wished, line): (f32, Leader), solid: &[Rect], limit: f32) -> f32 {
+        let crowding = solid.iter().filter(|it| it.gap_to(rect) < CROWDED).count();
+        let mut cost = CROWDING_COST * float(crowding);
+        if wished + cost >= limit {
+            return limit;
         }
         cost += if line.is_some_and(|line| self.is_blocked(line)) { CROSSING_COST } else { 0.0 };
         let side = |[start, end]: [Point; 2], at: Point| (end - start).turned().dot(at - start);
@@ -163,7 +155,7 @@ impl Obstacles {
         let (close, near, mut lines) = (rect.grown(CLEARANCE), rect.grown(CROWDED), 0.0);
         for &(ends @ [from, to], weight) in &self.segments {
             if wished + (cost + lines) >= limit {
-                return None;
+                return limit;
             }
             if near.is_crossed(from, to) {
                 lines += weight * if close.is_crossed(from, to) { HIDING_COST } else { CROWDED };
@@ -173,7 +165,10 @@ impl Obstacles {
             }
         }
         let slots = self.slots.iter().filter(|slot| slot.0.gap_to(rect) < CLEARANCE);
-        let total = wished + (cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)));
-        (total < limit).then_some(total)
+        wished + (cost + lines + slots.fold(0.0, |most, slot| slot.1.max(most)))
     }
+}
+
+fn is_clear(solid: &[Rect], rect: Rect) -> bool {
+    solid.iter().all(|it| it.gap_to(rect) >= CLEARANCE)
 }

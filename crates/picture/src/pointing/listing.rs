@@ -7,7 +7,6 @@ use crate::input::selector::quoted;
 use crate::input::shown_run::ShownRun;
 use crate::input::source::{Argument, Sending};
 use crate::input::target::{Part, Place, Target};
-use faultline_kernel::illustration::Figure;
 
 /// How many past messages are listed: the latest.
 const SENDINGS_MAX: usize = 200;
@@ -47,7 +46,6 @@ pub fn possible_targets(run: &ShownRun<'_>, picture: &Picture) -> Vec<PossibleTa
 /// Each text with its part, once.
 fn texts(run: &ShownRun<'_>, picture: &Picture) -> Vec<(Part, String)> {
     let way = |from, to| Part::Way([Some(from), Some(to)]);
-    let has_lanes = matches!(run.illustration.figure, Some(Figure::Lanes(_)));
     let mut texts = Vec::new();
     let mut add = |entry: (Part, String)| {
         if !texts.contains(&entry) {
@@ -59,7 +57,7 @@ fn texts(run: &ShownRun<'_>, picture: &Picture) -> Vec<(Part, String)> {
             Subject::Node(node) => Part::Node(node),
             Subject::InFigure(node) => Part::Figure(Some(node)),
             Subject::Figure | Subject::Partition => Part::Figure(None),
-            Subject::Client(_) if has_lanes => Part::Figure(None),
+            Subject::Client(_) if run.lanes().is_some() => Part::Figure(None),
             Subject::Link(from, to) => way(from, to),
             Subject::Message(name) => way(name.from, name.to),
             Subject::Premise => Part::Premise,
@@ -72,9 +70,8 @@ fn texts(run: &ShownRun<'_>, picture: &Picture) -> Vec<(Part, String)> {
         }
     }
     let sendings = run.source.sendings();
-    for Sending { event, way: (from, to), .. } in
-        &sendings[sendings.len().saturating_sub(SENDINGS_MAX)..]
-    {
+    let first = sendings.len().saturating_sub(SENDINGS_MAX);
+    for Sending { event, way: (from, to), .. } in &sendings[first..] {
         if let Some((words, _)) = of_sending(run, *event) {
             add((way(*from, *to), words));
         }

@@ -20,117 +20,93 @@ use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject};
 use crate::graph::message_words::words_and_colour;
 use crate::input::scene::SceneMessage;
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::{Figure, FigurePlace};
+use faultline_kernel::illustration::FigurePlace;
 use std::ops::Range;
 use targets::Finder;
 
 /// How many messages in flight are looked at.
 const LIT_MESSAGES_MAX: usize = 200;
 
-/// The pointer of a moment. Without one it draws nothing.
-pub(crate) struct Pointing<'a> {
-    run: &'a ShownRun<'a>,
-
-    /// The marks that the figure has drawn.
-    figure: Range<usize>,
+/// Places the step's words, if it has any. `figure` are the marks that the figure has drawn.
+pub(crate) fn draw_words(canvas: &mut Canvas, run: &ShownRun<'_>, figure: Range<usize>) {
+    let Some(text) = run.direction.words() else { return };
+    let finder = Finder { picture: &canvas.picture, run, figure };
+    let (mut spots, mut aims) = (Vec::new(), Vec::new());
+    for target in run.direction.outlined() {
+        spots.extend(finder.nearest(*target).0);
+        // The words stand by the first target that is there.
+        if aims.is_empty() {
+            aims.clone_from(&spots);
+        }
+    }
+    let (aims, spots) = (finder.anchors(finder.merged(aims)), finder.merged(spots));
+    let place = run.direction.remark.as_ref().map(|remark| remark.place);
+    words::draw(canvas, text, [&aims, &spots], run.violation.is_some(), place);
 }
 
-impl<'a> Pointing<'a> {
-    pub(crate) fn new(run: &'a ShownRun<'a>, figure: Range<usize>) -> Self {
-        Self { run, figure }
+/// Stresses the targets and dims other messages, when all is drawn. A target that is not there
+/// counts as left out, with an arrow before it.
+pub(crate) fn light(canvas: &mut Canvas, run: &ShownRun<'_>, figure: Range<usize>) {
+    if run.direction.is_at_answer {
+        return;
     }
-
-    /// Places the step's words.
-    pub(crate) fn draw_words(&self, canvas: &mut Canvas) {
-        if let Some(text) = self.run.direction.words() {
-            let finder = self.finder(canvas);
-            let (mut spots, mut first) = (Vec::new(), 0);
-            for target in self.run.direction.outlined() {
-                spots.extend(finder.nearest(*target).0);
-                first = if first == 0 { spots.len() } else { first };
-            }
-            // The words stand by the first target.
-            let aims = finder.anchors(finder.merged(spots[..first].to_vec()));
-            let merged = finder.merged(spots);
-            let place = self.run.direction.remark.as_ref().map(|remark| remark.place);
-            words::draw(canvas, text, [&aims, &merged], self.run.violation.is_some(), place);
-        }
+    let finder = Finder { picture: &canvas.picture, run, figure: figure.clone() };
+    let (mut spots, mut missing) = (Vec::new(), Vec::new());
+    for target in run.direction.outlined() {
+        let (found, is_exact) = finder.nearest(*target);
+        missing.extend((target.place.is_some() && !is_exact).then(|| format!("→ {target}")));
+        missing.extend(found.is_empty().then(|| format!("→ {}", target.part)));
+        spots.extend(found);
     }
+    let lit: Vec<Subject> = spots.iter().map(|spot| finder.subject(spot.mark)).collect();
+    spots.retain(|spot| !spot.is_whole || run.direction.words().is_none());
+    let spots = finder.merged(spots);
+    canvas.picture.left_out.append(&mut missing);
+    if lit.is_empty() {
+        return;
+    }
+    if !run.direction.is_narrated() {
+        dim_others(&mut canvas.picture.marks, run, figure, lit);
+    }
+    let colour = if run.is_violation_new() { Colour::Violation } else { Colour::Pointer };
+    emphasis::draw(canvas, &spots, colour);
+    for mark in std::mem::take(&mut canvas.picture.marks) {
+        canvas.picture.marks.extend(ground_of(&mark));
+        canvas.picture.marks.push(mark);
+    }
+}
 
-    /// Stresses the targets and dims other messages, when all is drawn. A target that is not there
-    /// counts as left out, with an arrow before it.
-    pub(crate) fn light(&self, canvas: &mut Canvas) {
-        if self.run.direction.is_at_answer {
-            return;
+/// Only messages and lines recede: nodes and figures are what the text of a step speaks of.
+fn dim_others(marks: &mut [Mark], run: &ShownRun<'_>, figure: Range<usize>, mut lit: Vec<Subject>) {
+    let messages = || run.scene.messages.iter().take(LIT_MESSAGES_MAX);
+    // A message stays lit even if another has its words.
+    let is_said = |it: &&SceneMessage| {
+        let way = (it.name.from, it.name.to);
+        run.is_at_message(way, None)
+            && run.is_at_message(way, words_and_colour(run, it).0.as_deref())
+    };
+    lit.extend(messages().filter(is_said).map(|it| Subject::Message(it.name)));
+    let lit_ways: Vec<_> = lit.iter().filter_map(|subject| subject.way()).collect();
+    for (place, mark) in marks.iter_mut().enumerate() {
+        let Some(way @ (from, to)) = mark.subject.way() else { continue };
+        // Lanes know for themselves what is history, and the cross of a cut link explains what the
+        // messages do.
+        let is_on_lanes = run.lanes().is_some() && figure.contains(&place);
+        if is_on_lanes || mark.has(Role::Cut) || lit.contains(&mark.subject) {
+            continue;
         }
-        let (mut spots, mut lit) = (Vec::new(), Vec::new());
-        for target in self.run.direction.outlined() {
-            let (found, is_exact) = self.finder(canvas).nearest(*target);
-            let left_out = &mut canvas.picture.left_out;
-            left_out.extend((target.place.is_some() && !is_exact).then(|| format!("→ {target}")));
-            left_out.extend(found.is_empty().then(|| format!("→ {}", target.part)));
-            lit.extend(found.iter().map(|spot| canvas.picture.marks[spot.mark].subject));
-            spots.extend(found);
-        }
-        if spots.is_empty() {
-            return;
-        }
-        // A message stays lit even if another has its words.
-        let is_said = |it: &&SceneMessage| {
-            let way = (it.name.from, it.name.to);
-            self.run.is_at_message(way, None)
-                && self.run.is_at_message(way, words_and_colour(self.run, it).0.as_deref())
+        let is_link = matches!(mark.subject, Subject::Link(..));
+        let stays = if lit_ways.is_empty() {
+            // A figure that is the whole stage tells how it came to this, so all of it is needed.
+            run.illustration.figure_place == FigurePlace::Alone
+                || lit.contains(&Subject::Node(from))
+                || lit.contains(&Subject::Node(to))
+                || (is_link && messages().all(|it| (it.name.from, it.name.to) != way))
+        } else {
+            let is_named = run.direction.worded_ways().any(|it| it.part.has_way(way));
+            is_link && (is_named || lit_ways.contains(&way))
         };
-        let messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX).filter(is_said);
-        lit.extend(messages.map(|it| Subject::Message(it.name)));
-        // Lanes know for themselves what is history.
-        let lanes = if self.finder(canvas).has_lanes { self.figure.clone() } else { 0..0 };
-        for (place, mark) in canvas.picture.marks.iter_mut().enumerate() {
-            // The cross of a cut link explains what the messages do.
-            let is_cut = mark.has(Role::Cut);
-            mark.is_dimmed |=
-                !(is_cut || lanes.contains(&place)) && self.recedes(mark.subject, &lit);
-        }
-        spots.retain(|spot| !spot.is_whole || self.run.direction.words().is_none());
-        let spots = self.finder(canvas).merged(spots);
-        let colour = if self.run.is_violation_new() { Colour::Violation } else { Colour::Pointer };
-        emphasis::draw(canvas, &spots, colour);
-        let marks = std::mem::take(&mut canvas.picture.marks);
-        for mark in marks {
-            canvas.picture.marks.extend(ground_of(&mark));
-            canvas.picture.marks.push(mark);
-        }
-    }
-
-    fn finder<'b>(&'b self, canvas: &'b Canvas) -> Finder<'b> {
-        let has_lanes = matches!(self.run.illustration.figure, Some(Figure::Lanes(_)));
-        let figure = self.figure.clone();
-        let is_table =
-            matches!(self.run.illustration.figure, Some(Figure::Grid(_) | Figure::Bars(_)));
-        Finder { picture: &canvas.picture, run: self.run, figure, has_lanes, is_table }
-    }
-
-    /// Only messages and lines recede: nodes and figures are what the text of a step speaks of.
-    fn recedes(&self, subject: Subject, lit: &[Subject]) -> bool {
-        if self.run.direction.is_narrated() {
-            return false;
-        }
-        let way_of = |subject: &Subject| match *subject {
-            Subject::Link(from, to) => Some((from, to)),
-            Subject::Message(name) => Some((name.from, name.to)),
-            _ => None,
-        };
-        let Some(way) = way_of(&subject).filter(|_| !lit.contains(&subject)) else { return false };
-        let is_link = matches!(subject, Subject::Link(..));
-        if lit.iter().any(|it| way_of(it).is_some()) {
-            let is_named = self.run.direction.worded_ways().any(|it| it.part.has_way(way));
-            return !(is_link && (is_named || lit.iter().any(|it| way_of(it) == Some(way))));
-        }
-        // A figure that is the whole stage tells how it came to this, so all of it is needed.
-        let mut messages = self.run.scene.messages.iter().take(LIT_MESSAGES_MAX);
-        self.run.illustration.figure_place != FigurePlace::Alone
-            && !(lit.contains(&Subject::Node(way.0)) || lit.contains(&Subject::Node(way.1)))
-            && (!is_link || messages.any(|it| (it.name.from, it.name.to) == way))
+        mark.is_dimmed |= !stays;
     }
 }
 

@@ -1,12 +1,12 @@
 //! Finds what a step points at among the marks of a picture.
 
 use super::extents::{Boxed, as_box, bounds, is_slot, is_struck, letters, widened};
-use crate::base::geometry::{Point, Rect};
+use crate::base::geometry::Rect;
 use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
 use crate::graph::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::input::shown_run::ShownRun;
 use crate::input::target::{Part, Target};
-use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Figure;
 use std::ops::Range;
 
 /// The space between a thing and its outline.
@@ -47,14 +47,6 @@ pub(super) struct Finder<'a> {
     pub(super) run: &'a ShownRun<'a>,
     /// The marks that the figure has drawn.
     pub(super) figure: Range<usize>,
-    /// Whether that is the lanes, whose marks are about the past, too.
-    pub(super) has_lanes: bool,
-    /// Whether it has rows or columns, for which their names stand.
-    pub(super) is_table: bool,
-}
-
-fn joins(ends: [Option<NodeId>; 2], from: NodeId, to: NodeId) -> bool {
-    Part::Way(ends).has_way((from, to))
 }
 
 impl Finder<'_> {
@@ -120,13 +112,17 @@ impl Finder<'_> {
         spots
     }
 
+    pub(super) fn subject(&self, mark: usize) -> Subject {
+        self.picture.marks[mark].subject
+    }
+
     fn shapes_of_figure(&self) -> impl Iterator<Item = &Shape> {
         self.picture.marks[self.figure.clone()].iter().flat_map(|mark| &mark.shapes)
     }
 
     /// The outline of a box: in place of its border, or else around it, in the middle of the gap to
     /// a neighbour. The ring of a disc is its role, and stays.
-    fn padded(&self, mark: usize, (rect, radius, paint): Boxed) -> Spot {
+    fn padded(&self, mark: usize, Boxed { rect, radius, paint }: Boxed) -> Spot {
         let has_border = paint.stroke.is_some() && rect.size().x > 2.0 * radius + 1.0;
         if has_border || self.picture.marks[mark].is_of_way() {
             return Spot::new(mark, rect.grown(ON_BORDER), radius + ON_BORDER);
@@ -149,27 +145,22 @@ impl Finder<'_> {
     }
 
     fn part(&self, part: Part) -> Vec<Spot> {
+        let of = |subject| self.marks(&|it| it.subject == subject);
         match part {
-            Part::Node(node) => self.things(&self.marks(&|it| it.subject == Subject::Node(node))),
-            Part::Way(ends) => self.things(&self.way(ends)),
+            Part::Node(node) => self.things(&of(Subject::Node(node))),
+            Part::Way(_) => self.things(&self.way(part)),
             Part::Clients => {
-                let marks = self.marks(&|it| matches!(it.subject, Subject::Client(_)));
-                self.things(&self.of_present(marks))
+                self.things(&self.marks(&|it| matches!(it.subject, Subject::Client(_))))
             }
-            Part::Client(id) => {
-                self.things(&self.of_present(self.marks(&|it| it.subject == Subject::Client(id))))
-            }
-            Part::Premise => {
-                self.around(&self.marks(&|it| it.subject == Subject::Premise)).into_iter().collect()
-            }
+            Part::Client(id) => self.things(&of(Subject::Client(id))),
+            Part::Premise => Vec::from_iter(self.around(&of(Subject::Premise))),
             Part::Figure(None) => {
-                let is_key = |mark: &usize| self.picture.marks[*mark].subject == Subject::Legend;
-                let marks: Vec<usize> = self.figure.clone().filter(|it| !is_key(it)).collect();
+                let marks = self.figure.clone().filter(|it| self.subject(*it) != Subject::Legend);
                 let whole = |it: Spot| Spot { is_whole: it.rect.size().y > ROW_HEIGHT_MAX, ..it };
-                self.around(&marks).map(whole).into_iter().collect()
+                Vec::from_iter(self.around(&Vec::from_iter(marks)).map(whole))
             }
             Part::Figure(Some(node)) => {
-                let marks = self.marks(&|it| it.subject == Subject::InFigure(node));
+                let marks = of(Subject::InFigure(node));
                 match self.around(&marks).filter(|row| row.rect.size().y <= ROW_HEIGHT_MAX) {
                     Some(row) => vec![row],
                     None => marks.iter().filter_map(|mark| self.thing(*mark)).collect(),
@@ -180,9 +171,9 @@ impl Finder<'_> {
 
     /// The marks of the messages in flight, or else of the link or trace, or else of the last
     /// message that a figure shows.
-    fn way(&self, ends: [Option<NodeId>; 2]) -> Vec<usize> {
+    fn way(&self, part: Part) -> Vec<usize> {
         let name = |mark: &Mark| match mark.subject {
-            Subject::Message(name) => Some(name).filter(|it| joins(ends, it.from, it.to)),
+            Subject::Message(name) if part.has_way((name.from, name.to)) => Some(name),
             _ => None,
         };
         let is_in_flight = |mark: &Mark| {
@@ -192,7 +183,7 @@ impl Finder<'_> {
             let Subject::Link(from, to) = mark.subject else { return false };
             let is_plain =
                 matches!(mark.shapes[..], [Shape::Path(..), ..]) && !mark.has(Role::Head);
-            joins(ends, from, to) || ((is_any_direction || is_plain) && joins(ends, to, from))
+            part.has_way((from, to)) || ((is_any_direction || is_plain) && part.has_way((to, from)))
         };
         let last_sent = self.picture.marks.iter().filter_map(name).map(|it| it.sent_us).max();
         let choices: [&dyn Fn(&Mark) -> bool; 4] = [
@@ -202,41 +193,35 @@ impl Finder<'_> {
             &|mark| is_link(mark, true),
         ];
         // On lanes every line has a direction.
-        let is_meant = |mark: &usize| match self.picture.marks[*mark].subject {
-            Subject::Link(from, to) if self.is_on_lanes(*mark) => joins(ends, from, to),
-            _ => true,
+        let is_meant = |mark: &usize| {
+            !self.is_on_lanes(*mark) || self.subject(*mark).way().is_some_and(|it| part.has_way(it))
         };
-        let mut found = choices.iter().map(|it| self.marks(it).into_iter().filter(is_meant));
-        let found = found.find(|it| it.clone().next().is_some());
-        self.of_present(found.into_iter().flatten().collect())
+        let mut found =
+            choices.iter().map(|it| self.marks(it).into_iter().filter(is_meant).collect());
+        found.find(|marks: &Vec<usize>| !marks.is_empty()).unwrap_or_default()
     }
 
     fn is_on_lanes(&self, mark: usize) -> bool {
-        self.has_lanes && self.figure.contains(&mark)
+        self.run.lanes().is_some() && self.figure.contains(&mark)
     }
 
-    /// These marks without the past of lanes. There, the latest arrow of a link is its first mark,
-    /// and the latest bar of a client its last.
-    fn of_present(&self, marks: Vec<usize>) -> Vec<usize> {
-        let subject = |mark: usize| self.picture.marks[mark].subject;
-        let is_present = |mark: &usize| {
-            let mut same = self.figure.clone().filter(|it| subject(*it) == subject(*mark));
-            match subject(*mark) {
-                _ if !self.is_on_lanes(*mark) => true,
-                Subject::Link(..) => same.next() == Some(*mark),
-                Subject::Client(_) => same.next_back() == Some(*mark),
-                _ => true,
-            }
-        };
-        marks.into_iter().filter(is_present).collect()
+    /// Whether a mark is not in the past of lanes. There, the latest arrow of a link is its first
+    /// mark, and the latest bar of a client its last.
+    fn is_present(&self, mark: usize) -> bool {
+        let mut same = self.figure.clone().filter(|it| self.subject(*it) == self.subject(mark));
+        match self.subject(mark) {
+            Subject::Link(..) if self.is_on_lanes(mark) => same.next() == Some(mark),
+            Subject::Client(_) if self.is_on_lanes(mark) => same.next_back() == Some(mark),
+            _ => true,
+        }
     }
 
     /// One place for each subject of these marks: its largest box, or else its lines.
     fn things(&self, marks: &[usize]) -> Vec<Spot> {
-        let subject = |spot: &Spot| self.picture.marks[spot.mark].subject;
         let mut spots: Vec<Spot> = Vec::new();
-        for spot in marks.iter().filter_map(|mark| self.thing(*mark)) {
-            match spots.iter_mut().find(|known| subject(known) == subject(&spot)) {
+        let present = marks.iter().filter(|mark| self.is_present(**mark));
+        for spot in present.filter_map(|mark| self.thing(*mark)) {
+            match spots.iter_mut().find(|it| self.subject(it.mark) == self.subject(spot.mark)) {
                 Some(known) if known.rect.size().x < spot.rect.size().x => *known = spot,
                 Some(_) => {}
                 None => spots.push(spot),
@@ -253,11 +238,11 @@ impl Finder<'_> {
             let Shape::Path(points, _) = shape else { return None };
             let ends = (points.get(points.len().checked_sub(1)? / 2)?, points[points.len() / 2]);
             let share = if self.picture.marks[mark].has(Role::Head) { 0.7 } else { 0.5 };
-            let rect = Rect::around(ends.0.towards(ends.1, share), Point::default());
+            let rect = Rect::of(ends.0.towards(ends.1, share));
             Some(Spot { mark, rect, radius: None, is_whole: false })
         };
-        let largest =
-            boxes.reduce(|one, next| if next.0.size().x > one.0.size().x { next } else { one });
+        let largest = boxes
+            .reduce(|one, next| if next.rect.size().x > one.rect.size().x { next } else { one });
         largest.map(|it| self.padded(mark, it)).or_else(|| shapes.iter().find_map(line))
     }
 
@@ -277,19 +262,15 @@ impl Finder<'_> {
     }
 
     fn text(&self, target: Target<'_>) -> Vec<Spot> {
-        let part = target.part;
+        let (part, has_lanes) = (target.part, self.run.lanes().is_some());
         let is_in_part = |mark: &Mark| match (part, mark.subject) {
             (Part::Node(node), Subject::Node(of))
             | (Part::Figure(Some(node)), Subject::InFigure(of)) => node == of,
-            (Part::Figure(None), Subject::Figure | Subject::InFigure(_) | Subject::Partition) => {
-                true
-            }
-            (Part::Premise, Subject::Premise) => true,
-            (Part::Way(ends), Subject::Link(from, to)) => joins(ends, from, to),
-            (Part::Way(ends), Subject::Message(name)) => joins(ends, name.from, name.to),
-            (Part::Figure(None), Subject::Link(..) | Subject::Client(_)) => self.has_lanes,
-            (Part::Figure(Some(node)), Subject::Link(from, _)) => self.has_lanes && node == from,
-            _ => false,
+            (Part::Figure(None), Subject::Figure | Subject::InFigure(_) | Subject::Partition)
+            | (Part::Premise, Subject::Premise) => true,
+            (Part::Figure(None), Subject::Link(..) | Subject::Client(_)) => has_lanes,
+            (Part::Figure(Some(node)), Subject::Link(from, _)) => has_lanes && node == from,
+            (_, subject) => subject.way().is_some_and(|way| part.has_way(way)),
         };
         let find = |is_deep: bool| {
             let mut spots = Vec::new();
@@ -310,7 +291,7 @@ impl Finder<'_> {
         let mut spots = find(false);
         // Of operations that say the same, the one that broke a property is meant.
         let is_wrong = |it: &Spot| self.picture.marks[it.mark].has(Role::ViolationRing);
-        if self.has_lanes && spots.iter().any(is_wrong) {
+        if has_lanes && spots.iter().any(is_wrong) {
             spots.retain(is_wrong);
         }
         if let Part::Node(_) = part {
@@ -329,49 +310,30 @@ impl Finder<'_> {
             && card.size().x >= CARD_WIDTH_MIN
             && card.encloses(text)
         {
-            if text.bottom < card.top + HEADING_HEIGHT {
-                let rect = Rect { bottom: card.top + HEADING_HEIGHT, ..*card };
-                return Spot::new(mark, rect.grown(ON_BORDER), CORNER_RADIUS);
-            }
-            let size = Point::new(card.size().x - 7.0, text.size().y + 7.0);
-            let rect = Rect::around(Point::new(card.centre().x, text.centre().y), size);
-            // A bar below the row belongs to it.
-            let is_bar = |shape: &Shape| match shape {
-                Shape::Box(bar, _, paint) => {
-                    paint.role == Role::RowBar && rect.grown(1.0).encloses(*bar)
-                }
-                _ => false,
-            };
-            let bottom = rect.bottom + if shapes.iter().any(is_bar) { GAP } else { 0.0 };
-            let card = card.grown(ON_BORDER);
-            let bottom = if card.bottom - bottom < 8.0 { card.bottom } else { bottom };
-            return Spot::new(mark, Rect { top: rect.top, bottom, ..card }, 7.0);
+            return row_of_card(mark, *card, shapes, text);
         }
         // The ground of a label is no larger than its text.
-        let is_around = |it: &Boxed| {
-            let is_frame = shapes.first().and_then(as_box).is_some_and(|first| first.0 == it.0);
-            let most = match (it.2.stroke, it.2.fill) {
+        let is_around = |Boxed { rect, paint, .. }: &Boxed| {
+            let is_frame = shapes.first().and_then(as_box).is_some_and(|it| it.rect == *rect);
+            let most = match (paint.stroke, paint.fill) {
                 (Some(_), None) if is_frame => f32::MAX,
                 (Some(_), _) => ROW_HEIGHT_MAX,
                 (None, _) => CELL_HEIGHT_MAX,
             };
-            it.0.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&it.0.size().y)
+            rect.grown(1.0).encloses(text) && (text.size().y + 1.0..=most).contains(&rect.size().y)
         };
         // Where the frame of a bar and its words reaches into other words, they stand for it.
         let is_clear = |it: &Boxed| {
-            !(self.is_on_lanes(mark) && it.2.fill.is_none())
-                || letters(self.picture).all(|other| !is_struck(other, it.0))
+            !(self.is_on_lanes(mark) && it.paint.fill.is_none())
+                || letters(self.picture).all(|other| !is_struck(other, it.rect))
         };
         match shapes.iter().rev().filter_map(as_box).find(is_around).filter(is_clear) {
             // The first line of a block stands for all of it.
-            Some((block, ..))
-                if block.size().y > CELL_HEIGHT_MAX && text.top - block.top > text.size().y =>
+            Some(Boxed { rect, .. })
+                if rect.size().y > CELL_HEIGHT_MAX && text.top - rect.top > text.size().y =>
             {
-                Spot::new(
-                    mark,
-                    Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..block },
-                    4.0,
-                )
+                let line = Rect { top: text.top - 1.5, bottom: text.bottom + 1.5, ..rect };
+                Spot::new(mark, line, 4.0)
             }
             Some(cell) => self.padded(mark, cell),
             None => Spot::new(mark, widened(self.named_by(mark, text).grown(GAP - 1.0)), 6.0),
@@ -381,9 +343,9 @@ impl Finder<'_> {
     /// A text, with the row or the column of which it is the name.
     fn named_by(&self, mark: usize, text: Rect) -> Rect {
         let (mut whole, mut has_row) = (text, false);
-        for shape in
-            self.shapes_of_figure().filter(|_| self.is_table && self.figure.contains(&mark))
-        {
+        let is_table =
+            matches!(self.run.illustration.figure, Some(Figure::Grid(_) | Figure::Bars(_)));
+        for shape in self.shapes_of_figure().filter(|_| is_table && self.figure.contains(&mark)) {
             let is_drawn = !matches!(shape, Shape::Path(..));
             let Some(cell) = bounds(shape).filter(|_| is_drawn || is_slot(shape)) else { continue };
             let off = cell.centre() - text.centre();
@@ -398,4 +360,18 @@ impl Finder<'_> {
         }
         whole
     }
+}
+
+/// The heading or the row of a card in which a text stands.
+fn row_of_card(mark: usize, card: Rect, shapes: &[Shape], text: Rect) -> Spot {
+    if text.bottom < card.top + HEADING_HEIGHT {
+        let heading = Rect { bottom: card.top + HEADING_HEIGHT, ..card };
+        return Spot::new(mark, heading.grown(ON_BORDER), CORNER_RADIUS);
+    }
+    let row = Rect { top: text.top - GAP, bottom: text.bottom + GAP, ..card.grown(ON_BORDER) };
+    // A bar below the row belongs to it.
+    let mut bars = shapes.iter().filter(|it| it.role() == Role::RowBar).filter_map(bounds);
+    let bottom = row.bottom + if bars.any(|bar| row.grown(1.0).encloses(bar)) { GAP } else { 0.0 };
+    let edge = card.bottom + ON_BORDER;
+    Spot::new(mark, Rect { bottom: if edge - bottom < 8.0 { edge } else { bottom }, ..row }, 7.0)
 }

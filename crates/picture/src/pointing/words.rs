@@ -4,6 +4,7 @@ use super::extents::bounds;
 use super::free_space::{CLEARANCE, Leader, Obstacles};
 use super::targets::Spot;
 use crate::base::canvas::{Align, Canvas, MARGIN};
+use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
@@ -55,8 +56,7 @@ pub(crate) fn band_height(direction: &Direction<'_>, stage: Point) -> f32 {
 }
 
 fn size_of(lines: &[String]) -> Point {
-    let widest = lines.iter().map(|line| FONT.width(line)).fold(0.0, f32::max);
-    Point::new(widest, float(lines.len()) * LINE_HEIGHT) + PADDING * 2.0
+    Point::new(FONT.widest(lines), float(lines.len()) * LINE_HEIGHT) + PADDING * 2.0
 }
 
 /// The shortest line from the box to a spot that avoids their round corners. A box within the spot
@@ -79,7 +79,7 @@ fn wrapped(words: &str, lines: u8) -> Vec<String> {
 
 /// What a box costs for its distance from the nearest of these places, and its line to that.
 fn reach(rect: Rect, aims: &[Aim]) -> (f32, Leader) {
-    let mut best = (if aims.is_empty() { 0.0 } else { f32::MAX }, None);
+    let mut best = Cheapest::below(if aims.is_empty() { 0.0 } else { f32::MAX });
     for Aim { spot, whole } in aims {
         let enters = |[from, to]: [Point; 2]| whole.rect.grown(-5.0).is_crossed(from, to);
         let (line, mut cost) = match leader(rect, spot) {
@@ -94,11 +94,9 @@ fn reach(rect: Rect, aims: &[Aim]) -> (f32, Leader) {
         }
         let off = (rect.centre() - spot.rect.centre()).length();
         cost += (along.length() - 6.0 - LINE_BEST).abs() * 0.8 + off * 0.1;
-        if cost < best.0 {
-            best = (cost, line.filter(|_| !spot.is_whole));
-        }
+        best.offer(cost, line.filter(|_| !spot.is_whole));
     }
-    best
+    (best.cost, best.found.flatten())
 }
 
 /// Draws the words by one of `aims`, and clear of all `spots`. They leave the top to a banner.
@@ -115,32 +113,34 @@ pub(super) fn draw(
     let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
     forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
     forms.dedup();
-    let whole = aims.iter().map(|it| it.whole.rect).reduce(Rect::joined);
-    let setting = (canvas.picture.size, whole);
+    let (stage, aim) =
+        (canvas.picture.size, aims.iter().map(|it| it.whole.rect).reduce(Rect::joined));
+    let search = || {
+        let mut best = Cheapest::below(f32::MAX);
+        for (form, size) in forms.iter().map(|lines| size_of(lines)).enumerate() {
+            // Neither a long ribbon nor a tower is read at a glance.
+            let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
+            let least = |rect: Rect| {
+                let too_far = aim.map_or(0.0, |aim| aim.gap_to(rect) - LINE_BEST - 6.0);
+                form_cost + if too_far > 0.0 { too_far * 0.8 } else { 0.0 }
+            };
+            let wish = |rect: Rect| {
+                let (cost, line) = reach(rect, &aims);
+                (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
+            };
+            obstacles.search(&mut best, size, form, &least, &wish);
+        }
+        best.found
+    };
     let known = last_place.and_then(Cell::get).unwrap_or_default();
-    let kept = known.on(canvas.picture.size).filter(|last| {
-        last.setting == setting && last.found.is_none_or(|(rect, _)| obstacles.is_free(rect))
-    });
-    let (mut limit, mut best) = (f32::MAX, kept.and_then(|kept| kept.found));
-    for (form, lines) in forms.iter().enumerate().filter(|_| kept.is_none()) {
-        let size = size_of(lines);
-        // Neither a long ribbon nor a tower is read at a glance.
-        let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
-        let wish = |rect: Rect, limit: f32| {
-            let least = whole.map_or(0.0, |it| (it.gap_to(rect) - LINE_BEST - 6.0).max(0.0) * 0.8);
-            if form_cost + least >= limit {
-                return (limit, None);
-            }
-            let (cost, line) = reach(rect, &aims);
-            (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
-        };
-        best = obstacles.best_place(size, &mut limit, &wish).map(|it| (it, form)).or(best);
-    }
+    let found = match known.on(stage).filter(|last| last.aim == aim) {
+        Some(last) if last.found.is_none_or(|(rect, _)| obstacles.is_free(rect)) => last.found,
+        _ => search(),
+    };
     if let Some(last_place) = last_place {
-        last_place.set(Some(known.with(PlaceOnStage { setting, found: best })));
+        last_place.set(Some(known.with(PlaceOnStage { stage, aim, found })));
     }
-    let Some((rect, form)) = best else { return canvas.picture.left_out.push(words.into()) };
-    let lines = &forms[form];
+    let Some((rect, form)) = found else { return canvas.picture.left_out.push(words.into()) };
     // An empty cell gives way.
     for mark in &mut canvas.picture.marks {
         let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
@@ -155,10 +155,7 @@ pub(super) fn draw(
         canvas.keep_clear(&line);
     }
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
-    for (place, line) in lines.iter().enumerate() {
-        let middle = rect.top + PADDING.y + (float(place) + 0.5) * LINE_HEIGHT;
-        canvas.text(Point::new(rect.centre().x, middle), Align::Middle, line, FONT, Colour::Paper);
-    }
+    canvas.paragraph(rect.centre(), Align::Middle, &forms[form], FONT, LINE_HEIGHT, Colour::Paper);
     canvas.taken.push(rect);
 }
 
