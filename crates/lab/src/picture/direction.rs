@@ -99,14 +99,10 @@ impl<'a> Direction<'a> {
         let mentions = steps.filter_map(|step| self.story.pointer(step)).flat_map(nodes_of);
         let pointed = by_frequency(mentions);
         let has_subject = !(named.is_empty() && pointed.is_empty());
+        let pointer_now = self.step.and_then(|step| self.story.pointer(step));
         let hints = SubjectHints {
             selected: self.selected,
-            pointed_now: self
-                .step
-                .and_then(|step| self.story.pointer(step))
-                .into_iter()
-                .flat_map(nodes_of)
-                .next(),
+            pointed_now: pointer_now.and_then(|pointer| nodes_of(pointer).next()),
             follows_story: self.is_told
                 && !self.story.steps.is_empty()
                 && self.is_untouched

@@ -28,7 +28,8 @@ type Numbered<'a> = (u32, &'a Record);
 impl RunReader<'_> {
     /// What explains a remark. A playground speaks of a situation, and a story of a single event.
     pub(super) fn evidence(&self, remark: &Remark, is_story: bool) -> Evidence {
-        let mut evidence = Evidence { fault_time: self.fault_time(), ..Evidence::default() };
+        let fault_time = self.faults(1).first().map(|(_, record)| record.time);
+        let mut evidence = Evidence { fault_time, ..Evidence::default() };
         if self.scene.nodes.len().max(self.scene.messages.len()) > FOLLOWED_MAX {
             return evidence;
         }
@@ -88,15 +89,17 @@ impl RunReader<'_> {
         evidence
     }
 
-    fn fault_time(&self) -> Option<Time> {
+    /// So many faults and repairs, the latest first.
+    pub(super) fn faults(&self, count: usize) -> Vec<Numbered<'_>> {
         let index = self.play.log_index();
         let inputs = index.events(EventKind::Input, 0, self.scene.moment.events).iter().rev();
-        let mut records = inputs.take(EVENTS_READ_MAX).filter_map(|event| self.log().get(*event));
-        records.find(|record| self.is_fault(record)).map(|record| record.time)
+        let inputs =
+            inputs.take(EVENTS_READ_MAX).filter_map(|it| Some((*it, self.log().get(*it)?)));
+        inputs.filter(|(_, record)| self.is_fault(record)).take(count).collect()
     }
 
     /// Whether an event is a fault or its repair.
-    pub(super) fn is_fault(&self, record: &Record) -> bool {
+    fn is_fault(&self, record: &Record) -> bool {
         let input = self.play.run.inputs().get(record.other as usize).map(|it| &it.input);
         record.kind() == EventKind::Input
             && !matches!(input, None | Some(Input::Request { .. } | Input::Fire { .. }))

@@ -71,21 +71,18 @@ impl History for RunReader<'_> {
 
     fn incidents(&self) -> Vec<Incident> {
         let (log, index, end) = (self.log(), self.play.log_index(), self.scene.moment.events);
-        let is_fault = |event: &&u32| log.get(**event).is_some_and(|it| self.is_fault(it));
-        let incident = |kind: IncidentKind, event: &u32| {
-            let causes = view_subject::with_causes(self.play, *event);
-            let (time, caused_since) = (log.get(*event)?.time, log.get(*causes.last()?)?.time);
+        let incident = |kind: IncidentKind, event: u32| {
+            let causes = view_subject::with_causes(self.play, event);
+            let (time, caused_since) = (log.get(event)?.time, log.get(*causes.last()?)?.time);
             Some(Incident { kind, time, caused_since, causes })
         };
         let violation = index.events(EventKind::Broken, 0, end).last();
         let milestones = index.milestones(end).iter().rev().take(INCIDENTS_MAX);
-        let inputs =
-            index.events(EventKind::Input, 0, end).iter().rev().take(view_subject::EVENTS_READ_MAX);
-        let faults = inputs.filter(is_fault).take(INCIDENTS_MAX);
+        let faults = self.faults(INCIDENTS_MAX).into_iter();
         let mut all =
-            Vec::from_iter(violation.and_then(|it| incident(IncidentKind::Violation, it)));
-        all.extend(milestones.filter_map(|event| incident(IncidentKind::Milestone, event)));
-        all.extend(faults.filter_map(|event| incident(IncidentKind::Fault, event)));
+            Vec::from_iter(violation.and_then(|it| incident(IncidentKind::Violation, *it)));
+        all.extend(milestones.filter_map(|event| incident(IncidentKind::Milestone, *event)));
+        all.extend(faults.filter_map(|(event, _)| incident(IncidentKind::Fault, event)));
         all
     }
 }

@@ -103,16 +103,13 @@ pub(crate) fn shows_at_step(
     kind: EventKind,
 ) -> bool {
     let reader = RunReader::new(play, scene, direction.scenario);
-    let layout::ShownRun { illustration, direction, .. } = reader.shown_run(direction, &[]);
-    let lanes = match &illustration.figure {
-        Some(Figure::Lanes(lanes)) => Some(lanes),
-        _ => None,
-    };
+    let run = reader.shown_run(direction, &[]);
+    let lanes = run.lanes();
     match kind {
         EventKind::Deliver => lanes.is_some_and(|it| it.messages != LaneMessages::None),
         EventKind::Request | EventKind::Answer | EventKind::ClientTimeout => {
             lanes.is_some_and(|it| it.clients_above > 0 || it.clients_below > 0)
-                || !(illustration.has_quiet_clients && direction.passes_over_clients())
+                || !(run.illustration.has_quiet_clients && run.direction.passes_over_clients())
         }
         _ => true,
     }

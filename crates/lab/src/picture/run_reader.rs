@@ -12,9 +12,7 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
 use crate::run::view_subject;
-use faultline_kernel::illustration::{
-    Figure, Illustration, Past, PastRequest, Phrase, ViewSubject,
-};
+use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
     Answer, Argument, Carried, Drawn, Ending, Evidence, History, Labels, Parts, Request, Sending,
@@ -75,8 +73,7 @@ impl<'a> RunReader<'a> {
             run.evidence = self.evidence(remark, run.direction.is_followed);
         }
         // Between two steps only lanes look at the targets, to give their bars the space.
-        let has_lanes = matches!(run.illustration.figure, Some(Figure::Lanes(_)));
-        let is_asked = has_lanes || run.direction.step.is_some();
+        let is_asked = run.lanes().is_some() || run.direction.step.is_some();
         run.labels = Labels::new(is_asked && run.direction.needs_labels());
         let mut broken = violations.iter().filter_map(|event| self.log().get(*event));
         let last = broken.rfind(|record| run.is_promised(record.time, record.node_id()));
