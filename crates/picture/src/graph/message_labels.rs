@@ -190,8 +190,8 @@ impl Label<'_> {
     }
 }
 
-/// Offers the free places for a label. The heads of `still` stay in sight; while the run moves there
-/// are none, and the words are the message.
+/// Offers the free places for a label. The heads of `still` stay in sight; while the run moves
+/// there are none, and the words are the message.
 fn search<'a>(
     best: &mut Cheapest<Place<'a>>,
     canvas: &Canvas,

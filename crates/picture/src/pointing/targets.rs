@@ -169,15 +169,11 @@ impl Finder<'_> {
         }
     }
 
-    /// The marks of the messages in flight, or else of the link or trace, or else of the last
-    /// message that a figure shows.
+    /// The marks of the messages in flight, or else of the link or trace.
     fn way(&self, part: Part) -> Vec<usize> {
-        let name = |mark: &Mark| match mark.subject {
-            Subject::Message(name) if part.has_way((name.from, name.to)) => Some(name),
-            _ => None,
-        };
-        let is_in_flight = |mark: &Mark| {
-            name(mark).is_some_and(|it| self.run.scene.messages.iter().any(|m| m.name == it))
+        let is_message = |mark: &Mark| match mark.subject {
+            Subject::Message(name) => part.has_way((name.from, name.to)),
+            _ => false,
         };
         let is_link = |mark: &Mark, is_any_direction: bool| {
             let Subject::Link(from, to) = mark.subject else { return false };
@@ -185,13 +181,8 @@ impl Finder<'_> {
                 matches!(mark.shapes[..], [Shape::Path(..), ..]) && !mark.has(Role::Head);
             part.has_way((from, to)) || ((is_any_direction || is_plain) && part.has_way((to, from)))
         };
-        let last_sent = self.picture.marks.iter().filter_map(name).map(|it| it.sent_us).max();
-        let choices: [&dyn Fn(&Mark) -> bool; 4] = [
-            &is_in_flight,
-            &|mark| is_link(mark, false),
-            &|mark| name(mark).is_some_and(|it| Some(it.sent_us) == last_sent),
-            &|mark| is_link(mark, true),
-        ];
+        let choices: [&dyn Fn(&Mark) -> bool; 3] =
+            [&is_message, &|mark| is_link(mark, false), &|mark| is_link(mark, true)];
         // On lanes every line has a direction.
         let is_meant = |mark: &usize| {
             !self.is_on_lanes(*mark) || self.subject(*mark).way().is_some_and(|it| part.has_way(it))
@@ -246,18 +237,11 @@ impl Finder<'_> {
         largest.map(|it| self.padded(mark, it)).or_else(|| shapes.iter().find_map(line))
     }
 
-    /// One outline around these marks, which takes in the texts that it would cross.
+    /// One outline around these marks.
     fn around(&self, marks: &[usize]) -> Option<Spot> {
         let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
         let shapes = shapes.filter(|shape| !matches!(shape.role(), Role::Rule | Role::EmptyCell));
-        let mut rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
-        for shape in self.shapes_of_figure() {
-            if let Shape::Text(text, ..) = shape
-                && text.gap_to(rect) < 0.0
-            {
-                rect = rect.joined(text.grown(1.5));
-            }
-        }
+        let rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
         Some(Spot::new(marks[0], widened(rect), 6.0))
     }
 
