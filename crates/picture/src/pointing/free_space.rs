@@ -5,7 +5,7 @@ use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::cheapest::Cheapest;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Picture, Role, Shape, Subject};
+use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
 
 /// The free space around a box.
 pub(super) const CLEARANCE: f32 = 3.0;
@@ -27,6 +27,8 @@ const RULE_WEIGHT: f32 = 0.3;
 const THICK_WEIGHT: f32 = 2.0;
 /// How many lines of a picture are looked at.
 const SEGMENTS_MAX: usize = 800;
+/// Among more dots of messages than these, no single one matters, so a box may cover some.
+const DOTS_MAX: usize = 40;
 
 /// The line from a box to what it is about, if it has one.
 pub(super) type Leader = Option<[Point; 2]>;
@@ -58,8 +60,12 @@ impl Obstacles {
             let whole = mark.shapes.iter().filter_map(bounds).reduce(Rect::joined);
             solid.extend(whole.filter(|it| it.size().y < 40.0));
         }
-        for (mark, shape) in marks.iter().flat_map(|it| it.shapes.iter().map(move |one| (it, one)))
-        {
+        let is_dot = |it: &&Mark| {
+            matches!((it.subject, &it.shapes[..]), (Subject::Message(_), [Shape::Box(..)]))
+        };
+        let is_busy = marks.iter().filter(is_dot).count() > DOTS_MAX;
+        let marks = marks.iter().filter(|it| !(is_busy && is_dot(it)));
+        for (mark, shape) in marks.flat_map(|it| it.shapes.iter().map(move |one| (it, one))) {
             let mut add = |points: &[Point], weight: f32| {
                 segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
             };

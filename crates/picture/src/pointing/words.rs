@@ -162,6 +162,27 @@ pub(super) fn draw(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use faultline_kernel::{NodeId, Time};
+    use faultline_sim::MessageId;
+
+    #[test]
+    fn words_keep_off_the_dot_of_a_message_unless_it_is_one_of_very_many() {
+        let (from, to) = (NodeId(0), NodeId(1));
+        let message = MessageId { from, to, sent_us: Time::ZERO, ordinal: 0, copy: false };
+        let place = |dots: &[Point]| {
+            let mut canvas = Canvas::default();
+            canvas.picture.size = Point::new(600.0, 400.0);
+            for dot in dots {
+                canvas.begin(Subject::Message(message));
+                canvas.disc(*dot, 4.0, Paint::area(Colour::Soft));
+            }
+            draw(&mut canvas, "Look here", [&[], &[]], false, None);
+            canvas.taken[0]
+        };
+        let best = place(&[]);
+        assert_ne!(place(&[best.centre()]), best);
+        assert_eq!(place(&[best.centre(); 100]), best);
+    }
 
     #[test]
     fn words_keep_their_place_while_another_stage_is_laid_out() {
