@@ -9,6 +9,7 @@ pub(crate) mod clock_picture;
 pub(crate) mod lane_order;
 pub(crate) mod outages;
 pub(crate) mod past_messages;
+pub(crate) mod periods;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
 pub(crate) mod service_lanes;
