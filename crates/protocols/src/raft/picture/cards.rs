@@ -81,6 +81,11 @@ pub(super) fn command_tint(command: Command) -> Tint {
     if let Command::Put { value, .. } = command { value_tint(value) } else { Tint::Quiet }
 }
 
+/// A server's vote, or a candidate's votes, as in the usual view.
+pub(super) fn vote(moment: &Moment<'_>, me: NodeId) -> Row {
+    overview::card(moment, me).rows.swap_remove(0)
+}
+
 /// How much of the longest log a server has.
 pub(super) fn entries(moment: &Moment<'_>, me: NodeId) -> Row {
     let own = servers::log_of(moment, me).last_index();
@@ -103,24 +108,18 @@ pub(super) fn variables(moment: &Moment<'_>, me: NodeId, label: &'static str) ->
 
 /// What keeps a server in its role: a follower's timer, and who replies to a leader.
 pub(super) fn duty(moment: &Moment<'_>, me: NodeId) -> Row {
-    let server = running(moment).find(|server| server.id == me);
-    let Some((server, leader)) = server.zip(server.and_then(|it| it.node.leader_state())) else {
-        return Row::memory("timeout", Content::Timer);
+    let Some(node) = moment.memory(me) else { return Row::memory("timeout", Content::Timer) };
+    let Some(leader) = node.leader_state() else { return Row::memory("timeout", Content::Timer) };
+    let (label, these) = if leader.reads.waiting.is_empty() && past::is_new_leader(moment, me) {
+        ("votes", past::votes(moment, me))
+    } else if let Some(left) = time_to_resign(moment, Server { id: me, node }, leader) {
+        return countdown("resigns-in", left, moment.config.election_timeout.max);
+    } else {
+        ("replies", in_touch(moment, me, leader))
     };
-    let voters = server.node.configuration().all_voters();
-    let count = |label, these: ServerSet| {
-        let yes = voters.intersection(these).iter().collect();
-        let of = voters.count();
-        Row::memory(
-            label,
-            Content::Votes(VoteCount { yes, no: Vec::new(), of, enough: majority(of) }),
-        )
-    };
-    if leader.reads.waiting.is_empty() && past::is_new_leader(moment, server) {
-        return count("votes", past::votes(moment, me));
-    }
-    time_to_resign(moment, server, leader)
-        .unwrap_or_else(|| count("replies", in_touch(moment, me, leader)))
+    let voters = node.configuration().all_voters();
+    let (yes, of) = (voters.intersection(these).iter().collect(), voters.count());
+    Row::memory(label, Content::Votes(VoteCount { yes, no: Vec::new(), of, enough: majority(of) }))
 }
 
 /// Who has replied to a leader: since the oldest read that waits or the last one that has just been
@@ -144,7 +143,7 @@ pub(super) fn in_touch(moment: &Moment<'_>, me: NodeId, leader: &Leader) -> Serv
 }
 
 /// The time that a leader has left to hear from a majority, once that is overdue (CheckQuorum).
-fn time_to_resign(moment: &Moment<'_>, server: Server<'_>, leader: &Leader) -> Option<Row> {
+fn time_to_resign(moment: &Moment<'_>, server: Server<'_>, leader: &Leader) -> Option<Span> {
     let clock = moment.clocks[server.id.index()];
     let list = server.node.configuration();
     let voters = || list.all_voters().iter();
@@ -153,9 +152,8 @@ fn time_to_resign(moment: &Moment<'_>, server: Server<'_>, leader: &Leader) -> O
     let is_quorum_since =
         |time: &Time| list.is_quorum(voters().filter(|it| heard(*it) >= *time).collect());
     let last = voters().map(heard).filter(is_quorum_since).max()?;
-    let whole = moment.config.election_timeout.max;
     let is_overdue = moment.config.check_quorum && clock.since(last) >= past::recently(moment);
-    is_overdue.then(|| countdown("resigns-in", (last + whole).since(clock), whole))
+    is_overdue.then(|| (last + moment.config.election_timeout.max).since(clock))
 }
 
 pub(super) fn countdown(label: &'static str, left: Span, whole: Span) -> Row {

@@ -4,12 +4,13 @@
 use super::super::{ReadMode, note};
 use super::servers::{self, Server, log_of, running};
 use super::{Moment, cards, has_details, log_grid, past, share, timeline, verdict};
+use crate::shared::declare::periods::band;
 use alloc::{vec, vec::Vec};
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Band, Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Phrase, Region,
-    Row, Structure, Tint,
+    Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase,
+    Region, Row, Structure, Tint,
 };
-use faultline_kernel::{NodeId, Time};
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     // Terms and replies matter to clients only if a leader has to check that it still leads.
@@ -17,6 +18,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = if checks_leader { with_leadership(moment) } else { with_copies(moment) };
     let mut lanes = operations(moment);
     lanes.times_operations = !checks_leader;
+    lanes.title = (!checks_leader).then(|| Phrase::new("focus-clients"));
     picture.figure_place = FigurePlace::Below(25);
     picture.density =
         picture.density.and(Some(if checks_leader { Density::Dense } else { Density::Medium }));
@@ -80,8 +82,7 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
         let holders = server.holders(moment, index);
         let count = verdict(["copies-are-majority", "copies-are-too-few"], voters, holders);
         let tint = if servers::is_majority(voters, holders) { Tint::Good } else { Tint::Warning };
-        let write = log_grid::text(&server.node.log, index, entry);
-        tally = (count.with_phrase("name", write), tint);
+        tally = (count.with_phrase("name", Phrase::of(entry.command.label())), tint);
         let lags = |it: Server<'_>| holders.contains(it.id) && it.node.commit_index < index;
         is_waiting = running(moment).any(lags);
     }
@@ -106,25 +107,16 @@ fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
     Row::disk("stored", words.unwrap_or_default())
 }
 
-/// The operations of two clients, since when servers are down, and the times without a majority
-/// after which a leader stepped down.
+/// The operations of two clients, and the times without a majority after which a leader stepped
+/// down.
 fn operations(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(Vec::new());
     lanes.clients_above = 2;
     lanes.messages = LaneMessages::None;
-    let crashes = moment.past.crashes();
-    for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
-        let words = Phrase::new("is-down").with("server", server);
-        let crash = crashes.iter().rfind(|it| it.1 == server).filter(|it| it.0 < moment.now);
-        lanes.bands.extend(crash.map(|(time, _)| Band::new(*time, words, Tint::Warning)));
-    }
     let timeout = moment.config.election_timeout.max;
-    for resignation in past::notes(moment, &[note::LOSES_QUORUM]) {
-        let since = Time(resignation.time.0.saturating_sub(timeout.0));
+    for Noted { time, .. } in past::notes(moment, &[note::LOSES_QUORUM]) {
         let words = Phrase::new("no-majority").with("duration", timeout);
-        let mut band = Band::new(since, words, Tint::Warning);
-        band.until = Some(resignation.time);
-        lanes.bands.push(band);
+        lanes.bands.push(band(time - timeout, Some(time), words, Tint::Warning));
     }
     lanes
 }

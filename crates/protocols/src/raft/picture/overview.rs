@@ -33,7 +33,7 @@ pub(super) fn without_figure(moment: &Moment<'_>) -> Illustration {
 }
 
 /// A server's vote or its votes, and its timer or what it has committed as the leader.
-fn card(moment: &Moment<'_>, me: NodeId) -> Card {
+pub(super) fn card(moment: &Moment<'_>, me: NodeId) -> Card {
     let node = moment.memory(me);
     let disk = &moment.storages[me.index()].disk;
     let view = show::node_view(moment.config, node, disk, me);

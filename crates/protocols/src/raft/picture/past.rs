@@ -1,12 +1,12 @@
 //! What no server remembers: who voted, who replied, and who heard from a leader.
 
-use super::super::note;
 use super::super::protocol_info::INFO;
 use super::super::quorum::ServerSet;
+use super::super::{Node, note};
 use super::Moment;
-use super::servers::Server;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::periods::{Period, unbroken};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, Noted};
 use faultline_kernel::{NodeId, Span, Time};
@@ -58,11 +58,11 @@ pub(super) fn votes(moment: &Moment<'_>, me: NodeId) -> ServerSet {
 }
 
 /// Whether a server has been elected a moment ago, and no follower has confirmed an entry yet.
-pub(super) fn is_new_leader(moment: &Moment<'_>, server: Server<'_>) -> bool {
-    let Some(leader) = server.node.leader_state() else { return false };
+pub(super) fn is_new_leader(moment: &Moment<'_>, me: NodeId) -> bool {
+    let Some(leader) = moment.memory(me).and_then(Node::leader_state) else { return false };
     let mut peers = moment.members.iter().zip(&leader.peers);
-    peers.all(|(member, peer)| member.id == server.id || peer.match_index == 0)
-        && last_note(moment, server.id, &[note::BECOMES_LEADER])
+    peers.all(|(member, peer)| member.id == me || peer.match_index == 0)
+        && last_note(moment, me, &[note::BECOMES_LEADER])
             .is_some_and(|won| is_recent(moment, won.time))
 }
 
@@ -81,4 +81,10 @@ pub(super) fn heard_from_leaders(moment: &Moment<'_>, me: NodeId) -> Vec<Arrival
     let mut all = moment.past.arrivals(me);
     all.retain(|it| matches!(kind_of(it), "heartbeat" | "append-entries") && !is_rejected(it));
     all
+}
+
+/// The times in which a server has heard from a leader at least once in every `length`.
+pub(super) fn in_contact(moment: &Moment<'_>, me: NodeId, length: Span) -> Vec<Period> {
+    let times = heard_from_leaders(moment, me).into_iter().map(|arrival| arrival.time);
+    unbroken(times.map(|from| Period { from, renewed: from, until: from + length }))
 }

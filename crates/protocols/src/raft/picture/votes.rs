@@ -3,7 +3,7 @@
 use super::super::quorum::majority;
 use super::super::{Message, note};
 use super::past::{self, CANDIDACIES};
-use super::{Moment, cards, has_details, log_grid, overview, servers, share, verdict};
+use super::{Moment, cards, has_details, log_grid, servers, share, verdict};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -27,9 +27,8 @@ struct Candidacy {
 }
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
-    let usual = overview::without_figure(moment).cards;
-    let rows = |me: NodeId| vec![usual[me.index()].rows[0].clone(), cards::duty(moment, me)];
-    let mut picture = cards::picture(moment, &rows);
+    let mut picture =
+        cards::picture(moment, &|me| vec![cards::vote(moment, me), cards::duty(moment, me)]);
     picture.figure = Some(Figure::Grid(grid(moment)));
     picture.figure_place = FigurePlace::Right(38);
     if moment.config.pre_vote && has_details(moment) {
@@ -150,7 +149,7 @@ fn column(moment: &Moment<'_>, candidacy: Candidacy, voters: u32) -> Column {
 /// Who has the last write of the foremost server, or else who replies to a leader that has lost its
 /// majority.
 fn support(moment: &Moment<'_>) -> Option<Column> {
-    let server = servers::foremost(moment).filter(|it| !past::is_new_leader(moment, *it))?;
+    let server = servers::foremost(moment).filter(|it| !past::is_new_leader(moment, it.id))?;
     let (log, voters) = (&server.node.log, server.node.configuration().voters);
     let index = log.last_index();
     let (heading, text, backers) = match log.entry(index)? {

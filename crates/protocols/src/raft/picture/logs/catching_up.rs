@@ -1,13 +1,14 @@
 //! How a server that is far behind gets the data: in the parts of a snapshot, or in rounds.
 
-use super::super::super::note;
-use super::super::Moment;
-use super::super::log_grid::{self, INDEXES_MAX};
-use super::super::past::{self, number};
-use super::super::servers::{self, Server};
+use crate::raft::note;
+use crate::raft::picture::Moment;
+use crate::raft::picture::log_grid::{self, INDEXES_MAX};
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::servers::{self, Server};
+use crate::shared::declare::periods::rounded;
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Column, Grid, Noted, Phrase, Tint};
-use faultline_kernel::{NodeId, Span};
 
 /// While a snapshot is sent in parts, and just after it: the parts that each server has.
 pub(super) fn snapshot_parts(moment: &Moment<'_>) -> Option<Grid> {
@@ -24,8 +25,8 @@ pub(super) fn snapshot_parts(moment: &Moment<'_>) -> Option<Grid> {
     let mut grid = Grid::new(Phrase::new("parts"), &servers).with_key("is-whole", "not-whole");
     for place in 0..rows.iter().map(Vec::len).max().unwrap_or(0) {
         let heading = Phrase::new("part").with("number", place as u64 + 1);
-        grid.columns
-            .push(Column::new(heading, rows.iter().map(|row| row.get(place).cloned()).collect()));
+        let cells = rows.iter().map(|row| row.get(place).cloned());
+        grid.columns.push(Column::new(heading, cells.collect()));
     }
     Some(grid)
 }
@@ -111,7 +112,7 @@ fn leader_and_newcomer(moment: &Moment<'_>, silent: Option<NodeId>) -> Option<[N
 
 /// How a round has ended.
 fn outcome(end: &Noted) -> Cell {
-    let took = Span::millis((end.span("took").unwrap_or_default().0 + 500) / 1000);
+    let took = rounded(end.span("took").unwrap_or_default());
     let (words, tint) = match end.kind {
         note::HAS_CAUGHT_UP => (Phrase::new("short-round").with("duration", took), Tint::Good),
         note::STARTS_ROUND => (Phrase::new("long-round").with("duration", took), Tint::Warning),

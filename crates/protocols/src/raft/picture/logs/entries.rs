@@ -1,12 +1,12 @@
 //! What has become of the entries: which were deleted or repeated, and which differ from the
 //! leader's.
 
-use super::super::super::{Command, Configuration, Message, note};
-use super::super::past::{self, number};
-use super::super::servers::{self, log_of, running};
-use super::super::{Moment, cards, has_details, log_grid};
 use super::Topic;
 use super::voters::{JOINT, NEW};
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::servers::{self, log_of, running};
+use crate::raft::picture::{Moment, cards, has_details, log_grid};
+use crate::raft::{Command, Configuration, Message, note};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Grid, Noted, Phrase, Sign, Tint};
 

@@ -1,10 +1,10 @@
 //! Frames around the copies that each leader counts: of the last entry that it has committed, and
 //! of the one that it commits next.
 
-use super::super::super::ReadMode;
-use super::super::servers::{Server, is_majority, running};
-use super::super::{Moment, log_grid, past, share};
 use super::Topic;
+use crate::raft::ReadMode;
+use crate::raft::picture::servers::{Server, is_majority, running};
+use crate::raft::picture::{Moment, log_grid, past, share};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Column, Grid, Phrase, Tint};
 

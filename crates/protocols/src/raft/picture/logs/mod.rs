@@ -149,8 +149,7 @@ fn grid(moment: &Moment<'_>, topic: Topic) -> Grid {
 fn rows(moment: &Moment<'_>, me: NodeId, topic: Topic) -> Vec<Row> {
     let has_values = running(moment).any(|server| !server.node.machine.variables.is_empty());
     // A new leader shows its votes, unless it answers reads from what it has applied.
-    let is_elected = moment.config.read_mode == ReadMode::Log
-        && running(moment).any(|server| server.id == me && past::is_new_leader(moment, server));
+    let is_elected = moment.config.read_mode == ReadMode::Log && past::is_new_leader(moment, me);
     vec![match topic {
         Topic::Newcomers if moment.config.catch_up => return Vec::new(),
         Topic::Newcomers => cards::entries(moment, me),

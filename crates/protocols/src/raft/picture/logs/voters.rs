@@ -1,12 +1,12 @@
 //! The lists of voters as areas, which overlap while the configuration changes (§6), and who is on
 //! whose side.
 
-use super::super::super::quorum::{ServerSet, majority};
-use super::super::super::{Configuration, Node, Role, note};
-use super::super::past::{self, number};
-use super::super::servers::{self, Server, running};
-use super::super::{Moment, cards, share, verdict};
 use super::frames::next_to_commit;
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::servers::{self, Server, running};
+use crate::raft::picture::{Moment, cards, share, verdict};
+use crate::raft::quorum::{ServerSet, majority};
+use crate::raft::{Configuration, Node, Role, note};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustration, Phrase, Region, Sign, Tint};
 
@@ -74,7 +74,7 @@ fn contends(node: &Node) -> bool {
 
 /// Whether a server's latest support is its votes. The first election is not worth showing.
 fn is_being_elected(moment: &Moment<'_>, server: Server<'_>) -> bool {
-    server.node.current_term > 1 && (!server.leads() || past::is_new_leader(moment, server))
+    server.node.current_term > 1 && (!server.leads() || past::is_new_leader(moment, server.id))
 }
 
 /// The servers of its term that have confirmed an entry to a server, or until one has, those whose

@@ -1,15 +1,16 @@
 //! Elections on the lanes: the silence that began one, its requests and answers, and the time
 //! without a leader.
 
-use super::super::super::note;
-use super::super::Moment;
-use super::super::past::{self, number};
-use super::super::servers::{self, running};
-use super::{gaps, hollow, writes};
+use super::{hollow, writes};
+use crate::raft::note;
+use crate::raft::picture::Moment;
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::servers::{self, running};
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::periods::{Period, gaps};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
@@ -34,7 +35,7 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
 
     let reigns = lanes.bars.iter().filter(|bar| bar.cell.filled);
     let reigns = reigns.map(|bar| (bar.from, bar.until.unwrap_or(moment.now)));
-    lanes.bands = gaps(moment, reigns, Span::ZERO, "no-leader", Tint::Warning);
+    lanes.bands = gaps(reigns, moment.now, Span::ZERO, "no-leader", Tint::Warning);
     // Candidacies that came before the last victory are no longer of interest.
     let victory = lanes.bars.iter().rfind(|bar| bar.cell.filled).map(|bar| bar.from);
     lanes.bars.retain(|bar| bar.cell.filled || bar.until.is_none() || bar.until >= victory);
@@ -55,9 +56,9 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     }
     // The lanes begin with the administrator's last request, or with the election of a rival.
     let request = past::notes(moment, &[note::CHANGES_CONFIGURATION, note::STARTS_TRANSFER]).pop();
-    let lead = moment.config.election_timeout.min.0 / 8;
+    let lead = Span(moment.config.election_timeout.min.0 / 8);
     let start = request.map(|request| request.time).max(challenge);
-    lanes.since = start.map(|time| Time(time.0.saturating_sub(lead)));
+    lanes.since = start.map(|time| time - lead);
     lanes.is_to_scale = request.is_some_and(|request| request.kind == note::STARTS_TRANSFER);
     if request.is_none() {
         writes::add_latest(moment, lanes);
@@ -88,10 +89,7 @@ fn add_answers(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
             }
             _ if !is_new => {}
             note::GRANTS_VOTE => lanes.arrows.push(vote(answer.node, answer.time)),
-            note::IGNORES_CANDIDATE => {
-                let words = Phrase::new("ignores").with("candidate", answer.value("candidate"));
-                lanes.events.push(event(Some(words)));
-            }
+            note::IGNORES_CANDIDATE => lanes.events.push(ignores(&answer)),
             _ => lanes.events.push(event(Some(Phrase::new("says-no"))).refusal()),
         }
         // The message with the higher term stays, as the cause.
@@ -101,6 +99,11 @@ fn add_answers(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
             lanes.arrows.push(LaneArrow::received(answer.node, answer.time, words, tint));
         }
     }
+}
+
+pub(super) fn ignores(note: &Noted) -> LaneEvent {
+    let words = Phrase::new("ignores").with("candidate", note.value("candidate"));
+    LaneEvent::new(note.node, note.time, Some(words), Tint::Warning).refusal()
 }
 
 pub(super) fn vote(voter: NodeId, time: Time) -> LaneArrow {
@@ -126,15 +129,13 @@ pub(super) fn add_silences(moment: &Moment<'_>, bars: &mut Vec<Bar>, me: NodeId)
 
 /// Since when a server hears from a leader without a break. That is why it refuses a PreVote.
 fn add_hearing(moment: &Moment<'_>, bars: &mut Vec<Bar>, me: NodeId) {
-    let mut since = moment.now;
-    for arrival in latest(past::heard_from_leaders(moment, me)).iter().rev() {
-        if since.since(arrival.time) > past::recently(moment) {
-            break;
-        }
-        since = arrival.time;
-    }
-    if since < moment.now && is_free(bars, me, since) && moment.memory(me).is_some() {
-        bars.push(Bar::new(me, since, hollow("gets-heartbeats", Tint::Good)));
+    if let Some(Period { from, until, .. }) =
+        past::in_contact(moment, me, past::recently(moment)).pop()
+        && until >= moment.now
+        && is_free(bars, me, from)
+        && moment.memory(me).is_some()
+    {
+        bars.push(Bar::new(me, from, hollow("gets-heartbeats", Tint::Good)));
     }
 }
 

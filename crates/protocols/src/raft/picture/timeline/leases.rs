@@ -1,18 +1,20 @@
 //! A leader's lease, and the time for which each follower has promised to elect no other, as bars
 //! in true time (diss. Figure 6.3). A lease is safe if it ends before the promises of a majority.
 
-use super::super::super::protocol_info::{INFO, note};
-use super::super::past::{self, heard_from_leaders, number};
-use super::super::servers::{Server, running};
-use super::super::{Moment, cards};
+use super::elections::ignores;
 use super::hollow;
+use crate::raft::picture::past::{self, heard_from_leaders, number};
+use crate::raft::picture::servers::{Server, running};
+use crate::raft::picture::{Moment, cards};
+use crate::raft::protocol_info::{INFO, note};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::clock_picture::{clock_row, window_for_ends};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::periods::{Period, band, leases, rounded, unbroken};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::illustration::{
-    Arrival, Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Row, Tint,
+    Arrival, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Row, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -23,14 +25,9 @@ const TOLERANCE: Span = Span::millis(1);
 #[derive(Clone, Copy)]
 struct Lease {
     leader: NodeId,
-    /// When it began, with the reply that completed a majority after a time without one.
-    from: Time,
-    /// When the heartbeat that renewed it last was sent.
-    asked: Time,
-    /// The reply that completed the majority for that heartbeat.
+    period: Period,
+    /// The reply that renewed it last.
     reply: Arrival,
-    /// When the leader's clock ends it.
-    until: Time,
 }
 
 /// A server's copy, what is left of its lease or of its promise, and its clock.
@@ -53,7 +50,7 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     lanes.messages = LaneMessages::Described;
     lanes.is_to_scale = true;
     let starts: Vec<_> = lanes.bars.iter().map(|bar| (bar.from, bar.node)).collect();
-    let mut leases = Vec::new();
+    let mut all = Vec::new();
     for server in running(moment) {
         let mut promises = promises(moment, server, &mut lanes.events);
         end_at(&mut promises, &starts);
@@ -64,13 +61,14 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
             // The lease follows the victory within a round trip, which has no space for words.
             reign.cell.text = Phrase::default();
             add_lease(moment, lanes, lease, Tint::Hue(server.node.current_term.into()));
-            leases.push(lease);
+            all.push(lease);
         }
         lanes.bars.splice(0..0, promises);
     }
-    let oldest = leases.into_iter().min_by_key(|lease| lease.asked);
-    let renewal = oldest.map_or(0, |lease| lease.asked.0.saturating_sub(config.heartbeat.0 / 4));
-    let since = Time(renewal.max(moment.now.0.saturating_sub(3 * config.election_timeout.min.0)));
+    let oldest = all.into_iter().min_by_key(|lease| lease.period.renewed);
+    let renewal = oldest.map_or(Time::ZERO, |lease| lease.period.renewed);
+    let earliest = moment.now - Span(3 * config.election_timeout.min.0);
+    let since = earliest.max(renewal - Span(config.heartbeat.0 / 4));
     lanes.since = Some(since);
     lanes.bars.order_by(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
@@ -80,12 +78,6 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
         bar.until.take_if(|end| *end > moment.now);
     }
     lanes.window = window_for_ends(&lanes.bars, since, moment.now);
-    // An election of a few milliseconds has no space for words.
-    for bar in &mut lanes.bars {
-        if bar.until.is_some_and(|end| end.since(bar.from).0 < config.heartbeat.0 / 4) {
-            bar.cell.text = Phrase::default();
-        }
-    }
     if let Some(lease) = oldest {
         add_renewal(moment, lanes, lease);
     }
@@ -95,9 +87,9 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
 
 /// The lease takes the place of the leader's bar. Its end is known ahead only by a true clock.
 fn add_lease(moment: &Moment<'_>, lanes: &mut Lanes, lease: Lease, tint: Tint) {
-    let Lease { leader, from, asked, until, .. } = lease;
+    let Lease { leader, period: Period { from, renewed, until }, .. } = lease;
     switch(&mut lanes.bars, leader, from, Some(Cell::new(Phrase::new("has-lease"), tint, true)));
-    let due = asked + moment.config.lease();
+    let due = renewed + moment.config.lease();
     let is_late = due + TOLERANCE < until;
     if until <= moment.now {
         switch(&mut lanes.bars, leader, until, Some(hollow("lease-over", Tint::Quiet)));
@@ -113,33 +105,25 @@ fn add_lease(moment: &Moment<'_>, lanes: &mut Lanes, lease: Lease, tint: Tint) {
 /// The heartbeat and the reply that renewed a lease, the last heartbeat that each server has had
 /// from its leader, and the time by which the promise outlasted the lease.
 fn add_renewal(moment: &Moment<'_>, lanes: &mut Lanes, lease: Lease) {
-    let Lease { leader, reply, .. } = lease;
+    let Lease { leader, period: Period { renewed, until, .. }, reply } = lease;
     for Server { id, .. } in running(moment) {
         let mut heard = heard_from_leaders(moment, id);
-        heard.retain(|arrival| arrival.from == leader && arrival.time > lease.asked);
+        heard.retain(|arrival| arrival.from == leader && arrival.time > renewed);
+        let arrow = |it: &Arrival, words| LaneArrow::received(id, it.time, words, Tint::Plain);
         let answered = heard.iter().rfind(|arrival| id == reply.from && arrival.time < reply.time);
         if let Some(arrival) = answered {
-            let kind =
+            let name =
                 if past::kind_of(arrival) == "heartbeat" { "heartbeat" } else { "new-entry" };
-            lanes.arrows.push(LaneArrow::received(
-                id,
-                arrival.time,
-                Some(Phrase::new(kind)),
-                Tint::Plain,
-            ));
+            lanes.arrows.push(arrow(arrival, Some(Phrase::new(name))));
         }
         let last = heard.last().filter(|last| Some(*last) != answered);
-        lanes.arrows.extend(last.map(|last| LaneArrow::received(id, last.time, None, Tint::Plain)));
+        lanes.arrows.extend(last.map(|last| arrow(last, None)));
     }
     lanes.arrows.push(LaneArrow::received(leader, reply.time, None, Tint::Good));
     let is_promise = |bar: &&Bar| bar.node == reply.from && bar.cell.text.id == Some("promise");
     let promise = lanes.bars.iter().filter(is_promise).rfind(|bar| bar.from <= reply.time);
-    let end = promise.and_then(|bar| bar.until);
-    if end.is_some_and(|end| (lease.until..=moment.now).contains(&end)) {
-        let mut band = Band::new(lease.until, Phrase::new("margin"), Tint::Good);
-        band.until = end;
-        lanes.bands.push(band);
-    }
+    let end = promise.and_then(|bar| bar.until).filter(|end| (until..=moment.now).contains(end));
+    lanes.bands.extend(end.map(|end| band(until, Some(end), Phrase::new("margin"), Tint::Good)));
 }
 
 /// What clients were told, on the lane of the server that they asked. Each answer stands once.
@@ -168,22 +152,18 @@ fn add_elections(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
     let kinds = [note::WAITS_FOR_LEASE, note::IGNORES_CANDIDATE, note::GRANTS_VOTE];
     for note in past::notes(moment, &kinds).into_iter().filter(|note| note.time > since) {
         let Noted { node, time, .. } = note;
-        let event = |words| LaneEvent::new(node, time, Some(words), Tint::Warning);
         let tint = Tint::Hue(number(&note, "term"));
-        let ignores = event(Phrase::new("ignores").with("candidate", note.value("candidate")));
+        let refusal = ignores(&note);
         if note.kind == note::GRANTS_VOTE {
             lanes.arrows.push(LaneArrow::received(node, time, None, tint));
             lanes.arrows.push(LaneArrow::sent(node, time, None, tint));
         } else if note.kind == note::WAITS_FOR_LEASE {
-            lanes.events.push(event(Phrase::new("must-wait")));
-        } else if lanes.events.iter().all(|it| it.node != node || it.words != ignores.words) {
-            lanes.arrows.push(LaneArrow::received(
-                node,
-                time,
-                Some(Phrase::new("vote-for-me")),
-                tint,
-            ));
-            lanes.events.push(ignores.refusal());
+            let words = Some(Phrase::new("must-wait"));
+            lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning));
+        } else if lanes.events.iter().all(|it| it.node != node || it.words != refusal.words) {
+            let words = Some(Phrase::new("vote-for-me"));
+            lanes.arrows.push(LaneArrow::received(node, time, words, tint));
+            lanes.events.push(refusal);
         }
     }
 }
@@ -199,55 +179,43 @@ fn true_length(moment: &Moment<'_>, me: NodeId, [then, shown]: [Time; 2], length
 /// Each message of a leader renews a promise for the shortest election timeout. A fast clock ends
 /// it before that.
 fn promises(moment: &Moment<'_>, server: Server<'_>, events: &mut Vec<LaneEvent>) -> Vec<Bar> {
-    let mut bars: Vec<Bar> = Vec::new();
-    let heard = latest(heard_from_leaders(moment, server.id));
-    let Some((last, shown)) = heard.last().zip(server.node.last_heard_leader) else { return bars };
+    let mut bars = Vec::new();
+    let last = heard_from_leaders(moment, server.id).pop();
+    let Some((last, shown)) = last.zip(server.node.last_heard_leader) else { return bars };
     let whole = moment.config.election_timeout.min;
     let length = true_length(moment, server.id, [last.time, shown], whole);
     let is_true = length.0.abs_diff(whole.0) <= TOLERANCE.0;
-    for (place, arrival) in heard.iter().enumerate() {
-        if bars.last().is_none_or(|bar| bar.until.is_some()) {
-            bars.push(Bar::new(server.id, arrival.time, hollow("promise", Tint::Good)));
-        }
-        let end = arrival.time + length;
-        let next = heard.get(place + 1).map(|next| next.time);
-        let has_ended = end < next.unwrap_or(moment.now);
-        if has_ended || (next.is_none() && is_true) {
-            switch(&mut bars, server.id, end, None);
-        }
+    for Period { from, until, .. } in past::in_contact(moment, server.id, length) {
+        let has_ended = until < moment.now;
+        let mut bar = Bar::new(server.id, from, hollow("promise", Tint::Good));
+        bar.until = (has_ended || is_true).then_some(until);
+        bars.push(bar);
         if has_ended && !is_true && length < whole {
-            let took = Span::millis((length.0 + 500) / 1000);
-            let words =
-                Phrase::new("promise-cut-short").with("promised", whole).with("duration", took);
-            events.push(LaneEvent::new(server.id, end, Some(words), Tint::Warning));
+            let words = Phrase::new("promise-cut-short").with("promised", whole);
+            let words = Some(words.with("duration", rounded(length)));
+            events.push(LaneEvent::new(server.id, until, words, Tint::Warning));
         }
     }
     bars
 }
 
 /// The lease of a server that has led since a time.
-fn lease(
-    moment: &Moment<'_>,
-    Server { id: leader, node }: Server<'_>,
-    since: Time,
-) -> Option<Lease> {
-    let rounds = &node.leader_state()?.heartbeat_rounds;
-    let length = moment.config.lease();
-    let list = node.configuration();
-    let mut confirmed = vec![Time::ZERO; moment.members.len()];
-    let mut last: Option<Lease> = None;
-    for reply in arrived(moment.past, &INFO, leader, "append-accepted") {
-        let Some(asked) = reply.asked.filter(|asked| *asked >= since) else { continue };
-        *confirmed.get_mut(reply.from.index())? = asked;
-        let follows = |server: &NodeId| *server == leader || confirmed[server.index()] >= asked;
-        if list.is_quorum(list.all_voters().iter().filter(follows).collect()) {
-            let unbroken = last.filter(|last| reply.time <= last.until);
-            let from = unbroken.map_or(reply.time, |last| last.from);
-            last = Some(Lease { leader, from, asked, reply, until: asked + length });
-        }
+fn lease(moment: &Moment<'_>, server: Server<'_>, since: Time) -> Option<Lease> {
+    let (leader, length) = (server.id, moment.config.lease());
+    let rounds = &server.node.leader_state()?.heartbeat_rounds;
+    if rounds.lease_void || rounds.lease_until == Time::ZERO {
+        return None;
     }
-    let lease = last.filter(|_| !rounds.lease_void && rounds.lease_until > Time::ZERO)?;
-    let began = Time(rounds.lease_until.0.saturating_sub(length.0));
-    let until = lease.asked + true_length(moment, leader, [lease.asked, began], length);
-    Some(Lease { until, ..lease })
+    let mut replies = arrived(moment.past, &INFO, leader, "append-accepted");
+    replies.retain(|reply| reply.asked >= Some(since));
+    let list = server.node.configuration();
+    let is_quorum =
+        |others: &[NodeId]| list.is_quorum(others.iter().copied().chain([leader]).collect());
+    let renewals = leases(&replies, length, &is_quorum);
+    let last = renewals.last()?;
+    let reply = *replies.iter().find(|reply| reply.time == last.from)?;
+    let mut period = unbroken(renewals.into_iter()).pop()?;
+    let began = rounds.lease_until - length;
+    period.until = period.renewed + true_length(moment, leader, [period.renewed, began], length);
+    Some(Lease { leader, period, reply })
 }

@@ -11,15 +11,17 @@ use super::super::quorum::majority;
 use super::super::{Config, Configuration, ReadMode, note};
 use super::past::{self, CANDIDACIES, number};
 use super::servers::{self, Server, log_of, running};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, overview, share};
+use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, share};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{end_at, latest, latest_states, switch};
+use crate::shared::declare::lane_order::move_to_middle;
+use crate::shared::declare::periods::gaps;
 use alloc::{vec, vec::Vec};
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Density, Figure, FigurePlace, Illustration, LaneEvent, LaneMessages, Lanes,
-    Phrase, Row, Tint,
+    Bar, Cell, Density, Figure, FigurePlace, Illustration, LaneEvent, LaneMessages, Lanes, Phrase,
+    Row, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
 
 /// The notes with which a server changes its role, other than by starting an election.
 const ROLE_CHANGES: [u8; 7] = [
@@ -33,9 +35,12 @@ const ROLE_CHANGES: [u8; 7] = [
 ];
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
-    let usual = overview::without_figure(moment).cards;
-    let mut picture = cards::picture(moment, &|me| rows(moment, me, &usual[me.index()].rows[0]));
-    let mut lanes = Lanes::new(lane_order(moment));
+    let mut picture = cards::picture(moment, &|me| rows(moment, me));
+    let mut lanes = Lanes::new(moment.node_ids());
+    let subject = moment.subject.first_of(&lanes.nodes).filter(|_| has_details(moment));
+    if let Some(subject) = subject.filter(|_| replies_overlap(moment.config)) {
+        move_to_middle(&mut lanes, subject);
+    }
     lanes.bars = roles(moment);
     lanes.clients_above = client_lanes(moment.config);
     if !has_details(moment) {
@@ -75,15 +80,14 @@ fn replies_overlap(config: &Config) -> bool {
     config.window > 1 || config.sabotage.answer_before_saving
 }
 
-/// `votes` is the usual row with the votes of a candidate.
-fn rows(moment: &Moment<'_>, me: NodeId, votes: &Row) -> Vec<Row> {
+fn rows(moment: &Moment<'_>, me: NodeId) -> Vec<Row> {
     let config = moment.config;
     if config.read_mode == ReadMode::Lease {
         leases::rows(moment, me)
     } else if config.parallel_writes || config.sabotage.answer_before_saving {
         Vec::new()
     } else if running(moment).any(|server| server.id == me && server.is_candidate()) {
-        vec![votes.clone()]
+        vec![cards::vote(moment, me)]
     } else if config.window > 1 {
         vec![pipeline::window(moment, me).unwrap_or_else(|| cards::entries(moment, me))]
     } else if config.read_mode == ReadMode::Index {
@@ -101,19 +105,6 @@ fn say_who_replies(moment: &Moment<'_>, picture: &mut Illustration) {
         let heard = cards::in_touch(moment, id, leader).intersection(voters);
         picture.cards[id.index()].status = Some(share("hears", heard.count(), voters.count()));
     }
-}
-
-/// Where replies overlap, the subject has the lane in the middle, so that its arrows do not cross.
-fn lane_order(moment: &Moment<'_>) -> Vec<NodeId> {
-    let mut servers = moment.node_ids();
-    if let Some(subject) = moment.subject.first_of(&servers)
-        && replies_overlap(moment.config)
-        && has_details(moment)
-    {
-        servers.remove(subject.index());
-        servers.insert(servers.len() / 2, subject);
-    }
-    servers
 }
 
 /// A filled bar for each leader, and a hollow one for each candidate.
@@ -150,7 +141,8 @@ fn add_commits(moment: &Moment<'_>, lanes: &mut Lanes) {
         lanes.events.push(LaneEvent::new(commit.node, commit.time, words, Tint::Good));
     }
     let times = commits.iter().map(|commit| (commit.time, commit.time));
-    lanes.bands = gaps(moment, times, moment.config.election_timeout.min, "no-commit", Tint::Plain);
+    let least = moment.config.election_timeout.min;
+    lanes.bands = gaps(times, moment.now, least, "no-commit", Tint::Plain);
     let mut before = Configuration::of_first(moment.config.group).voters;
     for change in past::notes(moment, &[note::CHANGES_CONFIGURATION]) {
         let entry = log_of(moment, change.node).entry(number(&change, "index"));
@@ -161,26 +153,4 @@ fn add_commits(moment: &Moment<'_>, lanes: &mut Lanes) {
         lanes.events.push(LaneEvent::new(added, change.time, Some(words), Tint::Plain));
         before = voters;
     }
-}
-
-/// The times between and after these periods, if they are longer than `least`.
-fn gaps(
-    moment: &Moment<'_>,
-    periods: impl Iterator<Item = (Time, Time)>,
-    least: Span,
-    id: &'static str,
-    tint: Tint,
-) -> Vec<Band> {
-    let mut bands = Vec::new();
-    let mut last_end: Option<Time> = None;
-    for (from, until) in periods.chain([(moment.now, moment.now)]) {
-        if let Some(begin) = last_end.filter(|end| *end + least < from) {
-            let mut band =
-                Band::new(begin, Phrase::new(id).with("duration", from.since(begin)), tint);
-            band.until = Some(from);
-            bands.push(band);
-        }
-        last_end = last_end.max(Some(until));
-    }
-    bands
 }

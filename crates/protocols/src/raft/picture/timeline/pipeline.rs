@@ -1,21 +1,21 @@
 //! Writes that stream from a leader to its followers: which waited, which shared a message, and how
 //! many round trips they took (diss. §10.2.2).
 
-use super::super::super::protocol_info::INFO;
-use super::super::super::{Leader, Log, Message, note};
-use super::super::past::{self, number};
-use super::super::servers::{self, log_of};
-use super::super::{Moment, log_grid, share};
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::servers::{self, log_of};
+use crate::raft::picture::{Moment, log_grid, share};
+use crate::raft::protocol_info::INFO;
+use crate::raft::{Leader, Log, Message, note};
 use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Content, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Row, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Span};
 
-/// The colour of a message with one entry, and those of batches in turn.
+/// The colours of a message with one entry, and of a batch.
 const SINGLE: Tint = Tint::Hue(1);
-const BATCHES: [Tint; 2] = [Tint::Hue(2), Tint::Hue(3)];
+const BATCH: Tint = Tint::Hue(2);
 /// A batch with more entries than these names only its first and its last.
 const NAMED_ENTRIES_MAX: u64 = 3;
 
@@ -24,12 +24,6 @@ pub(super) struct Stream<'a> {
     leader: NodeId,
     state: &'a Leader,
     writes: Vec<Noted>,
-}
-
-/// The entries of one message.
-struct Batch {
-    last_index: u64,
-    tint: Tint,
 }
 
 /// How many of a leader's messages are under way to one follower.
@@ -44,7 +38,7 @@ pub(super) fn window(moment: &Moment<'_>, me: NodeId) -> Option<Row> {
 /// What the leader has written lately, if it sends without waiting for replies.
 pub(super) fn stream<'a>(moment: &Moment<'a>) -> Option<Stream<'a>> {
     let leader = servers::leader(moment).filter(|_| moment.config.window > 1)?;
-    let oldest = Time(moment.now.0.saturating_sub(2 * moment.config.election_timeout.max.0));
+    let oldest = moment.now - Span(2 * moment.config.election_timeout.max.0);
     let mut writes = past::notes(moment, &[note::APPENDS_ENTRY]);
     writes.retain(|write| write.node == leader.id && write.time >= oldest);
     let state = leader.node.leader_state()?;
@@ -58,19 +52,17 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
     lanes.window = Some(Span(moment.now.since(writes[0].time).0 + moment.config.heartbeat.0 / 10));
     // The writes take the place of the leader's bar.
     lanes.bars.retain(|bar| bar.node != *leader);
-    let batches = add_messages(moment, lanes, stream);
+    add_messages(moment, lanes, stream);
     let peers = state.peers.iter().filter(|peer| !peer.probing);
     let next_to_send = peers.map(|peer| peer.next_index).max().unwrap_or(u64::MAX);
+    let is_waiting = |write: &&Noted| number(write, "index") >= next_to_send;
     for write in writes {
-        let index = number(write, "index");
-        let batch = batches.iter().find(|batch| batch.last_index >= index);
-        let tint =
-            if index >= next_to_send { Tint::Warning } else { batch.map_or(SINGLE, |it| it.tint) };
+        let tint = if is_waiting(&write) { Tint::Warning } else { SINGLE };
         lanes.events.push(LaneEvent::new(*leader, write.time, None, tint));
         let words = Some(Phrase::of(write.value("command")));
         lanes.arrows.push(LaneArrow::sent(*leader, write.time, words, tint).stressed());
     }
-    let waiting = writes.iter().filter(|write| number(write, "index") >= next_to_send).count();
+    let waiting = writes.iter().filter(is_waiting).count();
     let (id, count) =
         if waiting > 0 { ("writes-waiting", waiting) } else { ("writes", writes.len()) };
     if let Some(last) = lanes.events.last_mut() {
@@ -80,28 +72,22 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
 }
 
 /// The messages that brought new entries, with their replies. Those to one follower have words.
-fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) -> Vec<Batch> {
+fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
     let named =
         lanes.nodes.iter().copied().find(|it| *it != stream.leader && moment.memory(*it).is_some());
-    let mut batches: Vec<Batch> = Vec::new();
+    let mut reply = Some(Phrase::new("stored"));
     for stored in past::notes(moment, &[note::STORES_ENTRIES]) {
         if stored.time < stream.writes[0].time || stored.node_id("leader") != Some(stream.leader) {
             continue;
         }
         let count = number(&stored, "count");
         let last_index = number(&stored, "last");
-        let is_first = batches.is_empty();
-        let known = batches.iter().find(|batch| batch.last_index == last_index).map(|it| it.tint);
-        let tint = known.unwrap_or(if count > 1 { BATCHES[batches.len() % 2] } else { SINGLE });
-        if known.is_none() {
-            batches.push(Batch { last_index, tint });
-        }
+        let tint = if count > 1 { BATCH } else { SINGLE };
         let words = carried(log_of(moment, stream.leader), count, last_index);
         let words = words.filter(|_| Some(stored.node) == named);
         lanes.arrows.push(LaneArrow::received(stored.node, stored.time, words, tint));
         if stream.state.peers[stored.node.index()].match_index >= last_index {
-            let words = is_first.then(|| Phrase::new("stored"));
-            lanes.arrows.push(LaneArrow::sent(stored.node, stored.time, words, Tint::Quiet));
+            lanes.arrows.push(LaneArrow::sent(stored.node, stored.time, reply.take(), Tint::Quiet));
         }
     }
     for (from, to, message) in &moment.in_flight {
@@ -109,10 +95,9 @@ fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) -> 
             && entries.count() > 1
             && *prev_log_index >= log_of(moment, *to).last_index()
         {
-            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, BATCHES[0]));
+            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, BATCH));
         }
     }
-    batches
 }
 
 /// The entries of a message, or the first and the last of many.

@@ -1,9 +1,9 @@
 //! The latest write on the lanes: who has it, and whose disk is still busy with it.
 
-use super::super::super::note;
-use super::super::past::{self, number};
-use super::super::{Moment, servers};
 use super::elections::{add_silences, is_free, vote};
+use crate::raft::note;
+use crate::raft::picture::past::{self, number};
+use crate::raft::picture::{Moment, servers};
 use crate::shared::declare::lane_bars::{end_at, latest};
 use alloc::vec::Vec;
 use faultline_kernel::Span;
