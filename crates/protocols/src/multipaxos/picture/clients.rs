@@ -7,7 +7,7 @@ use crate::shared::declare::state_bars::state_bars;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::Operation;
 use alloc::vec::Vec;
-use faultline_kernel::Time;
+use faultline_kernel::Span;
 use faultline_kernel::illustration::{
     Bar, Illustration, LaneArrow, LaneEvent, Lanes, Phrase, Tint,
 };
@@ -23,7 +23,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let words = |id| Some(Phrase::new(id));
         lanes.events.push(LaneEvent::new(node, from, words("is-elected"), Tint::Plain));
         lanes.arrows.push(LaneArrow::received(node, from, words("promise"), Tint::Plain));
-        lanes.since = Some(Time(from.0.saturating_sub(moment.config.heartbeat.0 / 2)));
+        lanes.since = Some(from - Span(moment.config.heartbeat.0 / 2));
     }
     let cards = cards::with_rows(moment, |_, node, _| [cards::variables(node)].into());
     let mut picture = of_lanes(moment, lanes, cards);

@@ -2,6 +2,7 @@
 
 use super::super::protocol_info::note;
 use super::{Moment, arrivals, notes};
+use crate::shared::declare::periods::rounded;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, Bar, Cell, LaneEvent, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
@@ -55,8 +56,7 @@ fn ended(leader: NodeId, lasted: Span, length: Span) -> Cell {
     } else {
         ("was-bound", Tint::node(leader))
     };
-    let lasted = Span::millis((lasted.0 + 500) / 1_000);
-    Cell::new(Phrase::new(id).with("length", length).with("lasted", lasted), tint, false)
+    Cell::new(Phrase::new(id).with("length", length).with("lasted", rounded(lasted)), tint, false)
 }
 
 /// A grant ends after its length, or when its server takes part in the ballot of another.

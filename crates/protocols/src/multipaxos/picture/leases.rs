@@ -12,8 +12,9 @@ use crate::shared::consensus::ballot_deeds::last_of;
 use crate::shared::consensus::ballot_lanes::just_before;
 use crate::shared::declare::clock_picture::{clock_row, window_for_ends};
 use crate::shared::declare::lane_bars::overlaps;
+use crate::shared::declare::periods::{Period, gaps, leases, unbroken};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, Illustration, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Bar, Cell, Illustration, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// The most time that is shown, in leases.
@@ -24,7 +25,7 @@ const LEADERSHIPS_MAX: usize = 8;
 pub(super) fn picture(moment: &Moment<'_>, length: Span) -> Illustration {
     let leaderships = leaderships(moment, "has-no-lease", false);
     let leaderships = last_of(&leaderships, LEADERSHIPS_MAX);
-    let oldest = Time(moment.now.0.saturating_sub(length.0.saturating_mul(LEASES_SHOWN)));
+    let oldest = moment.now - Span(length.0.saturating_mul(LEASES_SHOWN));
     let since = origin(moment, leaderships).unwrap_or(Time::ZERO).max(oldest);
     let since = moment.subject.event.map_or(since, |event| since.min(event.caused_since));
     // A shorter bar would be a sliver: the time between two renewals, or a stub at the left edge.
@@ -41,7 +42,9 @@ pub(super) fn picture(moment: &Moment<'_>, length: Span) -> Illustration {
     }
     lanes.bars.order_by(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leases");
-    lanes.bands.extend(vacancies(moment, &lanes.bars));
+    let held = lanes.bars.iter().filter(|bar| bar.cell.filled);
+    let held = held.map(|bar| (bar.from, bar.until.unwrap_or(moment.now)));
+    lanes.bands.extend(gaps(held, moment.now, moment.config.heartbeat, "no-leases", Tint::Quiet));
     lease_events::add(&mut lanes, moment, leaderships, since);
     for server in moment.node_ids() {
         grants::add(&mut lanes, moment, server, length);
@@ -82,23 +85,6 @@ fn planned_end(moment: &Moment<'_>, server: NodeId) -> Option<Time> {
     end.filter(|end| *end > moment.now)
 }
 
-/// A band for each time of more than a heartbeat in which no server has a lease any more.
-fn vacancies(moment: &Moment<'_>, bars: &[Bar]) -> Vec<Band> {
-    let (mut bands, mut last_end) = (Vec::new(), None::<Time>);
-    for next in bars.iter().filter(|bar| bar.cell.filled).map(Some).chain([None]) {
-        let until = next.map(|lease| lease.from);
-        let is_long =
-            |end: &Time| until.unwrap_or(moment.now).since(*end) > moment.config.heartbeat;
-        if let Some(end) = last_end.filter(is_long) {
-            let mut band = Band::new(end, Phrase::new("no-leases"), Tint::Quiet);
-            band.until = until;
-            bands.push(band);
-        }
-        last_end = last_end.max(next.map(|lease| lease.until.unwrap_or(moment.now)));
-    }
-    bands
-}
-
 /// The times of a leadership in which the leader may answer reads from memory.
 fn held(moment: &Moment<'_>, leadership: &Bar, length: Span) -> Vec<Bar> {
     let (config, leader) = (moment.config, leadership.node);
@@ -109,24 +95,15 @@ fn held(moment: &Moment<'_>, leadership: &Bar, length: Span) -> Vec<Bar> {
     if others == 0 {
         return [whole].into();
     }
+    let mut grants = arrivals(moment, leader, "granted");
+    grants.retain(|grant| grant.asked >= Some(leadership.from));
+    let is_quorum = |granters: &[NodeId]| granters.len() >= others;
+    let renewals = leases(&grants, Span(length.0 / config.clock_ratio), &is_quorum);
     let mut bars: Vec<Bar> = Vec::new();
-    let mut answered = alloc::vec![None; moment.members.len()];
-    for grant in arrivals(moment, leader, "granted") {
-        answered[grant.from.index()] = answered[grant.from.index()].max(grant.asked);
-        let mut heartbeats = answered.clone();
-        heartbeats.sort_unstable();
-        let renewed = heartbeats[heartbeats.len() - others].filter(|it| *it >= leadership.from);
-        let end = renewed.map(|renewed| renewed + Span(length.0 / config.clock_ratio));
-        let until = end.map(|end| leadership.until.map_or(end, |until| until.min(end)));
-        if until <= Some(grant.time) {
-            continue;
-        }
-        if bars.last().is_none_or(|last| last.until < Some(grant.time)) {
-            bars.push(Bar::new(leader, grant.time, whole.cell.clone()));
-        }
-        if let Some(last) = bars.last_mut() {
-            last.until = until;
-        }
+    for Period { from, until, .. } in unbroken(renewals.into_iter()) {
+        let mut bar = Bar::new(leader, from, whole.cell.clone());
+        bar.until = leadership.until.into_iter().chain([until]).min();
+        bars.extend((bar.until > Some(from)).then_some(bar));
     }
     let node = moment.memory(leader).filter(|_| leadership.until.is_none());
     let valid_until = node.and_then(|node| lease::valid_until(node, config));

@@ -144,37 +144,29 @@ fn add_commands(lanes: &mut Lanes, moment: &Moment<'_>, starts: &[Noted]) {
         let words = Phrase::new("accept-in-ballot").with("command", command);
         let words = Some(words.with("ballot", proposal.value("ballot")));
         let accept = LaneArrow::sent(proposal.node, proposal.time, words, hue_of(command));
-        lanes
-            .arrows
-            .extend(receivers(proposal).iter().map(|to| accept.clone().with_peer(*to).stressed()));
+        let arrow = |to| accept.clone().with_peer(to).stressed();
+        lanes.arrows.extend(receivers(proposal).into_iter().map(arrow));
     }
     let choices = notes(moment, &[note::IS_CHOSEN]);
     for noted in notes(moment, &[note::ACCEPTS, note::REFUSES, note::IS_CHOSEN]) {
         let Noted { time, node, .. } = noted;
         let (command, ballot) = (noted.value("command"), noted.value("ballot"));
-        let event = |words: Phrase, tint| LaneEvent::new(node, time, Some(words), tint);
+        let event = |words| LaneEvent::new(node, time, Some(words), hue_of(command));
+        let proposal = proposals.iter().rfind(|it| it.value("ballot") == ballot && it.time < time);
+        let is_drawn = proposal.is_some_and(|proposal| receivers(proposal).contains(&node));
         if noted.kind == note::IS_CHOSEN {
             // The slot is named where it has had another command.
             let slot = noted.value("slot");
             let mut same_slot = choices.iter().filter(|choice| choice.value("slot") == slot);
             let differs = same_slot.any(|choice| choice.value("command") != command);
             let words = Phrase::new(if differs { "slot-chosen" } else { "value-chosen" });
-            lanes
-                .events
-                .push(event(words.with("slot", slot).with("value", command), hue_of(command)));
-            continue;
-        }
-        let proposal = proposals.iter().rfind(|it| it.value("ballot") == ballot && it.time < time);
-        if !proposal.is_some_and(|proposal| receivers(proposal).contains(&node)) {
-            continue;
-        }
-        if noted.kind == note::ACCEPTS {
-            lanes
-                .events
-                .push(event(Phrase::new("accepts").with("command", command), hue_of(command)));
-        } else if arrivals(moment, node, "accept").iter().any(|accept| accept.time == time) {
+            lanes.events.push(event(words.with("slot", slot).with("value", command)));
+        } else if is_drawn && noted.kind == note::ACCEPTS {
+            lanes.events.push(event(Phrase::new("accepts").with("command", command)));
+        } else if is_drawn && arrivals(moment, node, "accept").iter().any(|it| it.time == time) {
             let words = Phrase::new("refuses").with("promised", noted.value("promised"));
-            lanes.events.push(event(words.with("ballot", ballot), Tint::Warning).refusal());
+            let words = Some(words.with("ballot", ballot));
+            lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning).refusal());
         }
     }
 }
