@@ -127,6 +127,12 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
 }
 
 #[test]
+fn the_table_keeps_the_promises_until_a_proposal_is_answered() {
+    let Some(picture) = picture_at("paxos", "shared-ballot", 83_000) else { return };
+    assert_eq!(counts(&picture, ["promised to"]), [6]);
+}
+
+#[test]
 fn two_values_of_one_ballot_are_chosen_side_by_side() {
     let Some(picture) = picture_at("paxos", "shared-ballot", 91_000) else { return };
     assert_eq!(counts(&picture, ["ballot 1", "blue chosen", "red chosen"]), [2, 1, 1]);

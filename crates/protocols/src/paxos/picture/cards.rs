@@ -5,6 +5,7 @@ use super::super::node_state::{Node, Phase};
 use super::Moment;
 use crate::shared::consensus::ballot::{Ballot, Decree};
 use crate::shared::consensus::ballot_picture::{fill, name};
+use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::NodeSpec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
@@ -14,22 +15,15 @@ const SERVERS_WITH_ROWS_MAX: u32 = 3;
 
 /// The cards of a graph, in which the learners are beside the point.
 pub(super) fn in_graph(moment: &Moment<'_>) -> Vec<Card> {
-    let card = |(member, node, disk): (&NodeSpec, _, _)| {
-        let mut card = card(moment, member, node, disk);
-        card.is_idle = member.class == "learner";
-        card
-    };
-    moment.nodes().map(card).collect()
+    let mut cards = all(moment);
+    for learner in nodes(moment.config.roles.learners()).filter(|_| !moment.config.roles.shared) {
+        cards[learner.index()].is_idle = true;
+    }
+    cards
 }
 
-/// The cards before lanes, whose bars have the values.
-pub(super) fn before_lanes(moment: &Moment<'_>) -> Vec<Card> {
-    let card = |(member, node, disk)| {
-        let mut card = card(moment, member, node, disk);
-        card.is_filled = card.sign == Some(Sign::CROWN);
-        card
-    };
-    moment.nodes().map(card).collect()
+pub(super) fn all(moment: &Moment<'_>) -> Vec<Card> {
+    moment.nodes().map(|(member, node, disk)| card(moment, member, node, disk)).collect()
 }
 
 fn card(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {

@@ -1,6 +1,6 @@
 //! Consensus from outside: what each node is asked for, and what it decides.
 
-use super::{Moment, cards, of_lanes};
+use super::{Moment, of_lanes};
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, distinct};
 use crate::shared::consensus::ballot_lanes::{chosen_bands, requested_value};
 use crate::shared::declare::lane_bars::latest;
@@ -25,11 +25,10 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         Some(choice) => Phrase::new("decision").with("value", choice.value),
         None => Phrase::new("proposed-values").with("count", values.len() as u64),
     });
-    let mut picture = of_lanes(lanes);
+    let mut picture = of_lanes(moment, lanes);
     if moment.members.len() <= SPARSE_NODES_MAX {
         picture.density = Some(Density::Sparse);
     }
-    picture.cards = cards::before_lanes(moment);
     for (card, (member, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
         card.rows.clear();
         if let Some(node) = node.filter(|_| member.class != "acceptor") {

@@ -2,15 +2,15 @@
 //! widths, since a duel is a matter of rhythm.
 
 use super::super::protocol_info::note;
-use super::{Moment, between_proposers, cards, leadership, of_lanes};
+use super::{Moment, between_proposers, leadership, of_lanes};
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, distinct, last_of};
 use crate::shared::consensus::ballot_lanes::{Wording, add_ballots, chosen_bands};
 use crate::shared::declare::lane_bars::latest;
-use alloc::vec::Vec;
+use crate::shared::declare::periods::rounded;
+use faultline_kernel::Span;
 use faultline_kernel::illustration::{
     Bar, Cell, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
-use faultline_kernel::{NodeId, Span, Time};
 
 /// The bars name the requests. Where they say who leads instead, the arrows name them.
 const WORDING: Wording =
@@ -23,7 +23,9 @@ const WINDOW_MIN: Span = Span::millis(50);
 const WAIT_MIN: Span = Span::millis(1);
 
 pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
-    let witnesses = witnesses(moment, ballots);
+    // The acceptors that the reader cares about, and one that stands for all others.
+    let required = moment.subject.choose(&ballots.acceptors, 0);
+    let witnesses = moment.subject.choose(&ballots.acceptors, required.len() + 1);
     let has_leader = moment.config.leader_timeout.is_some() && !moment.config.roles.shared;
     let mut lanes = between_proposers(moment, witnesses.clone());
     lanes.messages = LaneMessages::Described;
@@ -64,17 +66,7 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         lanes.events.retain(|event| moment.now.since(event.time) <= window);
         lanes.window = Some(window);
     }
-    let mut picture = of_lanes(lanes);
-    picture.cards = cards::before_lanes(moment);
-    picture
-}
-
-/// The acceptors that the reader cares about, and one that stands for all others.
-fn witnesses(moment: &Moment<'_>, ballots: &Ballots) -> Vec<NodeId> {
-    let required = moment.subject.choose(&ballots.acceptors, 0);
-    let other = ballots.acceptors.iter().find(|acceptor| !required.contains(acceptor));
-    let is_witness = |acceptor: &&NodeId| required.contains(acceptor) || Some(*acceptor) == other;
-    ballots.acceptors.iter().filter(is_witness).copied().collect()
+    of_lanes(moment, lanes)
 }
 
 /// How many ballots have begun and how many values are chosen, or the ballot that has succeeded.
@@ -92,14 +84,14 @@ fn add_waits(lanes: &mut Lanes, moment: &Moment<'_>) {
     for timeout in latest(moment.notes(&[note::LACKS_PROMISES, note::LACKS_ACCEPTANCES])) {
         let Some(waited) = timeout.span("waited") else { continue };
         let extra = Span(waited.0.saturating_sub(moment.config.retry.0));
-        let from = Time(timeout.time.0.saturating_sub(extra.0));
+        let from = timeout.time - extra;
         let is_ended = |bar: &&mut Bar| bar.node == timeout.node && bar.until == Some(timeout.time);
         let ballot = lanes.bars.iter_mut().find(is_ended);
         let Some(ballot) = ballot.filter(|bar| bar.from < from && extra >= WAIT_MIN) else {
             continue;
         };
         ballot.until = Some(from);
-        let words = Phrase::new("random-wait").with("time", Span::millis((extra.0 + 500) / 1_000));
+        let words = Phrase::new("random-wait").with("time", rounded(extra));
         let mut wait = Bar::new(timeout.node, from, Cell::new(words, Tint::Good, true));
         wait.until = Some(timeout.time);
         lanes.bars.push(wait);

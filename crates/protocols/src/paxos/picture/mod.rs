@@ -15,11 +15,10 @@ use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{
     Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
 };
-use crate::shared::consensus::ballot_lanes::density_of;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, Trace,
+    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Sign, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeId};
 
@@ -116,12 +115,20 @@ fn between_proposers(moment: &Moment<'_>, acceptors: Vec<NodeId>) -> Lanes {
     lanes
 }
 
-/// A picture that has only lanes, and still needs its cards.
-fn of_lanes(mut lanes: Lanes) -> Illustration {
+fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
     lanes.events.order_by(|event| event.time);
     lanes.bars.order_by(|bar| bar.from);
     let mut picture = Illustration::default();
-    picture.density = density_of(&lanes);
+    picture.cards = cards::all(moment);
+    for card in &mut picture.cards {
+        // The bars have the values.
+        card.is_filled = card.sign == Some(Sign::CROWN);
+    }
+    picture.density = match lanes.nodes.len() {
+        ..=3 => Some(Density::Medium),
+        4..=9 => Some(Density::Dense),
+        _ => None,
+    };
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture

@@ -2,7 +2,7 @@
 //! has space for its two round trips.
 
 use super::super::Message;
-use super::{Moment, between_proposers, cards, of_lanes};
+use super::{Moment, between_proposers, of_lanes};
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, last_of};
 use crate::shared::consensus::ballot_lanes::{
     Wording, add_ballots, begin_band, chosen_bands, end_band, just_before, requested_value,
@@ -42,9 +42,7 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     } else {
         add_round_trips(&mut lanes, moment, ballots);
     }
-    let mut picture = of_lanes(lanes);
-    picture.cards = cards::before_lanes(moment);
-    picture
+    of_lanes(moment, lanes)
 }
 
 /// The Prepares, and the promises that count. Among rivals, only those that report a value do.
@@ -134,11 +132,8 @@ fn add_round_trips(lanes: &mut Lanes, moment: &Moment<'_>, ballots: &Ballots) {
     end_band(&mut lanes.bands, learning.time);
     lanes.arrows.extend(counted_votes(moment, proposal, learning, tint));
     lanes.events.extend(late_answers(moment, learning));
-    // Once the run has gone on, the round trips are too narrow for their words.
-    if moment.now.since(learning.time) > AFTERMATH {
-        lanes.is_to_scale = false;
-        lanes.arrows.iter_mut().for_each(|arrow| arrow.words = None);
-    }
+    // Once the run has gone on, the round trips would be too narrow.
+    lanes.is_to_scale = moment.now.since(learning.time) <= AFTERMATH;
 }
 
 /// The replies from which a proposer has learned that its value is chosen.

@@ -7,7 +7,7 @@ use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, last_of};
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, Density, LaneEvent, Lanes, Past, PastRequest, Phrase, Tint,
+    Band, Bar, Cell, LaneEvent, Lanes, Past, PastRequest, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -153,14 +153,5 @@ pub(crate) fn end_band(bands: &mut [Band], time: Time) {
 
 /// The time at which lanes begin whose first event is at this time.
 pub(crate) fn just_before(time: Time) -> Time {
-    Time(time.0.saturating_sub(MARGIN.0))
-}
-
-/// The density of lanes that are the whole stage.
-pub(crate) fn density_of(lanes: &Lanes) -> Option<Density> {
-    match lanes.nodes.len() {
-        ..=3 => Some(Density::Medium),
-        4..=9 => Some(Density::Dense),
-        _ => None,
-    }
+    time - MARGIN
 }

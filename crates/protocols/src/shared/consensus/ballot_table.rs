@@ -40,10 +40,10 @@ impl BallotTable<'_> {
             }
             for owner in owners {
                 let own = self.ballots.in_ballot(ballot).filter(|deed| deed.node == owner);
-                grid.columns.push(match own.filter_map(Deed::proposal).next() {
-                    Some(value) => self.answers(ballot, value),
-                    None => self.promises(ballot, owner),
-                });
+                let answers =
+                    own.filter_map(Deed::proposal).map(|it| self.answers(ballot, it)).next();
+                let answers = answers.filter(|column| column.cells.iter().any(Option::is_some));
+                grid.columns.push(answers.unwrap_or_else(|| self.promises(ballot, owner)));
             }
         }
         grid
@@ -66,7 +66,7 @@ impl BallotTable<'_> {
         self.has_reports(ballot).then(|| self.column(heading.with("proposer", proposer), cell))
     }
 
-    /// A ballot without a proposal: who has promised it, unless its reports say so.
+    /// A ballot without an answer to its proposal: who has promised it, unless its reports say so.
     fn promises(&self, ballot: Ballot, proposer: NodeId) -> Column {
         self.column(ballot_phrase(ballot), |acceptor| {
             let mut own = self.ballots.in_ballot(ballot).filter(|deed| deed.node == acceptor);
