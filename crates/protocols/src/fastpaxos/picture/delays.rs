@@ -47,7 +47,7 @@ pub(super) fn lanes(moment: &Moment<'_>, ballots: &Ballots) -> Lanes {
         if let Act::Sends(value) = deed.act {
             add_sending(&mut lanes, moment, deed, value, later);
         } else if deed.begins_phase_2() && Some(deed.time) >= lanes.since {
-            add_proposal(&mut lanes, ballots, deed, later);
+            add_proposal(&mut lanes, ballots, deed);
         } else if let Some(value) = deed.vote() {
             add_vote(&mut lanes, moment, deed, later, has_rivals.then_some(value));
         }
@@ -70,25 +70,16 @@ fn add_sending(lanes: &mut Lanes, moment: &Moment<'_>, deed: &Deed, value: Value
     // Once another round has begun, the way of its last vote stands for all.
     let last = later.iter().rfind(|vote| is_over && is_for(vote));
     for acceptor in nodes(moment.config.roles.acceptors()) {
-        if later.iter().find(|it| it.node == acceptor && it.vote().is_some()).is_none_or(is_for) {
-            let arrow = sent(deed, acceptor, Some(Phrase::of(value)), Tint::Of(value)).stressed();
-            lanes.arrows.extend(last.is_none_or(|last| last.node == acceptor).then_some(arrow));
-        } else if !is_over && lanes.events.iter().all(|event| !event.is_refusal) {
-            // It was turned away. One example is enough.
-            let arrivals = moment.past.arrivals(acceptor);
-            let late = arrivals.iter().find(|it| it.from == deed.node && it.time > deed.time);
-            let Some(late) = late else { continue };
-            lanes.arrows.push(sent(deed, acceptor, None, Tint::Quiet));
-            let words = Some(Phrase::new("too-late").with("value", value));
-            lanes
-                .events
-                .push(LaneEvent::new(acceptor, late.time, words, Tint::Of(value)).refusal());
+        let vote = later.iter().find(|it| it.node == acceptor && it.vote().is_some());
+        if vote.is_none_or(is_for) && last.is_none_or(|last| last.node == acceptor) {
+            let arrow = sent(deed, acceptor, Some(Phrase::of(value)), Tint::Of(value));
+            lanes.arrows.push(arrow.stressed());
         }
     }
 }
 
 /// A coordinator opens a fast round, or proposes a value itself.
-fn add_proposal(lanes: &mut Lanes, ballots: &Ballots, deed: &Deed, later: &[Deed]) {
+fn add_proposal(lanes: &mut Lanes, ballots: &Ballots, deed: &Deed) {
     let value = deed.proposal().unwrap_or(Value::Nothing);
     let words = |id| Some(Phrase::new(id).with("ballot", deed.ballot).with("value", value));
     let has_phase_1 = ballots.starts().any(|start| start.ballot == deed.ballot);
@@ -98,9 +89,7 @@ fn add_proposal(lanes: &mut Lanes, ballots: &Ballots, deed: &Deed, later: &[Deed
         Some(_) => ("accept", "sees-collision", Tint::Warning),
     };
     lanes.events.push(LaneEvent::new(deed.node, deed.time, words(event), tint));
-    // Once the value is known, the bars of the votes say it.
-    let label = words(message).filter(|_| !later.iter().any(Deed::is_learning));
-    let arrow = |to: &NodeId| sent(deed, *to, label.clone(), Tint::Of(value)).stressed();
+    let arrow = |to: &NodeId| sent(deed, *to, words(message), Tint::Of(value)).stressed();
     lanes.arrows.extend(ballots.acceptors.iter().map(arrow));
 }
 
@@ -157,7 +146,7 @@ fn add_learning(lanes: &mut Lanes, moment: &Moment<'_>, deeds: &[Deed], learner:
     }
 }
 
-/// The votes of the latest round that has any, and how many it needed once it is over.
+/// The votes of the latest round that has any, and how many a value needs.
 fn score(moment: &Moment<'_>, ballots: &Ballots) -> Phrase {
     let highest =
         |test: fn(&&Deed) -> bool| ballots.deeds.iter().filter(test).map(|it| it.ballot).max();
@@ -168,12 +157,9 @@ fn score(moment: &Moment<'_>, ballots: &Ballots) -> Phrase {
         let count = votes().filter(|vote| *vote == value).count() as u64;
         Phrase::new("votes-for").with("value", value).with("count", count)
     };
-    let [fast, classic] = if votes().next().is_none() {
-        ["no-fast-votes", "no-classic-votes"]
-    } else if round < last || ballots.deeds.iter().any(Deed::is_learning) {
-        ["final-fast-score", "final-classic-score"]
-    } else {
-        ["fast-score", "classic-score"]
+    let [fast, classic] = match votes().next() {
+        None => ["no-fast-votes", "no-classic-votes"],
+        Some(_) => ["final-fast-score", "final-classic-score"],
     };
     Phrase::new(if is_fast(round) { fast } else { classic })
         .with("ballot", round)

@@ -66,10 +66,9 @@ fn grid(moment: &Moment<'_>, ballots: &Ballots) -> Grid {
     let Some((&last, earlier)) = rounds.split_last() else { return grid };
     grid.columns.extend(earlier.iter().map(|round| votes(moment, ballots, *round)));
     let reports = Reports::of(moment, ballots, last);
-    let proposals = distinct(ballots.in_ballot(last).filter_map(Deed::proposal));
     let mut votes = votes(moment, ballots, last);
     if ballots.owners(last).len() > 1 {
-        add_race(&mut votes, moment, ballots, last, &proposals);
+        add_race(&mut votes, moment, ballots, last);
     }
     let has_votes = votes.cells.iter().any(Option::is_some);
     let counts = if has_votes { Vec::new() } else { counts(moment, ballots, &reports) };
@@ -156,13 +155,8 @@ pub(super) fn vote_in(ballots: &Ballots, round: Ballot, acceptor: NodeId) -> Opt
 
 /// In a round with several proposals: the values that are on their way to each acceptor, and above
 /// a vote the value that came too late.
-fn add_race(
-    votes: &mut Column,
-    moment: &Moment<'_>,
-    ballots: &Ballots,
-    round: Ballot,
-    proposals: &[Value],
-) {
+fn add_race(votes: &mut Column, moment: &Moment<'_>, ballots: &Ballots, round: Ballot) {
+    let proposals = distinct(ballots.in_ballot(round).filter_map(Deed::proposal));
     for (cell, acceptor) in votes.cells.iter_mut().zip(&ballots.acceptors) {
         if let (Some(cell), Some(vote)) = (cell.as_mut(), vote_in(ballots, round, *acceptor)) {
             let late = proposals.iter().find(|value| **value != vote);
