@@ -3,6 +3,7 @@
 use super::super::Config;
 use super::super::protocol_info::note;
 use super::{Moment, cards};
+use crate::shared::consensus::ballot_lanes::end_band;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::kv::kv_picture::hue_of;
 use alloc::vec::Vec;
@@ -67,15 +68,9 @@ pub(super) fn last_request(moment: &Moment<'_>) -> Illustration {
     // Below the first lane, the word for an execution would lie on the replies.
     let uppermost = notes.iter().filter(|it| it.kind == note::EXECUTES).map(|it| it.node).min();
     for &Noted { node, time, kind, .. } in notes {
-        let Some((phase, id, tint)) = phase_of(kind) else { continue };
-        // Where all send at once, the column names the arrows.
-        let is_from_all = [Phase::Prepare, Phase::Commit, Phase::Reply].contains(&phase);
-        lanes.arrows.push(LaneArrow::sent(
-            node,
-            time,
-            (!is_from_all).then(|| Phrase::new(id)),
-            tint,
-        ));
+        let Some((.., tint)) = phase_of(kind) else { continue };
+        // The columns name the arrows.
+        lanes.arrows.push(LaneArrow::sent(node, time, None, tint));
         if kind == note::EXECUTES {
             let words = (Some(node) == uppermost).then(|| Phrase::new("executes"));
             lanes.events.push(LaneEvent::new(node, time, words, tint));
@@ -121,9 +116,7 @@ fn phases(notes: &[Noted]) -> Vec<Band> {
         let is_late = present == Phase::Idle && [Phase::Commit, Phase::Reply].contains(&phase);
         if goes_back || (phase > present && !is_late) {
             present = phase;
-            if let Some(last) = bands.last_mut() {
-                last.until.get_or_insert(time);
-            }
+            end_band(&mut bands, time);
             bands.extend(entered.map(|(_, id, tint)| Band::new(time, Phrase::new(id), tint)));
         }
     }
