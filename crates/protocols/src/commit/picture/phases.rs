@@ -7,10 +7,11 @@ use crate::commit::protocol_info::{INFO, note};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::periods::band;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
 };
 
 const TAKEOVERS: [u8; 2] = [note::TAKES_OVER_TO_COMMIT, note::TAKES_OVER_TO_ABORT];
@@ -117,8 +118,6 @@ fn add_phases(lanes: &mut Lanes, moment: &Moment<'_>) {
         }
     }
     for Bar { from, until, cell, .. } in state_bars(phases, moment.past) {
-        let mut band = Band::new(from, cell.text, cell.tint);
-        band.until = until;
-        lanes.bands.push(band);
+        lanes.bands.push(band(from, until, cell.text, cell.tint));
     }
 }

@@ -5,6 +5,7 @@ use super::cards::{ABORT, ALL_YES, LISTED_MAX};
 use crate::commit::config::COORDINATOR;
 use crate::commit::protocol_info::note;
 use crate::shared::declare::lane_bars::{latest, latest_states};
+use crate::shared::declare::periods::rounded;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -88,7 +89,7 @@ pub(super) fn bookings(moment: &Moment<'_>) -> Lanes {
     if let Some(trip @ [first, ..]) = trips.next_back() {
         let mut band = Band::new(first.time, Phrase::new("partly-booked"), ABORT);
         if let Some(last) = trip.get(moment.config.participants as usize - 1) {
-            let time = Span::millis((last.time.since(first.time).0 + 500) / 1_000);
+            let time = rounded(last.time.since(first.time));
             band.words = Phrase::new("partly-booked-for").with("time", time);
             band.until = Some(last.time);
         }
