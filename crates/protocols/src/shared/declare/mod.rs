@@ -10,6 +10,7 @@ pub(crate) mod lane_order;
 pub(crate) mod outages;
 pub(crate) mod past_messages;
 pub(crate) mod periods;
+pub(crate) mod picture_parts;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
 pub(crate) mod service_lanes;
