@@ -6,6 +6,9 @@ use super::super::protocol_info::note;
 use super::super::{State, group_size_scaling};
 use super::{Moment, SUSPECTING, about, accuser, doubts, label, open_suspicion, suspect};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::outages::those;
+use crate::shared::declare::picture_parts::{status_card, with_figure};
+use crate::shared::declare::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Sign, Tint, Trace,
@@ -14,8 +17,7 @@ use faultline_kernel::{NodeId, Span};
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let suspect = suspect(moment);
-    let mut others = moment.node_ids();
-    others.retain(|member| *member != suspect);
+    let others = those(&moment.node_ids(), &|member| member != suspect);
     let accuser =
         accuser(moment, suspect).or(moment.subject.first_of(&others)).unwrap_or(others[0]);
 
@@ -33,13 +35,12 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let arrow = |from: &NodeId| Trace::arrow(*from, suspect, Tint::Warning).weak();
         traces.extend(suspicion.accusers.iter().map(|it| arrow(it).saying(Phrase::new("no-ack"))));
     }
-    let mut picture = Illustration::default();
     let card = |member| card(moment, member, suspect, has_refuted);
-    picture.cards = moment.node_ids().into_iter().map(card).collect();
-    picture.traces = Some(traces);
+    let cards = moment.node_ids().into_iter().map(card).collect();
+    let place = FigurePlace::Below(if moment.config.lifeguard { 34 } else { 22 });
     let bars = wait(moment, notes, accuser, suspect);
-    picture.figure_place = FigurePlace::Below(if bars.bars.len() > 1 { 34 } else { 22 });
-    picture.figure = Some(Figure::Bars(bars));
+    let mut picture = with_figure(cards, Figure::Bars(bars), place);
+    picture.traces = Some(traces);
     picture.density = Some(Density::Dense);
     picture.has_much_traffic = true;
     picture
@@ -52,9 +53,8 @@ fn changes_belief(note: &Noted) -> bool {
 }
 
 fn card(moment: &Moment<'_>, member: NodeId, suspect: NodeId, has_refuted: bool) -> Card {
-    let mut card = Card::new(Sign::SERVER, None);
     let Some(opinion) = moment.memory(member).map(|node| node.opinion(suspect)) else {
-        return card;
+        return Card::new(Sign::SERVER, None);
     };
     let is_hearsay = open_suspicion(moment, member, suspect)
         .is_some_and(|(_, suspicion)| !suspicion.accusers.contains(&member));
@@ -69,10 +69,7 @@ fn card(moment: &Moment<'_>, member: NodeId, suspect: NodeId, has_refuted: bool)
         State::Unknown => ("running", Tint::Plain, false),
     };
     let words = Phrase::new(id).with("member", suspect).with("number", opinion.incarnation());
-    card.status = Some(words);
-    card.tint = Some(tint);
-    card.is_filled = is_filled;
-    card
+    status_card(Sign::SERVER, words, tint, is_filled)
 }
 
 /// An arrow for the latest news of each member. Of two between the same members, the later stays.
@@ -127,9 +124,7 @@ fn wait(moment: &Moment<'_>, notes: &[Noted], accuser: NodeId, suspect: NodeId) 
     bars.unit = Some("millis");
     bars.level = Some((millis(usual), meaning.with("time", usual)));
     if config.lifeguard {
-        let limit = |accusers: usize, span| {
-            (Phrase::new("limit-with").with("count", accusers as u64), millis(span), Tint::Hue(1))
-        };
+        let limit = |accusers, span| (counted("limit-with", accusers), millis(span), Tint::Hue(1));
         let shortened = open.filter(|(_, suspicion)| suspicion.accusers.len() > 1);
         let shortened =
             shortened.map(|(node, it)| limit(it.accusers.len(), suspicion_time(it, node, config)));

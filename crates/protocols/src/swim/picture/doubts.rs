@@ -3,26 +3,23 @@
 use super::super::lifeguard::suspicion_time;
 use super::super::protocol_info::note;
 use super::failed_probes::{ACKS, PINGS};
-use super::{Moment, SUSPECTING, about, label, open_suspicion};
+use super::{Moment, about, label, open_suspicion};
+use crate::shared::declare::service_cards::{millis, newest};
+use crate::shared::declare::service_lanes::band;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Band, Bar, Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
-};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::illustration::{Bar, Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::{NodeId, Span, Time};
 
 /// How many of the latest notes are read.
 pub(super) const NOTES_MAX: usize = 400;
-const KINDS: [u8; 17] = [
+pub(super) const SUSPICIONS: [u8; 2] = [note::SUSPECTS, note::LEARNS_SUSPICION];
+pub(super) const VERDICTS: [u8; 3] = [note::CONFIRMS, note::CONFIRMS_AT_ONCE, note::LEARNS_CONFIRM];
+const OTHER_KINDS: [u8; 12] = [
     note::ASKS_OTHERS,
     note::REACHED_THROUGH,
-    note::SUSPECTS,
-    note::LEARNS_SUSPICION,
     note::REFUTES,
     note::CLEARS_SUSPICION,
-    note::CONFIRMS,
-    note::CONFIRMS_AT_ONCE,
-    note::LEARNS_CONFIRM,
     note::LEARNS_OWN_CONFIRM,
     note::LEARNS_MEMBER,
     note::LEARNS_LEAVE,
@@ -34,16 +31,16 @@ const KINDS: [u8; 17] = [
 ];
 
 pub(super) fn latest_notes(moment: &Moment<'_>) -> Vec<Noted> {
-    let mut notes = moment.notes(&KINDS);
-    notes.split_off(notes.len().saturating_sub(NOTES_MAX))
+    let notes = moment.notes(&[&SUSPICIONS[..], &VERDICTS, &OTHER_KINDS].concat());
+    newest(&notes, NOTES_MAX).to_vec()
 }
 
 pub(super) fn is_suspicion(note: &Noted) -> bool {
-    matches!(note.kind, note::SUSPECTS | note::LEARNS_SUSPICION)
+    SUSPICIONS.contains(&note.kind)
 }
 
 pub(super) fn is_verdict(note: &Noted) -> bool {
-    matches!(note.kind, note::CONFIRMS | note::CONFIRMS_AT_ONCE | note::LEARNS_CONFIRM)
+    VERDICTS.contains(&note.kind)
 }
 
 /// Whether a member has learned that another is alive, and has refuted a suspicion.
@@ -52,83 +49,70 @@ fn is_refutation(note: &Noted) -> bool {
         && note.number("incarnation") > Some(0)
 }
 
-/// A time in which a member believes one thing of another, and the note with which it began.
-pub(super) struct Belief {
-    pub(super) cause: Noted,
-    pub(super) bar: Bar,
+pub(super) fn lasts_at(bar: &Bar, time: Time) -> bool {
+    bar.from < time && bar.until.is_none_or(|until| time < until)
 }
 
-impl Belief {
-    pub(super) fn lasts_at(&self, time: Time) -> bool {
-        self.bar.from < time && self.bar.until.is_none_or(|until| time < until)
-    }
+/// Adds the first ping or ack that a member has had from its suspect during a suspicion, or the
+/// last one if the axis is to scale and has space for it.
+pub(super) fn add_sign_of_life(moment: &Moment<'_>, bar: &Bar, suspect: NodeId, lanes: &mut Lanes) {
+    let mut signs = moment.past.arrivals(bar.node).into_iter().filter(|arrival| {
+        let is_probe = PINGS.contains(&arrival.kind) || ACKS.contains(&arrival.kind);
+        is_probe && arrival.from == suspect && lasts_at(bar, arrival.time)
+    });
+    let sign = if lanes.is_to_scale { signs.next_back() } else { signs.next() };
+    let Some(sign) = sign else { return };
+    let words = Phrase::new(if ACKS.contains(&sign.kind) { "ack" } else { "ping" });
+    let arrow = LaneArrow::received(bar.node, sign.time, Some(words), Tint::Good);
+    lanes.arrows.push(arrow.with_peer(suspect));
+    let words = Some(Phrase::new("changes-nothing"));
+    lanes.events.push(LaneEvent::new(bar.node, sign.time, words, Tint::Warning).refusal());
+}
 
-    /// Adds the first ping or ack that the member has had from its suspect during this suspicion,
-    /// or the last one if the axis is to scale and has space for it.
-    pub(super) fn add_sign_of_life(&self, moment: &Moment<'_>, lanes: &mut Lanes) {
-        let member = self.cause.node;
-        let mut signs = moment.past.arrivals(member).into_iter().filter(|arrival| {
-            let is_probe = PINGS.contains(&arrival.kind) || ACKS.contains(&arrival.kind);
-            is_probe && arrival.from == about(&self.cause) && self.lasts_at(arrival.time)
-        });
-        let sign = if lanes.is_to_scale { signs.next_back() } else { signs.next() };
-        let Some(sign) = sign else { return };
-        let words = Phrase::new(if ACKS.contains(&sign.kind) { "ack" } else { "ping" });
-        let arrow = LaneArrow::received(member, sign.time, Some(words), Tint::Good);
-        lanes.arrows.push(arrow.with_peer(sign.from));
-        let words = Some(Phrase::new("changes-nothing"));
-        lanes.events.push(LaneEvent::new(member, sign.time, words, Tint::Warning).refusal());
-    }
-
-    /// Says how long a running suspect has to refute this suspicion, or after how long it ran out.
-    pub(super) fn add_limit(&mut self, moment: &Moment<'_>, notes: &[Noted], lanes: &mut Lanes) {
-        let whole_millis = |span: Span| Span::millis(span.0 / 1_000);
-        let suspect = about(&self.cause);
-        let bar = &mut self.bar;
-        let ends_it = |note: &&Noted| note.node == bar.node && Some(note.time) == bar.until;
-        if let Some(verdict) = notes.iter().filter(ends_it).find(|note| is_verdict(note)) {
-            let lasted = whole_millis(verdict.time.since(bar.from));
-            let words = Phrase::new("unrefuted").with("time", lasted);
-            let mut band = Band::new(bar.from, words, Tint::Warning);
-            band.until = bar.until;
-            lanes.bands.push(band);
-        } else if let Some((node, suspicion)) = open_suspicion(moment, bar.node, suspect)
-            && moment.memory(suspect).is_some()
-        {
-            let allowed = whole_millis(suspicion_time(suspicion, node, moment.config));
-            bar.cell.text = Phrase::new("allows").with("member", suspect).with("time", allowed);
-            bar.is_timed = false;
-            bar.until =
-                Some(bar.from + allowed).filter(|end| lanes.is_to_scale && *end > moment.now);
-        }
+/// Says how long a running suspect has to refute a suspicion, or after how long it ran out.
+pub(super) fn add_limit(moment: &Moment<'_>, bar: &mut Bar, suspect: NodeId, lanes: &mut Lanes) {
+    let ends_it =
+        |it: &Noted| it.node == bar.node && about(it) == suspect && Some(it.time) == bar.until;
+    if let Some(verdict) = moment.notes(&VERDICTS).into_iter().find(ends_it) {
+        let lasted = Span::millis(millis(verdict.time.since(bar.from)));
+        lanes.bands.push(band(bar.from, bar.until, Phrase::new("unrefuted").with("time", lasted)));
+    } else if let Some((node, suspicion)) = open_suspicion(moment, bar.node, suspect)
+        && moment.memory(suspect).is_some()
+    {
+        let allowed = Span::millis(millis(suspicion_time(suspicion, node, moment.config)));
+        bar.cell.text = Phrase::new("allows").with("member", suspect).with("time", allowed);
+        bar.is_timed = false;
+        bar.until = Some(bar.from + allowed).filter(|end| lanes.is_to_scale && *end > moment.now);
     }
 }
 
 /// The times in which a member suspects another, counts it as faulty, or believes its refutation.
 /// All notes are about that other. With `has_numbers`, a suspicion says its incarnation number.
-pub(super) fn beliefs(moment: &Moment<'_>, notes: &[Noted], has_numbers: bool) -> Vec<Belief> {
+pub(super) fn beliefs(moment: &Moment<'_>, notes: &[Noted], has_numbers: bool) -> Vec<Bar> {
     let suspects = if has_numbers { "suspects-incarnation" } else { "suspects" };
-    let mut causes = Vec::new();
-    let mut changes = Vec::new();
-    for note in notes {
+    let change = |note: &Noted| {
         let cell = |id, tint, is_filled| Some(Cell::new(label(id, note), tint, is_filled));
         let cell = match note.kind {
-            _ if is_suspicion(note) => cell(suspects, SUSPECTING, true),
+            _ if is_suspicion(note) => cell(suspects, Tint::Warning, true),
             _ if is_verdict(note) => cell("is-faulty", Tint::Quiet, true),
             _ if is_refutation(note) => cell("is-alive", Tint::Good, false),
             note::REFUTES_FOR_OTHER => cell("forges", Tint::Hue(2), true),
             note::LEARNS_MEMBER | note::CLEARS_SUSPICION | note::LEARNS_LEAVE => None,
-            _ => continue,
+            _ => return None,
         };
-        causes.extend(cell.is_some().then_some(*note));
-        changes.push((note.time, note.node, cell));
-    }
-    let belief = |(cause, mut bar): (Noted, Bar)| {
-        bar.is_timed = cause.kind == note::SUSPECTS;
-        Belief { cause, bar }
+        Some((note.time, note.node, cell))
     };
-    let all = causes.into_iter().zip(state_bars(changes, moment.past)).map(belief);
-    all.filter(|belief| belief.bar.until != Some(belief.bar.from)).collect()
+    let mut bars = state_bars(notes.iter().filter_map(change), moment.past);
+    bars.retain(|bar| bar.until != Some(bar.from));
+    for bar in &mut bars {
+        bar.is_timed = notes.iter().any(|note| note.kind == note::SUSPECTS && begins(note, bar));
+    }
+    bars
+}
+
+/// Whether a bar began with a note.
+pub(super) fn begins(note: &Noted, bar: &Bar) -> bool {
+    note.node == bar.node && note.time == bar.from
 }
 
 /// The labels of a piece of news: by itself, on a ping and on an ack.

@@ -3,8 +3,10 @@
 
 use super::super::protocol_info::{INFO, note};
 use super::{Moment, about};
+use crate::shared::declare::picture_parts::labelled;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Bar, Cell, LaneArrow, Noted, Phrase, Tint};
+use faultline_kernel::illustration::{Arrival, Bar, LaneArrow, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 pub(super) const PINGS: [u8; 2] = [INFO.message_kind("ping"), INFO.message_kind("ping-news")];
@@ -35,7 +37,7 @@ pub(super) fn of(moment: &Moment<'_>, target: NodeId, notes: &[Noted]) -> Vec<Fa
             note::SUSPECTS if config.sabotage.no_indirect => (config.period, None),
             _ => continue,
         };
-        let sent = Time(note.time.0.saturating_sub(waited.0 * *factor));
+        let sent = note.time - Span(waited.0 * *factor);
         let period = Span(config.period.0 * *factor);
         failed.push(FailedProbe { prober: note.node, target: about(note), sent, period, asked });
     }
@@ -53,7 +55,7 @@ fn overdue(moment: &Moment<'_>, prober: NodeId) -> Option<FailedProbe> {
     let waited = moment.clocks[prober.index()].since(node.period_started_at).0;
     // A paused member has not seen its timeout, nor the ack that may have come.
     let is_awake = waited <= timeout || moment.config.sabotage.no_indirect;
-    let sent = Time(moment.now.0.saturating_sub(waited));
+    let sent = moment.now - Span(waited);
     let period = Span(moment.config.period.0 * factor);
     let probe = FailedProbe { prober, target, sent, period, asked: None };
     (is_awake && waited > timeout / 4 * 3).then_some(probe)
@@ -118,9 +120,7 @@ impl FailedProbe {
                 && note.time > self.sent
         };
         let period_end = Some(self.sent + self.period).filter(|end| *end <= moment.now);
-        let cell = Cell::new(Phrase::new("no-ack"), Tint::Hue(1), false);
-        let mut bar = Bar::new(self.prober, self.sent, cell).timed();
-        bar.until = notes.iter().find(ends).map(|end| end.time).into_iter().chain(period_end).min();
-        bar
+        let until = notes.iter().find(ends).map(|end| end.time).into_iter().chain(period_end).min();
+        bar(self.prober, self.sent, until, labelled("no-ack", Tint::Hue(1), false)).timed()
     }
 }

@@ -1,8 +1,9 @@
 //! The list that each member keeps, beside the groups that follow from these lists.
 
 use super::super::protocol_info::note;
-use super::super::{Node, Opinion, State};
+use super::super::{Opinion, State};
 use super::{CARDS_MAX, Moment};
+use crate::shared::declare::picture_parts::{as_discs, disc, labelled, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -13,29 +14,19 @@ use faultline_kernel::illustration::{
 const GROUPED_MAX: usize = 18;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(member, node, _)| disc(member.id, node)).collect();
-    picture.discs = true;
-    picture.traces = Some(Vec::new());
+    // A process outside the group is pale. A member has the look of its role.
+    let card = |id: NodeId| match moment.memory(id) {
+        Some(node) if !node.is_member(id) => disc(Phrase::new("outsider"), Tint::Quiet, false),
+        Some(_) | None => Card::default(),
+    };
+    let cards = moment.node_ids().into_iter().map(card).collect();
+    let mut picture = with_figure(cards, Figure::Grid(grid(moment)), FigurePlace::Right(50));
     if moment.members.len() <= GROUPED_MAX {
         picture.regions = groups(moment);
     }
-    picture.figure = Some(Figure::Grid(grid(moment)));
-    picture.figure_place = FigurePlace::Right(50);
     picture.density = (moment.members.len() <= CARDS_MAX).then_some(Density::Medium);
-    picture.has_much_traffic = true;
     picture.has_quiet_clients = true;
-    picture
-}
-
-/// A process outside the group is pale. A member has the look of its role.
-fn disc(member: NodeId, node: Option<&Node>) -> Card {
-    let mut card = Card::default();
-    if node.is_some_and(|node| !node.is_member(member)) {
-        card.status = Some(Phrase::new("outsider"));
-        card.tint = Some(Tint::Quiet);
-    }
-    card
+    as_discs(picture, Vec::new())
 }
 
 /// An area around the members that have one another on their lists, directly or through others.
@@ -83,11 +74,11 @@ fn grid(moment: &Moment<'_>) -> Grid {
 fn look(state: State, is_newest: bool) -> Option<Cell> {
     Some(match state {
         State::Unknown => return None,
-        State::Alive if is_newest => Cell::new(Phrase::new("newest"), Tint::Good, true),
-        State::Alive => Cell::new(Phrase::new("alive"), Tint::Good, false),
-        State::Suspect => Cell::new(Phrase::new("suspected"), Tint::Warning, true),
-        State::Faulty => Cell::new(Phrase::new("faulty"), Tint::Quiet, true),
-        State::Left => Cell::new(Phrase::new("left"), Tint::Quiet, false),
+        State::Alive if is_newest => labelled("newest", Tint::Good, true),
+        State::Alive => labelled("alive", Tint::Good, false),
+        State::Suspect => labelled("suspected", Tint::Warning, true),
+        State::Faulty => labelled("faulty", Tint::Quiet, true),
+        State::Left => labelled("left", Tint::Quiet, false),
     })
 }
 

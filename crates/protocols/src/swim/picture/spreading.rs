@@ -1,14 +1,14 @@
 //! The news of one member in a large group: who told whom, and how many have heard it.
 
-use super::super::protocol_info::note;
 use super::super::{Node, State};
 use super::{Moment, SUSPECTING, about, doubts, suspect};
+use crate::shared::declare::picture_parts::{as_discs, disc, with_figure};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
+use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Time};
 
 /// The colour of those that count the suspect as faulty.
 const FAULTY: Tint = Tint::Hue(2);
@@ -17,9 +17,7 @@ const TRACED_MAX: usize = 32;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let suspect = suspect(moment);
-    let verdicts = [note::CONFIRMS, note::CONFIRMS_AT_ONCE, note::LEARNS_CONFIRM];
-    let mut notes =
-        moment.notes(&[&verdicts[..], &[note::SUSPECTS, note::LEARNS_SUSPICION]].concat());
+    let mut notes = moment.notes(&[&doubts::SUSPICIONS[..], &doubts::VERDICTS].concat());
     // The news of a member that is down begins with its crash.
     let mut crashes = moment.past.crashes();
     crashes.retain(|(_, member)| moment.memory(*member).is_none());
@@ -32,7 +30,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let begin = crash_of(suspect).or(heard.first().map(|note| note.time)).unwrap_or(moment.now);
     let curve = |name: Phrase, tint, notes: &[Noted]| {
         let times = [begin].into_iter().chain(notes.iter().map(|note| note.time.max(begin)));
-        Series::steps(Some(name), tint, times.zip(0..).collect::<Vec<(Time, u64)>>())
+        Series::steps(Some(name), tint, times.zip(0..).collect())
     };
     let mut series = Vec::from([
         curve(Phrase::new("heard-of").with("member", suspect), SUSPECTING, &heard),
@@ -51,14 +49,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         None => Trace::arrow(note.node, suspect, Tint::Quiet).weak(),
     };
     let traced = if moment.members.len() <= TRACED_MAX { &heard[..] } else { &[] };
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(_, node, _)| disc(node, suspect)).collect();
-    picture.discs = true;
-    picture.traces = Some(traced.iter().map(arrow).collect());
-    picture.figure = Some(Figure::Chart(chart));
-    picture.figure_place = FigurePlace::Below(36);
-    picture.has_much_traffic = true;
-    picture
+    let cards = moment.nodes().map(|(_, node, _)| look(node, suspect)).collect();
+    let picture = with_figure(cards, Figure::Chart(chart), FigurePlace::Below(36));
+    as_discs(picture, traced.iter().map(arrow).collect())
 }
 
 /// The first note of each member.
@@ -77,16 +70,12 @@ fn last_removals(moment: &Moment<'_>, notes: &[Noted], down: &BTreeSet<NodeId>) 
     notes.iter().filter(|note| doubts::is_verdict(note) && completes(note)).copied().collect()
 }
 
-fn disc(node: Option<&Node>, suspect: NodeId) -> Card {
-    let mut card = Card::default();
-    let Some(node) = node else { return card };
+fn look(node: Option<&Node>, suspect: NodeId) -> Card {
+    let Some(node) = node else { return Card::default() };
     let (id, tint) = match node.opinion(suspect).state() {
         State::Suspect => ("suspects", SUSPECTING),
         State::Faulty => ("counts-faulty", FAULTY),
         State::Alive | State::Unknown | State::Left => ("unaware", Tint::Plain),
     };
-    card.status = Some(Phrase::new(id).with("member", suspect));
-    card.tint = Some(tint);
-    card.is_filled = tint != Tint::Plain;
-    card
+    disc(Phrase::new(id).with("member", suspect), tint, tint != Tint::Plain)
 }

@@ -1,18 +1,19 @@
 //! The latest suspicion of one member along the time: the probe that began it, how the news has
 //! spread, and which incarnation number each member believes.
 
-use super::super::State;
 use super::super::protocol_info::note;
-use super::doubts::{self, Belief, NOTES_MAX, is_suspicion};
+use super::super::{Node, State};
+use super::doubts::{self, NOTES_MAX, begins, is_suspicion, lasts_at};
 use super::{Moment, about, accuser, failed_probes, label, suspect};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::{labelled, last_crash, status_card, with_figure};
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Card, Cell, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted,
-    Phrase, Sign, Tint,
+    Bar, Cell, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase,
+    Sign, Tint,
 };
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Span, Time};
 
 /// A scenario that names this many members has named its suspect, an accuser and a witness.
 const ROLES: usize = 3;
@@ -21,20 +22,16 @@ const LANES_MAX: usize = 6;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let suspect = suspect(moment);
-    let lanes = lanes(moment, suspect);
-    let mut picture = Illustration::default();
-    for (_, node, _) in moment.nodes() {
+    let card = |node: Option<&Node>| {
         let has_removed = node.is_some_and(|node| node.opinion(suspect).state() == State::Faulty);
         let status = Phrase::new(if has_removed { "has-removed" } else { "running" });
-        let mut card = Card::new(Sign::SERVER, None);
-        card.status = Some(status.with("member", suspect));
-        card.tint = Some(Tint::Plain);
-        picture.cards.push(card);
-    }
-    let has_few_lanes = lanes.nodes.len() <= ROLES;
-    picture.density = Some(if has_few_lanes { Density::Medium } else { Density::Dense });
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Alone;
+        status_card(Sign::SERVER, status.with("member", suspect), Tint::Plain, false)
+    };
+    let cards = moment.nodes().map(|(_, node, _)| card(node)).collect();
+    let lanes = lanes(moment, suspect);
+    let density = if lanes.nodes.len() <= ROLES { Density::Medium } else { Density::Dense };
+    let mut picture = with_figure(cards, Figure::Lanes(lanes), FigurePlace::Alone);
+    picture.density = Some(density);
     picture
 }
 
@@ -72,7 +69,7 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
 
     // A probe of a member that is doubted already tells nothing new, and one that pauses fails
     // so many probes that only those of its accuser are drawn.
-    let is_doubted = |time| beliefs.iter().any(|it| it.bar.cell.filled && it.lasts_at(time));
+    let is_doubted = |time| beliefs.iter().any(|it| it.cell.filled && lasts_at(it, time));
     let accuser = accuser(moment, suspect);
     for probe in failed_probes::of(moment, suspect, &all_notes) {
         let is_aside = was_paused && accuser.is_some_and(|accuser| accuser != probe.prober);
@@ -84,27 +81,27 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
     }
     let mut begin = lanes.bars.first().map(|wait| wait.from);
     if begin.is_none() {
-        lanes
-            .arrows
-            .extend(failed_probes::good_example(moment, &lanes.nodes).into_iter().flatten());
+        let example = failed_probes::good_example(moment, &lanes.nodes);
+        lanes.arrows.extend(example.into_iter().flatten());
     }
-    let is_accusers = |it: &&mut Belief| Some(it.cause.node) == accuser && is_suspicion(&it.cause);
-    if let Some(latest) = beliefs.iter_mut().rfind(is_accusers).filter(|_| can_refute) {
-        begin = Some(Time(latest.bar.from.0.saturating_sub(moment.config.period.0)));
-        latest.add_sign_of_life(moment, &mut lanes);
-        latest.add_limit(moment, &notes, &mut lanes);
+    let accused = notes.iter().rfind(|note| Some(note.node) == accuser && is_suspicion(note));
+    if !can_refute {
+        begin = last_crash(moment.past, suspect);
+    } else if let Some(accused) = accused
+        && let Some(latest) = beliefs.iter_mut().rfind(|bar| begins(accused, bar))
+    {
+        begin = Some(latest.from - moment.config.period);
+        doubts::add_sign_of_life(moment, latest, suspect, &mut lanes);
+        doubts::add_limit(moment, latest, suspect, &mut lanes);
     }
-    let crash = moment.past.crashes().into_iter().rfind(|(_, member)| *member == suspect);
-    let begin = if can_refute { begin } else { crash.map(|(time, _)| time) };
-    let margin = moment.config.period.0 / 20;
-    lanes.since = begin.map(|begin| Time(begin.0.saturating_sub(margin)));
+    lanes.since = begin.map(|begin| begin - Span(moment.config.period.0 / 20));
 
     // A member that is believed alive makes way for the next wait for its ack.
-    for Belief { bar, .. } in beliefs.iter_mut().filter(|belief| !belief.bar.cell.filled) {
+    for bar in beliefs.iter_mut().filter(|belief| !belief.cell.filled) {
         let waits = lanes.bars.iter().filter(|it| it.node == bar.node && it.from >= bar.from);
         bar.until = waits.map(|wait| wait.from).chain(bar.until).min();
     }
-    lanes.bars.extend(beliefs.into_iter().map(|belief| belief.bar));
+    lanes.bars.extend(beliefs);
     if can_refute && !was_paused {
         lanes.bars.extend(incarnations(moment, &notes, suspect, all_notes.len() < NOTES_MAX));
     }
@@ -128,7 +125,7 @@ fn incarnations(
     let changes = notes.iter().filter_map(|note| {
         let cell = match note.kind {
             note::REFUTES => Cell::new(label("own-incarnation", note), Tint::Good, true),
-            note::LEARNS_OWN_CONFIRM => Cell::new(Phrase::new("new-process"), Tint::Hue(2), true),
+            note::LEARNS_OWN_CONFIRM => labelled("new-process", Tint::Hue(2), true),
             _ => return None,
         };
         Some((note.time, suspect, Some(cell)))
