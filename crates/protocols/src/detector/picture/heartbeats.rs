@@ -1,10 +1,12 @@
 //! The heartbeats from one node to another along the time, and the silences between them.
 
-use super::watch::Silence;
-use super::{Watch, millis};
+use super::watch::{Silence, Watch};
+use crate::shared::declare::picture_parts::last_crash;
+use crate::shared::declare::service_cards::millis;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Content, Illustration, LaneEvent, Lanes, Phrase, Row, Tint,
+    Cell, Content, Illustration, LaneEvent, Lanes, Phrase, Row, Tint,
 };
 use faultline_kernel::{Span, Time};
 
@@ -47,15 +49,13 @@ fn add_silence(watch: &Watch<'_>, silence: &Silence, lanes: &mut Lanes) {
         Some(_) | None => duration(silence.length()),
     };
     let tint = if suspected.is_some() { Tint::Warning } else { Tint::Good };
-    let mut wait = Bar::new(watch.observer, from, Cell::new(words, tint, false));
-    wait.until = (end < now || suspected.is_some()).then_some(end);
-    lanes.bars.push(wait);
+    let until = (end < now || suspected.is_some()).then_some(end);
+    lanes.bars.push(bar(watch.observer, from, until, Cell::new(words, tint, false)));
 
     let Some(since) = suspected else { return };
     let words = if was_wrong { Phrase::default() } else { watch.label("suspects-node") };
-    let mut suspicion = Bar::new(watch.observer, since, Cell::new(words, Tint::Warning, true));
-    suspicion.until = (to < now).then_some(to);
-    lanes.bars.push(suspicion);
+    let suspicion = Cell::new(words, Tint::Warning, true);
+    lanes.bars.push(bar(watch.observer, since, (to < now).then_some(to), suspicion));
     if was_wrong {
         let words = Some(Phrase::new("false-alarm"));
         lanes.events.push(LaneEvent::new(watch.observer, since, words, Tint::Warning));
@@ -65,7 +65,7 @@ fn add_silence(watch: &Watch<'_>, silence: &Silence, lanes: &mut Lanes) {
 /// The times at which a node that is down would have sent its next heartbeats.
 fn unsent(watch: &Watch<'_>) -> Vec<LaneEvent> {
     let Watch { moment, watched, .. } = *watch;
-    let crash = watch.last_crash(watched).filter(|_| moment.memory(watched).is_none());
+    let crash = last_crash(moment.past, watched).filter(|_| moment.memory(watched).is_none());
     let Some(crash) = crash else { return Vec::new() };
     let last = watch.beats().into_iter().rfind(|time| *time <= crash).unwrap_or(crash);
     let interval = moment.config.heartbeat_interval.0;

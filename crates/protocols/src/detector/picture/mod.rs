@@ -8,15 +8,11 @@ mod silences;
 mod watch;
 
 use super::Detector;
-use alloc::vec::Vec;
+use faultline_kernel::Choice;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::{Choice, NodeId, Span};
 use watch::Watch;
 
 type Moment<'a> = Illustrated<'a, Detector>;
-
-/// How many of the other nodes have a row or a curve.
-const PEERS_MAX: usize = 4;
 
 /// What the picture shows.
 #[derive(Clone, Copy, Choice)]
@@ -42,15 +38,4 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Silences => silences::illustrate(&watch),
         View::Observer => observer::illustrate(moment, watch.observer),
     }
-}
-
-/// The nodes that are shown among those that this one monitors.
-fn shown_peers(moment: &Moment<'_>, node: NodeId) -> Vec<NodeId> {
-    let mut others = moment.node_ids();
-    others.retain(|other| *other != node);
-    moment.subject.choose(&others, PEERS_MAX)
-}
-
-fn millis(span: Span) -> u64 {
-    span.0 / 1_000
 }

@@ -1,8 +1,9 @@
 //! Which heartbeats count, by their numbers and generations, and what the observer concludes.
 
 use super::super::protocol_info::note;
-use super::{Watch, millis};
+use super::watch::{VERDICTS, Watch};
 use crate::shared::declare::past_messages::number;
+use crate::shared::declare::service_cards::millis;
 use crate::shared::declare::state_bars::state_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -56,8 +57,7 @@ fn heartbeat(number: impl Into<Value>) -> Phrase {
 /// When the observer has trusted the watched node, and when it has suspected it.
 fn opinions(watch: &Watch<'_>, old: &[Noted]) -> Vec<Bar> {
     let trusts = Cell::new(watch.label("trusts-node"), Tint::Good, false);
-    let kinds = [note::SUSPECTS, note::SUSPECTS_BY_PHI, note::TRUSTS_AGAIN, note::HAS_RESTARTED];
-    let changes = watch.notes(&kinds).into_iter().map(|change| match change.kind {
+    let changes = watch.notes(&VERDICTS).into_iter().map(|change| match change.kind {
         note::SUSPECTS | note::SUSPECTS_BY_PHI => {
             (change.time, Cell::new(watch.label("suspects-node"), Tint::Warning, true))
         }

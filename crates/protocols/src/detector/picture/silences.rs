@@ -1,9 +1,10 @@
 //! The silences of one node against the timeout: as a curve, or as bars.
 
 use super::super::Config;
-use super::watch::Silence;
-use super::{Watch, millis};
+use super::watch::{Silence, Watch};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::{last_crash, with_figure};
+use crate::shared::declare::service_cards::{millis, newest};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -76,7 +77,7 @@ fn as_bars(watch: &Watch<'_>) -> Illustration {
         };
         (Phrase::new(id), millis(silence.length()), tint)
     };
-    let latest = &silences[silences.len().saturating_sub(BARS)..];
+    let latest = newest(&silences, BARS);
     let mut bars = Bars::new(watch.label("waits-for"), latest.iter().map(bar).collect());
     bars.bars.resize(BARS, Default::default());
     bars.unit = Some("millis");
@@ -87,12 +88,9 @@ fn as_bars(watch: &Watch<'_>) -> Illustration {
 
 /// The watched node and the observer above a figure, and the others aside.
 fn nodes_above(watch: &Watch<'_>, figure: Figure) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = watch.cards();
+    let mut picture = with_figure(watch.cards(), figure, FigurePlace::Right(60));
     picture.traces = Some(Vec::from([Trace::line(watch.watched, watch.observer)]));
-    picture.figure = Some(figure);
     if picture.cards.len() > ROW_MAX {
-        picture.figure_place = FigurePlace::Right(60);
         return picture;
     }
     let (mut places, mut aside) = (Vec::new(), 5..);
@@ -118,7 +116,7 @@ fn was_paused(watch: &Watch<'_>, silence: &Silence) -> bool {
 
 /// Each suspicion with its cause, the end of a pause, and a crash that is not noticed yet.
 fn marks(watch: &Watch<'_>, silences: &[Silence]) -> Vec<(Time, Phrase, Tint)> {
-    let (mut marks, mut unnoticed) = (Vec::new(), watch.last_crash(watch.watched));
+    let (mut marks, mut unnoticed) = (Vec::new(), last_crash(watch.moment.past, watch.watched));
     for silence in silences {
         let Some(time) = silence.suspected else { continue };
         let is_pause = silence.was_wrong && was_paused(watch, silence);

@@ -5,12 +5,20 @@ use super::super::protocol_info::note;
 use super::super::{Peer, SamplingWindow};
 use super::Moment;
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::outages::those;
+use crate::shared::declare::picture_parts::{last_crash, status_card, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase, Sign,
     Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
+
+/// How many of the other nodes have a row or a curve.
+pub(super) const PEERS_MAX: usize = 4;
+/// The notes with which an observer changes its mind.
+pub(super) const VERDICTS: [u8; 4] =
+    [note::SUSPECTS, note::SUSPECTS_BY_PHI, note::TRUSTS_AGAIN, note::HAS_RESTARTED];
 
 /// A node that monitors another.
 pub(super) struct Watch<'a> {
@@ -50,6 +58,13 @@ impl<'a> Watch<'a> {
         Self { moment, observer, watched }
     }
 
+    /// The watches of an observer over those other nodes that are shown.
+    pub(super) fn all_of(moment: &'a Moment<'a>, observer: NodeId) -> Vec<Self> {
+        let others = those(&moment.node_ids(), &|other| other != observer);
+        let shown = moment.subject.choose(&others, PEERS_MAX);
+        shown.into_iter().map(|watched| Self { moment, observer, watched }).collect()
+    }
+
     /// What the observer knows of the watched node, unless it is down.
     pub(super) fn peer(&self) -> Option<&'a Peer> {
         self.moment.memory(self.observer)?.peers.get(self.watched.index())
@@ -66,12 +81,6 @@ impl<'a> Watch<'a> {
         Phrase::new(id).with("observer", self.observer).with("node", self.watched)
     }
 
-    /// When a node crashed last.
-    pub(super) fn last_crash(&self, node: NodeId) -> Option<Time> {
-        let crashes = self.moment.past.crashes();
-        crashes.into_iter().rfind(|(_, crashed)| *crashed == node).map(|(time, _)| time)
-    }
-
     /// So many heartbeat intervals, or less while the run is young.
     pub(super) fn window(&self, intervals: u64) -> Span {
         let whole = intervals * self.moment.config.heartbeat_interval.0;
@@ -80,7 +89,8 @@ impl<'a> Watch<'a> {
 
     /// When the latest heartbeats arrived that the observer has counted since it started.
     pub(super) fn beats(&self) -> Vec<Time> {
-        let (crash, ignored) = (self.last_crash(self.observer), self.notes(&[note::IGNORES_OLD]));
+        let crash = last_crash(self.moment.past, self.observer);
+        let ignored = self.notes(&[note::IGNORES_OLD]);
         let arrivals = self.moment.past.arrivals(self.observer).into_iter();
         let times = arrivals.filter(|beat| beat.from == self.watched).map(|beat| beat.time);
         times.filter(|time| Some(*time) > crash && !has_time(&ignored, *time)).collect()
@@ -114,7 +124,7 @@ impl<'a> Watch<'a> {
             }
         }
         let waited = self.moment.clocks[self.observer.index()].since(peer.received_at);
-        let last = beats.last().copied().unwrap_or(Time(now.0.saturating_sub(waited.0)));
+        let last = beats.last().copied().unwrap_or(now - waited);
         all.push(silence(last, now, &peer.window));
         all
     }
@@ -131,10 +141,7 @@ impl<'a> Watch<'a> {
     /// A picture with these lanes as its whole stage.
     pub(super) fn on_lanes(&self, mut lanes: Lanes) -> Illustration {
         lanes.events.order_by(|event| event.time);
-        let mut picture = Illustration::default();
-        picture.cards = self.cards();
-        picture.figure = Some(Figure::Lanes(lanes));
-        picture.figure_place = FigurePlace::Alone;
+        let mut picture = with_figure(self.cards(), Figure::Lanes(lanes), FigurePlace::Alone);
         picture.density = Some(Density::Sparse);
         picture
     }
@@ -148,11 +155,12 @@ impl<'a> Watch<'a> {
                 true => (Sign::new("Ear"), "suspects-node", Tint::Warning),
                 false => (Sign::new("Ear"), "trusts-node", Tint::Good),
             };
-            let mut card = Card::new(sign, None);
-            card.status = Some(Phrase::new(status).with("node", self.watched));
-            card.tint = Some(tint);
-            card.is_filled = tint == Tint::Warning;
-            card
+            status_card(
+                sign,
+                Phrase::new(status).with("node", self.watched),
+                tint,
+                tint == Tint::Warning,
+            )
         };
         self.moment.node_ids().into_iter().map(card).collect()
     }
