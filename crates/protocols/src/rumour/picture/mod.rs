@@ -8,6 +8,7 @@ mod sites;
 mod spread;
 
 use super::Rumour;
+use crate::shared::declare::picture_parts::{as_discs, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::Choice;
 use faultline_kernel::illustration::{Figure, FigurePlace, Illustrated, Illustration, Trace};
@@ -24,7 +25,7 @@ pub(super) enum View {
     Spread,
     /// The same, with an area for the sites that heard the rumour in each round.
     Rounds,
-    /// What became of each message, or of each question where sites only ask.
+    /// A cell for each message, or what became of each question where sites only ask.
     Messages,
     /// The attempts of the latest round, and how many it takes to reach the last sites.
     Cost,
@@ -45,12 +46,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
 /// The sites as discs with these arrows, and a figure.
 fn discs(arrows: Vec<Trace>, figure: Figure, place: FigurePlace) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.discs = true;
-    picture.traces = Some(arrows);
-    picture.figure = Some(figure);
-    picture.figure_place = place;
-    picture.has_much_traffic = true;
+    let mut picture = as_discs(with_figure(Vec::new(), figure, place), arrows);
     picture.has_quiet_clients = true;
     picture
 }

@@ -4,6 +4,7 @@ use super::super::{Message, State};
 use super::past::{self, Change, Heard};
 use super::{Moment, TRACED_MAX, discs};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
@@ -54,8 +55,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     let figure = Figure::Bars(left_by_round(moment, &heard));
     let mut picture = discs(arrows, figure, FigurePlace::Right(42));
-    let words = Phrase::new("questions-so-far").with("count", questions.len() as u64);
-    picture.tally = has_all.then_some((words, Tint::Plain));
+    picture.tally = has_all.then(|| (counted("questions-so-far", questions.len()), Tint::Plain));
     picture
 }
 

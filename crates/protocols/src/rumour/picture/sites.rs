@@ -2,24 +2,22 @@
 
 use super::super::{Disk, Node, State};
 use super::{Moment, past};
-use crate::shared::declare::state_bars::state_bars;
-use faultline_kernel::Time;
+use crate::shared::declare::picture_parts::{labelled, status_card, with_figure};
+use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_lanes::{bar, timeline};
+use faultline_kernel::Span;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Phrase,
-    Row, Sign, Tint,
+    Card, Content, Density, Figure, FigurePlace, Illustration, Lanes, Phrase, Row, Sign, Tint,
 };
 
 /// How many sites have a lane.
 const LANES: usize = 2;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
-    let known = (moment.members.len() - past::unaware(moment).len()) as u64;
-    let words = Phrase::new("known-by").with("count", known).with("all", moment.config.nodes);
-    picture.tally = Some((words, Tint::Plain));
-    picture.figure = Some(Figure::Lanes(lanes(moment)));
-    picture.figure_place = FigurePlace::Alone;
+    let cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
+    let mut picture = with_figure(cards, Figure::Lanes(lanes(moment)), FigurePlace::Alone);
+    let known = counted("known-by", moment.members.len() - past::unaware(moment).len());
+    picture.tally = Some((known.with("all", moment.config.nodes), Tint::Plain));
     picture.density = Some(Density::Sparse);
     picture.has_quiet_clients = true;
     picture
@@ -35,12 +33,10 @@ fn card(node: Option<&Node>, disk: &Disk) -> Card {
         State::Susceptible => ("unaware", Tint::Plain),
     };
     let content = |has_rumour: bool| match has_rumour {
-        true => Content::Cells([Cell::new(Phrase::new("rumour"), Tint::Good, true)].into(), 0),
+        true => Content::Cells([labelled("rumour", Tint::Good, true)].into(), 0),
         false => Content::plain(Phrase::new("empty")),
     };
-    let mut card = Card::new(Sign::SERVER, None);
-    card.status = Some(Phrase::new(status));
-    card.tint = Some(tint);
+    let mut card = status_card(Sign::SERVER, Phrase::new(status), tint, false);
     card.rows.push(Row::memory("memory", content(state != State::Susceptible)));
     card.rows.push(Row::disk("disk", content(disk.knows)));
     card
@@ -48,28 +44,26 @@ fn card(node: Option<&Node>, disk: &Disk) -> Card {
 
 /// The lanes begin shortly before the last of their sites first heard the rumour.
 fn lanes(moment: &Moment<'_>) -> Lanes {
-    let mut lanes = Lanes::new(moment.subject.choose(&moment.node_ids(), LANES));
-    lanes.messages = LaneMessages::Only(&["push", "tell", "new", "knew"]);
-    lanes.sets_others_aside = true;
+    let sites = moment.subject.choose(&moment.node_ids(), LANES);
+    let mut lanes = timeline(sites, &["push", "tell", "new", "knew"]);
     lanes.has_wide_cards = true;
     let mut changes = past::changes(moment);
     changes.retain(|change| lanes.nodes.contains(&change.site));
     let heard = |site| changes.iter().find(|it| it.site == site && it.state == State::Infective);
     let last = lanes.nodes.iter().filter_map(|site| Some(heard(*site)?.time)).max();
-    lanes.since = last.map(|time| Time(time.0.saturating_sub(moment.config.round.0 / 4)));
-    let states =
-        changes.iter().enumerate().filter(|(_, it)| !it.is_crash).map(|(place, change)| {
-            let next = changes[place + 1..].iter().find(|later| later.site == change.site);
-            let on_disk = moment.storages[change.site.index()].disk.knows;
-            let reaches_disk = next.map_or(on_disk, |next| next.state != State::Susceptible);
-            let (words, tint, is_filled) = match change.state {
-                State::Infective if reaches_disk => ("saved-spreads", Tint::Good, true),
-                State::Infective => ("in-memory", Tint::Good, false),
-                State::Removed => ("saved-stopped", Tint::Quiet, true),
-                State::Susceptible => ("has-forgotten", Tint::Warning, true),
-            };
-            (change.time, change.site, Some(Cell::new(Phrase::new(words), tint, is_filled)))
-        });
-    lanes.bars = state_bars(states, moment.past);
+    lanes.since = last.map(|time| time - Span(moment.config.round.0 / 4));
+    for (place, change) in changes.iter().enumerate() {
+        let next = changes[place + 1..].iter().find(|later| later.site == change.site);
+        let on_disk = moment.storages[change.site.index()].disk.knows;
+        let reaches_disk = next.map_or(on_disk, |next| next.state != State::Susceptible);
+        let cell = match change.state {
+            _ if change.is_crash => continue,
+            State::Infective if reaches_disk => labelled("saved-spreads", Tint::Good, true),
+            State::Infective => labelled("in-memory", Tint::Good, false),
+            State::Removed => labelled("saved-stopped", Tint::Quiet, true),
+            State::Susceptible => labelled("has-forgotten", Tint::Warning, true),
+        };
+        lanes.bars.push(bar(change.site, change.time, next.map(|next| next.time), cell));
+    }
     lanes
 }

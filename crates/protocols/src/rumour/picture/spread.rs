@@ -3,6 +3,8 @@
 use super::super::{Message, State};
 use super::past::{self, Heard};
 use super::{Moment, TRACED_MAX, discs};
+use crate::shared::declare::picture_parts::disc;
+use crate::shared::declare::service_cards::{counted, newest};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -23,7 +25,7 @@ const PULLED: Tint = Tint::Hue(2);
 pub(super) fn overview(moment: &Moment<'_>) -> Illustration {
     let mut picture = who_told_whom(moment, &past::heard(moment));
     for site in missed(moment) {
-        picture.cards[site.index()] = disc("missed", Tint::Warning, false);
+        picture.cards[site.index()] = disc(Phrase::new("missed"), Tint::Warning, false);
     }
     picture
 }
@@ -51,20 +53,12 @@ fn who_told_whom(moment: &Moment<'_>, heard: &[Heard]) -> Illustration {
     picture.cards = vec![Card::default(); moment.members.len()];
     for heard in heard.iter().filter(|_| has_both_ways) {
         picture.cards[heard.site.index()] = match heard.teller {
-            None => disc("told-by-client", Tint::Quiet, true),
-            Some(_) if way(moment, heard) == PUSHED => disc("got-push", PUSHED, true),
-            Some(_) => disc("got-pull", PULLED, true),
+            None => disc(Phrase::new("told-by-client"), Tint::Quiet, true),
+            Some(_) if way(moment, heard) == PUSHED => disc(Phrase::new("got-push"), PUSHED, true),
+            Some(_) => disc(Phrase::new("got-pull"), PULLED, true),
         };
     }
     picture
-}
-
-fn disc(status: &'static str, tint: Tint, is_filled: bool) -> Card {
-    let mut card = Card::default();
-    card.status = Some(Phrase::new(status));
-    card.tint = Some(tint);
-    card.is_filled = is_filled;
-    card
 }
 
 /// The colour of the way in which a site has heard the rumour.
@@ -80,7 +74,7 @@ fn way(moment: &Moment<'_>, heard: &Heard) -> Tint {
 /// An arrow to each of the latest sites that have heard the rumour, from the one that told it.
 pub(super) fn arrows(moment: &Moment<'_>, heard: &[Heard]) -> Vec<Trace> {
     let arrow = |heard: &Heard| Some(Trace::arrow(heard.teller?, heard.site, way(moment, heard)));
-    heard[heard.len().saturating_sub(TRACED_MAX)..].iter().filter_map(arrow).collect()
+    newest(heard, TRACED_MAX).iter().filter_map(arrow).collect()
 }
 
 /// The sites that have not heard the rumour, once no site spreads it.
@@ -116,11 +110,11 @@ pub(super) fn window(moment: &Moment<'_>) -> Span {
 fn epidemic(moment: &Moment<'_>) -> Chart {
     let changes = past::changes(moment);
     let curve = |name, tint, counts: fn(State) -> bool| {
-        let (mut counted, mut count) = (vec![false; moment.members.len()], 0);
+        let (mut included, mut count) = (vec![false; moment.members.len()], 0);
         let mut points = Vec::new();
         for change in &changes {
             let is_counted = counts(change.state);
-            if core::mem::replace(&mut counted[change.site.index()], is_counted) != is_counted {
+            if core::mem::replace(&mut included[change.site.index()], is_counted) != is_counted {
                 count = if is_counted { count + 1 } else { count - 1 };
                 points.push((change.time, count));
             }
@@ -133,8 +127,7 @@ fn epidemic(moment: &Moment<'_>) -> Chart {
     ];
     let messages = past::received(moment).len();
     let is_counted = (1..past::NOTES_MAX).contains(&messages);
-    let title = Phrase::new(if is_counted { "epidemic-after" } else { "epidemic" });
-    Chart::new(title.with("count", messages as u64), series)
+    Chart::new(counted(if is_counted { "epidemic-after" } else { "epidemic" }, messages), series)
 }
 
 /// How many sites have got the rumour unasked, and how many by asking.
