@@ -6,10 +6,13 @@ use super::super::protocol_info::note;
 use super::holdings::{self, CHANGES_MAX, Change, Held, holds, look};
 use super::{ARROWS_MAX, Moment, store, tally};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::lane_order::set_others_aside;
+use crate::shared::declare::picture_parts::{labelled, status_card, with_figure};
+use crate::shared::declare::service_lanes::band;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Bar, Card, Cell, Content, Density, Figure, FigurePlace, Illustration, LaneArrow,
-    LaneEvent, LaneMessages, Lanes, Phrase, Row, Sign, Tint,
+    Bar, Cell, Content, Density, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent,
+    LaneMessages, Lanes, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -56,24 +59,23 @@ pub(super) fn changes(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
 }
 
 fn on_stage(moment: &Moment<'_>, keys: &[Key], mut lanes: Lanes) -> Illustration {
-    let mut picture = Illustration::default();
-    for site in moment.node_ids() {
-        let look = look(holdings::present(moment, site, keys), keys);
-        let mut card = Card::new(Sign::new("Database"), None);
-        card.tint = Some(look.as_ref().map_or(Tint::Quiet, |look| look.tint));
-        card.status = Some(look.map_or_else(|| Phrase::new("has-nothing"), |look| look.text));
+    let card = |site: NodeId| {
+        let nothing = labelled("has-nothing", Tint::Quiet, false);
+        let look = look(holdings::present(moment, site, keys), keys).unwrap_or(nothing);
+        let mut card = status_card(Sign::new("Database"), look.text, look.tint, false);
         if moment.members.len() <= FEW {
             let clock = Phrase::of(rounded(moment.clocks[site.index()]));
             card.rows.push(Row::memory("clock", Content::plain(clock)));
         }
-        picture.cards.push(card);
-    }
-    lanes.events.retain(|event| lanes.nodes.contains(&event.node));
+        card
+    };
+    let cards = moment.node_ids().into_iter().map(card).collect();
+    set_others_aside(&mut lanes);
     lanes.events.order_by(|event| event.time);
+    let density = (lanes.nodes.len() <= FEW).then_some(Density::Medium);
+    let mut picture = with_figure(cards, Figure::Lanes(lanes), FigurePlace::Alone);
     picture.tally = Some((tally(moment, keys), Tint::Plain));
-    picture.density = (lanes.nodes.len() <= FEW).then_some(Density::Medium);
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Alone;
+    picture.density = density;
     picture
 }
 
@@ -82,7 +84,6 @@ fn lanes(moment: &Moment<'_>, keys: &[Key], changes: &[Change]) -> Lanes {
     let are_named = subject.required.len() >= NAMED_MIN && subject.event.is_none();
     let count = if are_named { NAMED_MIN } else { LANES_MAX };
     let mut lanes = Lanes::new(subject.choose(&moment.node_ids(), count));
-    lanes.sets_others_aside = lanes.nodes.len() < moment.members.len();
     lanes.bars = lanes.nodes.iter().flat_map(|site| bars(moment, *site, keys, changes)).collect();
     for change @ Change { cause, key, held, .. } in changes {
         let look = held.look(*key);
@@ -103,9 +104,7 @@ fn lanes(moment: &Moment<'_>, keys: &[Key], changes: &[Change]) -> Lanes {
     let present = moment.members.iter().flat_map(|site| holdings::present(moment, site.id, keys));
     if !present.into_iter().any(|held| matches!(held, Held::Certificate | Held::Dormant)) {
         let last = changes.iter().rfind(|change| change.cause.kind == note::DISCARDS_CERTIFICATE);
-        let band =
-            |last: &Change| Band::new(last.cause.time, Phrase::new("forgotten"), Tint::Warning);
-        lanes.bands.extend(last.map(band));
+        lanes.bands.extend(last.map(|last| band(last.cause.time, None, Phrase::new("forgotten"))));
     }
     lanes
 }
@@ -130,7 +129,7 @@ fn bars(moment: &Moment<'_>, site: NodeId, keys: &[Key], changes: &[Change]) -> 
     let own: Vec<&Change> = changes.iter().filter(|change| change.cause.node == site).collect();
     let (present, crashes) = (holdings::present(moment, site, keys), moment.past.crashes());
     let bar = |(place, Change { cause, holdings, .. }): (usize, &&Change)| {
-        let gap = Cell::new(Phrase::new("has-nothing"), Tint::Plain, false);
+        let gap = labelled("has-nothing", Tint::Plain, false);
         let gap = (cause.kind == note::DELETES_WITHOUT_CERTIFICATE).then_some(gap);
         let mut bar = Bar::new(site, cause.time, look(*holdings, keys).or(gap)?);
         let next = own.get(place + 1);
@@ -197,7 +196,7 @@ fn add_return(moment: &Moment<'_>, changes: &[Change], lanes: &mut Lanes) -> Opt
     let begin = if is_traceless { end.time } else { taken?.time };
     if moment.now.since(begin) <= RETURN_SHOWN_FOR {
         lanes.window = None;
-        lanes.since = Some(Time(begin.0.saturating_sub(moment.config.round.0 / 2)));
+        lanes.since = Some(begin - Span(moment.config.round.0 / 2));
     }
     let mut stress = |site, time, words, tint| {
         lanes.arrows.retain(|arrow| (arrow.node, arrow.time) != (site, time));

@@ -3,6 +3,7 @@
 use super::super::item::{Item, Key};
 use super::super::protocol_info::note;
 use super::{KEYS_SHOWN, Moment, store, tint, tint_of};
+use crate::shared::declare::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
@@ -68,7 +69,7 @@ pub(super) struct Change {
 /// The latest changes of these keys, the earliest first.
 pub(super) fn changes(moment: &Moment<'_>, keys: &[Key]) -> Vec<Change> {
     let (notes, mut all) = (moment.notes(&CHANGES), Vec::new());
-    for &cause in &notes[notes.len().saturating_sub(CHANGES_MAX)..] {
+    for &cause in newest(&notes, CHANGES_MAX) {
         let place = keys.iter().position(|key| cause.value("key") == (*key).into());
         let Some(place) = place else { continue };
         let (mut holdings, value) = (at(&all, cause.node, cause.time), cause.value("value"));

@@ -4,6 +4,7 @@ use super::super::item::Key;
 use super::super::protocol_info::note;
 use super::super::{Message, merkle_tree};
 use super::{Moment, store, value};
+use crate::shared::declare::picture_parts::labelled;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Noted, Phrase, Tint, Tree};
 use faultline_kernel::{NodeId, ShortText};
@@ -27,13 +28,12 @@ pub(super) fn of_last_exchange(moment: &Moment<'_>, latest: Key) -> Tree {
     let stamp = |site: &NodeId, key: &Key| store(moment, *site).get(key).map(|item| item.timestamp);
     let differs = |key: &Key| sites.iter().any(|site| stamp(site, key) != stamp(&sites[0], key));
     let goal = (0..keys).map(Key).find(differs).unwrap_or(latest);
-    let look = |id, tint, is_filled| Cell::new(Phrase::new(id), tint, is_filled);
     let mut tree = Tree::new(Phrase::new("trees"));
     tree.grows_down = true;
     tree.key = Vec::from([
-        look("equal", Tint::Good, false),
-        look("differs", Tint::Warning, false),
-        look("being-sent", Tint::Good, true),
+        labelled("equal", Tint::Good, false),
+        labelled("differs", Tint::Warning, false),
+        labelled("being-sent", Tint::Good, true),
     ]);
     for &site in &sites {
         let (mut positions, mut parent) = (Vec::from([0]), None);
@@ -67,14 +67,10 @@ fn words(moment: &Moment<'_>, site: NodeId, level: u32, position: u32) -> [Phras
         return [Phrase::of(range.start), value];
     }
     let line = Phrase::new("range").with("first", range.start).with("last", Key(range.end.0 - 1));
-    let digest =
-        ShortText::format(format_args!("{:04x}", merkle_tree::digest(store, range) & 0xffff));
-    match level {
-        0 => {
-            [Phrase::new("root").with("site", site).with("digest", digest), Phrase::new("all-keys")]
-        }
-        _ => [Phrase::of(digest), line],
-    }
+    let digest = merkle_tree::digest(store, range) & 0xffff;
+    let digest = ShortText::format(format_args!("{digest:04x}"));
+    let root = Phrase::new("root").with("site", site).with("digest", digest);
+    if level == 0 { [root, Phrase::new("all-keys")] } else { [Phrase::of(digest), line] }
 }
 
 fn is_sent(moment: &Moment<'_>, site: NodeId, level: u32, position: u32) -> bool {
