@@ -1,7 +1,8 @@
 //! The latest broadcast: who has it, and over which links it came.
 
 use super::super::protocol_info::note;
-use super::{Moment, disc, joins, links};
+use super::{Moment, joins, links};
+use crate::shared::declare::picture_parts::{as_discs, disc};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Card, Illustration, Noted, Phrase, Tint, Trace};
@@ -52,14 +53,12 @@ impl<'a> Latest<'a> {
                 *link = Trace::arrow(from, to, Tint::Good);
             }
         }
-        let mut picture = Illustration::default();
-        picture.cards = self.moment.members.iter().map(|member| self.disc(member.id)).collect();
-        picture.traces = Some(links);
-        picture.has_much_traffic = true;
+        let mut picture = as_discs(Illustration::default(), links);
+        picture.cards = self.moment.members.iter().map(|member| self.look(member.id)).collect();
         picture
     }
 
-    fn disc(&self, node: NodeId) -> Card {
+    fn look(&self, node: NodeId) -> Card {
         let is_announced = self.moment.memory(node).is_some_and(|node| !node.missing.is_empty());
         let (status, tint, is_filled) = match self.times_delivered(node) {
             0 if is_announced => ("announced", Tint::Warning, false),

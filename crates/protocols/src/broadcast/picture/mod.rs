@@ -8,9 +8,7 @@ mod ways;
 use super::Broadcast;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Card, Density, Illustrated, Illustration, Phrase, Tint, Trace,
-};
+use faultline_kernel::illustration::{Density, Illustrated, Illustration, Trace};
 use faultline_kernel::{Choice, NodeId};
 use latest::Latest;
 
@@ -43,19 +41,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Deliveries => copies::delivered(&latest),
         View::Views => views::illustrate(moment),
     };
-    picture.discs = true;
     picture.has_quiet_clients = true;
     picture.density = picture.density.or(Some(Density::Medium));
     picture.density.take_if(|_| moment.members.len() > ROWS_MAX);
     picture
-}
-
-fn disc(status: Phrase, tint: Tint, is_filled: bool) -> Card {
-    let mut card = Card::default();
-    card.status = Some(status);
-    card.tint = Some(tint);
-    card.is_filled = is_filled;
-    card
 }
 
 /// Every link that one of its ends knows. It is weak if one of them takes it for lazy.

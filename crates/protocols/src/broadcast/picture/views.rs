@@ -2,8 +2,9 @@
 
 use super::super::Node;
 use super::super::protocol_info::note;
-use super::{Moment, ROWS_MAX, disc, joins, links};
+use super::{Moment, ROWS_MAX, joins, links};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::{as_discs, disc, labelled, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -24,11 +25,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let are_named = !subject.required.is_empty() && subject.event.is_none();
     let rows = subject.choose(&moment.node_ids(), if are_named { NAMED_ROWS } else { ROWS_MAX });
     let is_below = rows.len() <= NAMED_ROWS;
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(_, node, _)| look(moment, node)).collect();
-    picture.has_much_traffic = true;
-    picture.figure = Some(Figure::Grid(grid(moment, &rows, is_below)));
-    picture.figure_place = if is_below { FigurePlace::Below(28) } else { FigurePlace::Right(44) };
+    let cards = moment.nodes().map(|(_, node, _)| look(moment, node)).collect();
+    let place = if is_below { FigurePlace::Below(28) } else { FigurePlace::Right(44) };
+    let mut picture = with_figure(cards, Figure::Grid(grid(moment, &rows, is_below)), place);
     picture.density = Some(Density::Dense);
     let mut links = neighbours(moment);
     // If the subject is a single node, the discs say what each is to it, and only its links remain.
@@ -43,11 +42,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             picture.density = Some(Density::Medium);
         }
     }
-    picture.traces = Some(links);
-    picture
+    as_discs(picture, links)
 }
 
-/// The links, of which those stand out that are dead, half set up, or newer than the last crash.
+/// The links, of which those stand out that are dead, one-sided, or newer than the last crash.
 fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
     let crashed = moment.past.crashes().pop().map(|(time, _)| time);
     let made = moment.notes(&[note::LINKS]).into_iter().rev().take(REPAIRS_MAX);
@@ -55,35 +53,26 @@ fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
         made.filter(|it| crashed.is_some_and(|time| time < it.time)).collect();
     let lacks = |node, other| moment.memory(node).is_some_and(|it| !it.has_neighbour(other));
     let mut links = links(moment);
-    links.retain(|it| !has_dropped(moment, it.from, it.to) && !has_dropped(moment, it.to, it.from));
     for link in &mut links {
         let is_made =
             |it: &Noted| it.node_id("peer").is_some_and(|peer| joins(link, it.node, peer));
         let is_dead = moment.memory(link.from).is_none() || moment.memory(link.to).is_none();
-        let (tint, words) = if is_dead {
-            (Tint::Warning, None)
-        } else if repairs.iter().any(is_made) {
-            (Tint::Hue(2), Some("new-link"))
+        let is_new = !is_dead && repairs.iter().any(is_made);
+        link.tint = if is_dead {
+            Tint::Warning
+        } else if is_new {
+            Tint::Hue(2)
         } else if lacks(link.from, link.to) || lacks(link.to, link.from) {
-            (Tint::Quiet, Some("one-sided"))
+            Tint::Quiet
         } else {
-            (Tint::Good, None)
+            Tint::Good
         };
         link.is_weak = is_dead;
-        link.tint = tint;
-        link.words = words.map(Phrase::new);
+        link.words = is_new.then(|| Phrase::new("new-link"));
     }
     // The legend shows the first one.
-    links.order_by(|link| link.words.is_some());
+    links.order_by(|link| link.tint != Tint::Good);
     links
-}
-
-/// Whether a node that runs has the other one only as a spare, and is not about to hear from it.
-fn has_dropped(moment: &Moment<'_>, node: NodeId, other: NodeId) -> bool {
-    moment
-        .memory(node)
-        .is_some_and(|it| !it.has_neighbour(other) && it.passive_view.contains(&other))
-        && moment.in_flight.iter().all(|(from, to, _)| (*from, *to) != (other, node))
 }
 
 fn look(moment: &Moment<'_>, node: Option<&Node>) -> Card {
@@ -139,11 +128,11 @@ fn grid(moment: &Moment<'_>, nodes: &[NodeId], has_headings: bool) -> Grid {
             grid.columns.push(column);
         }
     }
-    let look = |id, tint, is_filled| Cell::new(Phrase::new(id), tint, is_filled);
-    grid.key = [look("neighbour", Tint::Good, true), look("spare", Tint::Plain, false)].into();
+    grid.key =
+        [labelled("neighbour", Tint::Good, true), labelled("spare", Tint::Plain, false)].into();
     let is_any_both = rows.iter().flatten().any(|[_, spares]| spares.iter().any(|it| it.filled));
-    grid.key.extend(is_any_both.then(|| look("both", Tint::Warning, true)));
+    grid.key.extend(is_any_both.then(|| labelled("both", Tint::Warning, true)));
     let is_any_down = moment.nodes().any(|(_, node, _)| node.is_none());
-    grid.key.extend(is_any_down.then(|| look("has-crashed", Tint::Warning, false)));
+    grid.key.extend(is_any_down.then(|| labelled("has-crashed", Tint::Warning, false)));
     grid
 }
