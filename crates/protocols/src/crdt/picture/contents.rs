@@ -79,19 +79,12 @@ pub(super) fn visible_words(data: &Data) -> Vec<(Stamp, Phrase)> {
     all.map(|word| (word[0].id, spelled(word))).collect()
 }
 
-/// Splits characters that belong together into words, each with the spaces around it.
+/// Splits characters that belong together into words, each with the spaces after it.
 pub(super) fn words<'a, 'b>(
-    mut letters: &'a [&'b Character],
+    letters: &'a [&'b Character],
 ) -> impl Iterator<Item = &'a [&'b Character]> {
-    core::iter::from_fn(move || {
-        let first = letters.iter().position(|it| it.letter != ' ').unwrap_or(letters.len());
-        let is_end = |two: &[&Character]| two[0].letter == ' ' && two[1].letter != ' ';
-        let end = letters[first..].windows(2).position(is_end);
-        let length = end.map_or(letters.len(), |end| first + end + 1);
-        let (word, rest) = letters.split_at(length.min(LETTERS_MAX));
-        letters = rest;
-        (!word.is_empty()).then_some(word)
-    })
+    let words = letters.chunk_by(|one, next| one.letter != ' ' || next.letter == ' ');
+    words.flat_map(|word| word.chunks(LETTERS_MAX)).filter(|word| word[0].letter != ' ')
 }
 
 pub(super) fn spelled(letters: &[&Character]) -> Phrase {

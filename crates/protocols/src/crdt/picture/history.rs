@@ -6,6 +6,9 @@ use super::{Moment, kind_of, with_lanes};
 use crate::crdt::protocol_info::note;
 use crate::crdt::{Data, Replica};
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
+use crate::shared::declare::picture_parts::labelled;
+use crate::shared::declare::service_cards::newest;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::Value;
 use faultline_kernel::illustration::{Bar, Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
@@ -84,18 +87,15 @@ pub(super) fn carrying(data: &Data) -> Phrase {
 
 /// A bar for each update that came early, until one of these notes applies it.
 fn held_back(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Bar> {
-    let bar = |early: &Noted| {
-        let cell = Cell::new(Phrase::new("came-early"), Tint::Warning, true);
-        let mut bar = Bar::new(early.node, early.time, cell);
+    let wait = |early: &Noted| {
         let is_same =
             |note: &&Noted| ["change", "by"].iter().all(|it| note.value(it) == early.value(it));
         let mut later = notes.iter().filter(|it| it.node == early.node && it.time >= early.time);
-        bar.until = later.find(is_same).map(|note| note.time);
-        bar
+        let until = later.find(is_same).map(|note| note.time);
+        bar(early.node, early.time, until, labelled("came-early", Tint::Warning, true))
     };
-    let mut early = moment.notes(&[note::COMES_EARLY]);
-    early.drain(..early.len().saturating_sub(EARLY_MAX));
-    let mut bars = early.iter().map(bar).collect();
+    let early = moment.notes(&[note::COMES_EARLY]);
+    let mut bars = newest(&early, EARLY_MAX).iter().map(wait).collect();
     end_at(&mut bars, &moment.past.crashes());
     bars
 }
@@ -120,9 +120,9 @@ fn cells(data: &Data) -> Vec<Cell> {
     let mut cells = contents::cells(data);
     if cells.len() > CELLS_MAX {
         cells.truncate(CELLS_MAX - 1);
-        cells.push(Cell::new(Phrase::new("more"), Tint::Plain, false));
+        cells.push(labelled("more", Tint::Plain, false));
     } else if cells.is_empty() {
-        cells.push(Cell::new(Phrase::new("empty"), Tint::Plain, false));
+        cells.push(labelled("empty", Tint::Plain, false));
     }
     cells
 }

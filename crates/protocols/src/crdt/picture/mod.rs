@@ -46,15 +46,12 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let replicas: Vec<&Replica> = disks.map(|disk| &*disk.replica).collect();
     let mut picture = Illustration::default();
     picture.structure = Structure::Ring;
-    picture.has_quiet_clients = true;
+    picture.has_quiet_clients = !matches!(moment.view(), View::Parts);
     picture.cards = cards(moment, &replicas);
     picture.tally =
         Some(counted(moment, &replicas).unwrap_or_else(|| agreement(moment, &replicas)));
     match moment.view() {
-        View::Parts => {
-            picture.has_quiet_clients = false;
-            show_grid(&mut picture, moment, parts::of_all(moment, &replicas));
-        }
+        View::Parts => show_grid(&mut picture, moment, parts::of_all(moment, &replicas)),
         View::Merge => merge::add(&mut picture, moment, &replicas),
         View::History => show_lanes(&mut picture, history::lanes(moment, &replicas)),
         View::Item => item::add(&mut picture, moment, &replicas),
