@@ -3,6 +3,8 @@
 use super::super::protocol_info::note;
 use super::{FROM_OTHERS, Moment, file, has_file, under_way};
 use crate::shared::declare::board::{add_box, bare, captioned, slot, struck};
+use crate::shared::declare::picture_parts::labelled;
+use crate::shared::declare::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Noted, Phrase, Sign, Tint, Tree};
 
@@ -23,7 +25,7 @@ fn add_peers(board: &mut Tree, moment: &Moment<'_>) {
         let words = Phrase::new("of-pieces").with("count", file.pieces.len() as u64);
         captioned(Cell::new(Phrase::of(peer), tint, is_whole), Some(words.with("pieces", whole)))
     });
-    let name = Cell::new(Phrase::new("kept"), FROM_OTHERS, false);
+    let name = labelled("kept", FROM_OTHERS, false);
     add_box(board, PEERS, name, chips.collect(), None);
 }
 
@@ -44,18 +46,14 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let has_failed = !discards.is_empty();
     let computed = match has_failed {
         true => Cell::new(about("other-hash"), Tint::Warning, true),
-        false => Cell::new(Phrase::new("is-missing"), Tint::Quiet, false),
+        false => labelled("is-missing", Tint::Quiet, false),
     };
     let chips = Vec::from([
         captioned(Cell::new(about("right-hash"), FROM_OTHERS, true), Some(Phrase::new("listed"))),
         captioned(computed, Some(Phrase::new("computed"))),
     ]);
-    let name = Cell::new(
-        about(if moment.config.skip_hash { "skips" } else { "compares" }),
-        Tint::Plain,
-        false,
-    );
-    let check = add_box(&mut board, CHECK, name, chips, None);
+    let name = about(if moment.config.skip_hash { "skips" } else { "compares" });
+    let check = add_box(&mut board, CHECK, Cell::new(name, Tint::Plain, false), chips, None);
     board.branches[check].remark = has_failed.then(|| Phrase::new("differ"));
     board.arrows.push((sender, check, Cell::new(about("damaged-piece"), Tint::Warning, true)));
     let discarded = |discard: &Noted| {
@@ -63,9 +61,9 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
         cell.sign = Some(Sign::new("Trash2"));
         captioned(cell, Some(Phrase::new("by").with("peer", discard.node)))
     };
-    let latest = &discards[discards.len().saturating_sub(DISCARDS_MAX)..];
+    let latest = newest(&discards, DISCARDS_MAX);
     let chips = latest.iter().map(discarded).chain((!has_failed).then(slot)).collect();
-    let name = Cell::new(Phrase::new("discarded-pieces"), Tint::Warning, false);
+    let name = labelled("discarded-pieces", Tint::Warning, false);
     let bin = add_box(&mut board, BIN, name, chips, None);
     if has_failed {
         let shuns = struck(Cell::new(about("shuns"), Tint::Plain, false));

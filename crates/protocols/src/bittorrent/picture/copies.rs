@@ -3,10 +3,11 @@
 use super::super::config::FIRST_SEED;
 use super::super::protocol_info::note;
 use super::{
-    FROM_OTHERS, Moment, all_have_file, disc, file, has_file, leechers, pieces, ring, spread,
+    FROM_OTHERS, Moment, all_have_file, file, has_file, leechers, peer_disc, pieces, ring, spread,
     under_way,
 };
-use faultline_kernel::illustration::{Cell, Figure, Illustration, Phrase, Region, Tint, Trace};
+use crate::shared::declare::outages::those;
+use faultline_kernel::illustration::{Cell, Figure, Illustration, Phrase, Region, Tint};
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let is_rare = |piece: u32| copies(moment, piece) <= 1;
@@ -24,22 +25,18 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         column.cells.push(Some(Cell::new(words, tint, is_rare(piece))));
     }
     let sent = under_way(moment).filter(|sent| sent.from == FIRST_SEED || is_rare(sent.piece));
-    let sent = sent.map(|sent| {
-        let words = Phrase::new("piece").with("piece", sent.piece);
-        Trace::arrow(sent.from, sent.to, FROM_OTHERS).saying(words)
-    });
+    let sent = sent.map(|sent| sent.arrow("piece", FROM_OTHERS));
     let arrows = last.map_or_else(|| sent.collect(), |piece| spread::ways_of(moment, piece));
     let look = |peer| match file(moment, peer).pieces.iter().any(|piece| is_rare(*piece)) {
-        true if peer != FIRST_SEED => disc("has-rare", Tint::Warning, true),
-        _ if has_file(moment, peer) => disc("has-file", FROM_OTHERS, true),
-        _ => disc("leecher", Tint::Quiet, false),
+        true if peer != FIRST_SEED => peer_disc("has-rare", Tint::Warning, true),
+        _ if has_file(moment, peer) => peer_disc("has-file", FROM_OTHERS, true),
+        _ => peer_disc("leecher", Tint::Quiet, false),
     };
     let mut picture = ring(moment, look, arrows, Figure::Grid(grid));
     let is_stuck = under_way(moment).next().is_none() && moment.memory(FIRST_SEED).is_none();
     let lacking = (1..=moment.config.pieces).find(|piece| copies(moment, *piece) == 0);
     if let Some(piece) = lacking.filter(|_| is_stuck) {
-        let mut running = leechers(moment);
-        running.retain(|peer| moment.memory(*peer).is_some());
+        let running = those(&leechers(moment), &|peer| moment.memory(peer).is_some());
         let name = Phrase::new("all-lack").with("piece", piece);
         picture.regions.push(Region::new(name, running, Tint::Warning).tight());
     }

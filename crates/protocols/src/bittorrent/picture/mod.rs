@@ -12,6 +12,7 @@ use super::config::FIRST_SEED;
 use super::protocol_info::note;
 use super::{BitTorrent, Disk};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::{as_discs, disc, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Structure, Tint, Trace,
@@ -65,35 +66,21 @@ fn ring(
 ) -> Illustration {
     // The legend shows the first one.
     arrows.order_by(|arrow| arrow.tint != FROM_OTHERS);
-    let mut picture = Illustration::default();
-    picture.cards = moment.node_ids().into_iter().map(look).collect();
-    picture.discs = true;
+    let cards = moment.node_ids().into_iter().map(look).collect();
+    let mut picture = with_figure(cards, figure, FigurePlace::Right(46));
     picture.structure = Structure::Ring;
-    picture.traces = Some(arrows);
-    picture.has_much_traffic = true;
-    picture.figure = Some(figure);
-    picture.figure_place = FigurePlace::Right(46);
     picture.density = (moment.config.leechers <= MAGNIFIED_MAX).then_some(Density::Dense);
-    picture
+    as_discs(picture, arrows)
 }
 
 fn board_alone(board: Tree) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.discs = true;
-    picture.traces = Some(Vec::new());
-    picture.has_much_traffic = true;
-    picture.figure = Some(Figure::Tree(board));
-    picture.figure_place = FigurePlace::Alone;
+    let mut picture = with_figure(Vec::new(), Figure::Tree(board), FigurePlace::Alone);
     picture.density = Some(Density::Medium);
-    picture
+    as_discs(picture, Vec::new())
 }
 
-fn disc(status: &'static str, tint: Tint, is_filled: bool) -> Card {
-    let mut card = Card::default();
-    card.status = Some(Phrase::new(status).with("seed", FIRST_SEED));
-    card.tint = Some(tint);
-    card.is_filled = is_filled;
-    card
+fn peer_disc(status: &'static str, tint: Tint, is_filled: bool) -> Card {
+    disc(Phrase::new(status).with("seed", FIRST_SEED), tint, is_filled)
 }
 
 fn tint_from(sender: NodeId) -> Tint {
@@ -123,6 +110,12 @@ struct Transfer {
     from: NodeId,
     to: NodeId,
     piece: u32,
+}
+
+impl Transfer {
+    fn arrow(self, words: &'static str, tint: Tint) -> Trace {
+        Trace::arrow(self.from, self.to, tint).saying(Phrase::new(words).with("piece", self.piece))
+    }
 }
 
 /// The piece that each peer is sending.

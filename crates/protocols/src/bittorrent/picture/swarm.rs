@@ -4,10 +4,12 @@
 use super::super::config::FIRST_SEED;
 use super::super::protocol_info::{INFO, note};
 use super::{
-    FROM_OTHERS, FROM_SEED, Moment, Transfer, all_have_file, disc, file, has_file, leechers,
-    overdue, pieces, ring, tint_from, under_way,
+    FROM_OTHERS, FROM_SEED, Moment, Transfer, all_have_file, file, has_file, leechers, overdue,
+    peer_disc, pieces, ring, tint_from, under_way,
 };
+use crate::shared::declare::outages::those;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_cards::counted;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -20,16 +22,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut arrows = match moment.config.damages {
         Some(_) => damage(moment),
         None if all_have_file(moment) => ways_taken(moment),
-        None => under_way(moment).map(|it| arrow(it, "piece", tint_from(it.from))).collect(),
+        None => under_way(moment).map(|it| it.arrow("piece", tint_from(it.from))).collect(),
     };
     for &Transfer { from, to, piece } in &late {
-        arrows.push(arrow(Transfer { from: to, to: from, piece }, "late", Tint::Warning).weak());
+        arrows.push(Transfer { from: to, to: from, piece }.arrow("late", Tint::Warning).weak());
     }
     if let [Transfer { from, to, piece }] = late[..] {
-        let mut holders = moment.node_ids();
-        holders.retain(|peer| *peer != from && file(moment, *peer).pieces.contains(&piece));
+        let has_it = |peer| peer != from && file(moment, peer).pieces.contains(&piece);
         let line = |holder| Trace::line(holder, to).weak().saying(Phrase::new("not-asked"));
-        arrows.extend(holders.into_iter().map(line));
+        arrows.extend(those(&moment.node_ids(), &has_it).into_iter().map(line));
     }
     // A client has only the server to wait for.
     for client in leechers(moment).into_iter().filter(|_| !moment.config.swarm) {
@@ -52,24 +53,18 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-fn arrow(transfer: Transfer, words: &'static str, tint: Tint) -> Trace {
-    let words = Phrase::new(words).with("piece", transfer.piece);
-    Trace::arrow(transfer.from, transfer.to, tint).saying(words)
-}
-
 fn look(moment: &Moment<'_>, peer: NodeId, late: &[Transfer]) -> Card {
     let (config, file) = (moment.config, file(moment, peer));
     match peer {
-        _ if config.damages == Some(peer) => disc("damages", FROM_SEED, true),
-        _ if !file.damaged.is_empty() => disc("has-damage", Tint::Warning, true),
-        _ if config.damages.is_some() => disc("is-intact", FROM_OTHERS, false),
-        FIRST_SEED => disc(if config.swarm { "first-seed" } else { "server" }, FROM_SEED, true),
-        _ if late.iter().any(|it| it.to == peer) => disc("waits", Tint::Warning, true),
-        _ if has_file(moment, peer) => disc("has-file", FROM_OTHERS, true),
-        _ if 2 * file.pieces.len() >= config.pieces as usize => {
-            disc("has-half", FROM_OTHERS, false)
+        _ if config.damages == Some(peer) => peer_disc("damages", FROM_SEED, true),
+        _ if !file.damaged.is_empty() => peer_disc("has-damage", Tint::Warning, true),
+        _ if config.damages.is_some() => peer_disc("is-intact", FROM_OTHERS, false),
+        FIRST_SEED => {
+            peer_disc(if config.swarm { "first-seed" } else { "server" }, FROM_SEED, true)
         }
-        _ => disc("has-little", Tint::Quiet, false),
+        _ if late.iter().any(|it| it.to == peer) => peer_disc("waits", Tint::Warning, true),
+        _ if has_file(moment, peer) => peer_disc("has-file", FROM_OTHERS, true),
+        _ => peer_disc("leecher", Tint::Quiet, false),
     }
 }
 
@@ -81,8 +76,7 @@ fn ways_taken(moment: &Moment<'_>) -> Vec<Trace> {
         let senders: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.from).collect();
         for &from in &senders {
             let mut way = Trace::arrow(from, to, tint_from(from));
-            let words = Phrase::new("all-pieces").with("count", pieces.len() as u64);
-            way.words = (senders.len() == 1).then_some(words);
+            way.words = (senders.len() == 1).then(|| counted("all-pieces", pieces.len()));
             ways.push(way);
         }
     }
@@ -100,7 +94,7 @@ fn damage(moment: &Moment<'_>) -> Vec<Trace> {
         ways.iter().map(|&(from, to)| Trace::arrow(from, to, tint(from))).collect();
     for sent in under_way(moment).filter(|sent| !ways.contains(&(sent.from, sent.to))) {
         if damager == Some(sent.from) || file(moment, sent.from).damaged.contains(&sent.piece) {
-            arrows.push(arrow(sent, "damaged-piece", Tint::Warning));
+            arrows.push(sent.arrow("damaged-piece", Tint::Warning));
         }
     }
     for (member, node, _) in moment.nodes() {

@@ -1,7 +1,8 @@
 //! The recent trades of one leecher beside those of a free rider, and who is ahead.
 
 use super::super::protocol_info::{INFO, note};
-use super::{FROM_OTHERS, Moment, disc, has_file, held, leechers, ring};
+use super::{FROM_OTHERS, Moment, has_file, held, leechers, peer_disc, ring};
+use crate::shared::declare::outages::those;
 use crate::shared::declare::past_messages::arrived;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
@@ -12,8 +13,8 @@ use faultline_kernel::illustration::{Chart, Figure, Illustration, Phrase, Series
 const RECENT_PIECES: u64 = 8;
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let (rider, mut givers) = (moment.config.free_rider, leechers(moment));
-    givers.retain(|peer| Some(*peer) != rider);
+    let rider = moment.config.free_rider;
+    let givers = those(&leechers(moment), &|peer| Some(peer) != rider);
     let required = moment.subject.required.iter().find(|peer| givers.contains(peer));
     let example = required.or(givers.first()).copied();
     let trader = example.filter(|peer| !has_file(moment, *peer));
@@ -30,36 +31,18 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             }
         }
     }
-    let served_by = |peer| ways.iter().filter(|way| Some(way.from) == peer).count() as u64;
-    let serving = |peer| ways.iter().filter(|way| Some(way.to) == peer).count() as u64;
-    let id = match (trader, rider) {
-        (Some(_), Some(_)) => "trades-and-rides",
-        (Some(_), None) => "trades",
-        (None, Some(_)) => "rides",
-        (None, None) => "trades-are-over",
-    };
-    let tally = Phrase::new(id)
-        .with("trader", example)
-        .with("givers", givers.len() as u64)
-        .with("gives", served_by(trader))
-        .with("gets", serving(trader))
-        .with("rider", rider)
-        .with("rides", serving(rider));
     let look = |peer| match Some(peer) {
-        it if it == rider => disc("free-rider", Tint::Warning, true),
-        it if it == trader => disc("trader", FROM_OTHERS, true),
-        _ if has_file(moment, peer) => disc("seed", Tint::Plain, true),
-        _ => disc("other-trader", FROM_OTHERS, false),
+        it if it == rider => peer_disc("free-rider", Tint::Warning, true),
+        it if it == trader => peer_disc("trader", FROM_OTHERS, true),
+        _ if has_file(moment, peer) => peer_disc("seed", Tint::Plain, true),
+        _ => peer_disc("other-trader", FROM_OTHERS, false),
     };
-    let mut picture = ring(moment, look, ways, Figure::Chart(race(moment, rider.or(example))));
-    picture.tally = Some((tally, Tint::Plain));
-    picture
+    ring(moment, look, ways, Figure::Chart(race(moment, rider.or(example))))
 }
 
 /// The pieces of one leecher, and those of the others on average.
 fn race(moment: &Moment<'_>, leecher: Option<NodeId>) -> Chart {
-    let mut others = leechers(moment);
-    others.retain(|peer| Some(*peer) != leecher);
+    let others = those(&leechers(moment), &|peer| Some(peer) != leecher);
     let mut average = held(moment, &others);
     average.iter_mut().for_each(|(_, count)| *count /= others.len().max(1) as u64);
     average.dedup_by_key(|(_, count)| *count);
