@@ -141,13 +141,14 @@ fn circle(
 /// All nodes, with the route of a recent search or else with what is news about their neighbours.
 fn ring(moment: &Moment<'_>, search: Option<&Search>, cards: &mut [Card]) -> KeyRing {
     let mut ring = circle(moment, &moment.node_ids(), search, cards);
+    ring.legend.push((RingPart::Rim, Phrase::new("legend-successor")));
     let last_crash = moment.past.crashes().pop().map(|(time, _)| time);
     let recent = search.filter(|search| {
         moment.now.since(search.until) <= NEWS_LASTS && last_crash <= Some(search.until)
     });
     if let Some(search) = recent {
         search.add_route(moment, &mut ring, cards);
-        figures::add(moment, search, &mut ring);
+        ring.bars = figures::bars(moment, search, &mut ring);
     } else {
         ring.centre.push(Rings::of(moment).headline(moment));
         neighbours::add_news(moment, &mut ring);
@@ -156,20 +157,10 @@ fn ring(moment: &Moment<'_>, search: Option<&Search>, cards: &mut [Card]) -> Key
         neighbours::add_lists(moment, &mut ring);
     }
     neighbours::add_successors(moment, &mut ring);
-
-    // Only what the ring has is explained. A dashed arrow is explained as what the first one is.
-    let hop = ring.chords.iter().find(|chord| !chord.is_weak).filter(|it| it.tint == Tint::Plain);
-    let meanings = [(Tint::Warning, "legend-no-answer"), (Tint::Good, "legend-spare")];
-    let weak = ring.chords.iter().find(|chord| chord.is_weak).map(|chord| {
-        meanings.iter().find(|(tint, _)| *tint == chord.tint).map_or("legend-finger", |(_, id)| id)
-    });
-    let has_crashes = moment.members.iter().any(|member| is_down(moment, member.id));
-    let legend = [
-        (RingPart::Rim, Some("legend-successor")),
-        (RingPart::Chord, hop.map(|_| "legend-hop")),
-        (RingPart::WeakChord, weak),
-        (RingPart::Down, has_crashes.then_some("legend-down")),
-    ];
-    ring.legend = legend.iter().filter_map(|&(part, id)| Some((part, Phrase::new(id?)))).collect();
+    if moment.members.iter().any(|member| is_down(moment, member.id)) {
+        ring.legend.push((RingPart::Down, Phrase::new("legend-down")));
+    }
+    // Each arrow has added its meaning.
+    ring.legend.dedup();
     ring
 }

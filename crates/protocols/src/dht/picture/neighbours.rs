@@ -3,12 +3,12 @@
 use super::{Moment, NEWS_LASTS, is_down, is_member, is_small, newcomer};
 use crate::dht::node_state::Node;
 use crate::dht::protocol_info::note;
-use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_cards::{counted, newest};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::iter::successors;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Cell, KeyRing, Noted, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Cell, KeyRing, Noted, Phrase, RingPart, Tint, Trace};
 
 /// How many lists of successors are shown, and how many nodes of each.
 const LISTS_MAX: usize = 4;
@@ -83,9 +83,12 @@ pub(super) fn add_successors(moment: &Moment<'_>, ring: &mut KeyRing) {
             Tint::Quiet
         };
         let mut arrow = Trace::arrow(from, to, tint);
-        let is_news = tint == Tint::Warning || tint == Tint::Good && !passed.is_empty();
+        let closes_gap = tint == Tint::Good && !passed.is_empty();
+        let is_news = tint == Tint::Warning || closes_gap;
         arrow.words = (is_news && is_small(moment)).then(|| Phrase::new("successor"));
-        if !ring.chords.iter().any(|chord| chord.from == from && chord.to == to) {
+        // Without its arrow beside a hop, a large ring would seem to be open at a gap.
+        let has_chord = ring.chords.iter().any(|chord| chord.from == from && chord.to == to);
+        if !has_chord || closes_gap && !is_small(moment) {
             ring.rim.push(arrow);
         }
     }
@@ -125,7 +128,7 @@ pub(super) fn add_lists(moment: &Moment<'_>, ring: &mut KeyRing) {
     });
     for (id, node) in shown.take(LISTS_MAX) {
         let own: Vec<&Noted> = changes.iter().filter(|change| change.node == id).collect();
-        let history: Vec<NodeId> = own[own.len().saturating_sub(HISTORY_MAX)..]
+        let history: Vec<NodeId> = newest(&own, HISTORY_MAX)
             .iter()
             .filter_map(|change| change.node_id("new").or(change.node_id("next")))
             .collect();
@@ -145,7 +148,9 @@ pub(super) fn add_lists(moment: &Moment<'_>, ring: &mut KeyRing) {
         let struck = lost.map(|lost| Cell::new(Phrase::of(lost), Tint::Quiet, false));
         let cells = struck.into_iter().chain(node.successors.iter().take(LISTS_MAX).map(cell));
         ring.lists.push((Phrase::new("list").with("node", id), cells.collect()));
-        let spare = spare.filter(|it| node.successors.first() != Some(it) && !is_small(moment));
-        ring.chords.extend(spare.map(|to| Trace::arrow(id, to, Tint::Good).weak()));
+        if let Some(to) = spare.filter(|it| node.successors[0] != *it && !is_small(moment)) {
+            ring.chords.push(Trace::arrow(id, to, Tint::Good).weak());
+            ring.legend.push((RingPart::WeakChord, Phrase::new("legend-spare")));
+        }
     }
 }

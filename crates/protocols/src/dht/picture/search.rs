@@ -6,7 +6,7 @@ use crate::dht::node_state::{Found, key_of};
 use crate::dht::protocol_info::note;
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Card, KeyRing, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Card, KeyRing, Phrase, RingPart, Tint, Trace};
 use faultline_kernel::{NodeId, Time};
 
 pub(super) struct Search {
@@ -85,10 +85,12 @@ impl Search {
         for Hop { number, node, is_silent } in self.route(moment) {
             if !is_silent {
                 ring.chords.push(Trace::arrow(last, node, Tint::Plain).saying(Phrase::of(number)));
+                ring.legend.push((RingPart::Chord, Phrase::new("legend-hop")));
                 last = node;
             } else if self.found.is_none() && number == self.hops {
-                ring.chords
-                    .push(Trace::arrow(last, node, Tint::Warning).weak().saying(about("question")));
+                let question = Trace::arrow(last, node, Tint::Warning).weak();
+                ring.chords.push(question.saying(about("question")));
+                ring.legend.push((RingPart::WeakChord, Phrase::new("legend-no-answer")));
             } else {
                 cards[node.index()].status = Some(Phrase::new("is-silent").with("number", number));
             }
@@ -124,6 +126,9 @@ impl Search {
         let mut fingers: Vec<NodeId> = node.fingers.iter().flatten().copied().collect();
         fingers.dedup();
         fingers.retain(|finger| *finger != to && node.successors.first() != Some(finger));
-        ring.chords.extend(fingers.iter().map(|it| Trace::arrow(from, *it, MEMBER).weak()));
+        for finger in fingers {
+            ring.chords.push(Trace::arrow(from, finger, MEMBER).weak());
+            ring.legend.push((RingPart::WeakChord, Phrase::new("legend-finger")));
+        }
     }
 }
