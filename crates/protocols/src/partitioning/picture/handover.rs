@@ -7,6 +7,7 @@ use crate::partitioning::node_state::ServerList;
 use crate::partitioning::protocol_info::{INFO, note};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::lane_order::set_others_aside;
 use crate::shared::declare::service_lanes::{arrivals, band, timeline};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -90,8 +91,7 @@ impl<'a> Handover<'a> {
             self.add_servers(begin, &mut lanes);
             self.add_router(begin, &mut lanes);
         }
-        lanes.bars.retain(|bar| lanes.nodes.contains(&bar.node));
-        lanes.events.retain(|event| lanes.nodes.contains(&event.node));
+        set_others_aside(&mut lanes);
         lanes.events.order_by(|event| event.time);
         lanes
     }
