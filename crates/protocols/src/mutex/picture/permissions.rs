@@ -102,13 +102,14 @@ fn consents(moment: &Moment<'_>) -> Illustration {
     let is_undecided = turns.iter().all(|turn| !turn.has_entered);
 
     let mut grid = Grid::new(Phrase::new("who-agrees"), &rows);
-    for (place, turn) in (1..).zip(&turns) {
+    for (place, turn) in (1_u64..).zip(&turns) {
         let asked = config.permitters(turn.node);
+        // The order of the timestamps recedes once a server has entered.
+        let rank_tint = if is_undecided { tint(turn.node) } else { Tint::Quiet };
+        let rank = Cell::new(Phrase::new("rank").with("place", place), rank_tint, is_undecided);
         let cell = |node: &NodeId| match asked.contains(node) {
             true => Some(answer(moment, turn, *node)),
-            false => {
-                (*node == turn.node && turns.len() > 1).then(|| rank(turn, place, is_undecided))
-            }
+            false => (*node == turn.node && turns.len() > 1).then(|| rank.clone()),
         };
         let heading = Phrase::new("asks").with("node", turn.node);
         let mut column = Column::new(heading, rows.iter().map(cell).collect());
@@ -140,15 +141,4 @@ fn answer(moment: &Moment<'_>, turn: &Turn<'_>, from: NodeId) -> Cell {
             cell
         }
     }
-}
-
-/// The place of a request in the order of timestamps. It is filled until a server has entered.
-fn rank(turn: &Turn<'_>, place: u64, is_undecided: bool) -> Cell {
-    let words = Phrase::new("rank").with("place", place);
-    if !is_undecided {
-        return Cell::new(words, Tint::Quiet, false);
-    }
-    let mut cell = Cell::new(words, tint(turn.node), true);
-    cell.above = Some(Phrase::new("time").with("clock", turn.clock));
-    cell
 }

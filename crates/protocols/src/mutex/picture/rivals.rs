@@ -2,7 +2,7 @@
 
 use super::super::config::Algorithm;
 use super::super::protocol_info::{INFO, note};
-use super::{Moment, cards, timeline};
+use super::{Moment, cards, timeline, tint};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
@@ -29,7 +29,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut lanes = timeline::lanes(moment, nodes, &notes);
     lanes.sets_others_aside = true;
     let requests = lanes.nodes.iter().filter_map(|node| last_request(&notes, *node, moment.now));
-    lanes.since = requests.map(|request| Time(request.time.0.saturating_sub(LEAD.0))).min();
+    lanes.since = requests.map(|request| request.time - LEAD).min();
     if config.algorithm == Algorithm::RicartAgrawala {
         compare_timestamps(&mut lanes, moment, &notes);
     }
@@ -51,10 +51,8 @@ fn last_request(notes: &[Noted], node: NodeId, until: Time) -> Option<&Noted> {
 fn compare_timestamps(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
     for request in notes.iter().filter(|noted| noted.kind == note::REQUESTS) {
         let words = Phrase::new("request-with-timestamp").with("clock", request.value("clock"));
-        let arrow =
-            LaneArrow::sent(request.node, request.time, Some(words), super::tint(request.node));
-        lanes.arrows.retain(|known| (known.node, known.time) != (arrow.node, arrow.time));
-        lanes.arrows.push(arrow.stressed());
+        let Noted { node, time, .. } = *request;
+        lanes.arrows.push(LaneArrow::sent(node, time, Some(words), tint(node)).stressed());
     }
     let timestamp = |node, time| last_request(notes, node, time)?.number("clock");
     for stay in lanes.bars.iter_mut().filter(|bar| bar.cell.filled) {

@@ -6,6 +6,7 @@ use super::super::protocol_info::{INFO, note};
 use super::{FEW, Moment, cards, density, names, request_of, tint, token};
 use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -54,12 +55,14 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, notes: &[Noted]) ->
     }
     match moment.config.algorithm {
         Algorithm::Coordinator => {
-            lanes.bands.extend(undisturbed_turns(&lanes));
+            if lanes.bands.is_empty() {
+                lanes.bands = lanes.bars.iter().filter(|bar| bar.cell.filled).map(turn).collect();
+            }
             lanes.bars.extend(grants(moment, notes));
             // With the coordinator between two others, fewer arrows have to cross a lane.
             lanes.nodes.swap(0, 1);
         }
-        Algorithm::TokenRing => token::add_copies(&mut lanes, moment, notes),
+        Algorithm::TokenRing => token::add_passes(&mut lanes, moment, notes),
         Algorithm::Lamport | Algorithm::RicartAgrawala | Algorithm::Maekawa => {}
     }
     lanes
@@ -147,14 +150,12 @@ fn grants(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Bar> {
         let queued = noted.node_id("of");
         queue.retain(|node| *node != holder && Some(*node) != queued);
         queue.extend(queued);
-        switch(&mut bars, COORDINATOR, noted.time, None);
-        let mut bar = Bar::new(COORDINATOR, noted.time, grant(holder, &queue, suspect.take()));
-        let later = releases.iter().filter(|release| release.time > noted.time);
-        bar.until = later.filter(|release| release.from == holder).map(|it| it.time).min();
         if let Some(previous) = bars.last_mut() {
-            previous.until = previous.until.min(Some(noted.time));
+            previous.until = previous.until.into_iter().chain([noted.time]).min();
         }
-        bars.push(bar);
+        let release = releases.iter().find(|it| it.from == holder && it.time > noted.time);
+        let cell = grant(holder, &queue, suspect.take());
+        bars.push(bar(COORDINATOR, noted.time, release.map(|it| it.time), cell));
     }
     end_at(&mut bars, &crashes);
     // Between requests that come close together there is no space for words.
@@ -176,18 +177,10 @@ fn grant(holder: NodeId, queue: &[NodeId], suspect: Option<NodeId>) -> Cell {
     Cell::new(words, Tint::Plain, false)
 }
 
-/// A band for each stay that overlaps no other.
-fn undisturbed_turns(lanes: &Lanes) -> Vec<Band> {
-    let is_apart = |stay: &Bar, overlap: &Band| {
-        overlap.until.is_some_and(|until| until <= stay.from)
-            || stay.until.is_some_and(|until| until <= overlap.from)
-    };
-    let band = |stay: &Bar| {
-        let words = Phrase::new("turn").with("node", stay.node);
-        let mut band = Band::new(stay.from, words, stay.cell.tint);
-        band.until = stay.until;
-        band
-    };
-    let stays = lanes.bars.iter().filter(|bar| bar.cell.filled);
-    stays.filter(|stay| lanes.bands.iter().all(|both| is_apart(stay, both))).map(band).collect()
+/// A stay as a band across all lanes, which shows that no other overlaps it.
+fn turn(stay: &Bar) -> Band {
+    let mut band =
+        Band::new(stay.from, Phrase::new("turn").with("node", stay.node), stay.cell.tint);
+    band.until = stay.until;
+    band
 }

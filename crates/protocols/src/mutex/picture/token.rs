@@ -5,6 +5,7 @@ use super::{Moment, SEVERAL, cards, density, requests, timeline};
 use crate::shared::declare::board::{add_box, bare, captioned, part, struck};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::{arrived, number};
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, Density, Figure, FigurePlace, Illustration, LaneArrow, LaneMessages, Lanes,
@@ -44,22 +45,14 @@ pub(super) fn ring(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-/// The ring has the words of the token, so the past arrows of the lanes have none but the copies.
+/// The ring beside the way of the token along the time.
 pub(super) fn ring_and_lanes(moment: &Moment<'_>) -> Illustration {
     let mut lanes = timeline::lanes(moment, moment.node_ids(), &timeline::notes(moment));
     lanes.title = Some(Phrase::new("way-of-token"));
-    let mut copies = core::mem::take(&mut lanes.arrows);
-    copies.retain(|arrow| arrow.tint == Tint::Warning);
-    for node in moment.node_ids() {
-        let passes = moment.past.arrivals(node).into_iter().rev().take(PASSES_MAX);
-        lanes.arrows.extend(passes.map(|pass| LaneArrow::received(node, pass.time, None, TOKEN)));
-    }
     if requests(moment).filter(|request| request.inside).count() > 1 {
         // Beside two tokens, a copy that is still on its way would seem to be a third.
-        copies.retain(|arrow| arrow.words != Some(Phrase::new("copy")));
         lanes.messages = LaneMessages::Described;
     }
-    lanes.arrows.extend(copies);
     let last_leave = lanes.bars.iter().filter(|bar| bar.cell.filled).filter_map(|bar| bar.until);
     if let Some(time) = last_leave.max().filter(|_| requests(moment).next().is_none()) {
         lanes.bands.push(Band::new(time, Phrase::new("nobody-wants"), TOKEN));
@@ -88,27 +81,27 @@ fn pass_after(moment: &Moment<'_>, from: NodeId, after: Time, notes: &[Noted]) -
     Some(Pass { time, number: number(&moment.past.carried(to, time), "token"), is_ignored })
 }
 
-/// The latest copies of the token, each with the silence that made a server send it.
-pub(super) fn add_copies(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
+/// The passes of the token have no words, except for copies that were accepted. A bar shows the
+/// silence that made a server send a copy.
+pub(super) fn add_passes(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
+    for node in moment.node_ids() {
+        let passes = moment.past.arrivals(node).into_iter().rev().take(PASSES_MAX);
+        lanes.arrows.extend(passes.map(|pass| LaneArrow::received(node, pass.time, None, TOKEN)));
+    }
     let retry = moment.config.retry;
     let copies = notes.iter().rev().filter(|noted| noted.kind == note::PASSES_AGAIN);
     for &Noted { node, time, .. } in copies.take(COPIES_MAX) {
-        let sent = |words, tint| LaneArrow::sent(node, time, words, tint);
-        let pass = pass_after(moment, node, time, notes).filter(|pass| pass.time < time + retry);
-        lanes.arrows.push(match pass {
-            None => sent(Some(Phrase::new("copy")), Tint::Warning),
-            Some(Pass { is_ignored: true, .. }) => sent(None, Tint::Quiet),
-            Some(Pass { number, .. }) => {
-                sent(Some(Phrase::new("token-again").with("number", number)), Tint::Warning)
-            }
-        });
-        let from = Time(time.0.saturating_sub(retry.0));
+        let pass = pass_after(moment, node, time, notes);
+        if let Some(copy) = pass.filter(|pass| pass.time < time + retry && !pass.is_ignored) {
+            let words = Phrase::new("token-again").with("number", copy.number);
+            lanes.arrows.push(LaneArrow::sent(node, time, Some(words), Tint::Warning));
+        }
+        let from = time - retry;
         let overlaps = |bar: &Bar| bar.from < time && bar.until.is_none_or(|until| until > from);
         if !lanes.bars.iter().any(|bar| bar.node == node && overlaps(bar)) {
-            let words = Phrase::new("silence").with("span", retry);
-            let mut silence = Bar::new(node, from, Cell::new(words, Tint::Quiet, false));
-            silence.until = Some(time);
-            lanes.bars.insert(lanes.bars.partition_point(|bar| bar.from <= from), silence);
+            let cell = Cell::new(Phrase::new("silence").with("span", retry), Tint::Quiet, false);
+            let place = lanes.bars.partition_point(|bar| bar.from <= from);
+            lanes.bars.insert(place, bar(node, from, Some(time), cell));
         }
     }
 }
