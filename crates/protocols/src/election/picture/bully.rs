@@ -22,18 +22,15 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     }
 }
 
-/// An arrow from a server to its leader, while that is up and no message takes that way.
+/// An arrow from a server to its leader, while that is up.
 fn following(moment: &Moment<'_>, server: NodeId) -> Option<Trace> {
     let config = moment.config;
     let leader =
         settled_leader(moment, server).filter(|leader| moment.memory(*leader).is_some())?;
-    let ways = [[server, leader], [leader, server]];
-    let is_free = !moment.in_flight.iter().any(|(from, to, _)| ways.contains(&[*from, *to]));
-    let arrow = match config.number(server) > config.number(leader) {
+    Some(match config.number(server) > config.number(leader) {
         true => Trace::arrow(server, leader, Tint::Warning).saying(Phrase::new("follows-it")),
         false => Trace::arrow(server, leader, tint(config, leader)),
-    };
-    is_free.then_some(arrow)
+    })
 }
 
 /// Where leaders do not ask, an area around the servers that are higher than the highest leader.

@@ -7,9 +7,6 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Card, Illustration, Noted, Phrase, Tint, Trace};
 
-/// How many numbers a link lists where none is stopped: the latest.
-const LISTED_MAX: usize = 3;
-
 /// What a server has done with a number.
 #[derive(Clone, Copy)]
 pub(super) struct Deed {
@@ -65,8 +62,8 @@ fn link(moment: &Moment<'_>, deeds: &[Deed], server: NodeId) -> Trace {
             [*from, *to] == [server, next]
                 && matches!(message, Message::Ring { content: RingMessage::Candidate(_), .. })
         });
-    let sent = || deeds.iter().rev().filter(|deed| deed.server == server && deed.is_sending());
-    let Some(&Deed { number, .. }) = sent().next().filter(|_| !is_in_use) else {
+    let sent = deeds.iter().rfind(|deed| deed.server == server && deed.is_sending());
+    let Some(&Deed { number, .. }) = sent.filter(|_| !is_in_use) else {
         return Trace::arrow(server, next, Tint::Quiet);
     };
     let leader = settled_leader(moment, server);
@@ -76,16 +73,12 @@ fn link(moment: &Moment<'_>, deeds: &[Deed], server: NodeId) -> Trace {
     }
     let arrow = Trace::arrow(server, next, hue(config, number));
     let fate = deeds.iter().rfind(|deed| deed.server == next && deed.number == number);
-    match fate.map(|deed| deed.kind) {
-        Some(note::STOPS) => arrow.weak().saying(Phrase::new("is-stopped").with("number", number)),
-        Some(note::REPLACES) => {
-            arrow.weak().saying(Phrase::new("is-replaced").with("number", number))
-        }
-        _ => {
-            let listed = sent().take(if config.sabotage.pass_all { LISTED_MAX } else { 1 });
-            arrow.saying(Phrase::list(listed.map(|deed| Phrase::of(deed.number))))
-        }
-    }
+    let id = match fate.map(|deed| deed.kind) {
+        Some(note::STOPS) => "is-stopped",
+        Some(note::REPLACES) => "is-replaced",
+        _ => return arrow.saying(Phrase::of(number)),
+    };
+    arrow.weak().saying(Phrase::new(id).with("number", number))
 }
 
 /// The comparison that a server has made last.

@@ -3,6 +3,7 @@
 use super::super::Message;
 use super::super::protocol_info::{INFO, note};
 use super::{Moment, tint};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::{latest, latest_states, overlaps};
 use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::service_lanes::bar;
@@ -58,7 +59,7 @@ pub(super) fn leaders(moment: &Moment<'_>) -> Lanes {
 
 fn by_rank(moment: &Moment<'_>) -> Vec<NodeId> {
     let mut servers = moment.node_ids();
-    servers.sort_by_cached_key(|server| moment.config.servers - moment.config.number(*server));
+    servers.order_by(|server| moment.config.servers - moment.config.number(*server));
     servers
 }
 
@@ -113,7 +114,7 @@ fn add_timeout(lanes: &mut Lanes, moment: &Moment<'_>, miss: Option<&Noted>) {
     let call = LaneArrow::sent(node, time, Some(Phrase::new("sent-election")), Tint::Warning);
     lanes.arrows.extend(lanes.bars.iter().map(|term| call.clone().with_peer(term.node)));
     let cell = Cell::new(Phrase::new("waits").with("span", watch), Tint::Warning, false);
-    lanes.bars.push(bar(node, Time(time.0.saturating_sub(watch.0)), Some(time), cell));
+    lanes.bars.push(bar(node, time - watch, Some(time), cell));
 }
 
 /// Keeps the call to the leader that was missed, and its first announcement to each since a time.
@@ -135,23 +136,18 @@ fn keep_outcome(lanes: &mut Lanes, moment: &Moment<'_>, missed: Option<NodeId>, 
 /// The checks of the witness that have arrived or are on their way, and their answers. Once it has
 /// missed a leader, only those to that one.
 fn add_checks(lanes: &mut Lanes, moment: &Moment<'_>, witness: NodeId, missed: Option<NodeId>) {
-    let words = |id| Some(Phrase::new(id));
+    let [check, alive] = ["sent-check", "sent-alive"].map(|id| Some(Phrase::new(id)));
     for &server in lanes.nodes.iter().filter(|server| missed.is_none_or(|it| it == **server)) {
-        let checks = arrived(moment.past, &INFO, server, "check");
-        for check in checks.iter().rev().filter(|check| check.from == witness).take(CHECKS_MAX) {
-            let asked = LaneArrow::received(server, check.time, words("sent-check"), Tint::Plain);
-            let answer = LaneArrow::sent(server, check.time, words("sent-alive"), Tint::Plain);
+        let arrivals = arrived(moment.past, &INFO, server, "check");
+        for arrival in arrivals.iter().rev().filter(|it| it.from == witness).take(CHECKS_MAX) {
+            let asked = LaneArrow::received(server, arrival.time, check.clone(), Tint::Plain);
+            let answer = LaneArrow::sent(server, arrival.time, alive.clone(), Tint::Plain);
             lanes.arrows.extend([asked, answer].map(|arrow| arrow.with_peer(witness)));
         }
         let mut on_way =
             moment.in_flight.iter().filter(|(from, to, _)| [*from, *to] == [witness, server]);
         if on_way.all(|(.., message)| **message == Message::AreYouThere) {
-            lanes.arrows.push(LaneArrow::in_flight(
-                witness,
-                server,
-                words("sent-check"),
-                Tint::Plain,
-            ));
+            lanes.arrows.push(LaneArrow::in_flight(witness, server, check.clone(), Tint::Plain));
         }
     }
 }
