@@ -2,8 +2,9 @@
 
 use super::super::{Order, Post, post_order};
 use super::stamps::{Stamped, clock_name, timestamp};
-use super::{Moment, POSTS_MAX, disk, last, longest_chat};
+use super::{Moment, POSTS_MAX, longest_chat};
 use crate::shared::declare::board::{add_box, add_label, bare};
+use crate::shared::declare::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -23,10 +24,12 @@ const CHAT_ROWS: [[usize; 4]; POSTS_MAX] =
 /// It follows two posts that are in the wrong order, or else the newest one.
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let order = moment.config.order;
-    let posts = last(longest_chat(moment), POSTS_MAX);
+    let posts = newest(longest_chat(moment), POSTS_MAX);
     let wrong = post_order::misplaced(posts).last();
-    let newest = posts.iter().max_by_key(|post| post.timestamps.wall).copied();
-    let (cause, effect) = (wrong.map(|(_, cause)| cause).or(newest), wrong.map(|(it, _)| it));
+    let (cause, effect) = match wrong {
+        Some((effect, cause)) => (Some(cause), Some(effect)),
+        None => (posts.iter().max_by_key(|post| post.timestamps.wall).copied(), None),
+    };
     let mut board = Tree::new(Phrase::default());
     add_label(&mut board, CHAT_HEADING, Phrase::new("sorted-chat"));
     let mut rows = Vec::new();
@@ -50,7 +53,6 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
             board.arrows.push((before, place, Cell::new(words, Tint::node(effect.id.node), true)));
         }
     }
-    picture.tally = (order == Order::Lamport).then(|| (counters(moment), Tint::Plain));
     picture.density = Some(Density::Sparse);
     picture.figure = Some(Figure::Tree(board));
     picture.figure_place = FigurePlace::Alone;
@@ -104,12 +106,4 @@ fn add_receipt(board: &mut Tree, order: Order, receipt: &Stamped, post: &Post) -
 
 fn stamp_of(order: Order, post: &Post) -> Phrase {
     Phrase::new("timestamp").with("stamp", timestamp(order, post))
-}
-
-fn counters(moment: &Moment<'_>) -> Phrase {
-    let counter = |server: NodeId| {
-        Phrase::new("is-at").with("node", server).with("count", disk(moment, server).clocks.lamport)
-    };
-    let all = Phrase::list(moment.node_ids().into_iter().map(counter));
-    Phrase::new("counters").with_phrase("counters", all)
 }

@@ -1,8 +1,9 @@
 //! The servers beside their chats, in which each post has the timestamp that gave it its place.
 
 use super::stamps::timestamp;
-use super::{Moment, POSTS_MAX, disk, last};
+use super::{Moment, POSTS_MAX, disk};
 use crate::clocks::post_order;
+use crate::shared::declare::service_cards::newest;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Tint,
@@ -11,7 +12,7 @@ use faultline_kernel::illustration::{
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let servers = moment.node_ids();
     let mut grid = Grid::new(Phrase::new("sorted-chats"), &servers);
-    let chat = |server: &NodeId| last(&disk(moment, *server).posts, POSTS_MAX);
+    let chat = |server: &NodeId| newest(&disk(moment, *server).posts, POSTS_MAX);
     for place in 0..servers.iter().map(|server| chat(server).len()).max().unwrap_or(0) {
         let cell = |server: &NodeId| {
             let post = chat(server).get(place)?;

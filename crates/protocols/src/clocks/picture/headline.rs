@@ -2,7 +2,8 @@
 
 use super::super::{Order, Post, post_order};
 use super::stamps::timestamp;
-use super::{Moment, POSTS_MAX, disk, last};
+use super::{Moment, POSTS_MAX, disk};
+use crate::shared::declare::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Phrase, Tint};
 
@@ -16,7 +17,7 @@ pub(super) fn of(moment: &Moment<'_>) -> (Phrase, Tint) {
     if let [one, other, ..] = &order.latest(chat)[..] {
         return (conflict(one, other), Tint::Warning);
     }
-    let posts = last(chat, POSTS_MAX);
+    let posts = newest(chat, POSTS_MAX);
     let Some(first) = posts.first() else { return (introduction(order), Tint::Plain) };
     let sorted = posts.windows(2).fold(stamped(order, first), |before, two| {
         let id = if is_lower(order, &two[0], &two[1]) { "lower" } else { "unordered" };

@@ -79,10 +79,6 @@ fn longest_chat<'a>(moment: &Moment<'a>) -> &'a [Post] {
     chats.max_by_key(|chat| chat.len()).unwrap_or_default()
 }
 
-fn last<T>(all: &[T], count: usize) -> &[T] {
-    &all[all.len().saturating_sub(count)..]
-}
-
 /// A server with the clock that decides the order, and what is wrong with that clock or its chat.
 fn card(moment: &Moment<'_>, server: NodeId) -> Card {
     let disk = disk(moment, server);
@@ -97,7 +93,10 @@ fn card(moment: &Moment<'_>, server: NodeId) -> Card {
         Order::WallClock | Order::Hybrid => return with_wall_clock(card, moment, server),
     };
     card.rows.push(row);
-    let missed = vectors::missed(moment, server).map(|missed| missed.warning());
+    let missed = vectors::missed(moment, server).map(|(post, mut right)| {
+        right.merge(post.timestamps.vector);
+        Phrase::new("should-be").with("right", right.text())
+    });
     card.is_filled = missed.is_some();
     let latest = moment.config.order.latest(&disk.posts);
     let misplaced = post_order::misplaced(&disk.posts).next().map(|_| Phrase::new("misplaced"));

@@ -3,12 +3,14 @@
 use super::super::protocol_info::{INFO, note};
 use super::super::wall_clock_sync::TIME_SERVER;
 use super::stamps::Stamped;
-use super::{Moment, headline, last, posts, show_lanes};
+use super::{Moment, headline, posts, show_lanes};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_cards::newest;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Density, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
+    Cell, Density, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{Span, Time};
 
@@ -28,7 +30,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let is_later = |it: &&Stamped| setting.is_none_or(|setting| setting.time < it.time);
     let events = Stamped::all(moment);
     let posts: Vec<_> = events.iter().filter(|it| it.written.is_some()).filter(is_later).collect();
-    let first_post = last(&posts, 2).first().map(|post| post.time);
+    let first_post = newest(&posts, 2).first().map(|post| post.time);
     let asked = setting.and_then(|setting| asked_at(moment, &setting));
     lanes.since = first_post.or(asked).map(|time| time - LEAD);
     lanes.is_to_scale = true;
@@ -44,17 +46,14 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
 
 /// Adds the round trips, each with the time that its server has made of it.
 pub(super) fn add_settings(lanes: &mut Lanes, moment: &Moment<'_>) {
-    for note in last(&moment.notes(&[note::SETS_CLOCK, note::IGNORES_TIME]), SETTINGS_MAX) {
+    for note in newest(&moment.notes(&[note::SETS_CLOCK, note::IGNORES_TIME]), SETTINGS_MAX) {
         let tint = Tint::node(note.node);
         if let Some(asked) = asked_at(moment, note) {
             let words = Phrase::new("round-trip").with("span", note.value("round-trip"));
-            let mut bar = Bar::new(note.node, asked, Cell::new(words, tint, false));
-            bar.until = Some(note.time);
-            lanes.bars.push(bar);
+            lanes.bars.push(bar(note.node, asked, Some(note.time), Cell::new(words, tint, false)));
         }
         let mut event = LaneEvent::new(note.node, note.time, None, tint);
         if note.kind == note::SETS_CLOCK {
-            event.words = Some(calculation("sets", note));
             event.stamp.push(Cell::new(calculation("estimate", note), tint, true));
         } else {
             event.words = Some(Phrase::new("too-slow"));

@@ -2,8 +2,9 @@
 
 use super::super::protocol_info::note;
 use super::super::{Order, Post};
-use super::{Moment, last};
+use super::Moment;
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
@@ -36,7 +37,7 @@ impl Stamped {
             let written = place.map(|place| requests.remove(place).args).map(|[text, ..]| text);
             Self { node, time, written, clocks: *clocks }
         };
-        last(&moment.notes(&[note::STAMPS]), EVENTS_MAX).iter().map(stamped).collect()
+        newest(&moment.notes(&[note::STAMPS]), EVENTS_MAX).iter().map(stamped).collect()
     }
 
     /// What one clock showed when the post of this event was written. For a receipt that takes a

@@ -1,35 +1,21 @@
 //! The servers beside two vectors, one above the other.
 
 use super::super::{Post, VectorClock};
-use super::{Moment, disk, last, longest_chat};
-use alloc::vec::Vec;
+use super::{Moment, disk, longest_chat};
+use crate::shared::declare::board::captioned;
+use crate::shared::declare::service_cards::newest;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Tint, Trace,
 };
 
-/// A post that a server has just received, without taking over all counters of its vector.
-pub(super) struct Missed {
-    server: NodeId,
-    post: Post,
-    /// The vector of the server afterwards.
-    own: VectorClock,
-}
-
-impl Missed {
-    /// The vector that the server should have.
-    pub(super) fn warning(self) -> Phrase {
-        let mut right = self.own;
-        right.merge(self.post.timestamps.vector);
-        Phrase::new("should-be").with("right", right.text())
-    }
-}
-
-pub(super) fn missed(moment: &Moment<'_>, server: NodeId) -> Option<Missed> {
+/// A post that a server has just received without taking over all counters of its vector, and the
+/// server's vector afterwards.
+pub(super) fn missed(moment: &Moment<'_>, server: NodeId) -> Option<(Post, VectorClock)> {
     let node = moment.memory(server)?;
     let post = node.last_post.filter(|post| node.durable.event.cause == Some(post.id))?;
     let own = node.durable.clocks.vector;
-    (!post.timestamps.vector.is_before(own)).then_some(Missed { server, post, own })
+    (!post.timestamps.vector.is_before(own)).then_some((post, own))
 }
 
 /// It compares a post with a clock that has missed a part of it, or else the last two posts.
@@ -37,14 +23,12 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let servers = moment.node_ids();
     let chat = longest_chat(moment);
     let mut by_importance = moment.subject.nodes.iter().chain(&servers);
-    let grid = match by_importance.find_map(|server| missed(moment, *server)) {
-        Some(missed) => missed_counters(&servers, &missed),
-        None => two_posts(&servers, last(chat, 2)),
-    };
-    let newest = chat.iter().max_by_key(|post| post.timestamps.hybrid);
+    let missed = by_importance.find_map(|server| missed_counters(moment, *server));
+    let grid = missed.unwrap_or_else(|| two_posts(&servers, newest(chat, 2)));
+    let last = chat.iter().max_by_key(|post| post.timestamps.hybrid);
     let way = |server: &NodeId| {
         let has_received = |post: &&Post| disk(moment, *server).posts.contains(post);
-        let post = newest.filter(has_received).filter(|post| post.id.node != *server)?;
+        let post = last.filter(has_received).filter(|post| post.id.node != *server)?;
         let words = Phrase::new("sent-with").with("text", post.text);
         let arrow = Trace::arrow(post.id.node, *server, Tint::node(post.id.node));
         Some(arrow.saying(words.with("stamp", post.timestamps.vector.text())))
@@ -55,18 +39,22 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     picture.figure_place = FigurePlace::Right(46);
 }
 
-fn missed_counters(servers: &[NodeId], missed: &Missed) -> Grid {
-    let names = [name(&missed.post), Phrase::new("after-it").with("node", missed.server)];
-    table("not-taken", names, servers, |server| {
-        let theirs = missed.post.timestamps.vector.counters[server.index()];
-        let own = missed.own.counters[server.index()];
-        let mut below = Cell::new(Phrase::of(own), Tint::node(server), own < theirs);
+fn missed_counters(moment: &Moment<'_>, receiver: NodeId) -> Option<Grid> {
+    let (post, vector) = missed(moment, receiver)?;
+    let rows = [(name(&post), None), (Phrase::new("after-it").with("node", receiver), None)];
+    let mut grid = Grid::with_rows(Phrase::new("not-taken"), rows.into());
+    for server in moment.node_ids() {
+        let theirs = post.timestamps.vector.counters[server.index()];
+        let own = vector.counters[server.index()];
+        let upper = Cell::new(Phrase::of(theirs), Tint::node(server), own < theirs);
+        let mut lower = Cell::new(Phrase::of(own), Tint::node(server), own < theirs);
         if own < theirs {
-            below.tint = Tint::Warning;
-            below.above = Some(Phrase::new("missed"));
+            lower.tint = Tint::Warning;
+            lower.above = Some(Phrase::new("missed"));
         }
-        [Some(Cell::new(Phrase::of(theirs), Tint::node(server), own < theirs)), Some(below)]
-    })
+        grid.columns.push(Column::new(Phrase::of(server), [Some(upper), Some(lower)].into()));
+    }
+    Some(grid)
 }
 
 fn two_posts(servers: &[NodeId], posts: &[Post]) -> Grid {
@@ -75,29 +63,18 @@ fn two_posts(servers: &[NodeId], posts: &[Post]) -> Grid {
         [_, _] => "in-conflict",
         _ => "by-vector",
     };
-    let names = [0, 1].map(|row| posts.get(row).map(name).unwrap_or_default());
-    table(title, names, servers, |server| {
+    let posts = [posts.first(), posts.get(1)];
+    let rows = posts.map(|post| (post.map(name).unwrap_or_default(), None));
+    let mut grid = Grid::with_rows(Phrase::new(title), rows.into());
+    for &server in servers {
         let counter = |post: &Post| post.timestamps.vector.counters[server.index()];
         let cell = |post: &Post| {
-            let is_higher = posts.iter().any(|other| counter(other) < counter(post));
-            let mut cell = Cell::new(Phrase::of(counter(post)), Tint::node(server), is_higher);
-            cell.above = is_higher.then(|| Phrase::new("is-higher"));
-            cell
+            let is_higher = posts.iter().flatten().any(|other| counter(other) < counter(post));
+            let cell = Cell::new(Phrase::of(counter(post)), Tint::node(server), is_higher);
+            captioned(cell, is_higher.then(|| Phrase::new("is-higher")))
         };
-        [0, 1].map(|row| posts.get(row).map(cell))
-    })
-}
-
-/// Two rows, and a column for the counter of each server.
-fn table(
-    title: &'static str,
-    names: [Phrase; 2],
-    servers: &[NodeId],
-    cells: impl Fn(NodeId) -> [Option<Cell>; 2],
-) -> Grid {
-    let mut grid = Grid::with_rows(Phrase::new(title), Vec::from(names.map(|name| (name, None))));
-    let column = |server: &NodeId| Column::new(Phrase::of(*server), cells(*server).into());
-    grid.columns = servers.iter().map(column).collect();
+        grid.columns.push(Column::new(Phrase::of(server), posts.map(|it| it.map(cell)).into()));
+    }
     grid
 }
 
