@@ -139,6 +139,15 @@ fn the_receiver_of_a_change_waits_for_its_number_as_the_sender_does() {
 }
 
 #[test]
+fn cards_list_their_deliveries_only_without_a_total_order() {
+    for (story, time_us, lists) in [("answer-first", 102_000, 3), ("sequencer-down", 165_000, 0)] {
+        let Some(picture) = picture_at("multicast", story, time_us) else { return };
+        let on_cards = texts(&picture, |it| matches!(it, Subject::Node(_)));
+        assert_eq!(on_cards.iter().filter(|it| **it == "delivered").count(), lists, "{story}");
+    }
+}
+
+#[test]
 fn there_is_no_cut_until_all_servers_are_counted() {
     let Some(picture) = picture_at("globalsnapshot", "counting", 326_000) else { return };
     assert_eq!([count(&picture, "says $100"), count(&picture, "cut")], [2, 0]);

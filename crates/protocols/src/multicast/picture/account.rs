@@ -4,8 +4,8 @@ use super::super::config::{Order, SEQUENCER};
 use super::super::content::FIRST_BALANCE;
 use super::journal::Journal;
 use super::{Moment, deliveries, waits};
-use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::lane_order::move_to_middle;
+use crate::shared::declare::state_bars::sampled_bars;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bar, Cell, LaneMessages, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
@@ -48,15 +48,11 @@ fn bars(lanes: &Lanes, journal: &Journal<'_>, server: NodeId, waits: &[Bar]) -> 
     };
     let begin = lanes.events.first()?.time - LEAD;
     let own = lanes.events.iter().filter(|event| event.node == server).map(|event| event.time);
-    let mut bars: Vec<Bar> = Vec::new();
-    for time in [begin].into_iter().chain(own) {
+    let mut bars = sampled_bars(server, &own.chain([begin]).collect(), |time| {
         let lasts = |wait: &&Bar| wait.from <= time && wait.until.is_none_or(|until| until > time);
         let wait = waits.iter().filter(|wait| wait.node == server).find(lasts);
-        let cell = wait.map_or_else(|| balance_at(time), |wait| wait.cell.clone());
-        if bars.last().is_none_or(|bar| bar.cell != cell) {
-            switch(&mut bars, server, time, Some(cell));
-        }
-    }
+        Some(wait.map_or_else(|| balance_at(time), |wait| wait.cell.clone()))
+    });
     // The last balance is final once all have delivered the same messages.
     let all = || journal.disks.iter();
     if disk.deliveries > 0

@@ -62,7 +62,7 @@ pub(super) fn without_bars(
 
 /// The copies of a message say what the order is made of: its number, or its cause.
 fn multicast_arrow(journal: &Journal<'_>, sending: &Sending) -> LaneArrow {
-    let Sending { node, time, text, .. } = *sending;
+    let Sending { node, time, text } = *sending;
     let order = journal.config.order;
     let words = match (order, journal.cause(sending)) {
         (Order::Fifo, _) => journal.label(text),

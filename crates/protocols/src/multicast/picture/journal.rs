@@ -18,8 +18,6 @@ pub(super) struct Sending {
     pub(super) node: NodeId,
     pub(super) time: Time,
     pub(super) text: Value,
-    /// The number that decides its place: from its sender, or from the sequencer.
-    pub(super) number: Option<u64>,
 }
 
 pub(super) struct Journal<'a> {
@@ -49,36 +47,9 @@ impl<'a> Journal<'a> {
             node: request.node,
             time: request.asked,
             text: requested_text(request),
-            number: None,
         };
         let sendings = requests.iter().map(sending).collect();
-        let mut journal = Self { config: moment.config, disks, sendings, notes, has_account };
-        journal.add_numbers();
-        journal
-    }
-
-    fn add_numbers(&mut self) {
-        for note in self.notes.iter().filter(|note| note.kind == note::NUMBERS) {
-            let mut open = self.sendings.iter_mut().filter(|it| it.number.is_none());
-            if let Some(sending) = open.find(|it| it.text == note.value("text")) {
-                sending.number = note.number("number");
-            }
-        }
-        if self.config.order != Order::Fifo {
-            return;
-        }
-        for (server, disk) in (0..).map(NodeId).zip(&self.disks) {
-            let history = disk.history.iter().rev().take(HISTORY_MAX);
-            let sent = history.filter_map(|event| match event {
-                HistoryEvent::Sent(id) => disk.messages.get(id),
-                HistoryEvent::Delivered(_) => None,
-            });
-            let own = self.sendings.iter_mut().rev().filter(|it| it.node == server);
-            for (sending, message) in own.zip(sent).filter(|(own, sent)| own.text == text_of(sent))
-            {
-                sending.number = Some(message.id.number.into());
-            }
-        }
+        Self { config: moment.config, disks, sendings, notes, has_account }
     }
 
     pub(super) fn notes_of(&self, kinds: &[u8]) -> impl DoubleEndedIterator<Item = &Noted> {
@@ -119,11 +90,25 @@ impl<'a> Journal<'a> {
     /// A message with its number, if it has one and no other message has its text.
     pub(super) fn label(&self, text: Value) -> Phrase {
         let mut alike = self.sendings.iter().filter(|it| it.text == text);
-        let number = alike.next().and_then(|it| it.number).filter(|_| alike.next().is_none());
-        match number {
+        match alike.next().filter(|_| alike.next().is_none()).and_then(|it| self.number(it)) {
             Some(number) => Phrase::new("numbered").with("number", number).with("text", text),
             None => Phrase::of(text),
         }
+    }
+
+    /// The number that decides the place of a message: from its sender, or from the sequencer.
+    fn number(&self, sending: &Sending) -> Option<u64> {
+        if self.config.order != Order::Fifo {
+            let mut later = self.notes_of(&[note::NUMBERS]).filter(|it| it.time >= sending.time);
+            return later.find(|note| note.value("text") == sending.text)?.number("number");
+        }
+        let disk = self.disks[sending.node.index()];
+        let mut sent =
+            disk.history.iter().rev().take(HISTORY_MAX).filter_map(|event| match event {
+                HistoryEvent::Sent(id) => disk.messages.get(id),
+                HistoryEvent::Delivered(_) => None,
+            });
+        Some(sent.find(|message| text_of(message) == sending.text)?.id.number.into())
     }
 
     pub(super) fn tint(&self, text: Value) -> Tint {

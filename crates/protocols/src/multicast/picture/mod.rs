@@ -56,13 +56,16 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     with_lanes(picture, &journal, lanes)
 }
 
-/// Makes the lanes the whole stage, behind cards that list what their servers have delivered.
+/// Makes the lanes the whole stage. The cards list what their servers have delivered, except in a
+/// total order, where those lists would all be alike.
 fn with_lanes(mut picture: Illustration, journal: &Journal<'_>, mut lanes: Lanes) -> Illustration {
-    for (card, disk) in picture.cards.iter_mut().zip(&journal.disks) {
-        let last = disk.last_deliveries(CELLS_MAX).into_iter();
-        let cells: Vec<_> = last.map(|it| journal.cell(journal::text_of(it), true)).collect();
-        let earlier = u64::from(disk.deliveries).saturating_sub(cells.len() as u64);
-        card.rows.push(Row::disk("delivered", Content::Log(cells, earlier)));
+    if !journal.config.is_total() {
+        for (card, disk) in picture.cards.iter_mut().zip(&journal.disks) {
+            let last = disk.last_deliveries(CELLS_MAX).into_iter();
+            let cells: Vec<_> = last.map(|it| journal.cell(journal::text_of(it), true)).collect();
+            let earlier = u64::from(disk.deliveries).saturating_sub(cells.len() as u64);
+            card.rows.push(Row::disk("delivered", Content::Log(cells, earlier)));
+        }
     }
     set_others_aside(&mut lanes);
     lanes.has_wide_cards = true;
