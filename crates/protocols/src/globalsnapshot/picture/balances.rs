@@ -5,8 +5,9 @@ use super::count::Count;
 use super::{LEAD, Moment, dollars, markers, payment_lanes};
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
+use crate::shared::declare::service_lanes::band;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Band, Bar, Cell, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Bar, Cell, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
 
 /// Up to so many payments, the lanes show the balance after each.
@@ -45,9 +46,7 @@ pub(super) fn of_pair(moment: &Moment<'_>, count: &Count<'_>) -> Lanes {
     let first_end = counted().filter_map(|bar| bar.until).min();
     let last_begin = counted().map(|bar| bar.from).max();
     if let Some(from) = first_end.filter(|_| first_end < last_begin) {
-        let mut band = Band::new(from, Phrase::new("no-overlap"), Tint::Warning);
-        band.until = last_begin;
-        lanes.bands.push(band);
+        lanes.bands.push(band(from, last_begin, Phrase::new("no-overlap")));
     }
     lanes
 }

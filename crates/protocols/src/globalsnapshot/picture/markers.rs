@@ -6,6 +6,7 @@ use super::count::{Count, Counted, event};
 use super::{MONEY, Moment, payment_lanes};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, Bar, Cell, LaneArrow, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
@@ -34,11 +35,8 @@ pub(super) fn course(moment: &Moment<'_>, count: &Count<'_>) -> Lanes {
     }
     if let Some(total) = count.total() {
         let tint = if total.kind == note::ADDS_UP { Tint::Good } else { Tint::Warning };
-        lanes.events.push(event(
-            total,
-            Phrase::new("sum").with("amount", total.value("sum")),
-            tint,
-        ));
+        let sum = Phrase::new("sum").with("amount", total.value("sum"));
+        lanes.events.push(event(total, sum, tint));
         let reports = arrived(moment.past, &INFO, total.node, "report");
         if let Some(last) = reports.iter().rfind(|report| report.time <= total.time) {
             let words = Some(Phrase::new("sent-report"));
@@ -68,10 +66,9 @@ pub(super) fn channel(moment: &Moment<'_>, count: &Count<'_>) -> Lanes {
         if let Some((from, _)) = channels.find(|(_, channel)| channel.on_the_way > 0) {
             let words =
                 Phrase::new("records-channel").with("node", counted.node).with("from", from);
-            let mut bar = Bar::new(counted.node, counted.time, Cell::new(words, MONEY, false));
-            let markers = received(moment, counted);
-            bar.until = markers.iter().find(|marker| marker.from == from).map(|marker| marker.time);
-            lanes.bars.push(bar);
+            let marker = received(moment, counted).into_iter().find(|it| it.from == from);
+            let cell = Cell::new(words, MONEY, false);
+            lanes.bars.push(bar(counted.node, counted.time, marker.map(|it| it.time), cell));
         }
     }
     lanes
