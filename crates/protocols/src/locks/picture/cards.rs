@@ -4,6 +4,7 @@ use super::super::config::{LOCK_SERVICE, STORE};
 use super::super::lock_service::LockRecord;
 use super::super::{Node, TaskPhase, WorkerTask};
 use super::Moment;
+use crate::shared::declare::service_cards::millis;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Card, Content, Phrase, Row, Sign, Tint};
 use faultline_kernel::{NodeId, NodeSpec, ShortText, Span};
@@ -51,22 +52,25 @@ fn service(moment: &Moment<'_>) -> Card {
 pub(super) fn service_rows(moment: &Moment<'_>) -> Vec<Row> {
     let record = lock(moment);
     let holder = record.holder.map(|holder| Content::plain(Phrase::of(holder)));
-    let token = match record.token {
-        0 => Content::Nothing,
-        token => Content::Words(Phrase::of(token), Tint::Hue(token)),
-    };
     let lease = moment.config.lease;
     let used = lease_used(moment);
-    let timer = used.map(|used| {
-        let millis = used.0 / Span::millis(1).0;
-        Content::plain(Phrase::new("used-of-lease").with("millis", millis).with("lease", lease))
-    });
+    let words =
+        |used| Phrase::new("used-of-lease").with("millis", millis(used)).with("lease", lease);
+    let timer = used.map(|used| Content::plain(words(used)));
     let part = used.map_or(0, |used| used.min(lease).0);
     Vec::from([
         Row::disk("holder", holder.unwrap_or_default()),
-        Row::disk("last-token", token),
+        Row::disk("last-token", token(record.token)),
         Row::memory("lease-used", timer.unwrap_or_default()).with_bar(part, lease.0),
     ])
+}
+
+/// Tokens begin at 1.
+pub(super) fn token(number: u64) -> Content {
+    match number {
+        0 => Content::Nothing,
+        _ => Content::Words(Phrase::of(number), Tint::Hue(number)),
+    }
 }
 
 fn store(moment: &Moment<'_>) -> Card {

@@ -8,7 +8,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Content, Density, Illustration, Noted, Phrase, Row, Structure, Tint, Trace,
+    Density, Illustration, Noted, Phrase, Row, Structure, Tint, Trace,
 };
 
 /// With more workers, the picture needs all of any stage.
@@ -22,27 +22,17 @@ pub(super) fn picture(moment: &Moment<'_>, mut picture: Illustration) -> Illustr
     if !moment.config.compare_and_set {
         picture.cards[LOCK_SERVICE.index()].rows = cards::service_rows(moment);
         let highest = moment.storages[STORE.index()].disk.store.highest_token;
-        picture.cards[STORE.index()].rows.push(Row::disk("highest-token", token(highest)));
+        picture.cards[STORE.index()].rows.push(Row::disk("highest-token", cards::token(highest)));
         for worker in &workers {
             let own = cards::task(moment, *worker).map_or(0, |task| task.token());
-            picture.cards[worker.index()].rows.push(Row::memory("own-token", token(own)));
+            picture.cards[worker.index()].rows.push(Row::memory("own-token", cards::token(own)));
             traces.push(from_service(moment, *worker, own));
         }
     }
     picture.traces = Some(traces);
     picture.density = (workers.len() <= MAGNIFIED_WORKERS_MAX).then_some(Density::Medium);
     picture.structure = Structure::Tiers(vec![vec![LOCK_SERVICE], workers, vec![STORE]]);
-    picture.has_quiet_clients = true;
-    picture.hue_field = Some("token");
     picture
-}
-
-fn token(number: u64) -> Content {
-    if number == 0 {
-        Content::Nothing
-    } else {
-        Content::Words(Phrase::of(number), Tint::Hue(number))
-    }
 }
 
 fn from_service(moment: &Moment<'_>, worker: NodeId, own_token: u64) -> Trace {

@@ -10,11 +10,12 @@ mod worker_lanes;
 use super::Locks;
 use super::config::{LOCK_SERVICE, STORE, Sabotage};
 use super::protocol_info::{INFO, note};
+use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::service_lanes::timeline;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Density, Figure, FigurePlace, Illustrated, Illustration, LaneEvent, LaneMessages, Lanes, Noted,
-    Phrase, Tint,
+    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{Choice, NodeId, Span, Time};
 
@@ -54,7 +55,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let notes = latest(moment.notes(&kinds));
     let mut picture = Illustration::default();
     picture.cards = cards::cards(moment);
-    let lanes = match moment.view::<View>() {
+    picture.has_quiet_clients = true;
+    picture.hue_field = Some("token");
+    let mut lanes = match moment.view::<View>() {
         View::Nodes => return graph::picture(moment, picture),
         _ if moment.config.compare_and_set => without_lock(moment, &notes),
         View::Tokens => tokens(moment, &notes),
@@ -69,10 +72,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         View::Clocks => clocks(moment, &notes),
     };
+    lanes.events.order_by(|event| event.time);
     let is_dense = lanes.nodes.len() > FEW_LANES;
     picture.density = Some(if is_dense { Density::Dense } else { Density::Medium });
-    picture.has_quiet_clients = true;
-    picture.hue_field = Some("token");
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture
@@ -80,7 +82,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
 /// With compare-and-set there is no lock, so all views show the workers and the store.
 fn without_lock(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
-    let mut lanes = new_lanes(around(moment, STORE), &["value", "write", "refused"]);
+    let mut lanes = timeline(around(moment, STORE), &["value", "write", "refused"]);
     worker_lanes::add(&mut lanes, moment, notes, Wording::Plain);
     store_lane::add_numbers(&mut lanes, moment, notes, Wording::Plain);
     lanes
@@ -109,7 +111,7 @@ fn clocks(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
 
 /// The leases, their holders and the store, without the workers that wait.
 fn with_lock(moment: &Moment<'_>, notes: &[Noted], messages: &'static [&'static str]) -> Lanes {
-    let mut lanes = new_lanes(from_service_to_store(moment), messages);
+    let mut lanes = timeline(from_service_to_store(moment), messages);
     let mut notes = notes.to_vec();
     notes.retain(|noted| noted.kind != note::ASKS_FOR_LOCK);
     worker_lanes::add(&mut lanes, moment, &notes, Wording::Tokens);
@@ -124,7 +126,7 @@ fn with_lock(moment: &Moment<'_>, notes: &[Noted], messages: &'static [&'static 
 
 fn writes(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
     let messages = &["grant", "release", "value", "write", "refused"];
-    let mut lanes = new_lanes(from_service_to_store(moment), messages);
+    let mut lanes = timeline(from_service_to_store(moment), messages);
     worker_lanes::add(&mut lanes, moment, notes, Wording::Plain);
     service_lane::add(&mut lanes, moment, notes, Wording::Plain);
     store_lane::add_numbers(&mut lanes, moment, notes, Wording::Plain);
@@ -136,7 +138,7 @@ fn writes(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
 
 fn leases(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
     let messages = &["acquire", "taken", "grant", "release"];
-    let mut lanes = new_lanes(around(moment, LOCK_SERVICE), messages);
+    let mut lanes = timeline(around(moment, LOCK_SERVICE), messages);
     worker_lanes::add(&mut lanes, moment, notes, Wording::Tokens);
     // A worker checks its lease for the sake of the store, which has no lane here.
     lanes.events.retain(|event| event.tint == Tint::Warning);
@@ -148,13 +150,6 @@ fn leases(moment: &Moment<'_>, notes: &[Noted]) -> Lanes {
         keep_to_scale(&mut lanes, moment, notes);
     }
     lanes.has_wide_cards = true;
-    lanes
-}
-
-fn new_lanes(nodes: Vec<NodeId>, messages: &'static [&'static str]) -> Lanes {
-    let mut lanes = Lanes::new(nodes);
-    lanes.sets_others_aside = true;
-    lanes.messages = LaneMessages::Only(messages);
     lanes
 }
 
@@ -187,10 +182,4 @@ fn keep_to_scale(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
 /// A token has the same colour everywhere. Without one, a worker has a colour of its own.
 fn tint(worker: NodeId, token: u64) -> Tint {
     Tint::Hue(if token > 0 { token } else { worker.0.saturating_sub(STORE.0).into() })
-}
-
-/// Adds an event at its place in the order of times.
-fn insert_event(lanes: &mut Lanes, event: LaneEvent) {
-    let place = lanes.events.partition_point(|earlier| earlier.time <= event.time);
-    lanes.events.insert(place, event);
 }

@@ -2,8 +2,9 @@
 
 use super::super::config::LOCK_SERVICE;
 use super::super::protocol_info::note;
-use super::{Moment, Wording, cards, insert_event, tint};
+use super::{Moment, Wording, cards, tint};
 use crate::shared::declare::lane_bars::{end_at, latest, switch};
+use crate::shared::declare::service_lanes::band;
 use alloc::vec::Vec;
 use faultline_kernel::Time;
 use faultline_kernel::illustration::{
@@ -38,9 +39,9 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted], wordi
             note::LEASE_ENDS => {
                 let lasted = bars.last().map(|lease| time.since(lease.from));
                 let id = if lasted.is_some() { "expires-after" } else { "expired" };
-                insert_event(lanes, warning(Phrase::new(id).with("span", lasted)));
+                lanes.events.push(warning(Phrase::new(id).with("span", lasted)));
             }
-            note::FORGETS_LEASE => insert_event(lanes, warning(Phrase::new("forgets-lease"))),
+            note::FORGETS_LEASE => lanes.events.push(warning(Phrase::new("forgets-lease"))),
             _ => {}
         }
         switch(&mut bars, LOCK_SERVICE, time, next);
@@ -62,9 +63,7 @@ fn blocked(lease: &Bar, crash: Time) -> Option<Band> {
         Some(until) => Phrase::new("blocked-for").with("span", until.since(crash)),
         None => Phrase::new("blocked"),
     };
-    let mut band = Band::new(crash, words, Tint::Warning);
-    band.until = lease.until;
-    Some(band)
+    Some(band(crash, lease.until, words))
 }
 
 /// The requests for the lock and their refusals. A worker's first ones during a lease have words,

@@ -3,7 +3,7 @@
 use super::super::Message;
 use super::super::config::STORE;
 use super::super::protocol_info::{INFO, note};
-use super::{Moment, Wording, insert_event, tint};
+use super::{Moment, Wording, tint};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::switch;
 use crate::shared::declare::past_messages::{arrived, number};
@@ -53,26 +53,18 @@ pub(super) fn add_numbers(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted
     };
     let times = notes.iter().map(|noted| noted.time).chain(accesses.iter().map(|it| it.time));
     if let (Some(begin), Some(value)) = (times.min(), before) {
-        switch(
-            &mut lanes.bars,
-            STORE,
-            begin,
-            Some(Cell::new(Phrase::of(value), Tint::Plain, false)),
-        );
+        let cell = Cell::new(Phrase::of(value), Tint::Plain, false);
+        switch(&mut lanes.bars, STORE, begin, Some(cell));
     }
     for write in notes.iter().filter(|noted| noted.kind == note::STORES) {
         let value = write.number("value");
         let mut of_writer = lanes.bars.iter().filter(|bar| Some(bar.node) == write.node_id("of"));
         let work = of_writer.rfind(|bar| bar.from <= write.time);
-        let cell = match value == before {
-            true => {
-                Cell::new(Phrase::new("number-again").with("value", value), Tint::Warning, true)
-            }
-            false => {
-                Cell::new(Phrase::of(value), work.map_or(Tint::Plain, |bar| bar.cell.tint), true)
-            }
+        let (words, tint) = match value == before {
+            true => (Phrase::new("number-again").with("value", value), Tint::Warning),
+            false => (Phrase::of(value), work.map_or(Tint::Plain, |bar| bar.cell.tint)),
         };
-        switch(&mut lanes.bars, STORE, write.time, Some(cell));
+        switch(&mut lanes.bars, STORE, write.time, Some(Cell::new(words, tint, true)));
         before = value;
     }
     for (place, access) in accesses.iter().enumerate() {
@@ -85,7 +77,7 @@ pub(super) fn add_numbers(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted
             _ => continue,
         };
         let words = Phrase::new(id).with("token", access.token);
-        insert_event(lanes, event(access.time, words, Tint::Warning));
+        lanes.events.push(event(access.time, words, Tint::Warning));
     }
     add_accesses(lanes, moment, notes, &accesses, say);
 }
@@ -99,12 +91,8 @@ pub(super) fn add_fences(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]
         if access.token > highest {
             highest = access.token;
             let words = Phrase::new("saw-token").with("token", highest);
-            switch(
-                &mut bars,
-                STORE,
-                access.time,
-                Some(Cell::new(words, Tint::Hue(highest), false)),
-            );
+            let cell = Cell::new(words, Tint::Hue(highest), false);
+            switch(&mut bars, STORE, access.time, Some(cell));
         }
     }
     if highest == moment.storages[STORE.index()].disk.store.highest_token {
@@ -112,7 +100,7 @@ pub(super) fn add_fences(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]
     }
     for write in notes.iter().filter(|noted| noted.kind == note::STORES) {
         let words = Phrase::new("stores").with("value", write.value("value"));
-        insert_event(lanes, event(write.time, words, Tint::Good));
+        lanes.events.push(event(write.time, words, Tint::Good));
     }
     add_accesses(lanes, moment, notes, &accesses, Wording::Tokens);
 }
@@ -157,6 +145,6 @@ fn add_accesses(
             note::REFUSES_VALUE => Phrase::new("refuses-value").with("value", noted.value("value")),
             _ => continue,
         };
-        insert_event(lanes, event(noted.time, words, Tint::Warning).refusal());
+        lanes.events.push(event(noted.time, words, Tint::Warning).refusal());
     }
 }
