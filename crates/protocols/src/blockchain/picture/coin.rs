@@ -31,13 +31,8 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     for ((payment, block), top) in payments.into_iter().zip(blocks).zip(ROW_TOPS) {
         let Some(block) = block else {
             if nodes().any(|node| heard(node, coin).any(|known| known == payment)) {
-                add_open(
-                    &mut board,
-                    moment,
-                    top,
-                    payment,
-                    longest.blocks.is_spent(longest.tip, coin),
-                );
+                let is_dropped = longest.blocks.is_spent(longest.tip, coin);
+                add_open(&mut board, moment, top, payment, is_dropped);
             }
             continue;
         };
