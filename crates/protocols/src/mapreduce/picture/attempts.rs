@@ -10,6 +10,7 @@ use faultline_kernel::illustration::Noted;
 use faultline_kernel::{NodeId, Time};
 
 /// The work of a node on a task; or, without a task, that of the coordinator on a job.
+#[derive(Default)]
 pub(super) struct Attempt {
     pub(super) node: NodeId,
     pub(super) task: Option<Task>,
@@ -49,8 +50,8 @@ pub(super) fn all(moment: &Moment<'_>) -> Vec<Attempt> {
     let mut begins = (0..notes.len()).filter(|place| notes[*place].kind == note::BEGINS);
     let (mut all, mut job) = (Vec::<Attempt>::new(), Time::ZERO);
     for told in &notes[begins.nth_back(1).unwrap_or(0)..] {
-        let (node, is_ending) =
-            (told.node_id("worker").unwrap_or(told.node), endings.contains(&told.kind));
+        let node = told.node_id("worker").unwrap_or(told.node);
+        let is_ending = endings.contains(&told.kind);
         if let Some(open) = all.iter_mut().rfind(|it| it.node == node && it.until.is_none()) {
             open.until = Some(told.time);
             open.is_finished = is_ending;
@@ -63,18 +64,9 @@ pub(super) fn all(moment: &Moment<'_>) -> Vec<Attempt> {
         }
         let task = task_of(told);
         let is_repeated = all.iter().any(|it| it.is_map() && it.job == job && it.task == task);
-        let (from, is_backup) = (told.time, told.kind == note::BACKS_UP);
-        all.push(Attempt {
-            node,
-            task,
-            job,
-            from,
-            until: None,
-            is_backup,
-            is_repeated,
-            is_finished: false,
-            is_lost: false,
-        });
+        let is_backup = told.kind == note::BACKS_UP;
+        let begun = Attempt { node, task, job, from: told.time, ..Attempt::default() };
+        all.push(Attempt { is_backup, is_repeated, ..begun });
     }
     let crashes = moment.past.crashes();
     for attempt in &mut all {

@@ -10,7 +10,7 @@ use faultline_kernel::illustration::{
     Cell, Content, Illustration, Phrase, Row, Structure, Tint, Trace,
 };
 
-pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
+pub(super) fn complete(mut picture: Illustration, moment: &Moment<'_>) -> Illustration {
     let workers: Vec<NodeId> = moment.config.workers().collect();
     let job = coordinator(moment).map(|it| &it.job);
     let maps: Vec<bool> = job.iter().flat_map(|it| &it.map_output).map(Option::is_some).collect();
@@ -29,6 +29,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     }
     picture.traces = Some(workers.iter().map(|id| link(moment, *id)).collect());
     picture.structure = Structure::Tiers(Vec::from([Vec::from([COORDINATOR]), workers]));
+    picture
 }
 
 /// A cell for each task, which is filled once the task is done.

@@ -37,24 +37,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     picture.cards.push(coordinator_card(moment));
     picture.cards.extend(config.workers().map(|id| worker_card(moment, id)));
-    picture.density = Some(Density::Sparse);
-    picture.figure = Some(match moment.view() {
-        View::Data => {
-            if config.map_tasks > flow::FEW_PIECES {
-                picture.density = Some(Density::Dense);
-            }
-            Figure::Tree(flow::tree(moment))
+    let view = moment.view();
+    picture.density = match view {
+        View::Data if config.map_tasks > flow::FEW_PIECES => Some(Density::Dense),
+        View::Data | View::Word => Some(Density::Sparse),
+        View::Schedule | View::Cluster => {
+            (config.workers <= MAGNIFIED_WORKERS_MAX).then_some(Density::Medium)
         }
-        View::Cluster => {
-            picture.density = (config.workers <= MAGNIFIED_WORKERS_MAX).then_some(Density::Medium);
-            cluster::add(&mut picture, moment);
-            return picture;
-        }
+    };
+    picture.figure = Some(match view {
+        View::Data => Figure::Tree(flow::tree(moment)),
         View::Word => Figure::Tree(word::tree(moment)),
-        View::Schedule => {
-            picture.density = (config.workers <= MAGNIFIED_WORKERS_MAX).then_some(Density::Medium);
-            Figure::Lanes(schedule::lanes(moment))
-        }
+        View::Schedule => Figure::Lanes(schedule::lanes(moment)),
+        View::Cluster => return cluster::complete(picture, moment),
     });
     picture.figure_place = FigurePlace::Alone;
     picture.traces = Some(Vec::new());

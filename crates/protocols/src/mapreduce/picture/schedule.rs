@@ -24,9 +24,12 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     let (mut lanes, attempts) = (Lanes::new(moment.node_ids()), attempts::all(moment));
     lanes.messages = LaneMessages::None;
     for attempt in &attempts {
-        let mut own = bar(attempt.node, attempt.from, attempt.until, cell(moment, attempt));
-        lanes.bars.extend(wait_for_counts(moment, attempt, &mut own));
-        lanes.bars.extend(Some(own).filter(|own| own.until != Some(own.from)));
+        let wait = wait_for_counts(moment, attempt);
+        let begin = wait.as_ref().map_or(Some(attempt.from), |wait| wait.until);
+        lanes.bars.extend(wait);
+        if let Some(begin) = begin.filter(|_| begin != attempt.until) {
+            lanes.bars.push(bar(attempt.node, begin, attempt.until, cell(moment, attempt)));
+        }
         lanes.bars.extend(aftermath(moment, attempt, &attempts));
         if let Some(time) = order_arrival(moment, attempt).filter(|_| attempt.is_repeated) {
             let order = LaneArrow::received(attempt.node, time, None, REPEATED);
@@ -56,11 +59,10 @@ fn cell(moment: &Moment<'_>, attempt: &Attempt) -> Cell {
     let Some(task) = attempt.task else {
         return match attempt.until.filter(|_| attempt.is_finished) {
             _ if attempt.is_lost => Cell::new(Phrase::new("job-lost"), Tint::Warning, false),
-            Some(end) => Cell::new(
-                Phrase::new("job-took").with("time", end.since(attempt.from)),
-                Tint::Plain,
-                true,
-            ),
+            Some(end) => {
+                let words = Phrase::new("job-took").with("time", end.since(attempt.from));
+                Cell::new(words, Tint::Plain, true)
+            }
             None => Cell::new(Phrase::new("job"), Tint::Plain, false),
         };
     };
@@ -86,21 +88,15 @@ fn cell(moment: &Moment<'_>, attempt: &Attempt) -> Cell {
 
 /// A reduce task that has read for much longer than a task takes is shown to wait, and its own bar
 /// begins after that.
-fn wait_for_counts(moment: &Moment<'_>, attempt: &Attempt, own: &mut Bar) -> Option<Bar> {
+fn wait_for_counts(moment: &Moment<'_>, attempt: &Attempt) -> Option<Bar> {
     let task = attempt.task.filter(|_| attempt.is_reduce() && !attempt.is_lost)?;
     let end = attempt.until.unwrap_or(moment.now);
     let mut ready = moment.notes(&[note::HAS_ALL_PARTS]).into_iter();
     let ready = ready.find(|it| it.node == attempt.node && (attempt.from..=end).contains(&it.time));
     let until = ready.map(|ready| ready.time).or(attempt.until);
-    if until.unwrap_or(end).since(attempt.from).0 <= moment.config.work.0 * 3 / 2 {
-        return None;
-    }
-    own.from = until.unwrap_or(end);
-    if until.is_none() {
-        own.until = Some(end);
-    }
+    let is_long = until.unwrap_or(end).since(attempt.from).0 > moment.config.work.0 * 3 / 2;
     let cell = Cell::new(about_task("reduce-waits", task), Tint::Quiet, false);
-    Some(bar(attempt.node, attempt.from, until, cell))
+    is_long.then(|| bar(attempt.node, attempt.from, until, cell))
 }
 
 /// What follows a finished map task: that its counts were not used, or a long wait for a straggler.
@@ -134,8 +130,8 @@ fn add_lost_reports(moment: &Moment<'_>, attempts: &[Attempt], lanes: &mut Lanes
     // Of a long run only the latest arrivals are known.
     let known = moment.past.arrivals(COORDINATOR);
     let known = known.first().filter(|_| known.len() >= ARRIVALS_KNOWN).map_or(job, |it| it.time);
-    let (reports, mut words) =
-        (arrived(moment.past, &INFO, COORDINATOR, "map-done"), Some(Phrase::new("report")));
+    let reports = arrived(moment.past, &INFO, COORDINATOR, "map-done");
+    let mut words = Some(Phrase::new("report"));
     for attempt in attempts.iter().filter(|it| it.is_map() && it.is_finished) {
         let Some(sent) = attempt.until.filter(|sent| *sent >= job.max(known)) else { continue };
         let is_under_way = moment.in_flight.iter().any(|(from, _, message)| {

@@ -26,16 +26,17 @@ struct Source {
 }
 
 pub(super) fn tree(moment: &Moment<'_>) -> Tree {
-    let (config, progress, word) =
-        (moment.config, Progress::of(moment), followed_word(moment.config));
+    let config = moment.config;
+    let progress = Progress::of(moment);
+    let word = followed_word(config);
     let right = word_count::count_alone(config).get(word).copied().unwrap_or(0);
     let levels = ["input", "map-phase", "reduce-phase", "result"];
     let mut tree = progress.tree(about_word("one-word", word, right), &levels);
     let mut sources = Vec::new();
     for piece in 0..config.map_tasks {
         let Some(&count) = word_count::map(piece).get(word) else { continue };
-        let (place, partition) =
-            (progress.add_map(&mut tree, piece), word_count::partition(word, piece, config));
+        let place = progress.add_map(&mut tree, piece);
+        let partition = word_count::partition(word, piece, config);
         let branch = &mut tree.branches[place];
         if progress.output(piece).is_some() {
             branch.cell.filled = true;
@@ -44,13 +45,8 @@ pub(super) fn tree(moment: &Moment<'_>) -> Tree {
         if config.sabotage.scatter_words {
             branch.lines.push(about_task("goes-to", Task::Reduce(partition)));
         }
-        sources.push(Source {
-            piece,
-            partition,
-            place,
-            count,
-            is_read: progress.has_read(partition, piece),
-        });
+        let is_read = progress.has_read(partition, piece);
+        sources.push(Source { piece, partition, place, count, is_read });
     }
     // Where an answer may be added twice, the answers are what has to be seen.
     if config.sabotage.count_copies {
@@ -100,18 +96,14 @@ fn add_answers(
             let name = Phrase::new(id).with("number", index as u64 + 1);
             let mut branch = Branch::new(Cell::new(name, tint, index < added), None);
             branch.parents = maps.iter().map(|map| map.place).collect();
-            branch.lines.extend(
-                (answers > 0).then(|| about_word("times", followed_word(moment.config), count)),
-            );
+            if answers > 0 {
+                branch.lines.push(about_word("times", followed_word(moment.config), count));
+            }
             if (1..asked).contains(&index) {
                 branch.lines.push(Phrase::new("asked-again").with("worker", reader));
             }
-            sources.push(Source {
-                place: tree.branches.len(),
-                count,
-                is_read: index < added,
-                ..first
-            });
+            let place = tree.branches.len();
+            sources.push(Source { place, count, is_read: index < added, ..first });
             tree.branches.push(branch);
         }
     }
