@@ -1,7 +1,7 @@
 //! Boards: boxes with the things that are in them, at places that are given in percent.
 
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
+use faultline_kernel::illustration::{Branch, Cell, Phrase, Sign, Tint, Tree};
 
 /// Adds a box with its left and upper edge, its width and its height. Returns its place.
 pub(crate) fn add_box(
@@ -56,6 +56,12 @@ pub(crate) fn struck(mut cell: Cell) -> Cell {
 /// The same cell with words above it.
 pub(crate) fn captioned(mut cell: Cell, words: Option<Phrase>) -> Cell {
     cell.above = words;
+    cell
+}
+
+/// The same cell with a sign before its text.
+pub(crate) fn signed(mut cell: Cell, sign: Sign) -> Cell {
+    cell.sign = Some(sign);
     cell
 }
 
