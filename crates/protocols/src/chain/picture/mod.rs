@@ -3,19 +3,21 @@
 
 mod history;
 
+use super::Chain;
 use super::node_state::{Node, Server};
 use super::protocol_info::{note, role};
-use super::{Chain, show};
+use super::show::node_view;
+use crate::shared::declare::service_picture::{show, show_alone};
 use crate::shared::kv::kv_picture;
-use crate::shared::replication::group_lanes::{shortly_before, silences};
-use crate::shared::replication::group_picture::{mark_dropped, server_card, servers, service_card};
+use crate::shared::replication::group_lanes::silences;
+use crate::shared::replication::group_picture::{mark_dropped, server_card, service_card};
 use crate::shared::replication::view_service::ViewService;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
     Structure, Tint, Trace,
 };
-use faultline_kernel::{Choice, NodeId, NodeSpec};
+use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, Chain>;
 
@@ -31,16 +33,23 @@ pub(super) enum View {
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let mut picture = nodes(moment);
     match moment.view() {
-        View::Overview => overview(moment),
-        View::Servers => without_views(moment, overview(moment)),
-        View::History => history::picture(moment),
+        View::Overview => add_chain(&mut picture, moment),
+        View::Servers => {
+            hide_views(&mut picture, moment);
+            add_chain(&mut picture, moment);
+        }
+        View::History => {
+            hide_views(&mut picture, moment);
+            show_alone(&mut picture, Figure::Lanes(history::lanes(moment)));
+        }
     }
+    picture
 }
 
-fn overview(moment: &Moment<'_>) -> Illustration {
+fn add_chain(picture: &mut Illustration, moment: &Moment<'_>) {
     let group = &moment.config.group;
-    let mut picture = nodes(moment);
     let column = |half_steps: u32| u8::try_from(half_steps).unwrap_or(u8::MAX);
     let row = group.servers().map(|server| [column(2 * server.0), 1]);
     picture.structure = Structure::Places(row.chain([[column(group.servers - 1), 0]]).collect());
@@ -51,25 +60,19 @@ fn overview(moment: &Moment<'_>) -> Illustration {
     picture.traces = Some(group.servers().filter_map(arrow).collect());
     picture.has_much_traffic = true;
 
-    // Once a crash has been noticed, the lanes of the clients begin with that silence.
     let mut lanes = kv_picture::told();
     lanes.bands = silences(&moment.notes(&[note::IS_SILENT])).collect();
-    let silence = lanes.bands.first().filter(|_| !moment.past.crashes().is_empty());
-    lanes.since = silence.map(|silence| shortly_before(silence.from));
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Below(30);
-    picture
+    show(picture, Figure::Lanes(lanes), FigurePlace::Below(30));
 }
 
 /// Keeps only the tags that warn of a server which has been dropped.
-fn without_views(moment: &Moment<'_>, mut picture: Illustration) -> Illustration {
+fn hide_views(picture: &mut Illustration, moment: &Moment<'_>) {
     for card in &mut picture.cards {
         card.chip.take_if(|(_, tint)| *tint != Tint::Warning);
     }
     let service = &mut picture.cards[moment.config.group.view_service().index()];
     service.is_idle = true;
     service.rows.clear();
-    picture
 }
 
 /// The cards of the servers, and last that of the view service.
@@ -81,14 +84,8 @@ fn nodes(moment: &Moment<'_>) -> Illustration {
     };
     let chain: Vec<_> = moment.storages[group.view_service().index()].disk.view.servers().collect();
     let mut picture = Illustration::default();
-    picture
-        .cards
-        .extend(group.servers().map(|me| card(moment, &moment.members[me.index()], service)));
-    picture.cards.push(service_card(
-        Sign::new("Eye"),
-        service,
-        [Row::disk("chain", servers(&chain))].into(),
-    ));
+    picture.cards = group.servers().map(|me| card(moment, me, service)).collect();
+    picture.cards.push(service_card(Sign::new("Eye"), service, "chain", &chain));
     picture.hue_field = Some("update");
     picture.density = match group.servers {
         ..=3 => Some(Density::Medium),
@@ -102,9 +99,9 @@ fn server<'a>(moment: &Moment<'a>, me: NodeId) -> Option<&'a Server> {
     if let Node::Server(server) = moment.memory(me)? { Some(server) } else { None }
 }
 
-fn card(moment: &Moment<'_>, member: &NodeSpec, service: Option<&ViewService>) -> Card {
-    let disk = &moment.storages[member.id.index()].disk;
-    let role = show::node_view(moment.memory(member.id), disk, member).role;
+fn card(moment: &Moment<'_>, me: NodeId, service: Option<&ViewService>) -> Card {
+    let disk = &moment.storages[me.index()].disk;
+    let role = node_view(moment.memory(me), disk, &moment.members[me.index()]).role;
     let (sign, status) = match role {
         role::HEAD if moment.config.read_anywhere => (Sign::new("LogIn"), Some("is-reading-head")),
         role::MIDDLE if moment.config.read_anywhere => (Sign::SERVER, Some("is-reading")),
@@ -113,7 +110,7 @@ fn card(moment: &Moment<'_>, member: &NodeSpec, service: Option<&ViewService>) -
         role::OUTSIDE => (Sign::SERVER, Some("is-outside")),
         _ => (Sign::SERVER, None),
     };
-    let replica = server(moment, member.id).map(|server| &server.replica);
+    let replica = server(moment, me).map(|server| &server.replica);
     let mut card = server_card(sign, replica, disk);
     let mut pending = Content::Nothing;
     if let Some(Row { content: Content::Cells(cells, earlier), .. }) = card.rows.first_mut() {
@@ -122,7 +119,7 @@ fn card(moment: &Moment<'_>, member: &NodeSpec, service: Option<&ViewService>) -
     }
     card.rows.push(if replica.is_some() { Row::memory("pending", pending) } else { Row::blank() });
     card.is_filled = [role::TAIL, role::ALONE].contains(&role);
-    let is_old_tail = mark_dropped(&mut card, member.id, replica, service) && card.is_filled;
+    let is_old_tail = mark_dropped(&mut card, me, replica, service) && card.is_filled;
     card.status = if is_old_tail { Some("is-old-tail") } else { status }.map(Phrase::new);
     card
 }

@@ -3,15 +3,17 @@
 
 mod history;
 
+use super::PrimaryBackup;
 use super::node_state::{Node, Server};
 use super::protocol_info::role;
-use super::{PrimaryBackup, show};
+use super::show::node_view;
+use crate::shared::declare::service_picture::{show, show_alone};
 use crate::shared::kv::kv_picture;
-use crate::shared::replication::group_picture::{mark_dropped, server_card, servers, service_card};
+use crate::shared::replication::group_picture::{mark_dropped, server_card, service_card};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Column, Density, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Row, Sign,
+    Card, Column, Density, Figure, FigurePlace, Grid, Illustrated, Illustration, Phrase, Sign,
     Structure, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeId, NodeSpec, ShortText};
@@ -37,17 +39,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     match moment.view() {
         View::Overview => {
             picture.tally = Some(primaries(moment));
-            picture.figure = Some(Figure::Grid(logs(moment)));
-            picture.figure_place = FigurePlace::Right(30);
+            show(&mut picture, Figure::Grid(logs(moment)), FigurePlace::Right(30));
         }
         View::Clients => {
-            picture.figure = Some(Figure::Lanes(kv_picture::told()));
-            picture.figure_place = FigurePlace::Below(24);
+            show(&mut picture, Figure::Lanes(kv_picture::told()), FigurePlace::Below(24));
         }
         View::History => {
-            picture.cards.iter_mut().for_each(|card| card.rows.clear());
-            picture.figure = Some(Figure::Lanes(history::lanes(moment)));
-            picture.figure_place = FigurePlace::Alone;
+            show_alone(&mut picture, Figure::Lanes(history::lanes(moment)));
             picture.density = picture.density.and(Some(Density::Medium));
         }
     }
@@ -70,9 +68,8 @@ fn nodes(moment: &Moment<'_>) -> Illustration {
         traces.extend(backups.map(|backup| arrow(moment, [me, *backup], is_old)));
         picture.cards.push(card);
     }
-    let view = &moment.storages[group.view_service().index()].disk.view;
-    let primary = Row::disk("primary", servers(view.first().as_slice()));
-    picture.cards.push(service_card(Sign::new("Eye"), service, [primary].into()));
+    let primary = moment.storages[group.view_service().index()].disk.view.first();
+    picture.cards.push(service_card(Sign::new("Eye"), service, "primary", primary.as_slice()));
     picture.structure = Structure::Ring;
     picture.traces = Some(traces);
     picture.has_quiet_clients = true;
@@ -83,7 +80,7 @@ fn nodes(moment: &Moment<'_>) -> Illustration {
 
 fn card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
     let disk = &moment.storages[member.id.index()].disk;
-    let role = show::node_view(moment.memory(member.id), disk, member).role;
+    let role = node_view(moment.memory(member.id), disk, member).role;
     let server = server(moment, member.id);
     let sign = if role == role::LEADER { Sign::CROWN } else { Sign::SERVER };
     let mut card = server_card(sign, server.map(|server| &server.replica), disk);

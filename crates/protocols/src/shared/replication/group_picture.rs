@@ -32,17 +32,18 @@ pub(crate) fn server_card(sign: Sign, replica: Option<&Replica>, disk: &Disk) ->
     card
 }
 
-/// Some servers by their names.
-pub(crate) fn servers(servers: &[NodeId]) -> Content {
-    names(servers).map_or(Content::Nothing, |names| Content::plain(Phrase::of(names)))
-}
-
-/// The view service with the rows of its view.
-pub(crate) fn service_card(sign: Sign, service: Option<&ViewService>, rows: Vec<Row>) -> Card {
+/// The view service, with some servers of its view in the row `label`.
+pub(crate) fn service_card(
+    sign: Sign,
+    service: Option<&ViewService>,
+    label: &'static str,
+    servers: &[NodeId],
+) -> Card {
     let mut card = Card::new(sign, Some(Phrase::new("view-service")));
     let view = service.and_then(|service| view_phrase(service.durable.view.number));
     card.status = Some(view.unwrap_or_else(|| Phrase::new("no-view")));
-    card.rows = rows;
+    let names = names(servers).map(|names| Content::plain(Phrase::of(names)));
+    card.rows.push(Row::disk(label, names.unwrap_or_default()));
     card
 }
 
