@@ -9,16 +9,18 @@ mod siblings;
 mod waits;
 
 use super::node_state::{CoordinatedRequest, Disk, Node, RequestPhase};
+use super::versions::Version;
 use super::{Config, Leaderless};
 use crate::shared::declare::service_cards::cells;
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_requests::name;
+use crate::shared::kv::kv_store::Key;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Density, Illustrated, Illustration, Phrase, Row, Sign, Structure, Tint,
 };
 use faultline_kernel::{Choice, NodeId, Span};
-use requests::ClientRequest;
+use requests::{ClientRequest, Gap};
 
 type Moment<'a> = Illustrated<'a, Leaderless>;
 
@@ -57,11 +59,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let unpromised = requests.iter().filter(|request| request.is_unpromised(config));
     picture.unpromised = unpromised.filter_map(|read| Some((read.done?, read.node))).collect();
     match moment.view() {
-        View::Quorums if config.siblings => siblings::show(moment, &mut picture),
-        View::Quorums => quorums::show(moment, &requests, &mut picture),
-        View::History => history::show(moment, &requests, &mut picture),
-        View::Waits => waits::show_requests(moment, &requests, &mut picture),
-        View::Copies => waits::show_copies(moment, &requests, &mut picture),
+        View::Quorums if config.siblings => siblings::add(&mut picture, moment),
+        View::Quorums => quorums::add(&mut picture, moment, &requests),
+        View::History => history::add(&mut picture, moment, &requests),
+        View::Waits => waits::add_requests(&mut picture, moment, &requests),
+        View::Copies => waits::add_copies(&mut picture, moment, &requests),
     }
     picture
 }
@@ -75,16 +77,15 @@ fn mark(card: &mut Card, status: &'static str, tint: Tint) {
 }
 
 /// A replica that has missed the last write says so, also if the last read has repaired it.
-fn mark_out_of_date(moment: &Moment<'_>, requests: &[ClientRequest], cards: &mut [Card]) {
+fn mark_out_of_date(cards: &mut [Card], gaps: &[Gap], requests: &[ClientRequest]) {
     let last_read = requests.iter().rfind(|request| request.is_read());
-    for gap in requests::gaps(moment, requests) {
-        let card = &mut cards[gap.node.index()];
-        match gap.until {
-            None => mark(card, "is-out-of-date", Tint::Warning),
-            Some(end) if last_read.is_some_and(|read| read.is_open_at(end)) => {
-                mark(card, "was-out-of-date", Tint::Warning);
-            }
-            Some(_) => {}
+    for &Gap { node, until, .. } in gaps {
+        let repairs = |it: &ClientRequest| {
+            Some(it.asked) < until && it.answered.is_none_or(|end| until <= Some(end))
+        };
+        if until.is_none() || last_read.is_some_and(repairs) {
+            let status = if until.is_none() { "is-out-of-date" } else { "was-out-of-date" };
+            mark(&mut cards[node.index()], status, Tint::Warning);
         }
     }
 }
@@ -103,22 +104,22 @@ fn card(config: &Config, me: NodeId, node: Option<&Node>, disk: &Disk) -> Card {
     let mut operations = node.iter().flat_map(|node| node.operations.values());
     card.status = operations.find_map(|operation| progress(config, operation)).or(card.status);
 
-    let copies = disk.copies.iter();
-    let versions = copies.flat_map(|(key, copy)| copy.iter().map(move |version| (*key, version)));
-    let (mut values, mut stamps) = (Vec::new(), Vec::new());
-    for (key, version) in versions {
-        values.push(kv_picture::variable(key, version.value));
-        // A copy with which a run begins has no time.
-        if version.stamp.counter > 0 {
-            let time = Phrase::of(Span(version.stamp.counter));
-            stamps.push(Cell::new(time, Tint::Hue(version.value.into()), false));
-        }
-    }
-    card.rows.push(Row::disk("copy", cells(values.iter().cloned(), values.len())));
+    let values = versions(disk).map(|(key, version)| kv_picture::variable(key, version.value));
+    card.rows.push(Row::disk("copy", cells(values, versions(disk).count())));
     if config.relaxations.clock_versions {
-        card.rows.push(Row::disk("stamp", cells(stamps.iter().cloned(), stamps.len())));
+        // A copy with which a run begins has no time.
+        let stamped = || versions(disk).filter(|(_, version)| version.stamp.counter > 0);
+        let stamps = stamped().map(|(_, version)| {
+            let time = Phrase::of(Span(version.stamp.counter));
+            Cell::new(time, Tint::Hue(version.value.into()), false)
+        });
+        card.rows.push(Row::disk("stamp", cells(stamps, stamped().count())));
     }
     card
+}
+
+fn versions(disk: &Disk) -> impl Iterator<Item = (Key, &Version)> {
+    disk.copies.iter().flat_map(|(key, copy)| copy.iter().map(|version| (*key, version)))
 }
 
 /// How far a request is that a node coordinates.

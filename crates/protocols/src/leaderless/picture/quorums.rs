@@ -1,28 +1,29 @@
 //! The quorums of the last write and of the last read after it, as areas that may overlap.
 
-use super::requests::{self, ClientRequest};
+use super::requests::{self, ClientRequest, Gap};
 use super::{Moment, mark, mark_out_of_date, replies};
 use crate::leaderless::Config;
-use crate::leaderless::protocol_info::INFO;
-use crate::shared::declare::service_lanes::{arrivals, band};
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::band;
+use crate::shared::declare::service_picture::show;
 use crate::shared::kv::kv_picture;
+use faultline_kernel::Span;
 use faultline_kernel::illustration::{
-    Figure, FigurePlace, Illustration, Lanes, Phrase, Region, Structure, Tint,
+    Band, Figure, FigurePlace, Illustration, Phrase, Region, Structure, Tint,
 };
-use faultline_kernel::{Span, Time};
 
-/// Among how many of the latest requests one that is still open counts as the last. An older one
-/// may never be answered.
-const OPEN_MAX: usize = 3;
 /// Three nodes stand in a row around the first, so that two quorums overlap side by side.
 const ROW: [[u8; 2]; 3] = [[1, 0], [2, 0], [0, 0]];
 
-pub(super) fn show(moment: &Moment<'_>, requests: &[ClientRequest], picture: &mut Illustration) {
-    let read = last(requests.iter().filter(|request| request.is_read()));
-    let write = last(requests.iter().filter(|request| !request.is_read()));
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, requests: &[ClientRequest]) {
+    let read = requests.iter().rfind(|request| request.is_read());
+    let write = requests.iter().rfind(|request| !request.is_read());
     picture.tally = Some((sizes(moment.config, write, read), Tint::Plain));
-    picture.figure = Some(Figure::Lanes(answers(moment, requests, read)));
-    picture.figure_place = FigurePlace::Below(28);
+    let gaps = requests::gaps(moment, requests);
+    let mut lanes = kv_picture::told();
+    let gap = gaps.iter().find(|gap| read.is_some_and(|read| read.node == gap.node));
+    lanes.bands.extend(gap.map(|gap| out_of_date(moment, gap)));
+    show(picture, Figure::Lanes(lanes), FigurePlace::Below(28));
     if moment.members.len() == ROW.len() {
         picture.structure = Structure::Places(ROW.into());
     }
@@ -36,16 +37,10 @@ pub(super) fn show(moment: &Moment<'_>, requests: &[ClientRequest], picture: &mu
             mark(&mut picture.cards[node.index()], "is-in-both", Tint::Good);
         }
     }
-    mark_out_of_date(moment, requests, &mut picture.cards);
+    mark_out_of_date(&mut picture.cards, &gaps, requests);
     if let Some(read) = read {
-        replies::show(moment, requests, (read, write), picture);
+        replies::add(picture, moment, &gaps, read, write);
     }
-}
-
-/// The request that ends last.
-fn last<'a>(all: impl DoubleEndedIterator<Item = &'a ClientRequest>) -> Option<&'a ClientRequest> {
-    let end = |request: &ClientRequest| request.answered.unwrap_or(Time(u64::MAX));
-    all.rev().take(OPEN_MAX).max_by_key(|request| (end(request), request.asked))
 }
 
 /// Whether R + W > N, unless there are only reads.
@@ -62,23 +57,15 @@ fn sizes(config: &Config, write: Option<&ClientRequest>, read: Option<&ClientReq
     phrase.with("read", read_size).with("write", write_size).with("all", all)
 }
 
-/// What the clients were told, over the time in which the replica of the read was out of date.
-fn answers(moment: &Moment<'_>, all: &[ClientRequest], read: Option<&ClientRequest>) -> Lanes {
-    let mut lanes = kv_picture::told();
-    let gaps = requests::gaps(moment, all);
-    if let Some(gap) = gaps.iter().find(|gap| read.is_some_and(|read| read.node == gap.node)) {
-        let time = Span::millis(super::millis(gap.until.unwrap_or(moment.now).since(gap.from)));
-        let words = Phrase::new("out-of-date-for").with("node", gap.node).with("time", time);
-        lanes.bands.push(band(gap.from, gap.until, words));
-    }
-    lanes
+fn out_of_date(moment: &Moment<'_>, &Gap { node, from, until }: &Gap) -> Band {
+    let time = Span::millis(super::millis(until.unwrap_or(moment.now).since(from)));
+    band(from, until, Phrase::new("out-of-date-for").with("node", node).with("time", time))
 }
 
 /// The nodes that have made the quorum of a request. After a handoff there is no area, because who
 /// took part in a request no longer says who has the copy.
 fn area(moment: &Moment<'_>, request: &ClientRequest) -> Option<Region> {
-    let received = |node, kind| arrivals(moment.past, &INFO, node, &[kind]);
-    let mut handoffs = moment.members.iter().flat_map(|member| received(member.id, "handoff"));
+    let mut handoffs = moment.members.iter().flat_map(|it| moment.arrived(it.id, &["handoff"]));
     if handoffs.any(|handoff| handoff.time >= request.asked) {
         return None;
     }

@@ -3,7 +3,8 @@
 use super::Moment;
 use crate::leaderless::Config;
 use crate::leaderless::protocol_info::INFO;
-use crate::shared::declare::service_lanes::arrivals;
+use crate::shared::declare::recent_past::RecentPast;
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, PastRequest};
 use faultline_kernel::{NodeId, Time, Value};
@@ -60,10 +61,6 @@ impl ClientRequest {
         self.written.is_none()
     }
 
-    pub(super) fn is_open_at(&self, time: Time) -> bool {
-        self.asked < time && self.answered.is_none_or(|answered| time <= answered)
-    }
-
     /// How many replicas have to answer it.
     pub(crate) fn quorum(&self, config: &Config) -> u64 {
         let usual = if self.is_read() { config.read_quorum } else { config.write_quorum };
@@ -78,7 +75,7 @@ impl ClientRequest {
     /// The nodes whose replies have made its quorum, once that is complete.
     pub(crate) fn quorum_members(&self, moment: &Moment<'_>) -> Option<Vec<NodeId>> {
         let kind = if self.is_read() { "found" } else { "stored" };
-        let mut replies = arrivals(moment.past, &INFO, self.node, &[kind]);
+        let mut replies = moment.arrived(self.node, &[kind]);
         let end = self.answered.unwrap_or(moment.now);
         replies.retain(|reply| reply.asked >= Some(self.asked) && reply.time <= end);
         // Other requests may be open, too. A read asks at once; a write ends with its last reply.
@@ -87,25 +84,26 @@ impl ClientRequest {
             None => Some(self.asked),
             Some(_) => self.done.and(replies.iter().rfind(|reply| is_replica(reply.from)))?.asked,
         };
-        let mut nodes: Vec<NodeId> = Vec::new();
         // The stand-in is asked later than the replicas.
-        for reply in replies.iter().filter(|reply| reply.asked == sent || !is_replica(reply.from)) {
-            if !nodes.contains(&reply.from) {
-                nodes.push(reply.from);
-            }
-            if nodes.len() as u64 == self.quorum(moment.config) {
-                return Some(nodes);
-            }
-        }
-        None
+        replies.retain(|reply| reply.asked == sent || !is_replica(reply.from));
+        let replies = first_of_each(replies);
+        let quorum = replies.get(..self.quorum(moment.config) as usize)?;
+        Some(quorum.iter().map(|reply| reply.from).collect())
     }
 
     /// The copies that its coordinator has received for it, the earliest first.
     pub(super) fn copies_found(&self, moment: &Moment<'_>) -> Vec<Arrival> {
-        let mut replies = arrivals(moment.past, &INFO, self.node, &["found"]);
+        let mut replies = moment.arrived(self.node, &["found"]);
         replies.retain(|reply| reply.asked == Some(self.asked));
-        replies
+        first_of_each(replies)
     }
+}
+
+/// The network may repeat a reply, but each node counts once.
+fn first_of_each(mut replies: Vec<Arrival>) -> Vec<Arrival> {
+    let mut senders = BTreeSet::new();
+    replies.retain(|reply| senders.insert(reply.from));
+    replies
 }
 
 /// Whether a read of so many copies need not meet a write quorum.

@@ -6,6 +6,8 @@ use crate::leaderless::protocol_info::note;
 use crate::leaderless::versions::{Stamp, Versions};
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::board::{add_box, bare, part};
+use crate::shared::declare::service_cards::newest;
+use crate::shared::declare::service_picture::show;
 use crate::shared::kv::kv_picture::hue_of;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -64,9 +66,9 @@ impl Written {
     }
 }
 
-pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
-    let all = versions(moment);
-    let shown = &all[all.len().saturating_sub(BOXES_MAX)..];
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
+    let all = written(moment);
+    let shown = newest(&all, BOXES_MAX);
     let mut board = Tree::new(Phrase::new("versions"));
     let mut depths: Vec<usize> = Vec::new();
     for (place, version) in shown.iter().enumerate() {
@@ -86,17 +88,14 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
         let entries = version.entries(moment, &all);
         add_box(&mut board, [left, top, width, height], version.heading(), entries, None);
     }
-    picture.figure = Some(Figure::Tree(board));
-    picture.figure_place = FigurePlace::Below(46);
+    show(picture, Figure::Tree(board), FigurePlace::Below(46));
 }
 
 /// The versions that are kept, and the latest ones that these replace; the oldest first.
-fn versions(moment: &Moment<'_>) -> Vec<Written> {
+fn written(moment: &Moment<'_>) -> Vec<Written> {
     let mut all: Vec<Written> = Vec::new();
     for (member, _, disk) in moment.nodes() {
-        for (key, version) in
-            disk.copies.iter().flat_map(|(key, copy)| copy.iter().map(move |it| (*key, it)))
-        {
+        for (key, version) in super::versions(disk) {
             let alone = Versions::of(version.clone());
             let (Some(copy), stamp) = (alone.label(key), version.stamp) else { continue };
             match all.iter_mut().find(|known| known.copy == copy && known.stamp == stamp) {

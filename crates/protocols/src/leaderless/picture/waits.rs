@@ -1,11 +1,13 @@
 //! How long requests wait, and the round trips that cause it.
 
-use super::requests::{ClientRequest, may_miss};
-use super::{Moment, mark_out_of_date, millis};
+use super::requests::{ClientRequest, gaps, may_miss};
+use super::{Moment, mark, mark_out_of_date, millis};
 use crate::leaderless::Config;
+use crate::shared::declare::service_cards::newest;
+use crate::shared::declare::service_picture::{latest_bars, show};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
+    Arrival, Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Span, Value};
 
@@ -17,11 +19,7 @@ const MEASURED_MAX: usize = 24;
 const SLOW_FACTOR: u64 = 3;
 
 /// The latest requests with their answers.
-pub(super) fn show_requests(
-    moment: &Moment<'_>,
-    all: &[ClientRequest],
-    picture: &mut Illustration,
-) {
+pub(super) fn add_requests(picture: &mut Illustration, moment: &Moment<'_>, all: &[ClientRequest]) {
     let bar = |request: &ClientRequest| {
         let (outcome, tint) = outcome(request, all);
         let name = Phrase::new(if request.is_read() { "read-outcome" } else { "write-outcome" })
@@ -31,11 +29,9 @@ pub(super) fn show_requests(
             .with("outcome", Value::Word(outcome));
         (name, millis(request.answered.unwrap_or(moment.now).since(request.asked)), tint)
     };
-    let latest = &all[all.len().saturating_sub(BARS_BELOW)..];
-    let mut bars = Bars::new(Phrase::new("waits"), latest.iter().map(bar).collect());
-    bars.bars.resize(BARS_BELOW, (Phrase::default(), 0, Tint::Quiet));
+    let mut bars = latest_bars("waits", "millis", all, BARS_BELOW, bar);
     bars.level = Some((millis(moment.config.timeout), Phrase::new("timeout")));
-    show(moment, all, bars, picture);
+    add(picture, moment, all, bars);
 }
 
 /// What has come of a request. A read is fresh or old if a write was confirmed before it.
@@ -55,12 +51,11 @@ fn outcome(request: &ClientRequest, all: &[ClientRequest]) -> (&'static str, Tin
 }
 
 /// For each number of copies, the mean time that the latest requests have waited for so many.
-pub(super) fn show_copies(moment: &Moment<'_>, all: &[ClientRequest], picture: &mut Illustration) {
-    let requests = &all[all.len().saturating_sub(MEASURED_MAX)..];
-    let trips: Vec<Vec<RoundTrip>> = requests.iter().map(|it| round_trips(moment, it)).collect();
-    let replicas = moment.config.replica_count() as usize;
+pub(super) fn add_copies(picture: &mut Illustration, moment: &Moment<'_>, all: &[ClientRequest]) {
+    let (requests, replicas) = (newest(all, MEASURED_MAX), moment.config.replica_count() as usize);
+    let replies: Vec<Vec<Arrival>> = requests.iter().map(|it| it.copies_found(moment)).collect();
     let mean_wait = |copies: usize| {
-        let waits = trips.iter().filter_map(|trips| trips.get(copies - 1)).map(|trip| trip.time.0);
+        let waits = replies.iter().filter_map(|own| own.get(copies - 1)).map(|it| round_trip(it).0);
         waits.clone().sum::<u64>().checked_div(waits.count() as u64).map(Span)
     };
     let so_far = requests.first().map_or(Span::ZERO, |oldest| moment.now.since(oldest.asked));
@@ -78,8 +73,9 @@ pub(super) fn show_copies(moment: &Moment<'_>, all: &[ClientRequest], picture: &
     };
     // This view is about all requests, so a card does not report on the present one.
     picture.cards.iter_mut().take(replicas).for_each(|card| card.status = None);
-    let bars = Bars::new(Phrase::new("mean-waits"), (1..=replicas).map(bar).collect());
-    show(moment, all, bars, picture);
+    let mut bars = Bars::new(Phrase::new("mean-waits"), (1..=replicas).map(bar).collect());
+    bars.unit = Some("millis");
+    add(picture, moment, all, bars);
 }
 
 /// What a read of so many copies is promised.
@@ -93,65 +89,44 @@ fn promise(config: &Config, copies: u64) -> (&'static str, Tint) {
     }
 }
 
-fn show(moment: &Moment<'_>, all: &[ClientRequest], mut bars: Bars, picture: &mut Illustration) {
-    bars.unit = Some("millis");
+fn add(picture: &mut Illustration, moment: &Moment<'_>, all: &[ClientRequest], bars: Bars) {
     let is_below = bars.bars.len() <= BARS_BELOW;
-    picture.figure_place = if is_below { FigurePlace::Below(38) } else { FigurePlace::Right(45) };
-    picture.figure = Some(Figure::Bars(bars));
+    let place = if is_below { FigurePlace::Below(38) } else { FigurePlace::Right(45) };
+    show(picture, Figure::Bars(bars), place);
     picture.has_quiet_clients = true;
-    mark_out_of_date(moment, all, &mut picture.cards);
-    add_links(moment, &all[all.len().saturating_sub(MEASURED_MAX)..], picture);
+    mark_out_of_date(&mut picture.cards, &gaps(moment, all), all);
+    add_links(picture, moment, newest(all, MEASURED_MAX));
 }
 
-/// How long the copy of a replica took to reach the coordinator.
-struct RoundTrip {
-    replica: NodeId,
-    time: Span,
-}
-
-/// Those of a request, the shortest first.
-fn round_trips(moment: &Moment<'_>, request: &ClientRequest) -> Vec<RoundTrip> {
-    let mut trips: Vec<RoundTrip> = Vec::new();
-    for reply in request.copies_found(moment) {
-        if trips.iter().all(|trip| trip.replica != reply.from) {
-            trips.push(RoundTrip { replica: reply.from, time: reply.time.since(request.asked) });
-        }
-    }
-    trips
+fn round_trip(reply: &Arrival) -> Span {
+    reply.time.since(reply.asked.unwrap_or(reply.time))
 }
 
 /// Links a coordinator with the other replicas. Between cards a link has its shortest round trip.
 /// Between discs there is no space for that, so they say by their colours who is late.
-fn add_links(moment: &Moment<'_>, requests: &[ClientRequest], picture: &mut Illustration) {
+fn add_links(picture: &mut Illustration, moment: &Moment<'_>, requests: &[ClientRequest]) {
     let coordinators: Vec<NodeId> = requests.iter().map(|request| request.node).collect();
-    let Some(&hub) = moment.subject.first_of(&coordinators).as_ref().or(coordinators.last()) else {
+    let Some(hub) = moment.subject.first_of(&coordinators).or(coordinators.last().copied()) else {
         return;
     };
     let own = || requests.iter().filter(|request| request.node == hub);
-    let mut trips: Vec<RoundTrip> = own().flat_map(|it| round_trips(moment, it)).collect();
-    trips.retain(|trip| trip.replica != hub);
-    let best = trips.iter().map(|trip| trip.time).min();
-    let open = own().find(|request| request.answered.is_none());
-    let replies = open.map(|open| round_trips(moment, open));
-    let waited = open.map(|open| moment.now.since(open.asked));
+    let replies: Vec<Arrival> = own().flat_map(|request| request.copies_found(moment)).collect();
+    let best = replies.iter().filter(|reply| reply.from != hub).map(round_trip).min();
+    let open = own().find(|request| request.answered.is_none()).map(|request| request.asked);
     for replica in moment.config.replicas().filter(|replica| *replica != hub) {
-        let is_its = |trip: &&RoundTrip| trip.replica == replica;
-        let time = trips.iter().filter(is_its).map(|trip| trip.time).min();
+        let its = || replies.iter().filter(|reply| reply.from == replica);
+        let time = its().map(round_trip).min();
         let mut link = Trace::line(hub, replica);
-        link.is_weak = replies.as_ref().is_some_and(|all| !all.iter().any(|trip| is_its(&trip)));
+        link.is_weak = open.is_some() && its().all(|reply| reply.asked != open);
         if picture.discs {
-            let times = time.or(waited).zip(best);
-            let is_late = times.is_some_and(|(time, best)| time.0 > best.0 * SLOW_FACTOR);
-            let (status, tint) = match time {
-                _ if is_late => ("is-late", Tint::Warning),
-                Some(_) if !link.is_weak => ("has-replied", Tint::Good),
-                Some(_) | None => ("is-awaited", Tint::Quiet),
-            };
+            let times = time.or(open.map(|asked| moment.now.since(asked))).zip(best);
             let card = &mut picture.cards[replica.index()];
-            super::mark(card, status, tint);
-            card.is_filled = is_late;
-            let words = if link.is_weak { "no-reply" } else { "late-reply" };
-            link.words = is_late.then(|| Phrase::new(words));
+            card.is_filled = times.is_some_and(|(time, best)| time.0 > best.0 * SLOW_FACTOR);
+            match time {
+                _ if card.is_filled => mark(card, "is-late", Tint::Warning),
+                Some(_) if !link.is_weak => mark(card, "has-replied", Tint::Good),
+                Some(_) | None => mark(card, "is-awaited", Tint::Quiet),
+            }
         } else if moment.memory(replica).is_some() {
             link.words = time.map(|time| Phrase::new("round-trip").with("count", millis(time)));
         }
