@@ -4,14 +4,16 @@ use super::timeline::{DELIVERIES, Payments, REMOVALS};
 use super::{FEW, Moment, about, record, recorded, tint};
 use crate::queue::Message;
 use crate::queue::config::BROKER;
-use crate::queue::protocol_info::{INFO, note};
-use crate::shared::declare::lane_bars::{latest, switch};
+use crate::queue::protocol_info::note;
+use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::{counted, newest};
-use crate::shared::declare::service_lanes::{arrivals, bar, next_crash};
+use crate::shared::declare::service_lanes::{bar, next_crash};
 use crate::shared::declare::state_bars::sampled_bars;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Bar, Cell, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::illustration::{Bar, Cell, Lanes, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
 
 /// The broker's bar counts the time once this percentage of the visibility timeout has passed.
@@ -29,24 +31,7 @@ pub(super) fn add(lanes: &mut Lanes, payments: &Payments<'_>, consumers: &[NodeI
     add_records(lanes, payments);
     for &consumer in consumers {
         add_work(lanes, payments, consumer);
-        if payments.moment.memory(consumer).is_some() {
-            add_idle_times(lanes, consumer);
-        }
     }
-}
-
-/// The price of the order: a consumer has nothing to do while the next payment is held back.
-fn add_idle_times(lanes: &mut Lanes, consumer: NodeId) {
-    let ends_after = |one: &Bar, other: &Bar| one.until.is_none_or(|end| end > other.from);
-    let is_idle = |wait: &&Bar| {
-        let mut work = lanes.bars.iter().filter(|bar| bar.node == consumer);
-        !work.any(|work| ends_after(work, wait) && ends_after(wait, work))
-    };
-    let waits = lanes.bars.iter().filter(|bar| bar.cell.text.id == Some("holds-back"));
-    let cell = Cell::new(Phrase::new("is-idle"), Tint::Quiet, false);
-    let idle = waits.filter(is_idle).map(|wait| bar(consumer, wait.from, wait.until, cell.clone()));
-    let idle: Vec<Bar> = idle.collect();
-    lanes.bars.extend(idle);
 }
 
 fn listed(id: &'static str, payments: &[Value]) -> Phrase {
@@ -77,24 +62,21 @@ fn stays(payments: &Payments<'_>) -> Vec<Stay> {
 
 /// A bar for each thing that the broker has to say about its queue.
 fn broker_bars(payments: &Payments<'_>) -> Vec<Bar> {
-    let (stays, keeps_order) =
-        (stays(payments), !payments.moment.config.sabotage.ignore_partitions);
-    let (deliveries, dead) = (payments.notes(&DELIVERIES), payments.notes(&[note::SETS_ASIDE]));
-    let repeats = deliveries.iter().filter(|it| it.kind == note::DELIVERS_AGAIN);
+    let keeps_order = !payments.moment.config.sabotage.ignore_partitions;
+    let (stays, dead) = (stays(payments), payments.notes(&[note::SETS_ASIDE]));
+    let deliveries = payments.notes(&DELIVERIES);
+    let repeats = payments.notes(&[note::DELIVERS_AGAIN]);
     let changes = stays.iter().flat_map(|stay| [Some(stay.from), stay.until]).flatten();
-    let times: BTreeSet<Time> = changes.chain(repeats.clone().map(|it| it.time)).collect();
+    let times: BTreeSet<Time> = changes.chain(repeats.iter().map(|it| it.time)).collect();
     sampled_bars(BROKER, &times, |time| {
         let lasts = |stay: &&Stay| stay.from <= time && stay.until.is_none_or(|end| time < end);
         let held: Vec<Value> = stays.iter().filter(lasts).map(|stay| stay.payment).collect();
         let end = times.range(time..).nth(1);
         if let Some(dead) = dead.iter().rfind(|it| it.time <= time && held.len() <= 1) {
-            return Some(Cell::new(
-                about("sets-aside", dead.value("payment")),
-                Tint::Warning,
-                true,
-            ));
+            let words = about("sets-aside", dead.value("payment"));
+            return Some(Cell::new(words, Tint::Warning, true));
         }
-        let (words, tint) = match (&held[..], repeats.clone().find(|it| Some(&it.time) == end)) {
+        let (words, tint) = match (&held[..], repeats.iter().find(|it| Some(&it.time) == end)) {
             ([], _) => return None,
             // Only the end of this time shows that the next payment had to wait.
             (&[first, next, ..], _)
@@ -152,12 +134,11 @@ fn add_records(lanes: &mut Lanes, payments: &Payments<'_>) {
 /// The bars of a consumer, each from a delivery until it is free again.
 fn add_work(lanes: &mut Lanes, payments: &Payments<'_>, consumer: NodeId) {
     let moment = payments.moment;
-    let (deliveries, crashes) = (latest(moment.notes(&DELIVERIES)), moment.past.crashes());
-    let mut own = latest(moment.notes(&[note::IS_BUSY, note::FAILS, note::GIVES_UP]));
-    own.retain(|note| note.node == consumer);
-    let receipts = arrivals(moment.past, &INFO, consumer, &["recorded"]);
+    let (deliveries, crashes) = (moment.latest_notes(&DELIVERIES), moment.past.crashes());
+    let own = moment.notes_of(consumer, &[note::IS_BUSY, note::FAILS, note::GIVES_UP]);
+    let receipts = moment.arrived(consumer, &["recorded"]);
     let is_slow = moment.config.work_of(consumer) > moment.config.work;
-    for from in arrivals(moment.past, &INFO, consumer, &["deliver"]).iter().map(|it| it.time) {
+    for from in moment.arrived(consumer, &["deliver"]).iter().map(|it| it.time) {
         let earlier = || deliveries.iter().filter(|delivery| delivery.time <= from);
         let delivery = earlier().rfind(|it| it.node_id("consumer") == Some(consumer));
         let Some(payment) = delivery.map(|delivery| delivery.value("payment")) else { continue };
@@ -178,26 +159,25 @@ fn add_work(lanes: &mut Lanes, payments: &Payments<'_>, consumer: NodeId) {
         };
         lanes.bars.push(bar(consumer, from, until, cell));
         if let Some(crash) = crash.filter(|crash| Some(*crash) == until) {
-            add_crash(lanes, moment, (consumer, crash), payment);
+            add_crash(lanes, moment, consumer, crash, payment);
         }
     }
 }
 
 /// What the crash of a busy consumer has cost: an acknowledgement, or the payment itself.
-fn add_crash(lanes: &mut Lanes, moment: &Moment<'_>, (node, time): (NodeId, Time), payment: Value) {
+fn add_crash(lanes: &mut Lanes, moment: &Moment<'_>, node: NodeId, time: Time, payment: Value) {
     let (record, ledger) = (record(moment), moment.config.ledger());
     let sent = moment.in_flight.iter().filter_map(|(.., message)| {
         let (Message::Deliver(queued) | Message::Record(queued)) = message else { return None };
         Some(queued)
     });
     let kept = record.queue.iter().chain(&record.dead_letters).chain(recorded(moment));
-    let event = |words| LaneEvent::new(node, time, Some(words), Tint::Warning);
     if kept.chain(sent).all(|copy| payment != copy.payment.label().into()) {
-        lanes.events.push(event(about("only-copy", payment)));
+        lanes.add_dot(node, time, about("only-copy", payment), Tint::Warning);
         let cell = Cell::new(about("is-lost", payment), Tint::Warning, false);
         let next = lanes.bars.iter().find(|bar| bar.node == ledger && bar.from > time);
         lanes.bars.push(bar(ledger, time, next.map(|bar| bar.from), cell));
     } else if moment.config.level.acknowledges() && !moment.config.sabotage.acknowledge_early {
-        lanes.events.push(event(Phrase::new("no-ack-sent")));
+        lanes.add_dot(node, time, Phrase::new("no-ack-sent"), Tint::Warning);
     }
 }

@@ -8,6 +8,7 @@ mod totals;
 use super::config::{BROKER, PRODUCER};
 use super::{BrokerRecord, ConsumerState, MessageQueue, Node, Payment, QueuedPayment};
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, log};
+use crate::shared::declare::service_picture::{named, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
@@ -66,7 +67,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Partitions => {
             broker.rows = partition_rows(moment);
             picture.density = picture.density.map(|_| Density::Dense);
-            Figure::Lanes(timeline::from_broker(moment))
+            Figure::Lanes(timeline::from_broker(moment, None))
         }
         View::Places => Figure::Tree(places::board(moment)),
     });
@@ -165,11 +166,11 @@ fn queued_cells(moment: &Moment<'_>, is_wanted: impl Fn(Payment) -> bool) -> Con
 
 fn broker_card(moment: &Moment<'_>) -> Card {
     let BrokerRecord { queue, dead_letters, .. } = record(moment);
-    let mut card = Card::new(Sign::new("ListOrdered"), Some(Phrase::new("broker")));
-    card.is_filled = is_full(moment);
-    card.tint = card.is_filled.then_some(Tint::Warning);
-    card.status =
-        Some(if card.is_filled { Phrase::new("is-full") } else { counted("queued", queue.len()) });
+    let status = counted("queued", queue.len());
+    let mut card = named(Sign::new("ListOrdered"), Phrase::new("broker"), status, None);
+    if is_full(moment) {
+        warn(&mut card, Phrase::new("is-full"));
+    }
     card.rows.push(Row::disk("queue", queued_cells(moment, |_| true)));
     if moment.config.deliveries_max.is_some() {
         let dead = dead_letters.iter().map(|queued| cell(queued.payment, true));
@@ -189,15 +190,13 @@ fn partition_rows(moment: &Moment<'_>) -> Vec<Row> {
 fn consumer_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
     let name = Phrase::new("consumer").with("number", member.rank + 1);
     let is_slow = moment.config.work_of(member.id) > moment.config.work;
-    let mut card = Card::new(Sign::new("Cog"), Some(name));
-    card.tint = Some(Tint::Plain);
-    card.status = Some(match payment_at(moment, member.id) {
+    let status = match payment_at(moment, member.id) {
         Some(payment) if is_slow => about("is-slow", payment.label()),
         Some(payment) => about("works", payment.label()),
         None if is_between_payments(moment, member.id) => Phrase::new("gets-next"),
         None => Phrase::new("is-idle"),
-    });
-    card
+    };
+    named(Sign::new("Cog"), name, status, Some(Tint::Plain))
 }
 
 /// Whether many payments wait, and a free consumer is exchanging messages with the broker.
@@ -208,13 +207,11 @@ fn is_between_payments(moment: &Moment<'_>, consumer: NodeId) -> bool {
 }
 
 fn ledger_card(recorded: &[QueuedPayment]) -> Card {
-    let mut card = Card::new(Sign::new("BookText"), Some(Phrase::new("ledger")));
-    card.status = Some(counted("recorded", recorded.len()));
-    card.tint = Some(if recorded.is_empty() { Tint::Plain } else { Tint::Good });
+    let status = counted("recorded", recorded.len());
+    let tint = if recorded.is_empty() { Tint::Plain } else { Tint::Good };
+    let mut card = named(Sign::new("BookText"), Phrase::new("ledger"), status, Some(tint));
     if let Some(repeated) = last_repeated(recorded, |queued| queued.payment.number) {
-        card.status = Some(about("has-duplicate", repeated.payment.label()));
-        card.tint = Some(Tint::Warning);
-        card.is_filled = true;
+        warn(&mut card, about("has-duplicate", repeated.payment.label()));
     }
     card
 }

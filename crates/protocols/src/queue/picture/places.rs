@@ -7,8 +7,11 @@ use super::{payment_at, record, recorded};
 use crate::queue::Payment;
 use crate::queue::config::PRODUCER;
 use crate::queue::protocol_info::note;
-use crate::shared::declare::board::{add_box, bare, captioned, in_line, part, slot, struck};
+use crate::shared::declare::board::{
+    add_box, bare, captioned, in_line, part, signed, slot, struck,
+};
 use crate::shared::declare::service_cards::{counted, newest};
+use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Phrase, Sign, Tint, Tree};
@@ -48,9 +51,7 @@ fn are_few(moment: &Moment<'_>) -> bool {
 }
 
 fn banknote(tint: Tint, filled: bool) -> Cell {
-    let mut chip = Cell::new(Phrase::default(), tint, filled);
-    chip.sign = Some(Sign::new("Banknote"));
-    chip
+    signed(Cell::new(Phrase::default(), tint, filled), Sign::new("Banknote"))
 }
 
 /// Among many payments, all have one colour and no name.
@@ -85,13 +86,8 @@ fn add_queue(board: &mut Tree, moment: &Moment<'_>) -> usize {
     let name = Phrase::new(if is_full(moment) { "full-queue" } else { "the-queue" });
     let heading = Cell::new(name, WAITING, is_full(moment));
     let [left, width] = QUEUE_COLUMN;
-    add_box(
-        board,
-        [left, 19, width, 38],
-        heading,
-        in_line(chips, places.min(CHIPS_MAX)),
-        Some(line),
-    )
+    let chips = in_line(chips, places.min(CHIPS_MAX));
+    add_box(board, [left, 19, width, 38], heading, chips, Some(line))
 }
 
 /// What a consumer works on, after its latest failures.
@@ -118,7 +114,7 @@ fn add_rejects(board: &mut Tree, moment: &Moment<'_>, queue: usize) {
     let mut boxes = Vec::new();
     let refused = moment.notes(&[note::REFUSES]).len();
     if refused > 0 {
-        let chips = alloc::vec![banknote(Tint::Warning, false); refused.min(CHIPS_MAX)];
+        let chips = vec![banknote(Tint::Warning, false); refused.min(CHIPS_MAX)];
         boxes.push((counted("were-refused", refused), chips, Phrase::new("try-later")));
     }
     if let Some(last) = moment.notes(&[note::SETS_ASIDE]).pop() {
