@@ -58,14 +58,10 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
         add_life(&mut board, &workers, life, address(life.worker, life.began));
     }
     let losses = moment.notes(&[note::ADDRESS_IS_GONE]);
-    for (from, life) in lives.iter().enumerate() {
+    for (from, life) in lives.iter().enumerate().filter(|(_, life)| life.state != State::RunsOn) {
         let is_used = |other: &Life| other.row == life.row && other.worker.0 + 1 == life.worker.0;
-        let Some(to) = lives.iter().position(is_used).filter(|_| life.state != State::RunsOn)
-        else {
-            continue;
-        };
-        let is_own =
-            |loss: &Noted| loss.time > since && loss.node_id("sender") == Some(life.worker);
+        let Some(to) = lives.iter().position(is_used) else { continue };
+        let is_own = |it: &Noted| it.time > since && it.node_id("sender") == Some(life.worker);
         let is_lost = life.state == State::Runs && losses.iter().any(is_own);
         let id = if is_lost { "order-lost" } else { "sends-to" };
         let words = Phrase::new(id).with_phrase("address", address(lives[to].worker, life.began));
@@ -74,9 +70,8 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
             true if lives[to].runs() && lives[to].began <= life.began => Tint::Plain,
             true => Tint::Warning,
         };
-        let mut arrow = Cell::new(words, tint, life.runs());
-        arrow.is_struck = is_lost;
-        board.arrows.push((from, to, arrow));
+        let arrow = Cell::new(words, tint, life.runs());
+        board.arrows.push((from, to, if is_lost { struck(arrow) } else { arrow }));
     }
     add_supervisor(&mut board, moment, &lives, since);
     add_label(&mut board, [0, BEFORE + 5, 9, 20], Phrase::new("old-lives"));

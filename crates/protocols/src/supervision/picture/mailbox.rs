@@ -1,7 +1,7 @@
 //! The orders at one worker: they wait in its mailbox, and one at a time changes its counter.
 
 use super::{Moment, RUNNING, has_failed, running_worker, workers};
-use crate::shared::declare::board::{add_box, bare, captioned, in_line, slot};
+use crate::shared::declare::board::{add_box, bare, captioned, in_line, signed, slot};
 use crate::shared::declare::service_cards::{counted, newest};
 use crate::supervision::Order;
 use alloc::vec::Vec;
@@ -55,18 +55,15 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
 
 fn envelope(order: &Order, filled: bool) -> Cell {
     let tint = if order.faulty { Tint::Warning } else { RUNNING };
-    let mut cell = Cell::new(Phrase::of(order.number()), tint, filled);
-    cell.sign = Some(Sign::new("Mail"));
-    cell
+    signed(Cell::new(Phrase::of(order.number()), tint, filled), Sign::new("Mail"))
 }
 
 fn client(request: &PastRequest) -> Cell {
-    let mut cell = match request.answer {
+    let cell = match request.answer {
         Some(_) => Cell::new(Phrase::new("answered"), Tint::Good, true),
         None => Cell::new(Phrase::new("waits"), Tint::Plain, false),
     };
-    cell.sign = Some(Sign::new("User"));
-    cell
+    signed(cell, Sign::new("User"))
 }
 
 fn update(id: &'static str, before: u32) -> Phrase {

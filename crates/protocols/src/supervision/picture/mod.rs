@@ -9,10 +9,11 @@ use super::config::{SUPERVISOR, Strategy, TOP};
 use super::protocol_info::{INFO, note};
 use super::{LifeState, Node, Supervision, Supervisor, Worker};
 use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::service_lanes::arrivals;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_picture::{named, show_alone, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign, Tint,
+    Card, Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint,
 };
 use faultline_kernel::{Choice, NodeId, ShortText, Time};
 
@@ -44,13 +45,12 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.cards = moment.node_ids().into_iter().map(|actor| card(moment, actor)).collect();
     picture.density = (moment.config.workers <= FEW_WORKERS).then_some(Density::Medium);
     picture.has_quiet_clients = true;
-    picture.figure_place = FigurePlace::Alone;
     match moment.view::<View>() {
         View::Overview => tree::add_with_mailboxes(&mut picture, moment),
         View::Failures => tree::add_with_failures(&mut picture, moment),
         View::Restarts => timeline::add(&mut picture, moment),
-        View::Mailbox => picture.figure = Some(Figure::Tree(mailbox::board(moment))),
-        View::Chain => picture.figure = Some(Figure::Tree(chain::board(moment))),
+        View::Mailbox => show_alone(&mut picture, Figure::Tree(mailbox::board(moment))),
+        View::Chain => show_alone(&mut picture, Figure::Tree(chain::board(moment))),
     }
     picture
 }
@@ -92,9 +92,8 @@ fn has_failed(moment: &Moment<'_>, actor: NodeId) -> bool {
         Some(LifeState::Failed) => true,
         Some(LifeState::Running) | None => false,
         Some(LifeState::Stopped) => {
-            let start = arrivals(moment.past, &INFO, actor, &["start"]).pop();
-            let failures = moment.notes(&[note::FAILS, note::GIVES_UP]);
-            let failure = failures.iter().rfind(|failure| failure.node == actor);
+            let start = moment.arrived(actor, &["start"]).pop();
+            let failure = moment.notes_of(actor, &[note::FAILS, note::GIVES_UP]).pop();
             failure.zip(start).is_some_and(|(failure, start)| failure.time > start.time)
         }
     }
@@ -113,7 +112,7 @@ struct Command {
 fn commands(moment: &Moment<'_>, since: Time) -> Vec<Command> {
     let mut all: Vec<Command> = Vec::new();
     for actor in moment.node_ids() {
-        let own = arrivals(moment.past, &INFO, actor, &["start", "stop", "kill"]);
+        let own = moment.arrived(actor, &["start", "stop", "kill"]);
         for arrival in own.iter().filter(|arrival| arrival.time > since) {
             let is_start = INFO.messages[usize::from(arrival.kind)].id == "start";
             let (id, tint) = if is_start { ("start", Tint::Good) } else { ("stop", Tint::Plain) };
@@ -141,9 +140,7 @@ fn card(moment: &Moment<'_>, actor: NodeId) -> Card {
     card.is_filled = actor != TOP && restarts > 0 && card.tint != Some(Tint::Warning);
     if has_failed(moment, actor) {
         let has_given_up = failure_count(moment, actor) > moment.config.restarts_max.into();
-        card.status = Some(Phrase::new(if has_given_up { "has-given-up" } else { "has-failed" }));
-        card.tint = Some(Tint::Warning);
-        card.is_filled = true;
+        warn(&mut card, Phrase::new(if has_given_up { "has-given-up" } else { "has-failed" }));
     } else if moment.memory(actor).is_some_and(|node| !node.life().is_running()) {
         card.status = Some(Phrase::new("is-stopped"));
         card.tint = Some(Tint::Quiet);
@@ -154,16 +151,14 @@ fn card(moment: &Moment<'_>, actor: NodeId) -> Card {
 
 fn supervisor_card(moment: &Moment<'_>, actor: NodeId) -> Card {
     let name = Phrase::new(if actor == TOP { "root" } else { "supervisor" });
-    let mut card = Card::new(Sign::new("Eye"), Some(name));
-    card.tint = Some(RUNNING);
-    card.status = Some(Phrase::new(match moment.config.strategy {
+    let status = match moment.config.strategy {
         _ if supervisor(moment, actor).is_some_and(|it| it.ending.is_some()) => "is-ending",
         _ if actor == TOP => "watches",
         Strategy::OneForOne => "one-for-one",
         Strategy::OneForAll => "one-for-all",
         Strategy::RestForOne => "rest-for-one",
-    }));
-    card
+    };
+    named(Sign::new("Eye"), name, Phrase::new(status), Some(RUNNING))
 }
 
 fn worker_card(moment: &Moment<'_>, actor: NodeId, restarts: u32) -> Card {
@@ -175,10 +170,7 @@ fn worker_card(moment: &Moment<'_>, actor: NodeId, restarts: u32) -> Card {
         Some(order) => (Phrase::new("works").with("order", order.number()), Tint::Good),
         None => (Phrase::new("is-idle").with("count", restarts), Tint::Good),
     };
-    let mut card = Card::new(Sign::new("Cog"), Some(name));
-    card.status = Some(status);
-    card.tint = Some(tint);
-    card
+    named(Sign::new("Cog"), name, status, Some(tint))
 }
 
 /// The failures that a supervisor has counted, beside its limit.

@@ -1,23 +1,25 @@
 //! The lives of the workers along the time, and what their supervisors do about each failure.
 
 use super::{
-    DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, running_worker,
-    workers,
+    DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, workers,
 };
-use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{arrivals, bar, timeline, to_scale};
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::{bar, timeline, to_scale};
+use crate::shared::declare::service_picture::show;
 use crate::shared::declare::state_bars::state_bars;
 use crate::supervision::config::{SUPERVISOR, Strategy, TOP};
-use crate::supervision::protocol_info::{INFO, note};
+use crate::supervision::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bar, Cell, Figure, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
+    Bar, Cell, Figure, FigurePlace, Illustration, LaneArrow, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span};
 
 /// How many workers have a lane if a failure concerns more than one.
 const WORKERS_MAX: usize = 4;
+/// How long before a single failure the lanes begin.
+const LEAD: Span = Span::millis(30);
 /// The least and the most time that is shown of a series of failures.
 const SERIES_WINDOW: [Span; 2] = [Span::millis(200), Span::seconds(1)];
 
@@ -34,23 +36,16 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         picture.cards[worker.index()].rows.push(counter_row(moment, worker));
     }
     let mut lanes = timeline([supervisors, &shown].concat(), &["exited", "stop", "kill", "start"]);
-    let mut notes = latest(moment.notes(&[note::BEGINS, note::FAILS]));
-    notes.retain(|note| shown.contains(&note.node));
-    lanes.bars = lives(moment, &shown, &notes);
-    notes.retain(|note| note.kind == note::FAILS);
-    match &notes[..] {
+    let mut failures = moment.latest_notes(&[note::FAILS]);
+    failures.retain(|failure| shown.contains(&failure.node));
+    lanes.bars = lives(moment, &shown, failures.len() <= 1);
+    match &failures[..] {
         [] => {}
         [failure] => add_restart(&mut lanes, moment, failure),
-        series @ [.., last] => {
-            add_series(&mut lanes, moment, series);
-            if running_worker(moment, last.node).is_some_and(|worker| worker.done == 0) {
-                picture.cards[last.node.index()].tint = Some(Tint::Warning);
-            }
-        }
+        series => add_series(&mut lanes, moment, series),
     }
     hide_repeated_reports(&mut lanes, moment);
-    lanes.events.order_by(|event| event.time);
-    picture.figure = Some(Figure::Lanes(lanes));
+    show(picture, Figure::Lanes(lanes), FigurePlace::Alone);
 }
 
 /// Within the subject the last workers come first: they take the orders of clients, whereas the
@@ -62,19 +57,22 @@ fn shown_workers(moment: &Moment<'_>, count: usize) -> Vec<NodeId> {
     subject.choose(&workers(moment), count)
 }
 
-fn lives(moment: &Moment<'_>, shown: &[NodeId], notes: &[Noted]) -> Vec<Bar> {
+/// With `is_restart_news`, the lives after the first stand out.
+fn lives(moment: &Moment<'_>, shown: &[NodeId], is_restart_news: bool) -> Vec<Bar> {
     let cell = |id, tint, filled| Some(Cell::new(Phrase::new(id), tint, filled));
     let mut changes = Vec::new();
     for &worker in shown {
-        for (place, note) in notes.iter().filter(|note| note.node == worker).enumerate() {
+        for (place, note) in
+            moment.notes_of(worker, &[note::BEGINS, note::FAILS]).iter().enumerate()
+        {
             let state = match note.kind {
                 note::FAILS => cell("has-failed", Tint::Warning, true),
-                _ if place == 0 => cell("runs", RUNNING, false),
-                _ => cell("runs-afresh", Tint::Good, true),
+                _ if place > 0 && is_restart_news => cell("runs-afresh", Tint::Good, true),
+                _ => cell("runs", RUNNING, false),
             };
             changes.push((note.time, worker, state));
         }
-        for stop in arrivals(moment.past, &INFO, worker, &["stop", "kill"]) {
+        for stop in moment.arrived(worker, &["stop", "kill"]) {
             changes.push((stop.time, worker, cell("is-stopped", Tint::Quiet, false)));
         }
     }
@@ -83,14 +81,8 @@ fn lives(moment: &Moment<'_>, shown: &[NodeId], notes: &[Noted]) -> Vec<Bar> {
 
 /// A single failure has its report and the commands that follow, in their order.
 fn add_restart(lanes: &mut Lanes, moment: &Moment<'_>, failure: &Noted) {
-    // How the tree was started is not the subject, so the first lives begin together.
-    let firsts = lanes.bars.iter().map(|bar| bar.from).filter(|from| *from < failure.time);
-    let begin = firsts.max().unwrap_or(failure.time);
-    lanes.bars.iter_mut().for_each(|bar| bar.from = bar.from.max(begin));
-    lanes.bars.retain(|bar| bar.until.is_none_or(|until| until >= bar.from));
-    for start in latest(moment.notes(&[note::STARTS])).iter().filter(|it| it.time < failure.time) {
-        lanes.arrows.push(LaneArrow::sent(start.node, start.time, None, Tint::Quiet).hidden());
-    }
+    // How the tree was started is not the subject.
+    lanes.since = Some(failure.time - LEAD);
     let report = Some(Phrase::new("reports"));
     lanes.arrows.push(LaneArrow::sent(failure.node, failure.time, report, Tint::Warning));
     for command in commands(moment, failure.time) {
@@ -102,18 +94,15 @@ fn add_restart(lanes: &mut Lanes, moment: &Moment<'_>, failure: &Noted) {
 /// Several failures stand on a true axis, and the supervisors count them against their limit.
 fn add_series(lanes: &mut Lanes, moment: &Moment<'_>, failures: &[Noted]) {
     for &Noted { node, time, .. } in failures {
-        lanes.events.push(LaneEvent::new(node, time, Some(Phrase::new("fails")), Tint::Warning));
+        lanes.add_dot(node, time, Phrase::new("fails"), Tint::Warning);
         lanes.arrows.push(LaneArrow::sent(node, time, None, Tint::Warning));
     }
-    for start in latest(moment.notes(&[note::BEGINS])) {
+    for start in moment.latest_notes(&[note::BEGINS]) {
         lanes.arrows.push(LaneArrow::received(start.node, start.time, None, RUNNING));
-    }
-    for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.tint == Tint::Good) {
-        bar.cell = Cell::new(Phrase::new("runs"), RUNNING, false);
     }
     to_scale(lanes, (failures[0].time, moment.now), SERIES_WINDOW);
     let (decisions, limit) =
-        (latest(moment.notes(&DECISIONS)), u64::from(moment.config.restarts_max));
+        (moment.latest_notes(&DECISIONS), u64::from(moment.config.restarts_max));
     for node in [TOP, SUPERVISOR] {
         let own = decisions.iter().rev().filter(|decision| decision.node == node);
         for (count, decision) in (1..=failure_count(moment, node)).rev().zip(own) {
@@ -121,7 +110,7 @@ fn add_series(lanes: &mut Lanes, moment: &Moment<'_>, failures: &[Noted]) {
             let words =
                 Phrase::new(if gives_up { "gives-up" } else { "restarts" }).with("count", count);
             let tint = if count > limit { Tint::Warning } else { RUNNING };
-            lanes.events.push(LaneEvent::new(node, decision.time, Some(words), tint));
+            lanes.add_dot(node, decision.time, words, tint);
             if count == limit + 1 && !gives_up && node == SUPERVISOR {
                 let untold = Cell::new(Phrase::new("is-not-told"), Tint::Warning, false);
                 lanes.bars.push(bar(TOP, decision.time, None, untold));
@@ -133,7 +122,7 @@ fn add_series(lanes: &mut Lanes, moment: &Moment<'_>, failures: &[Noted]) {
 /// A worker repeats its report until it is started. Only the one that has an effect is drawn.
 fn hide_repeated_reports(lanes: &mut Lanes, moment: &Moment<'_>) {
     let decisions = moment.notes(&DECISIONS);
-    for report in arrivals(moment.past, &INFO, SUPERVISOR, &["exited"]) {
+    for report in moment.arrived(SUPERVISOR, &["exited"]) {
         if decisions.iter().all(|decision| decision.time != report.time) {
             let repeat = LaneArrow::received(SUPERVISOR, report.time, None, Tint::Quiet);
             lanes.arrows.push(repeat.with_peer(report.from).hidden());

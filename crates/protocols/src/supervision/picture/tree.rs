@@ -3,6 +3,7 @@
 
 use super::{DECISIONS, FEW_WORKERS, Moment, RUNNING, commands, counter_row, failures_row};
 use super::{has_failed, misaddressed, running_worker, workers};
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::cells;
 use crate::supervision::Order;
 use crate::supervision::config::{SUPERVISOR, TOP, supervisor_of};
@@ -59,7 +60,7 @@ fn add_tree(picture: &mut Illustration, moment: &Moment<'_>, is_root_aside: bool
 /// The orders of a worker, or the number of those that its failure has cost.
 fn mailbox(moment: &Moment<'_>, actor: NodeId) -> Content {
     let Some(worker) = running_worker(moment, actor) else {
-        let failure = moment.notes(&[note::FAILS]).into_iter().rfind(|it| it.node == actor);
+        let failure = moment.notes_of(actor, &[note::FAILS]).pop();
         let behind = failure.and_then(|it| it.number("lost")).filter(|_| has_failed(moment, actor));
         let lost = behind.map(|behind| Phrase::new("orders-lost").with("count", behind + 1));
         return lost.map(|words| Content::Words(words, Tint::Warning)).unwrap_or_default();
@@ -91,21 +92,13 @@ fn edges(moment: &Moment<'_>) -> Vec<Trace> {
     moment.node_ids().into_iter().filter(|actor| *actor != TOP).map(edge).collect()
 }
 
-/// The actors that the last decision of a supervisor restarts, if they are several, or all actors
-/// once the root has given up.
+/// The subtree that the root has restarted, or all actors once it has given up.
 fn restarted(moment: &Moment<'_>) -> Option<Region> {
     let mut actors = moment.node_ids();
     if has_failed(moment, TOP) {
         return Some(Region::new(Phrase::new("is-down"), actors, Tint::Warning));
     }
-    let decision = moment.notes(&DECISIONS).pop()?;
-    let first = match decision.kind {
-        note::GIVES_UP => return None,
-        _ if decision.node == TOP => SUPERVISOR,
-        note::ONE_FOR_ALL => *workers(moment).first()?,
-        note::REST_FOR_ONE => decision.node_id("actor")?,
-        _ => return None,
-    };
-    actors.retain(|actor| *actor >= first);
-    (actors.len() > 1).then(|| Region::new(Phrase::new("restarted"), actors, RUNNING))
+    moment.notes(&DECISIONS).pop().filter(|decision| decision.node == TOP)?;
+    actors.retain(|actor| *actor != TOP);
+    Some(Region::new(Phrase::new("restarted"), actors, RUNNING))
 }
