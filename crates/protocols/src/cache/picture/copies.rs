@@ -1,19 +1,16 @@
 //! One page over time: its versions at the origin, and the copies and changes that edges keep.
 
+use super::Moment;
 use super::requests::{FETCHING, Visit, visits};
-use super::{Moment, strip};
 use crate::cache::config::ORIGIN;
-use crate::cache::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
+use crate::cache::protocol_info::note;
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::past_messages;
-use crate::shared::declare::service_lanes::{
-    Original, arrivals, bar, next_crash, timeline, to_scale,
-};
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_cards::newest;
+use crate::shared::declare::service_lanes::{Original, bar, next_crash, timeline, to_scale};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{
-    Card, Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
-};
+use faultline_kernel::illustration::{Cell, LaneArrow, Lanes, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// How many of the latest copies are drawn.
@@ -50,11 +47,10 @@ pub(super) fn held(moment: &Moment<'_>, page: Value) -> Vec<Held> {
         let is_refused = refusals.iter().any(|it| it.node == edge && it.time == from);
         (!is_refused).then_some(Held { edge, from, until })
     };
-    fetches[fetches.len().saturating_sub(COPIES_MAX)..].iter().filter_map(copy).collect()
+    newest(&fetches, COPIES_MAX).iter().filter_map(copy).collect()
 }
 
-pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>, cards: &mut [Card]) -> Lanes {
-    strip(cards);
+pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>) -> Lanes {
     let (config, page) = (moment.config, last_page(moment));
     let notes = |kinds: &[u8]| {
         latest(moment.notes(kinds).into_iter().filter(|it| it.value("page") == page).collect())
@@ -71,10 +67,10 @@ pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>, cards: &mut [Ca
     lanes.bars = original.bars();
     let copies = held(moment, page);
     for &Held { edge, from, until } in &copies {
-        let version = past_messages::number(&moment.past.carried(edge, from), "version");
-        lanes
-            .bars
-            .extend(version.into_iter().flat_map(|it| original.copy(edge, it.into(), from, until)));
+        let version = moment.carried_field(edge, from, "version");
+        if version != Value::Nothing {
+            lanes.bars.extend(original.copy(edge, version, from, until));
+        }
         // The bar says what the message carried.
         lanes.arrows.push(LaneArrow::received(edge, from, None, Tint::Quiet));
     }
@@ -88,12 +84,11 @@ pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>, cards: &mut [Ca
             _ => ("serves", Tint::Warning),
         };
         let words = Phrase::new(id).with("version", told.value("version")).with("ttl", config.ttl);
-        lanes.events.push(LaneEvent::new(told.node, told.time, Some(words), tint));
+        lanes.add_dot(told.node, told.time, words, tint);
     }
     for (number, change) in (1..).zip(notes(&[note::WRITES_BACK])) {
-        add_unsaved(moment, change, number, &mut lanes);
+        add_unsaved(&mut lanes, moment, change, number);
     }
-    lanes.events.order_by(|event| event.time);
     // On a true axis, a time to live has its length.
     if !copies.is_empty() {
         let longest = Span(config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
@@ -103,18 +98,15 @@ pub(super) fn lanes(moment: &Moment<'_>, mut nodes: Vec<NodeId>, cards: &mut [Ca
 }
 
 /// A change that an edge has called stored, until the origin confirms it or the edge crashes.
-fn add_unsaved(
-    moment: &Moment<'_>,
-    Noted { node, time, .. }: Noted,
-    number: u64,
-    lanes: &mut Lanes,
-) {
-    let confirmations = arrivals(moment.past, &INFO, node, &["written"]);
+fn add_unsaved(lanes: &mut Lanes, moment: &Moment<'_>, change: Noted, number: u64) {
+    let Noted { node, time, .. } = change;
+    let confirmations = moment.arrived(node, &["written"]);
     let confirmed = confirmations.iter().find(|it| it.asked > Some(time)).map(|it| it.time);
     let crash = next_crash(&moment.past.crashes(), node, time);
     let until = confirmed.into_iter().chain(crash).min();
     let words = |id| Phrase::new(id).with("number", number);
     lanes.bars.push(bar(node, time, until, Cell::new(words("in-memory"), Tint::Warning, false)));
-    let lost = |time| LaneEvent::new(node, time, Some(words("is-lost")), Tint::Warning).refusal();
-    lanes.events.extend(crash.filter(|_| until == crash).map(lost));
+    if let Some(crash) = crash.filter(|_| until == crash) {
+        lanes.add_refusal(node, crash, words("is-lost"), Tint::Warning);
+    }
 }

@@ -2,17 +2,19 @@
 
 use super::copies::{Held, held, last_page};
 use super::requests::{READING, Visit, visits};
-use super::{EDGE_TINT, Moment, ORIGIN_TINT, strip, waiting};
+use super::{EDGE_TINT, Moment, ORIGIN_TINT, waiting};
 use crate::cache::config::ORIGIN;
-use crate::cache::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
+use crate::cache::protocol_info::note;
 use crate::shared::declare::lane_bars::latest;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::{counted, dots};
-use crate::shared::declare::service_lanes::{arrivals, bar, next_crash, timeline};
+use crate::shared::declare::service_lanes::{bar, next_crash, timeline};
+use crate::shared::declare::service_picture::show;
 use alloc::vec::Vec;
 use core::iter::repeat;
 use faultline_kernel::illustration::{
-    Band, Bar, Card, Cell, LaneArrow, LaneEvent, Lanes, Phrase, Row, Tint,
+    Band, Bar, Cell, Figure, FigurePlace, Illustration, LaneArrow, Lanes, Phrase, Row, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time};
 
@@ -22,21 +24,20 @@ const READERS: u8 = 2;
 const WINDOW_MIN: Span = Span::millis(20);
 const WINDOW_MAX: Span = Span::seconds(1);
 
-pub(super) fn lanes(moment: &Moment<'_>, edges: Vec<NodeId>, cards: &mut [Card]) -> Lanes {
-    strip(cards);
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, edges: Vec<NodeId>) {
     let (config, reads) = (moment.config, latest(visits(moment, READING)));
     let mut lanes = timeline([&edges[..], &[ORIGIN]].concat(), &["fetch", "page"]);
     let copies = held(moment, last_page(moment));
     for edge in edges {
         let stuck = stuck(moment, edge, &reads);
         lanes.bars.extend(stuck.map_or_else(|| copy_bars(edge, &copies), |bar| Vec::from([bar])));
-        for page in arrivals(moment.past, &INFO, edge, &["page"]) {
+        for page in moment.arrived(edge, &["page"]) {
             lanes.arrows.push(LaneArrow::received(edge, page.time, None, ORIGIN_TINT));
         }
     }
     if let Some(work) = config.work {
         lanes.bars.extend(work_bars(moment, work));
-        for (node, card) in moment.node_ids().into_iter().zip(cards) {
+        for (node, card) in moment.node_ids().into_iter().zip(&mut picture.cards) {
             let (label, tint) =
                 if node == ORIGIN { ("queue", Tint::Warning) } else { ("waiting", EDGE_TINT) };
             card.rows.push(Row::memory(label, dots(repeat(tint), waiting(moment, node))));
@@ -46,9 +47,9 @@ pub(super) fn lanes(moment: &Moment<'_>, edges: Vec<NodeId>, cards: &mut [Card])
         lanes.clients_above = READERS;
         lanes.times_operations = true;
     } else {
-        add_readers(moment, &reads, &mut lanes);
+        add_readers(&mut lanes, moment, &reads);
     }
-    lanes
+    show(picture, Figure::Lanes(lanes), FigurePlace::Alone);
 }
 
 /// The oldest miss of an edge that has no answer, if the edge never asks again.
@@ -74,7 +75,7 @@ fn copy_bars(edge: NodeId, copies: &[Held]) -> Vec<Bar> {
 fn work_bars(moment: &Moment<'_>, work: Span) -> Vec<Bar> {
     let (crashes, mut bars) = (moment.past.crashes(), Vec::new());
     let (mut free, mut number) = (Time::ZERO, 0_u64);
-    for fetch in arrivals(moment.past, &INFO, ORIGIN, &["fetch"]) {
+    for fetch in moment.arrived(ORIGIN, &["fetch"]) {
         number = if fetch.time < free { number + 1 } else { 1 };
         let from = free.max(fetch.time);
         let crash = next_crash(&crashes, ORIGIN, fetch.time);
@@ -89,7 +90,7 @@ fn work_bars(moment: &Moment<'_>, work: Span) -> Vec<Bar> {
 
 /// A dot for each reader since the last expiry. Like ones in a row are named once, with their
 /// number and the longest wait.
-fn add_readers(moment: &Moment<'_>, reads: &[Visit], lanes: &mut Lanes) {
+fn add_readers(lanes: &mut Lanes, moment: &Moment<'_>, reads: &[Visit]) {
     lanes.title = Some(Phrase::new("dots-are-readers"));
     for row in reads.chunk_by(|one, next| one.edge == next.edge && one.kind == next.kind) {
         let (id, tint) = match row[0].kind {
@@ -103,15 +104,13 @@ fn add_readers(moment: &Moment<'_>, reads: &[Visit], lanes: &mut Lanes) {
         let longest = row.iter().map(|read| read.millis(moment.now)).max();
         for (count, read) in (1..).zip(row) {
             let words = (count == row.len()).then(|| counted(id, count).with("millis", longest));
-            lanes.events.push(LaneEvent::new(read.edge, read.asked, words, tint));
+            lanes.add_dot(read.edge, read.asked, words, tint);
         }
     }
-    let expiries = latest(moment.notes(&[note::EXPIRES]));
+    let expiries = moment.latest_notes(&[note::EXPIRES]);
     for expiry in &expiries {
-        let words = Some(Phrase::new("expires"));
-        lanes.events.push(LaneEvent::new(expiry.node, expiry.time, words, Tint::Plain));
+        lanes.add_dot(expiry.node, expiry.time, Phrase::new("expires"), Tint::Plain);
     }
-    lanes.events.order_by(|event| event.time);
     let begin = expiries.last().map(|it| it.time).or(reads.first().map(|read| read.asked));
     let since = begin.map_or(0, |begin| moment.now.since(begin).0);
     lanes.window = Some(Span((since + since / 6).clamp(WINDOW_MIN.0, WINDOW_MAX.0)));

@@ -10,6 +10,7 @@ mod requests;
 use super::config::ORIGIN;
 use super::{Caching, Edge, Node};
 use crate::shared::declare::service_cards::{counted, lettered};
+use crate::shared::declare::service_picture::{named, show, show_alone, warn};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -42,26 +43,17 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
     let edges: Vec<NodeId> = config.edge_nodes().collect();
     let shown = moment.subject.choose(&edges, EDGES_SHOWN);
-    let mut cards = vec![origin_card(moment)];
-    cards.extend(moment.members.iter().skip(1).map(|member| edge_card(moment, member)));
+    picture.cards = moment.members.iter().map(|member| card(moment, member)).collect();
     picture.density = (edges.len() <= EDGES_SHOWN).then_some(Density::Medium);
-    picture.figure_place = FigurePlace::Alone;
-    picture.figure = Some(match moment.view() {
-        View::Readers if config.sabotage.renew_on_use => {
-            picture.figure_place = FigurePlace::Below(68);
-            Figure::Chart(lifetime::chart(moment))
-        }
-        View::Readers => {
-            picture.figure_place = FigurePlace::Below(if config.work.is_some() { 52 } else { 36 });
-            Figure::Bars(requests::waits(moment))
-        }
-        View::Copies => Figure::Lanes(copies::lanes(moment, shown, &mut cards)),
-        View::Fetches => Figure::Lanes(fetches::lanes(moment, shown, &mut cards)),
+    match moment.view() {
+        View::Readers => add_readers(&mut picture, moment),
+        View::Copies => show_alone(&mut picture, Figure::Lanes(copies::lanes(moment, shown))),
+        View::Fetches => fetches::add(&mut picture, moment, shown),
         View::Places => {
-            Figure::Tree(places::board(moment, moment.subject.first_of(&edges).unwrap_or(edges[0])))
+            let edge = moment.subject.first_of(&edges).unwrap_or(edges[0]);
+            show_alone(&mut picture, Figure::Tree(places::board(moment, edge)));
         }
-    });
-    picture.cards = cards;
+    }
     picture.traces = Some(edges.iter().map(|edge| Trace::line(*edge, ORIGIN)).collect());
     picture.structure = Structure::Tiers(vec![edges, vec![ORIGIN]]);
     picture.has_quiet_clients = true;
@@ -81,51 +73,52 @@ fn waiting(moment: &Moment<'_>, node: NodeId) -> usize {
     }
 }
 
-/// Beside lanes a card only says what kind of node it is.
-fn strip(cards: &mut [Card]) {
-    for card in cards.iter_mut() {
-        card.rows.clear();
-        card.status = Some(Phrase::new("has-cache"));
-        card.tint = Some(EDGE_TINT);
-        card.is_filled = false;
+/// A card that only says what kind of node it is.
+fn card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
+    if member.id == ORIGIN {
+        let (name, status) = (Phrase::new("origin"), Phrase::new("has-original"));
+        return named(Sign::new("Database"), name, status, Some(ORIGIN_TINT));
     }
-    cards[ORIGIN.index()].status = Some(Phrase::new("has-original"));
-    cards[ORIGIN.index()].tint = Some(ORIGIN_TINT);
+    let name = lettered("edge", member.rank, moment.config.edges);
+    named(Sign::new("Zap"), name, Phrase::new("has-cache"), Some(EDGE_TINT))
 }
 
-fn origin_card(moment: &Moment<'_>) -> Card {
-    let mut card = Card::new(Sign::new("Database"), Some(Phrase::new("origin")));
-    card.status = Some(counted("origin-status", waiting(moment, ORIGIN)));
-    card.tint = Some(ORIGIN_TINT);
-    let changed = moment.storages[ORIGIN.index()].disk.pages.last_key_value();
-    let label = changed
-        .map_or(Phrase::new("all-pages"), |(page, _)| Phrase::new("page").with("page", *page));
-    let version = Phrase::new("version").with("value", changed.map_or(1, |(_, version)| *version));
-    card.rows.push(Row::new(label, Content::plain(version)).on_disk());
-    card
+fn add_readers(picture: &mut Illustration, moment: &Moment<'_>) {
+    let origin = &mut picture.cards[ORIGIN.index()];
+    origin.status = Some(counted("origin-status", waiting(moment, ORIGIN)));
+    let (label, version) = match moment.storages[ORIGIN.index()].disk.pages.last_key_value() {
+        Some((page, version)) => (Phrase::new("page").with("page", *page), *version),
+        None => (Phrase::new("all-pages"), 1),
+    };
+    let version = Content::plain(Phrase::new("version").with("value", version));
+    origin.rows.push(Row::new(label, version).on_disk());
+    for edge in moment.config.edge_nodes() {
+        add_copy(&mut picture.cards[edge.index()], moment, edge);
+    }
+    if moment.config.sabotage.renew_on_use {
+        show(picture, Figure::Chart(lifetime::chart(moment)), FigurePlace::Below(68));
+    } else {
+        let share = if moment.config.work.is_some() { 52 } else { 36 };
+        show(picture, Figure::Bars(requests::waits(moment)), FigurePlace::Below(share));
+    }
 }
 
 /// An edge shows its latest copy, and is filled while it has one.
-fn edge_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
-    let name = lettered("edge", member.rank, moment.config.edges);
-    let mut card = Card::new(Sign::new("Zap"), Some(name));
-    let copies = memory(moment, member.id).map_or(&[][..], |edge| edge.cache.entries());
+fn add_copy(card: &mut Card, moment: &Moment<'_>, edge: NodeId) {
+    let copies = memory(moment, edge).map_or(&[][..], |edge| edge.cache.entries());
     card.status = Some(counted("edge-status", copies.len()));
-    card.tint = Some(EDGE_TINT);
     let Some(copy) = copies.last() else {
-        card.rows.push(Row::memory("cache", Content::Words(Phrase::new("is-empty"), Tint::Quiet)));
-        return card;
+        let empty = Content::Words(Phrase::new("is-empty"), Tint::Quiet);
+        return card.rows.push(Row::memory("cache", empty));
     };
     card.is_filled = true;
-    let mut version = Content::Words(Phrase::new("version").with("value", copy.value), Tint::Good);
-    if copy.value != moment.storages[ORIGIN.index()].disk.version(copy.key) {
-        version =
-            Content::Words(Phrase::new("old-version").with("value", copy.value), Tint::Warning);
-        card.status = Some(Phrase::new("serves-old"));
-        card.tint = Some(Tint::Warning);
+    let is_old = copy.value != moment.storages[ORIGIN.index()].disk.version(copy.key);
+    if is_old {
+        warn(card, Phrase::new("serves-old"));
     }
-    let left = copy.expires.since(moment.clocks[member.id.index()]);
+    let (id, tint) = if is_old { ("old-version", Tint::Warning) } else { ("version", Tint::Good) };
+    let version = Content::Words(Phrase::new(id).with("value", copy.value), tint);
     let row = Row::new(Phrase::new("page").with("page", copy.key), version);
-    card.rows.push(row.with_bar(left.0, moment.config.ttl.0));
-    card
+    card.rows
+        .push(row.with_bar(copy.expires.since(moment.clocks[edge.index()]).0, moment.config.ttl.0));
 }

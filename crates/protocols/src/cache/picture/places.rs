@@ -5,7 +5,7 @@ use super::requests::visits;
 use super::{EDGE_TINT, Moment, memory};
 use crate::cache::protocol_info::note;
 use crate::shared::declare::board::{add_box, captioned, part, slot};
-use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_cards::{counted, newest};
 use alloc::vec::Vec;
 use core::iter::repeat_with;
 use faultline_kernel::illustration::{Cell, Phrase, Tint, Tree};
@@ -37,7 +37,7 @@ pub(super) fn board(moment: &Moment<'_>, edge: NodeId) -> Tree {
         let places = held.chain(repeat_with(slot)).take(cache.capacity.min(PLACES_MAX)).collect();
         let name = Cell::new(counted("places", cache.capacity), EDGE_TINT, true);
         add_box(&mut board, [0, top, 15, height], name, places, None);
-        let latest = cache.outcomes[cache.outcomes.len().saturating_sub(REQUESTS)..].iter();
+        let latest = newest(&cache.outcomes, REQUESTS).iter();
         let next = captioned(slot(), Some(Phrase::new("to-come")));
         let chips =
             latest.map(chip).chain([next]).chain(repeat_with(slot)).take(REQUESTS).collect();

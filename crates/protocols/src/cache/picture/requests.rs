@@ -3,6 +3,7 @@
 use super::{EDGE_TINT, Moment};
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::note;
+use crate::shared::declare::service_picture::latest_bars;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bars, Noted, PastRequest, Phrase, Tint};
@@ -62,10 +63,5 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
         let name = name.with("edge", read.edge).with("page", read.page).with("origin", ORIGIN);
         (name.with("outcome", Value::Word(outcome)), read.millis(moment.now), tint)
     };
-    let reads = visits(moment, READING);
-    let latest = reads[reads.len().saturating_sub(count)..].iter().map(bar);
-    let mut bars = Bars::new(Phrase::new("waits"), latest.collect());
-    bars.bars.resize_with(count, Default::default);
-    bars.unit = Some("millis");
-    bars
+    latest_bars("waits", "millis", &visits(moment, READING), count, bar)
 }
