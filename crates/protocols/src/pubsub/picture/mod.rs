@@ -6,10 +6,10 @@ mod timeline;
 use super::config::{BROKER, PUBLISHER};
 use super::{BrokerRecord, Event, Filter, Node, PubSub, Session, Subscriber, Topic};
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
+use crate::shared::declare::service_picture::show_alone;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
-    Sign, Tint, Trace,
+    Card, Cell, Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeId, NodeSpec, Value};
 
@@ -36,13 +36,12 @@ pub(super) enum View {
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = graph(moment);
-    picture.figure_place = FigurePlace::Alone;
     match moment.view::<View>() {
         View::Overview => add_contents(&mut picture, moment),
         View::Topics => add_topics(&mut picture, moment),
-        View::Deliveries => picture.figure = Some(Figure::Lanes(timeline::of_several(moment))),
-        View::Subscriber => picture.figure = Some(Figure::Lanes(timeline::of_one(moment))),
-        View::Queues => picture.figure = Some(Figure::Tree(queues::board(moment))),
+        View::Deliveries => show_alone(&mut picture, Figure::Lanes(timeline::of_several(moment))),
+        View::Subscriber => show_alone(&mut picture, Figure::Lanes(timeline::of_one(moment))),
+        View::Queues => show_alone(&mut picture, Figure::Tree(queues::board(moment))),
     }
     picture
 }

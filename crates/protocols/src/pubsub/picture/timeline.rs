@@ -2,15 +2,18 @@
 
 use super::{FEW_SUBSCRIBERS, Moment, about, queue_for, session, subscribers};
 use crate::pubsub::config::{BROKER, PUBLISHER};
-use crate::pubsub::protocol_info::{INFO, note};
+use crate::pubsub::protocol_info::note;
 use crate::pubsub::{Filter, Topic};
 use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::newest;
-use crate::shared::declare::service_lanes::{arrivals, bar, timeline};
+use crate::shared::declare::service_lanes::{bar, timeline};
 use crate::shared::declare::state_bars::{sampled_bars, state_bars};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use core::cmp::Reverse;
+use faultline_kernel::illustration::{Cell, LaneArrow, Lanes, Noted, Phrase, Tint};
 use faultline_kernel::{NodeId, Time, Value};
 
 /// For how many events the lane of the broker has bars.
@@ -28,7 +31,7 @@ struct Stay {
 pub(super) fn of_one(moment: &Moment<'_>) -> Lanes {
     // Unless the subject says otherwise, it is the one that subscribes last.
     let mut candidates = subscribers(moment);
-    candidates.order_by(|node| core::cmp::Reverse(moment.config.subscribes_after(*node)));
+    candidates.order_by(|node| Reverse(moment.config.subscribes_after(*node)));
     let shown = moment.subject.choose(&candidates, 1);
     let publisher = moment.subject.first_of(&[PUBLISHER]);
     lanes(moment, [publisher.as_slice(), &[BROKER], &shown].concat(), &shown)
@@ -44,8 +47,7 @@ pub(super) fn of_several(moment: &Moment<'_>) -> Lanes {
 
 fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, shown: &[NodeId]) -> Lanes {
     let mut lanes = timeline(nodes, &["publish", "deliver", "acknowledge"]);
-    let mut work =
-        latest(moment.notes(&[note::PROCESSES, note::PROCESSES_AGAIN, note::RECOGNISES]));
+    let mut work = moment.latest_notes(&[note::PROCESSES, note::PROCESSES_AGAIN, note::RECOGNISES]);
     work.retain(|note| shown.contains(&note.node));
     let passed = moment.notes(&[note::PASSES_ON, note::PASSES_TO_ALL]);
     let passed = newest(&passed, KEPT_MAX);
@@ -59,7 +61,6 @@ fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, shown: &[NodeId]) -> Lanes {
             add_known_numbers(&mut lanes, moment, &own);
         }
     }
-    lanes.events.order_by(|event| event.time);
     lanes
 }
 
@@ -70,7 +71,7 @@ fn is_price(note: &Noted) -> bool {
 /// An event has its number, or what it is about if there are both orders and prices.
 fn add_arrows(lanes: &mut Lanes, moment: &Moment<'_>) {
     let kinds = [note::PUBLISHES, note::PASSES_ON, note::SENDS_AGAIN, note::HAS_RETAINED];
-    let notes = latest(moment.notes(&kinds));
+    let notes = moment.latest_notes(&kinds);
     let has_prices = notes.iter().any(is_price);
     for note in &notes {
         let (words, tint) = match note.kind {
@@ -84,7 +85,7 @@ fn add_arrows(lanes: &mut Lanes, moment: &Moment<'_>) {
 }
 
 fn stays(moment: &Moment<'_>, shown: &[NodeId], passed: &[Noted], work: &[Noted]) -> Vec<Stay> {
-    let acknowledgements = arrivals(moment.past, &INFO, BROKER, &["acknowledge"]);
+    let acknowledgements = moment.arrived(BROKER, &["acknowledge"]);
     let stay = |note: &Noted| {
         let event = note.value("event");
         let mut queued = shown.iter().flat_map(|node| queue_for(moment, *node));
@@ -114,11 +115,10 @@ fn add_broker(lanes: &mut Lanes, moment: &Moment<'_>, passed: &[Noted], stays: &
         }
     }));
     let Some(order) = passed.iter().rfind(|note| !is_price(note)) else { return };
-    let event = |id, tint| LaneEvent::new(BROKER, order.time, Some(Phrase::new(id)), tint);
     if !moment.config.level.acknowledges() {
-        lanes.events.push(event("keeps-nothing", Tint::Warning));
+        lanes.add_dot(BROKER, order.time, Phrase::new("keeps-nothing"), Tint::Warning);
     } else if first_price.is_some() && stays.iter().all(|stay| stay.from != order.time) {
-        lanes.events.push(event("not-retained", ORDER).refusal());
+        lanes.add_refusal(BROKER, order.time, Phrase::new("not-retained"), ORDER);
     }
 }
 
@@ -138,9 +138,7 @@ fn add_work(lanes: &mut Lanes, moment: &Moment<'_>, own: &[Noted]) {
             (false, false) => ("processes", Tint::Good),
             (false, true) => ("processes-again", Tint::Warning),
         };
-        let mut event = LaneEvent::new(note.node, note.time, None, tint);
-        event.stamp.push(Cell::new(Phrase::new(id), tint, !is_recognised));
-        lanes.events.push(event);
+        lanes.add_stamp(note.node, note.time, Cell::new(Phrase::new(id), tint, !is_recognised));
     }
 }
 
@@ -153,7 +151,7 @@ fn add_absence(
     own: &[Noted],
 ) {
     let (Some(first), Some(last)) = (passed.first(), passed.last()) else { return };
-    let replies = arrivals(moment.past, &INFO, node, &["subscribed"]);
+    let replies = moment.arrived(node, &["subscribed"]);
     let asked: Vec<Time> = replies.iter().filter_map(|reply| reply.asked).collect();
     let subscribed = asked.first().copied();
     if subscribed.map_or(session(moment, node).is_none(), |time| time > first.time) {
@@ -183,7 +181,7 @@ fn add_known_numbers(lanes: &mut Lanes, moment: &Moment<'_>, own: &[Noted]) {
         done.for_each(|it| switch(&mut lanes.bars, it.node, it.time, state(it, "knows-on-disk")));
         return;
     }
-    let mut restarts = latest(moment.notes(&[note::FORGETS_NUMBERS]));
+    let mut restarts = moment.latest_notes(&[note::FORGETS_NUMBERS]);
     restarts.retain(|it| own.first().is_some_and(|own| own.node == it.node && own.time < it.time));
     let empty = Cell::new(Phrase::new("knows-nothing"), Tint::Quiet, false);
     let restarts = restarts.iter().map(|it| (it.time, it.node, Some(empty.clone())));
