@@ -5,10 +5,11 @@ mod timeline;
 
 use super::{Disk, Mail, MailKind, StoreAndForward};
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
+use crate::shared::declare::service_picture::{show, show_alone};
 use alloc::vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Phrase,
-    Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,
+    Sign, Structure, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeSpec};
 
@@ -32,43 +33,26 @@ pub(super) enum View {
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let mut picture = match moment.view() {
-        View::Queues => queues(moment),
-        View::Timeline => of_lanes(moment, timeline::with_attempts(moment)),
-        View::Ids => of_lanes(moment, timeline::with_ids(moment)),
-    };
-    picture.density = (moment.config.servers <= MAGNIFIED_SERVERS_MAX).then_some(Density::Medium);
-    picture
-}
-
-/// The cards have no rows, since the bars say what they would.
-fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
-    // What the sender is told matters where that may be wrong.
-    let sabotage = moment.config.sabotage;
-    lanes.clients_above = u8::from(sabotage.delete_early || sabotage.accept_early);
     let mut picture = Illustration::default();
     picture.cards = moment.nodes().map(|(member, _, disk)| card(moment, member, disk)).collect();
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Alone;
-    picture.has_quiet_clients = true;
-    picture
-}
-
-fn queues(moment: &Moment<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    for (member, _, disk) in moment.nodes() {
-        let mut card = card(moment, member, disk);
-        let queue = cells(disk.queue.iter().map(|it| cell(&it.mail, false)), disk.queue.len());
-        let inbox = log(&disk.mailbox, |mail| (mail.id, mail.kind), |mail| cell(mail, true));
-        let retry = Row::memory("retry", Content::Timer);
-        card.rows = vec![Row::disk("queue", queue), Row::disk("inbox", inbox), retry];
-        picture.cards.push(card);
+    picture.density = (moment.config.servers <= MAGNIFIED_SERVERS_MAX).then_some(Density::Medium);
+    let view = moment.view();
+    let mut lanes = match view {
+        View::Queues | View::Timeline => timeline::with_attempts(moment),
+        View::Ids => timeline::with_ids(moment),
+    };
+    if let View::Queues = view {
+        let links = moment.members.windows(2).map(|pair| Trace::line(pair[0].id, pair[1].id));
+        picture.traces = Some(links.collect());
+        picture.structure = Structure::Tiers(moment.members.iter().map(|it| vec![it.id]).collect());
+        show(&mut picture, Figure::Lanes(lanes), FigurePlace::Below(LANES_SHARE));
+    } else {
+        // What the sender is told matters where that may be wrong.
+        let sabotage = moment.config.sabotage;
+        lanes.clients_above = u8::from(sabotage.delete_early || sabotage.accept_early);
+        picture.has_quiet_clients = true;
+        show_alone(&mut picture, Figure::Lanes(lanes));
     }
-    let links = moment.members.windows(2).map(|pair| Trace::line(pair[0].id, pair[1].id));
-    picture.traces = Some(links.collect());
-    picture.structure = Structure::Tiers(moment.members.iter().map(|it| vec![it.id]).collect());
-    picture.figure = Some(Figure::Lanes(timeline::with_attempts(moment)));
-    picture.figure_place = FigurePlace::Below(LANES_SHARE);
     picture
 }
 
@@ -95,5 +79,9 @@ fn card(moment: &Moment<'_>, member: &NodeSpec, disk: &Disk) -> Card {
     });
     card.is_filled = last_repeated(&disk.mailbox, |mail| (mail.id, mail.kind)).is_some();
     card.tint = Some(if card.is_filled { Tint::Warning } else { IN_TRANSIT });
+    let queue = cells(disk.queue.iter().map(|it| cell(&it.mail, false)), disk.queue.len());
+    let inbox = log(&disk.mailbox, |mail| (mail.id, mail.kind), |mail| cell(mail, true));
+    let retry = Row::memory("retry", Content::Timer);
+    card.rows = vec![Row::disk("queue", queue), Row::disk("inbox", inbox), retry];
     card
 }

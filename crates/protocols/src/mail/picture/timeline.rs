@@ -1,14 +1,15 @@
 //! Who is responsible for an email: a bar while a server keeps it, and one while it is in an inbox.
 
 use super::{IN_TRANSIT, Moment};
-use crate::mail::protocol_info::{INFO, note};
-use crate::shared::declare::lane_bars::{latest, switch};
-use crate::shared::declare::past_messages::arrived;
+use crate::mail::protocol_info::note;
+use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_lanes::bar;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
+    Bar, Cell, LaneArrow, LaneMessages, Lanes, Noted, Phrase, Tint,
 };
 
 /// The notes with which a server sends an email.
@@ -19,7 +20,7 @@ const SEARCHED_MAX: usize = 16;
 /// The repeats to a server that has crashed have numbers in place of the text of the email.
 pub(super) fn with_attempts(moment: &Moment<'_>) -> Lanes {
     let mut lanes = lanes(moment, |_| Phrase::new("delivers"));
-    let (sendings, crashes) = (latest(moment.notes(SENDINGS)), moment.past.crashes());
+    let (sendings, crashes) = (moment.latest_notes(SENDINGS), moment.past.crashes());
     for (place, sending) in sendings.iter().enumerate() {
         let Some(next) = sending.node_id("next") else { continue };
         let same = sendings[..=place].iter().rev().filter(|other| is_same_hop(other, sending));
@@ -39,7 +40,7 @@ pub(super) fn with_ids(moment: &Moment<'_>) -> Lanes {
         Some(id) => Phrase::new("delivers-id").with("id", id),
         None => Phrase::new("delivers"),
     });
-    for sending in latest(moment.notes(SENDINGS)) {
+    for sending in moment.latest_notes(SENDINGS) {
         if let (Some(id), Some(next)) = (id_of(moment, &sending), sending.node_id("next")) {
             let words = Phrase::new("with-id").with("text", sending.value("mail")).with("id", id);
             let arrow = LaneArrow::sent(sending.node, sending.time, Some(words), IN_TRANSIT);
@@ -68,72 +69,47 @@ fn is_same_hop(one: &Noted, other: &Noted) -> bool {
 
 /// `delivered` gives the words for an email that comes into an inbox.
 fn lanes(moment: &Moment<'_>, delivered: impl Fn(&Noted) -> Phrase) -> Lanes {
-    const KINDS: &[u8] = &[
-        note::DELIVERS,
-        note::DELIVERS_TWICE,
-        note::DELIVERS_RETURN,
-        note::KNOWS_MAIL,
-        note::RETURNS,
-        note::SETS_ASIDE,
-        note::TRIES_AGAIN,
-    ];
     let mut lanes = Lanes::new(moment.node_ids());
     if moment.config.sabotage.delete_early {
         // No server waits for a reply.
         lanes.messages = LaneMessages::Only(&["mail", "bounce"]);
     }
-    let notes = latest(moment.notes(KINDS));
-    for (place, noted) in notes.iter().enumerate() {
-        let Noted { time, node, .. } = *noted;
-        let event = |id, tint| LaneEvent::new(node, time, Some(Phrase::new(id)), tint);
-        let mut inbox =
-            |words, tint| switch(&mut lanes.bars, node, time, Some(Cell::new(words, tint, true)));
-        let is_second_copy = |next: &Noted| {
-            matches!(next.kind, note::KNOWS_MAIL | note::DELIVERS_TWICE)
-                && next.value("mail") == noted.value("mail")
+    let states = [note::DELIVERS, note::DELIVERS_TWICE, note::DELIVERS_RETURN, note::DELETES_EARLY];
+    for noted in moment.latest_notes(&states) {
+        let cell = match noted.kind {
+            note::DELIVERS => Cell::new(delivered(&noted), Tint::Good, true),
+            note::DELIVERS_TWICE => Cell::new(Phrase::new("delivers-again"), Tint::Warning, true),
+            note::DELIVERS_RETURN => Cell::new(Phrase::new("delivers-bounce"), Tint::Warning, true),
+            _ => Cell::new(Phrase::new("no-copy"), Tint::Warning, false),
         };
-        match noted.kind {
-            note::DELIVERS => inbox(delivered(noted), Tint::Good),
-            note::DELIVERS_TWICE => inbox(Phrase::new("delivers-again"), Tint::Warning),
-            note::DELIVERS_RETURN => inbox(Phrase::new("delivers-bounce"), Tint::Warning),
-            note::KNOWS_MAIL => lanes.events.push(event("discards", Tint::Good).refusal()),
-            note::TRIES_AGAIN if notes.get(place + 1).is_some_and(is_second_copy) => {
-                lanes.events.push(event("sends-again", Tint::Warning));
-            }
-            note::TRIES_AGAIN => {}
-            _ => lanes.events.push(event("gives-up", Tint::Warning).refusal()),
+        switch(&mut lanes.bars, noted.node, noted.time, Some(cell));
+    }
+    for noted in moment.latest_notes(&[note::KNOWS_MAIL, note::RETURNS, note::SETS_ASIDE]) {
+        let is_known = noted.kind == note::KNOWS_MAIL;
+        let (id, tint) =
+            if is_known { ("discards", Tint::Good) } else { ("gives-up", Tint::Warning) };
+        lanes.add_refusal(noted.node, noted.time, Phrase::new(id), tint);
+    }
+    // Only a repeat that brings a second copy says why it was sent.
+    let repeats = moment.latest_notes(&[note::TRIES_AGAIN, note::KNOWS_MAIL, note::DELIVERS_TWICE]);
+    for (sent, next) in repeats.iter().zip(repeats.iter().skip(1)) {
+        let is_second_copy =
+            next.kind != note::TRIES_AGAIN && next.value("mail") == sent.value("mail");
+        if sent.kind == note::TRIES_AGAIN && is_second_copy {
+            lanes.add_dot(sent.node, sent.time, Phrase::new("sends-again"), Tint::Warning);
         }
     }
-    lanes.bars.extend(without_copy(moment));
-    for server in moment.node_ids() {
-        lanes.bars.extend(kept(moment, server));
-    }
+    lanes.bars.extend(moment.node_ids().into_iter().flat_map(|server| kept(moment, server)));
     lanes
-}
-
-/// For each server that has deleted the latest such email early, the time until its delivery.
-fn without_copy(moment: &Moment<'_>) -> Vec<Bar> {
-    let mut notes = latest(moment.notes(&[note::DELETES_EARLY, note::DELIVERS]));
-    let last = notes.iter().rfind(|it| it.kind == note::DELETES_EARLY).map(|it| it.value("mail"));
-    notes.retain(|noted| Some(noted.value("mail")) == last);
-    let mut bars = Vec::new();
-    for &Noted { time, node, .. } in notes.iter().filter(|it| it.kind == note::DELETES_EARLY) {
-        let delivery = notes.iter().find(|noted| noted.kind == note::DELIVERS && noted.time > time);
-        switch(&mut bars, node, time, None);
-        let cell = Cell::new(Phrase::new("no-copy"), Tint::Warning, false);
-        bars.push(bar(node, time, delivery.map(|delivery| delivery.time), cell));
-    }
-    bars
 }
 
 /// A bar for each email in a server's queue, until the next server has accepted it or this one has
 /// given it up.
 fn kept(moment: &Moment<'_>, server: NodeId) -> Vec<Bar> {
-    let mut own =
-        latest(moment.notes(&[note::KEEPS, note::RETURNS, note::SETS_ASIDE, note::DELETES_EARLY]));
-    own.retain(|noted| noted.node == server);
+    let kinds = [note::KEEPS, note::RETURNS, note::SETS_ASIDE, note::DELETES_EARLY];
+    let own = moment.notes_of(server, &kinds);
     let queue = &moment.storages[server.index()].disk.queue;
-    let mut replies = latest(arrived(moment.past, &INFO, server, "accepted"));
+    let mut replies = moment.arrived(server, &["accepted"]);
     let mut bars = Vec::new();
     for (place, keeps) in own.iter().enumerate().filter(|(_, noted)| noted.kind == note::KEEPS) {
         let later = own[place + 1..].iter().find(|other| is_same_hop(other, keeps));
