@@ -1,8 +1,9 @@
 //! What the clients ask for against what the servers can do, and how long the clients wait.
 
-use super::{BALANCER, Moment, add_queue_rows, servers, show};
+use super::{BALANCER, Moment, add_queue_rows, servers};
 use crate::shared::declare::board::{add_box, add_label, part};
 use crate::shared::declare::service_cards::{counted, millis};
+use crate::shared::declare::service_picture::show;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -53,41 +54,34 @@ fn rate(moment: &Moment<'_>, servers: &[NodeId]) -> u64 {
     servers.iter().map(|server| SECOND.0 / moment.config.work_of(*server).0.max(1)).sum()
 }
 
-fn add_column(
-    board: &mut Tree,
-    place: usize,
-    row: [usize; 2],
+/// A column that is so many percent full, with its number above it and its name below it.
+struct Pillar {
     percent: u64,
     top: Cell,
     name: Phrase,
-) {
-    let ([left, width], [edge, height]) = (part([0, 100], place, 3, 6), row);
-    let column = add_box(board, [left, edge, width, height], top, Vec::new(), None);
-    board.branches[column].column = u8::try_from(percent).ok();
-    add_label(board, [left, edge + height, width, NAME_HEIGHT], name);
+}
+
+fn add_pillar(board: &mut Tree, place: usize, [edge, height]: [usize; 2], pillar: Pillar) {
+    let [left, width] = part([0, 100], place, 3, 6);
+    let column = add_box(board, [left, edge, width, height], pillar.top, Vec::new(), None);
+    board.branches[column].column = u8::try_from(pillar.percent).ok();
+    add_label(board, [left, edge + height, width, NAME_HEIGHT], pillar.name);
 }
 
 /// The rates of the clients, of all servers and of those that run; below them the mean waits.
 fn reserve(moment: &Moment<'_>, running: &[NodeId]) -> Figure {
     let (mut board, requests) = (Tree::new(Phrase::new("rates")), requests(moment));
     let elapsed = requests.first().map_or(0, |first| moment.now.since(first.asked).0);
-    let (all, asked) =
-        (servers(moment), requests.len() as u64 * SECOND.0 / elapsed.max(SECOND.0 / 10));
+    let asked = requests.len() as u64 * SECOND.0 / elapsed.max(SECOND.0 / 10);
+    let all = servers(moment);
     let highest = rate(moment, &all).max(asked).max(1);
-    let top = Cell::new(Phrase::of(asked), Tint::Plain, true);
-    add_column(&mut board, 0, RATES, 100 * asked / highest, top, Phrase::new("clients-ask"));
+    let (top, name) = (Cell::new(Phrase::of(asked), Tint::Plain, true), Phrase::new("clients-ask"));
+    add_pillar(&mut board, 0, RATES, Pillar { percent: 100 * asked / highest, top, name });
     for (place, servers) in (1..).zip([&all, running]).take(if all == running { 1 } else { 2 }) {
-        let rate = rate(moment, servers);
+        let (rate, name) = (rate(moment, servers), counted("can-do", servers.len()));
         let tint = if rate < asked { Tint::Warning } else { Tint::Good };
         let top = Cell::new(Phrase::of(rate), tint, servers == running);
-        add_column(
-            &mut board,
-            place,
-            RATES,
-            100 * rate / highest,
-            top,
-            counted("can-do", servers.len()),
-        );
+        add_pillar(&mut board, place, RATES, Pillar { percent: 100 * rate / highest, top, name });
     }
     let crash = moment.past.crashes().last().map(|(time, _)| *time);
     let before = requests.partition_point(|request| crash.is_none_or(|time| request.asked < time));
@@ -100,7 +94,8 @@ fn reserve(moment: &Moment<'_>, running: &[NodeId]) -> Figure {
         let Some(mean) = mean else { continue };
         let words = Phrase::new("millis").with("count", millis(Span(mean)));
         let top = Cell::new(words, Tint::Warning, name != "before-crash");
-        add_column(&mut board, place, WAITS, 100 * mean / longest, top, Phrase::new(name));
+        let pillar = Pillar { percent: 100 * mean / longest, top, name: Phrase::new(name) };
+        add_pillar(&mut board, place, WAITS, pillar);
     }
     add_label(&mut board, [0, 72, 31, 18], Phrase::new("mean-wait"));
     Figure::Tree(board)

@@ -3,12 +3,12 @@
 use super::{BALANCER, Moment};
 use crate::balancer::protocol_info::{INFO, note};
 use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::past_messages::arrived;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::counted;
 use crate::shared::declare::service_lanes::{band, bar, next_crash};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Cell, LaneArrow, LaneEvent, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Arrival, Cell, LaneArrow, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
 
 /// So many missed checks are marked. After them the balancer stops using the server.
@@ -17,7 +17,8 @@ const CHECK: Tint = Tint::Hue(2);
 
 pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
     let Some(every) = moment.config.check else { return };
-    let answers = arrived(moment.past, &INFO, BALANCER, "alive");
+    let mut answers = moment.past.arrivals(BALANCER);
+    answers.retain(|answer| INFO.messages[usize::from(answer.kind)].id == "alive");
     let own: Vec<&Arrival> = answers.iter().filter(|answer| answer.from == server).collect();
     // A round of checks is known from its first answer. A server that runs may answer a bit later.
     let mut rounds: Vec<&Arrival> = answers.iter().collect();
@@ -30,10 +31,11 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
     };
     let mut streaks = rounds.chunk_by(|one, next| is_missed(one) == is_missed(next));
     let Some(missed) = streaks.rfind(|streak| is_missed(streak[0])) else {
-        let check = arrived(moment.past, &INFO, server, "check").pop();
-        let dot = |time| LaneEvent::new(server, time, Some(Phrase::new("is-checked")), CHECK);
-        let is_calm = moment.past.crashes().is_empty();
-        return lanes.events.extend(check.filter(|_| is_calm).map(|check| dot(check.time)));
+        let check = moment.arrived(server, &["check"]).pop();
+        if let Some(check) = check.filter(|_| moment.past.crashes().is_empty()) {
+            lanes.add_dot(server, check.time, Phrase::new("is-checked"), CHECK);
+        }
+        return;
     };
     let missed = &missed[..missed.len().min(MISSED_MAX)];
     let last = missed[missed.len() - 1];
@@ -48,7 +50,7 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
         }
         let id = if is_recent { "nth-check" } else { "checks-missed" };
         let words = (is_recent || number == missed.len()).then(|| counted(id, number));
-        lanes.events.push(LaneEvent::new(server, round.time, words, CHECK).refusal());
+        lanes.add_dot(server, round.time, words, CHECK).is_refusal = true;
     }
     if let Some(back) = own.iter().find(|answer| answer.asked > last.asked) {
         let answer = LaneArrow::received(BALANCER, back.time, Some(Phrase::new("is-alive")), CHECK);
@@ -59,7 +61,7 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
 /// The times in which the balancer takes a server to be down, whether it uses it or not.
 pub(super) fn add_silences(lanes: &mut Lanes, moment: &Moment<'_>) {
     let (returns, crashes) = (moment.notes(&[note::USES_AGAIN]), moment.past.crashes());
-    for note in latest(moment.notes(&[note::STOPS_USING, note::IGNORES_SILENCE])) {
+    for note in moment.latest_notes(&[note::STOPS_USING, note::IGNORES_SILENCE]) {
         let Some(server) = note.node_id("server") else { continue };
         let own = returns.iter().filter(|back| back.node_id("server") == Some(server));
         let back = own.map(|back| back.time).find(|time: &Time| *time > note.time);

@@ -10,6 +10,7 @@ use super::config::BALANCER;
 use super::{Balancer, LoadBalancing, Node, Policy, Server, Worker};
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::declare::service_cards::{counted, dots, lettered};
+use crate::shared::declare::service_picture::{named, show};
 use alloc::vec::Vec;
 use core::iter::{once, repeat};
 use faultline_kernel::illustration::{
@@ -64,11 +65,6 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-fn show(picture: &mut Illustration, figure: Figure, place: FigurePlace) {
-    picture.figure = Some(figure);
-    picture.figure_place = place;
-}
-
 fn servers(moment: &Moment<'_>) -> Vec<NodeId> {
     nodes(moment.config.server_numbers()).collect()
 }
@@ -93,14 +89,13 @@ fn queue_len(moment: &Moment<'_>, node: NodeId) -> usize {
 /// The nodes without rows, and their links. The link to a server that is not used is weak.
 fn graph(moment: &Moment<'_>) -> Illustration {
     let (config, servers, mut picture) = (moment.config, servers(moment), Illustration::default());
-    let mut card = Card::new(Sign::new("Split"), Some(Phrase::new("balancer")));
-    card.tint = Some(Tint::Plain);
-    card.status = Some(Phrase::new(match config.policy {
+    let policy = Phrase::new(match config.policy {
         Policy::Random => "random",
         Policy::RoundRobin => "round-robin",
         Policy::LeastRequests => "least-requests",
         Policy::TwoChoices => "two-choices",
-    }));
+    });
+    let card = named(Sign::new("Split"), Phrase::new("balancer"), policy, Some(Tint::Plain));
     let workers = moment.members[1..].iter().map(|member| worker_card(moment, member));
     picture.cards = once(card).chain(workers).collect();
     let link = |&server: &NodeId| match known(moment, server) {

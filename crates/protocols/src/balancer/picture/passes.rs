@@ -3,13 +3,13 @@
 use super::capacity::{answered, requests};
 use super::{BALANCER, FEW_SERVERS, Moment, REQUEST, balancer, checks, servers, worker};
 use crate::balancer::forwarding::number;
-use crate::balancer::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::lane_bars::latest;
+use crate::balancer::protocol_info::note;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::{counted, millis};
-use crate::shared::declare::service_lanes::{arrivals, bar, timeline, to_scale};
+use crate::shared::declare::service_lanes::{bar, timeline, to_scale};
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, LaneArrow, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
 /// The least and the most time in sight.
@@ -33,7 +33,7 @@ struct Pass {
 }
 
 fn passes(moment: &Moment<'_>) -> Vec<Pass> {
-    let notes = latest(moment.notes(&[note::PASSES, note::PASSES_BY_REPORT, note::PASSES_AGAIN]));
+    let notes = moment.latest_notes(&[note::PASSES, note::PASSES_BY_REPORT, note::PASSES_AGAIN]);
     let open = balancer(moment).into_iter().flat_map(|balancer| balancer.open.keys());
     let open: Vec<u64> = open.map(|request| number(*request).into()).collect();
     let overdue = OVERDUE_MIN.max(Span(OVERDUE_WORKS * moment.config.work.0));
@@ -80,13 +80,11 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         lanes.arrows.push(arrow);
     }
     for server in shown {
-        let arrived = arrivals(moment.past, &INFO, server, &["request"]);
-        lanes
-            .events
-            .extend(arrived.iter().map(|it| LaneEvent::new(server, it.time, None, Tint::Good)));
+        for request in moment.arrived(server, &["request"]) {
+            lanes.add_dot(server, request.time, None, Tint::Good);
+        }
         checks::add(&mut lanes, moment, server);
     }
-    lanes.events.order_by(|event| event.time);
     let causes = [failed.map(|pass| pass.time), crash.filter(|time| *time >= since)];
     let from = causes.into_iter().flatten().min().unwrap_or(moment.now);
     to_scale(&mut lanes, (from - LEAD, moment.now), [WINDOW_MIN, WINDOW_MAX]);
@@ -106,8 +104,8 @@ fn add_wait(lanes: &mut Lanes, moment: &Moment<'_>, pass: &Pass, lost: usize) {
         _ => Phrase::new("one-waits").with("number", pass.request).with("millis", waited),
     };
     lanes.bars.push(bar(BALANCER, pass.time, pass.repeated, Cell::new(words, Tint::Warning, true)));
-    if let Some(time) = requests(moment).iter().rfind(|it| it.asked == pass.time).and_then(answered)
-    {
+    let request = requests(moment).into_iter().rfind(|request| request.asked == pass.time);
+    if let Some(time) = request.as_ref().and_then(answered) {
         let words = Phrase::new("answer").with("number", pass.request);
         lanes.arrows.push(LaneArrow::received(BALANCER, time, Some(words), Tint::Good).stressed());
     }

@@ -1,14 +1,15 @@
 //! The open requests that the balancer compares, and the server that it picks.
 
-use super::{BALANCER, LISTED_MAX, Moment, Policy, REQUEST, known, servers, show, worker};
+use super::{BALANCER, LISTED_MAX, Moment, Policy, REQUEST, known, servers, worker};
 use crate::balancer::protocol_info::note;
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::service_cards::{counted, dots, lettered};
+use crate::shared::declare::service_picture::show;
 use alloc::vec;
 use core::iter::repeat;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Bars, Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint, Trace,
+    Bars, Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint, Trace,
 };
 
 /// How high a pile is at most.
@@ -19,7 +20,7 @@ pub(super) const AXIS_MIN: u64 = 18;
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let shown = moment.subject.choose(&servers(moment), LISTED_MAX);
     if moment.config.policy == Policy::TwoChoices {
-        picture.density = Some(super::Density::Medium);
+        picture.density = Some(Density::Medium);
         return show(picture, Figure::Grid(piles(moment, &shown)), FigurePlace::Alone);
     }
     let bar = |&server: &NodeId| {

@@ -1,16 +1,16 @@
 //! One name over time: its true address as a bar, and the copies that resolvers keep of it.
 
 use super::{Moment, owner};
-use crate::dns::protocol_info::{INFO, note};
+use crate::dns::protocol_info::note;
 use crate::dns::{DomainName, Zone};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{
-    Original, arrivals, bar, next_crash, timeline, to_scale,
-};
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::{Original, bar, next_crash, timeline, to_scale};
+use crate::shared::declare::service_picture::show_alone;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint,
+    Band, Cell, Figure, Illustration, LaneArrow, Lanes, Noted, Phrase, Tint,
 };
 use faultline_kernel::{NodeId, Span, Time, Value};
 
@@ -23,9 +23,9 @@ const LEARNING: [u8; 2] = [note::LEARNS, note::LEARNS_NONE];
 const REMEMBERING: [u8; 2] = [note::REMEMBERS, note::REMEMBERS_NONE];
 
 /// The lanes for the name that was asked for or changed last.
-pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
+pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let kinds = [&LEARNING[..], &REMEMBERING, &[note::ASKS, note::SETS, note::FORGETS]].concat();
-    let mut notes = latest(moment.notes(&kinds));
+    let mut notes = moment.latest_notes(&kinds);
     let last = notes.iter().rfind(|it| it.kind != note::FORGETS);
     let name = last.map_or(DomainName::in_example("www").into(), |last| last.value("name"));
     notes.retain(|it| it.value("name") == name);
@@ -42,46 +42,41 @@ pub(super) fn show(moment: &Moment<'_>, picture: &mut Illustration) {
         let status = if node == original.node { "has-original" } else { "has-copies" };
         picture.cards[node.index()].status = Some(Phrase::new(status));
         // The bars say what the messages carry.
-        for arrival in arrivals(moment.past, &INFO, node, MESSAGES) {
+        for arrival in moment.arrived(node, MESSAGES) {
             lanes.arrows.push(LaneArrow::received(node, arrival.time, None, Tint::Quiet));
         }
     }
     for (place, told) in notes.iter().enumerate() {
         if LEARNING.contains(&told.kind) || REMEMBERING.contains(&told.kind) {
-            lanes.events.push(answer(told, &original));
+            lanes.add_stamp(told.node, told.time, answer(told, &original));
         }
         if LEARNING.contains(&told.kind) {
-            add_copy(moment, &original, &notes, place, &mut lanes);
+            add_copy(&mut lanes, moment, &original, &notes, place);
         }
     }
-    lanes.events.order_by(|event| event.time);
     // A stale copy is allowed, so it is hollow.
     lanes.bars.iter_mut().for_each(|it| it.cell.filled &= it.cell.text.id != Some("old-address"));
     let longest = Span(moment.config.ttl.0.saturating_mul(WINDOW_LIFETIMES));
     to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, longest]);
-    picture.cards.iter_mut().for_each(|card| card.rows.clear());
-    picture.figure = Some(Figure::Lanes(lanes));
-    picture.figure_place = FigurePlace::Alone;
+    show_alone(picture, Figure::Lanes(lanes));
     picture.has_quiet_clients = true;
 }
 
 /// What a resolver has told a client.
-fn answer(told: &Noted, original: &Original) -> LaneEvent {
+fn answer(told: &Noted, original: &Original) -> Cell {
     let address = told.value("address");
     let is_true = original.had(address, told.time);
     let (id, tint) = if is_true { ("tells", Tint::Good) } else { ("tells-old", Tint::Warning) };
-    let mut event = LaneEvent::new(told.node, told.time, None, tint);
-    event.stamp.push(Cell::new(Phrase::new(id).with("value", address), tint, true));
-    event
+    Cell::new(Phrase::new(id).with("value", address), tint, true)
 }
 
 /// The copy that a resolver has learnt of by the note at this place, for as long as it has kept it.
 fn add_copy(
+    lanes: &mut Lanes,
     moment: &Moment<'_>,
     original: &Original,
     notes: &[Noted],
     place: usize,
-    lanes: &mut Lanes,
 ) {
     let learnt @ Noted { node, time, .. } = notes[place];
     let ttl = learnt.span("ttl").unwrap_or(Span::ZERO);
@@ -104,7 +99,7 @@ fn add_copy(
         lanes.bars.push(bar(node, from, until, cell));
     } else if let Some(end) = end.filter(|it| it.kind == note::FORGETS && Some(it.time) == until) {
         let words = Phrase::new("expires").with("ttl", moment.config.kept_for(ttl));
-        lanes.events.push(LaneEvent::new(node, end.time, Some(words), Tint::Plain));
+        lanes.add_dot(node, end.time, words, Tint::Plain);
     }
     if lanes.bands.is_empty() {
         let mut band = Band::new(asked, Phrase::new("lives").with("ttl", ttl), Tint::Quiet);

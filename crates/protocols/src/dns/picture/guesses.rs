@@ -1,46 +1,43 @@
 //! The numbers that the stranger tries, beside the number of a resolver's latest query.
 
 use super::{Moment, memory};
-use crate::dns::Message;
 use crate::dns::protocol_info::note;
 use crate::dns::stranger::GUESSES;
-use crate::shared::declare::past_messages;
+use crate::dns::{Message, NameService};
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_picture::show;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint,
-    Trace,
+    Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, InFlight, Phrase, Row,
+    Tint, Trace,
 };
+use faultline_kernel::{NodeId, Value};
 
 /// The guesses stand in a square.
 const COLUMNS: u32 = 4;
 
+#[derive(Default)]
 struct Query {
-    number: u64,
+    number: Option<u64>,
     /// The node whose answer was taken.
     answered_by: Option<NodeId>,
 }
 
-pub(super) fn show(
+pub(super) fn add(
+    picture: &mut Illustration,
     moment: &Moment<'_>,
     stranger: NodeId,
     resolver: NodeId,
-    picture: &mut Illustration,
 ) {
-    let query = latest_query(moment, resolver);
-    let (number, answered_by) =
-        (query.as_ref().map(|it| it.number), query.and_then(|it| it.answered_by));
+    let Query { number, answered_by } = latest_query(moment, resolver).unwrap_or_default();
     let about = |id| Phrase::new(id).with("number", number);
     let has_begun = !moment.notes(&[note::FORGES]).is_empty();
-    let mut flying: Vec<u32> = Vec::new();
-    for &(from, to, message) in moment.in_flight.iter().filter(|_| answered_by.is_none()) {
-        if let Message::Reply { number, .. } = *message
-            && (from, to) == (stranger, resolver)
-        {
-            flying.push(number);
-        }
-    }
+    let guess = |&(from, to, message): &InFlight<'_, NameService>| {
+        let Message::Reply { number, .. } = *message else { return None };
+        ((from, to) == (stranger, resolver) && answered_by.is_none()).then_some(number)
+    };
+    let flying: Vec<u32> = moment.in_flight.iter().filter_map(guess).collect();
 
     // Of the resolver's links, only those of the answers that compete are drawn.
     let forged = Trace::arrow(stranger, resolver, Tint::Warning);
@@ -65,15 +62,15 @@ pub(super) fn show(
     picture.cards[resolver.index()].rows.insert(0, Row::memory("query", needed));
     let tally = about(if number.is_some() { "needs-number" } else { "no-query" });
     picture.tally = Some((tally, Tint::Plain));
-    picture.figure = Some(Figure::Grid(grid(stranger, |guess| {
+    let guesses = grid(stranger, |guess| {
         let fits = number == Some(guess.into());
         let has_failed = !fits && !flying.contains(&guess);
         let tint = if has_failed { Tint::Quiet } else { Tint::Warning };
         let mut cell = Cell::new(Phrase::of(guess), tint, fits);
         cell.is_struck = has_failed;
         has_begun.then_some(cell)
-    })));
-    picture.figure_place = FigurePlace::Right(30);
+    });
+    show(picture, Figure::Grid(guesses), FigurePlace::Right(30));
     picture.density = Some(Density::Dense);
     picture.has_quiet_clients = true;
     picture.has_much_traffic = true;
@@ -82,14 +79,13 @@ pub(super) fn show(
 fn latest_query(moment: &Moment<'_>, resolver: NodeId) -> Option<Query> {
     let open = memory(moment, resolver).into_iter().flat_map(|memory| &memory.lookups);
     if let Some((&number, _)) = open.max_by_key(|(_, lookup)| lookup.since) {
-        return Some(Query { number: number.into(), answered_by: None });
+        return Some(Query { number: Some(number.into()), answered_by: None });
     }
     // No node remembers the number of a query that is over, but its answer had it.
-    let mut results = moment.notes(&[note::LEARNS, note::LEARNS_NONE]).into_iter();
-    let time = results.rfind(|result| result.node == resolver)?.time;
+    let time = moment.notes_of(resolver, &[note::LEARNS, note::LEARNS_NONE]).pop()?.time;
     let answer = moment.past.arrivals(resolver).into_iter().rfind(|it| it.time == time)?;
-    let number = past_messages::number(&moment.past.carried(resolver, time), "number")?;
-    Some(Query { number, answered_by: Some(answer.from) })
+    let Value::Number(number) = moment.carried_field(resolver, time, "number") else { return None };
+    Some(Query { number: Some(number), answered_by: Some(answer.from) })
 }
 
 fn grid(stranger: NodeId, cell: impl Fn(u32) -> Option<Cell>) -> Grid {

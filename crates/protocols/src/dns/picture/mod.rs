@@ -8,6 +8,7 @@ mod queries;
 use super::stranger::FORGED;
 use super::{Disk, DomainName, NameService, Node, Resolver, Zone};
 use crate::shared::declare::service_cards::lettered;
+use crate::shared::declare::service_picture::named;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -48,10 +49,10 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.density = Some(Density::Medium);
     match (moment.view(), config.stranger()) {
         (View::Lookup, None) => {}
-        (View::Lookup, Some(stranger)) => guesses::show(moment, stranger, resolver, &mut picture),
-        (View::Copies, _) => copies::show(moment, &mut picture),
-        (View::Queries, _) => queries::show_lanes(moment, resolver, &mut picture),
-        (View::Costs, _) => queries::show_costs(moment, &mut picture),
+        (View::Lookup, Some(stranger)) => guesses::add(&mut picture, moment, stranger, resolver),
+        (View::Copies, _) => copies::add(&mut picture, moment),
+        (View::Queries, _) => queries::add_lanes(&mut picture, moment, resolver),
+        (View::Costs, _) => queries::add_costs(&mut picture, moment),
     }
     picture.density.take_if(|_| config.resolvers > MAGNIFIED_RESOLVERS_MAX);
     picture
@@ -94,9 +95,8 @@ fn card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
         }
         None => (Sign::new("VenetianMask"), "stranger", "forges"),
     };
-    let mut card = Card::new(sign, Some(Phrase::new(name)));
-    card.status = Some(Phrase::new(status));
-    card.tint = zone.is_none().then_some(Tint::Warning);
+    let tint = zone.is_none().then_some(Tint::Warning);
+    let mut card = named(sign, Phrase::new(name), Phrase::new(status), tint);
     card.is_filled = zone.is_none();
     if zone == Some(Zone::Example) {
         // The names that were set in this run come first.

@@ -4,7 +4,8 @@ use super::Moment;
 use crate::rpc::Node;
 use crate::rpc::protocol_info::{INFO, note};
 use crate::shared::declare::lane_bars::latest;
-use crate::shared::declare::service_lanes::{arrivals, next_crash};
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::next_crash;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::{NodeId, Time};
@@ -31,9 +32,8 @@ pub(super) struct Call {
 pub(super) fn orders_of(moment: &Moment<'_>, caller: NodeId) -> Vec<Order> {
     let (config, crashes) = (moment.config, moment.past.crashes());
     let (mut orders, mut requests) = (Vec::<Order>::new(), latest(moment.past.requests()));
-    let refusals = arrivals(moment.past, &INFO, caller, &["refuse"]);
-    let notes = latest(moment.notes(&[note::CALLS, note::CALLS_AGAIN]));
-    for note in notes.iter().filter(|note| note.node == caller) {
+    let refusals = moment.arrived(caller, &["refuse"]);
+    for note in moment.notes_of(caller, &[note::CALLS, note::CALLS_AGAIN]) {
         let (sent, number) = (note.time, note.number("order").unwrap_or(0) as u32);
         let refused = refusals.iter().find(|it| it.asked == Some(sent)).map(|it| it.time);
         let backs_off = config.back_off && !config.sabotage.call_once;

@@ -4,11 +4,12 @@ use super::history::{Order, orders_of};
 use super::{FIRST_ATTEMPT, Moment, callers, queue_cards, server_queue};
 use crate::rpc::protocol_info::note;
 use crate::shared::declare::service_cards::{counted, millis, newest};
+use crate::shared::declare::service_picture::latest_bars;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Card, Cell, Chart, Content, Figure, Noted, Phrase, Row, Series, Tint,
+    Card, Cell, Chart, Content, Figure, Noted, Phrase, Row, Series, Tint,
 };
 use faultline_kernel::{Span, Time};
 
@@ -120,10 +121,8 @@ pub(super) fn waits(moment: &Moment<'_>) -> Figure {
         let waited = first(&queued).map_or(0, |note| millis(turn.since(note.time)));
         (Phrase::new(id).with("order", order), waited, tint)
     };
-    let all = newest(&moment.notes(&[note::CALLS]), ORDERS).iter().map(bar).collect();
-    let mut bars = Bars::new(Phrase::new("time-in-queue"), all);
-    bars.bars.resize_with(ORDERS, Default::default);
-    bars.unit = Some("millis");
+    let calls = moment.notes(&[note::CALLS]);
+    let mut bars = latest_bars("time-in-queue", "millis", &calls, ORDERS, bar);
     if let Some(deadline) = moment.config.deadline {
         let last = Span(deadline.0.saturating_sub(work.0));
         bars.level = Some((millis(last), Phrase::new("too-late").with("waited", last)));

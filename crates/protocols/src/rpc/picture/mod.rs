@@ -8,6 +8,7 @@ mod timeline;
 use super::{Config, Key, Node, QueuedCall, RemoteCalls};
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, lettered, log};
+use crate::shared::declare::service_picture::show;
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -62,8 +63,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     });
     picture.has_much_traffic = !matches!(figure, Figure::Lanes(_));
     picture.has_quiet_clients = true;
-    picture.figure = Some(figure);
-    picture.figure_place = place;
+    show(&mut picture, figure, place);
     picture
 }
 

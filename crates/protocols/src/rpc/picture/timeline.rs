@@ -3,12 +3,13 @@
 use super::history::{Order, orders_of};
 use super::{FIRST_ATTEMPT, Moment, callers, key_cell};
 use crate::rpc::Key;
-use crate::rpc::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::lane_bars::{latest, switch};
-use crate::shared::declare::service_lanes::{arrivals, band, bar, next_crash, timeline};
+use crate::rpc::protocol_info::note;
+use crate::shared::declare::lane_bars::switch;
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::{band, bar, next_crash, timeline};
 use faultline_kernel::Time;
-use faultline_kernel::illustration::{Cell, Figure, LaneArrow, LaneEvent, Lanes, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, Figure, LaneArrow, Lanes, Phrase, Tint};
 
 /// How many callers have a lane.
 const CALLERS_MAX: usize = 2;
@@ -35,7 +36,6 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Figure {
     }
     add_events(&mut lanes, moment);
     add_stored(&mut lanes, moment);
-    lanes.events.order_by(|event| event.time);
     Figure::Lanes(lanes)
 }
 
@@ -84,13 +84,13 @@ fn add_waits(lanes: &mut Lanes, moment: &Moment<'_>, order: &Order) {
 /// Why the first call had no reply in time, which the caller cannot know.
 fn add_silence(lanes: &mut Lanes, moment: &Moment<'_>, order: &Order) {
     let [first, second, ..] = &order.calls[..] else { return };
-    let mut received = arrivals(moment.past, &INFO, moment.config.server(), &["call"]);
+    let mut received = moment.arrived(moment.config.server(), &["call"]);
     received.retain(|call| call.from == order.caller && call.time > first.sent);
     let retry_arrived = received.iter().map(|call| call.time).find(|time| *time > second.sent);
     let is_before_retry = |end: &Time| order.is_paid && *end < retry_arrived.unwrap_or(moment.now);
     if let Some(reply) = order.end.filter(is_before_retry) {
         let words = Phrase::new("late-reply").with("waited", reply.since(first.sent));
-        lanes.events.push(LaneEvent::new(order.caller, reply, Some(words), Tint::Warning));
+        lanes.add_dot(order.caller, reply, words, Tint::Warning);
     } else if moment.config.callers == 1 && !moment.config.keys && first.pause.is_none() {
         // Without keys, this decides whether the retry pays a second time.
         let has_arrived = received.iter().any(|call| call.time < second.sent);
@@ -102,7 +102,7 @@ fn add_silence(lanes: &mut Lanes, moment: &Moment<'_>, order: &Order) {
 }
 
 fn add_events(lanes: &mut Lanes, moment: &Moment<'_>) {
-    let notes = latest(moment.notes(&[note::PAYS, note::RECOGNISES, note::GIVES_UP, note::SKIPS]));
+    let notes = moment.latest_notes(&[note::PAYS, note::RECOGNISES, note::GIVES_UP, note::SKIPS]);
     for (place, note) in notes.iter().enumerate() {
         let order = note.value("order");
         let mut payments = notes[..place].iter().filter(|earlier| earlier.kind == note::PAYS);
@@ -114,7 +114,7 @@ fn add_events(lanes: &mut Lanes, moment: &Moment<'_>) {
             _ => ("pays", Tint::Good),
         };
         let words = Phrase::new(id).with("order", order);
-        lanes.events.push(LaneEvent::new(note.node, note.time, Some(words), tint));
+        lanes.add_dot(note.node, note.time, words, tint);
     }
 }
 
@@ -122,7 +122,7 @@ fn add_events(lanes: &mut Lanes, moment: &Moment<'_>) {
 fn add_stored(lanes: &mut Lanes, moment: &Moment<'_>) {
     let (config, server, crashes) = (moment.config, moment.config.server(), moment.past.crashes());
     let saved = &moment.storages[server.index()].disk.payments;
-    let notes = latest(moment.notes(&[note::PAYS, note::FORGETS_KEYS]));
+    let notes = moment.latest_notes(&[note::PAYS, note::FORGETS_KEYS]);
     for note in &notes {
         let (order, crash) = (note.value("order"), next_crash(&crashes, server, note.time));
         let is_saved = saved.iter().rev().take(notes.len()).any(|key| order == key.order.into());

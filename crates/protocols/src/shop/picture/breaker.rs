@@ -2,18 +2,21 @@
 //! calls for a charge leave that lane or stop at it.
 
 use super::waiting::{open_requests, queued};
-use super::{Moment, orders, show};
+use super::{Moment, orders};
 use crate::shared::declare::lane_bars::{latest, switch};
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::{counted, dots};
-use crate::shared::declare::service_lanes::{arrivals, band, bar, timeline};
+use crate::shared::declare::service_lanes::{band, bar, timeline};
+use crate::shared::declare::service_picture::show;
 use crate::shared::declare::state_bars::state_bars;
 use crate::shop::config::{GATEWAY, ORDERS, PAYMENT};
-use crate::shop::protocol_info::{INFO, note};
+use crate::shop::protocol_info::note;
 use crate::shop::{Message, Step};
 use alloc::vec;
 use faultline_kernel::illustration::{
-    Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes,
-    Phrase, Row, Sign, Tint,
+    Arrival, Band, Cell, Figure, FigurePlace, Illustration, LaneArrow, LaneMessages, Lanes, Phrase,
+    Row, Sign, Tint,
 };
 use faultline_kernel::{Span, Time};
 
@@ -102,7 +105,7 @@ fn add_states(lanes: &mut Lanes, moment: &Moment<'_>) {
         }
     }
     // The breaker is in memory, so it is closed when the first order comes after a crash.
-    let arrived = arrivals(moment.past, &INFO, ORDERS, &["order"]);
+    let arrived = moment.arrived(ORDERS, &["order"]);
     for (crash, _) in latest(crashes) {
         let first = arrived.iter().find(|order| order.time > crash);
         changes.extend(first.map(|order| (order.time, ORDERS, filled(CLOSED))));
@@ -115,48 +118,41 @@ fn add_states(lanes: &mut Lanes, moment: &Moment<'_>) {
 /// Calls that took long are warnings, and meanwhile Payment has a bar. A trial has words.
 fn add_calls(lanes: &mut Lanes, moment: &Moment<'_>) {
     let (trials, Span(timeout)) =
-        (latest(moment.notes(&[note::TRIES_AGAIN])), moment.config.timeout);
-    let (mut previous, mut was_slow) = (Time::ZERO, false);
-    for call in arrivals(moment.past, &INFO, PAYMENT, &["charge"]) {
-        let slow_since = call.asked.filter(|asked| call.time.since(*asked).0 > timeout / 2);
-        let tint = if slow_since.is_some() { Tint::Warning } else { Tint::Good };
+        (moment.latest_notes(&[note::TRIES_AGAIN]), moment.config.timeout);
+    let calls = moment.arrived(PAYMENT, &["charge"]);
+    let is_slow = |it: &Arrival| it.asked.is_some_and(|asked| it.time.since(asked).0 > timeout / 2);
+    let mut previous = Time::ZERO;
+    for call in &calls {
+        let tint = if is_slow(call) { Tint::Warning } else { Tint::Good };
         let mut arrow = LaneArrow::received(PAYMENT, call.time, None, tint);
-        match (slow_since, lanes.bars.last_mut()) {
-            (Some(_), Some(slow)) if was_slow => slow.until = Some(call.time),
-            (Some(from), _) => {
-                let cell = Cell::new(Phrase::new("is-slow"), Tint::Warning, true);
-                lanes.bars.push(bar(PAYMENT, from, Some(call.time), cell));
-            }
-            (None, _) if trials.iter().any(|it| previous < it.time && it.time <= call.time) => {
-                arrow.words = Some(Phrase::new("trial"));
-                let reply = LaneArrow::sent(PAYMENT, call.time, Some(Phrase::new("in-time")), tint);
-                lanes.arrows.push(reply.stressed());
-            }
-            (None, _) => {}
+        if !is_slow(call) && trials.iter().any(|it| previous < it.time && it.time <= call.time) {
+            arrow.words = Some(Phrase::new("trial"));
+            let reply = LaneArrow::sent(PAYMENT, call.time, Some(Phrase::new("in-time")), tint);
+            lanes.arrows.push(reply.stressed());
         }
         // A call that arrives well after the breaker has opened would seem to have passed it, and
         // once it has been open for a whole timeout, the slow calls before that are no news.
         let is_late = was_open(lanes, call.time) && was_open(lanes, call.time - Span(timeout / 10));
-        let is_over = slow_since.is_some() && was_open(lanes, moment.now - Span(timeout));
-        if !is_late && !is_over {
-            lanes.arrows.push(arrow);
-        }
+        let is_over = is_slow(call) && was_open(lanes, moment.now - Span(timeout));
+        lanes.arrows.extend((!is_late && !is_over).then_some(arrow));
         previous = call.time;
-        was_slow = slow_since.is_some();
     }
     // Payment counts as slow for as long as further calls are on their way, unless they are trials.
-    let lasts = was_slow && trials.iter().all(|trial| trial.time < previous);
-    let is_called =
-        moment.in_flight.iter().any(|(.., it)| matches!(it, Message::Call(Step::Charge, _)));
-    if let Some(slow) = lanes.bars.last_mut().filter(|_| lasts && is_called) {
-        slow.until = None;
+    let is_charge = |message: &Message| matches!(message, Message::Call(Step::Charge, _));
+    let lasts = trials.iter().all(|trial| trial.time < previous)
+        && moment.in_flight.iter().any(|(.., message)| is_charge(message));
+    for row in calls.chunk_by(|one, next| is_slow(one) == is_slow(next)) {
+        let Some(from) = row[0].asked.filter(|_| is_slow(&row[0])) else { continue };
+        let until = row.last().map(|last| last.time).filter(|end| !lasts || *end < previous);
+        let cell = Cell::new(Phrase::new("is-slow"), Tint::Warning, true);
+        lanes.bars.push(bar(PAYMENT, from, until, cell));
     }
 }
 
 /// The timeouts that count toward opening, and the blocked calls. The last of a row has its number.
 fn add_failures(lanes: &mut Lanes, moment: &Moment<'_>) {
     let mut count = 0;
-    for note in latest(moment.notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE])) {
+    for note in moment.latest_notes(&[note::IS_IN_DOUBT, note::FAILS_AT_ONCE]) {
         let (id, tint) = match note.kind {
             note::FAILS_AT_ONCE => ("blocked", Tint::Plain),
             _ if was_open(lanes, note.time) => continue,
@@ -167,9 +163,8 @@ fn add_failures(lanes: &mut Lanes, moment: &Moment<'_>) {
             None => count = 0,
         }
         count += 1;
-        let mut event = LaneEvent::new(note.node, note.time, Some(counted(id, count)), tint);
-        event.is_refusal = note.kind == note::FAILS_AT_ONCE;
-        lanes.events.push(event);
+        let is_blocked = note.kind == note::FAILS_AT_ONCE;
+        lanes.add_dot(note.node, note.time, counted(id, count), tint).is_refusal = is_blocked;
     }
 }
 

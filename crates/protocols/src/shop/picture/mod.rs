@@ -9,10 +9,10 @@ use super::protocol_info::note;
 use super::services::sold;
 use super::{Gateway, Node, OrderState, Orders, Payment, Shop, Step};
 use crate::shared::declare::service_cards::counted;
+use crate::shared::declare::service_picture::{named, show_alone, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row, Sign,
-    Tint, Trace,
+    Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,
 };
 use faultline_kernel::{Choice, NodeId};
 
@@ -44,20 +44,15 @@ pub(super) enum View {
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = graph(moment);
-    match moment.view::<View>() {
+    picture.has_quiet_clients = moment.view::<View>() != View::Overview;
+    match moment.view() {
         View::Overview => add_records(&mut picture, moment),
-        View::Saga => show(&mut picture, Figure::Lanes(saga::lanes(moment)), FigurePlace::Alone),
+        View::Saga => show_alone(&mut picture, Figure::Lanes(saga::lanes(moment))),
         View::Workers => waiting::add(&mut picture, moment, Figure::Grid(waiting::grid(moment))),
         View::Waiting => waiting::add(&mut picture, moment, Figure::Chart(waiting::chart(moment))),
         View::Breaker => breaker::add(&mut picture, moment),
     }
     picture
-}
-
-fn show(picture: &mut Illustration, figure: Figure, place: FigurePlace) {
-    picture.figure = Some(figure);
-    picture.figure_place = place;
-    picture.has_quiet_clients = true;
 }
 
 fn gateway<'a>(moment: &Moment<'a>) -> Option<&'a Gateway> {
@@ -74,19 +69,9 @@ fn orders_at(moment: &Moment<'_>, step: Step) -> Vec<u32> {
     open.filter(|order| order.step == step).map(|order| order.purchase.number).collect()
 }
 
-fn warn(card: &mut Card, status: Phrase) {
-    card.status = Some(status);
-    card.tint = Some(Tint::Warning);
-    card.is_filled = true;
-}
-
 /// The services without rows, and their links.
 fn graph(moment: &Moment<'_>) -> Illustration {
-    let card = |sign, name, status| {
-        let mut card = Card::new(sign, Some(Phrase::new(name)));
-        card.status = Some(status);
-        card
-    };
+    let card = |sign, name, status| named(sign, Phrase::new(name), status, None);
     let sold = sold(&moment.storages[DATABASE.index()].disk.orders);
     let stock = counted("stock", moment.config.items.saturating_sub(sold));
     let mut picture = Illustration::default();
@@ -140,25 +125,20 @@ fn mark_outage(picture: &mut Illustration, moment: &Moment<'_>) {
 /// What the database and the payment service have on disk about their latest order.
 fn add_records(picture: &mut Illustration, moment: &Moment<'_>) {
     let disk = |node: NodeId| &moment.storages[node.index()].disk;
-    let order = disk(DATABASE).orders.values().next_back().map(|state| match state {
-        OrderState::Reserved => ("reserved", Tint::Hue(1)),
-        OrderState::Complete => ("complete", Tint::Good),
-        OrderState::Cancelled => ("cancelled", Tint::Warning),
-    });
-    let payment = disk(PAYMENT).payments.values().next_back().map(|payment| match payment {
-        Payment::Charged => ("charged", Tint::Good),
-        Payment::Returned => ("not-charged", Tint::Warning),
-    });
     // The two may be different orders, so each row has its number.
-    let order = order.zip(disk(DATABASE).orders.keys().next_back());
-    let payment = payment.zip(disk(PAYMENT).payments.keys().next_back());
-    for (node, record) in [(DATABASE, order), (PAYMENT, payment)] {
-        picture.cards[node.index()].rows.push(match record {
-            Some(((id, tint), number)) => {
-                let label = Phrase::new("latest-order").with("number", *number);
-                Row::new(label, Content::Words(Phrase::new(id), tint)).on_disk()
-            }
-            None => Row::disk("no-order", Content::Blank),
-        });
-    }
+    let row = |number: u32, id, tint| {
+        let label = Phrase::new("latest-order").with("number", number);
+        Row::new(label, Content::Words(Phrase::new(id), tint)).on_disk()
+    };
+    picture.cards[DATABASE.index()].rows.push(match disk(DATABASE).orders.last_key_value() {
+        Some((&number, OrderState::Reserved)) => row(number, "reserved", Tint::Hue(1)),
+        Some((&number, OrderState::Complete)) => row(number, "complete", Tint::Good),
+        Some((&number, OrderState::Cancelled)) => row(number, "cancelled", Tint::Warning),
+        None => Row::disk("no-order", Content::Blank),
+    });
+    picture.cards[PAYMENT.index()].rows.push(match disk(PAYMENT).payments.last_key_value() {
+        Some((&number, Payment::Charged)) => row(number, "charged", Tint::Good),
+        Some((&number, Payment::Returned)) => row(number, "not-charged", Tint::Warning),
+        None => Row::disk("no-order", Content::Blank),
+    });
 }

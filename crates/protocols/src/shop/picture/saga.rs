@@ -3,14 +3,16 @@
 
 use super::{Moment, orders_at};
 use crate::shared::declare::lane_bars::{latest, switch};
-use crate::shared::declare::service_lanes::{arrivals, bar, timeline};
+use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::recent_past::RecentPast;
+use crate::shared::declare::service_lanes::{bar, timeline};
 use crate::shop::config::{DATABASE, ORDERS, PAYMENT};
-use crate::shop::protocol_info::{INFO, note};
+use crate::shop::protocol_info::note;
 use crate::shop::{OrderState, Step};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::Time;
-use faultline_kernel::illustration::{Cell, LaneArrow, LaneEvent, Lanes, Noted, Phrase, Tint};
+use faultline_kernel::illustration::{Cell, LaneArrow, Lanes, Noted, Phrase, Tint};
 
 const DOING: Tint = Tint::Hue(1);
 const UNDOING: Tint = Tint::Hue(2);
@@ -51,7 +53,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         lanes.arrows.push(LaneArrow::received(node, time, None, Tint::Quiet).hidden());
         lanes.arrows.push(LaneArrow::sent(node, time, None, Tint::Quiet).hidden());
     }
-    for reply in arrivals(moment.past, &INFO, ORDERS, &["yes"]) {
+    for reply in moment.arrived(ORDERS, &["yes"]) {
         let last = own.iter().rfind(|step| step.node == reply.from && step.time <= reply.time);
         let is_own = last.is_some_and(|step| reply.asked.is_none_or(|asked| asked <= step.time));
         let mut arrow = LaneArrow::received(ORDERS, reply.time, None, Tint::Quiet);
@@ -109,13 +111,13 @@ fn add_doubt(
         note::ASSUMES_PAID => Phrase::new("assumes"),
         _ => Phrase::new("times-out").with("waited", moment.config.timeout),
     };
-    lanes.events.push(LaneEvent::new(ORDERS, time, Some(words), Tint::Warning));
+    lanes.add_dot(ORDERS, time, words, Tint::Warning);
 }
 
 /// When the order service called for a charge of which neither call nor reply is on its way.
 fn unanswered_since(moment: &Moment<'_>, order: u32, own: &[Noted]) -> Option<Time> {
     let reserved = own.iter().find(|step| step.kind == note::RESERVES)?;
-    let replies = arrivals(moment.past, &INFO, ORDERS, &["yes"]);
+    let replies = moment.arrived(ORDERS, &["yes"]);
     let reply = replies.iter().find(|it| it.from == DATABASE && it.time >= reserved.time)?;
     let is_under_way = moment.in_flight.iter().any(|&(from, to, _)| [from, to].contains(&PAYMENT));
     (orders_at(moment, Step::Charge).contains(&order) && !is_under_way).then_some(reply.time)
