@@ -16,6 +16,8 @@ const SLOTS_PER_PIECE: usize = 3;
 const PALE_MAX: usize = 48;
 /// How many faint layers make a pale colour.
 const LAYERS: usize = 4;
+/// The length of an arc that has one arrowhead.
+const HEAD_PITCH: f32 = 58.0;
 
 /// Paints an area in the pale form of a colour.
 pub(super) fn pale(canvas: &mut Canvas, outline: &[Point], colour: Colour) {
@@ -23,8 +25,9 @@ pub(super) fn pale(canvas: &mut Canvas, outline: &[Point], colour: Colour) {
     (0..LAYERS).for_each(|_| canvas.path(outline, Paint::faint(colour)));
 }
 
-/// A stretch that two arcs claim shows both, the later one on its inner half.
-pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc]) {
+/// A stretch that two arcs claim shows both, the later one on its inner half. With `has_heads`,
+/// arrowheads lead along each arc to its owner.
+pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc], has_heads: bool) {
     let round = (0..=120_u8).map(|step| circle.at(f32::from(step) / 120.0, 0.0));
     canvas.path(round.collect::<Vec<_>>(), Paint::line(Colour::Quiet, 1.5).dashed_if(true));
     let is_pale = arcs.len() <= PALE_MAX;
@@ -54,6 +57,20 @@ pub(super) fn draw(canvas: &mut Canvas, circle: &Circle, arcs: &[RingArc]) {
             }
             start += run.len();
         }
+        if has_heads && is_pale {
+            draw_heads(canvas, circle, [first, length].map(|it| float(it) / float(SLOTS)), colour);
+        }
+    }
+}
+
+/// Arrowheads on a stretch that begins at a share of a turn, and has this share as its length.
+fn draw_heads(canvas: &mut Canvas, circle: &Circle, [first, length]: [f32; 2], colour: Colour) {
+    let count = (length * circle.length() / HEAD_PITCH) as usize;
+    for head in 0..count {
+        let turn = first + length * (float(head) + 0.5) / float(count);
+        let ahead = Point::at_turn(turn).turned() * 2.5;
+        let [outer, inner] = [3.5, -3.5].map(|outside| circle.at(turn, outside) - ahead);
+        canvas.path([outer, circle.at(turn, 0.0) + ahead, inner], Paint::line(colour, 1.4));
     }
 }
 

@@ -206,7 +206,9 @@ impl<'a> Stage<'a> {
     /// All that has words comes after the first node, and so stays in front of messages.
     fn draw(&self, canvas: &mut Canvas, subject: fn(NodeId) -> Subject) {
         canvas.begin(Subject::Figure);
-        arcs::draw(canvas, &self.circle, &self.ring.arcs);
+        let KeyRing { rim, keys, has_nodes_within, .. } = self.ring;
+        let has_heads = rim.is_empty() && keys.is_empty() && !has_nodes_within;
+        arcs::draw(canvas, &self.circle, &self.ring.arcs, has_heads);
         self.draw_further_seats(canvas);
         self.ring.sweeps.iter().take(SWEEPS_MAX).for_each(|it| self.draw_sweep(canvas, it));
         let chords = self.chords();

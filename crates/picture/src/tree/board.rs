@@ -34,6 +34,8 @@ const CHIP: Point = Point::new(19.0, 18.0);
 const CHIP_GAP: f32 = 3.0;
 const CHIP_SCALE_MAX: f32 = 1.65;
 const CAPTION_HEIGHT: f32 = 19.0;
+/// Chips that are so many times their least size in one row stand in one.
+const ROW_SCALE_MIN: f32 = 1.1;
 /// The gap between chips with captions, where there is space.
 const WIDE_GAP: f32 = 12.0;
 /// A board that is less wide than this, in heights, is turned if its boxes gain by that.
@@ -183,7 +185,10 @@ fn draw_chips(canvas: &mut Canvas, run: &ShownRun<'_>, chips: &[Cell], area: Rec
             let scale = (space.x / least.x).min(space.y / least.y).min(CHIP_SCALE_MAX);
             (columns, if space.x < caption.x { 0.0 } else { scale }, caption)
         };
-        (1..=chips.len()).map(fit).reduce(|one, next| if next.1 >= one.1 { next } else { one })
+        let is_flat = area.size().x > 2.0 * area.size().y;
+        let in_row = Some(fit(chips.len().max(1))).filter(|it| is_flat && it.1 >= ROW_SCALE_MIN);
+        let all = (1..=chips.len()).map(fit);
+        in_row.or_else(|| all.reduce(|one, next| if next.1 >= one.1 { next } else { one }))
     };
     let captioned =
         best(Point::new(widest, CAPTION_HEIGHT)).filter(|it| widest > 0.0 && it.1 >= 1.0);
