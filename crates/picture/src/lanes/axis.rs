@@ -35,7 +35,7 @@ const GENEROSITY_MAX: f32 = 2.0;
 const UNEVEN_FROM: f32 = 28.0;
 /// It stays to scale if that allows this much generosity, and gives that up over so many pixels.
 const MODEST: f32 = 0.4;
-const TRANSITION: f32 = 12.0;
+const TRANSITION: f32 = 4.0;
 
 /// How many times as much as usual an axis would have to take to show a time.
 pub(super) type Needed<'a> = &'a dyn Fn(Time) -> f32;

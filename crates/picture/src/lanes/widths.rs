@@ -7,8 +7,9 @@
 //! two fifths of the axis that the news of a step get, then the labels of old bars, and last those
 //! of the step.
 //!
-//! An axis with a `window` is even, unless a step has new messages: these get more than a sliver.
-//! Routine messages never count there, since their rhythm is what such an axis shows.
+//! An axis with a `window` is even, unless a step has new messages: these get more than a sliver,
+//! and a bar that the step points at gets the width of its label. Routine messages count only if
+//! the view stresses them.
 //!
 //! In a playground, the time since the latest fault or request counts nearly as much as all before
 //! it. That is at the cost of idle times, and of no wish.
@@ -213,7 +214,10 @@ impl Wishes<'_> {
         period.node.map_or(Some(0.0), |node| rows.y(node))?;
         let until =
             Some(period.until.unwrap_or(*now)).filter(|it| *it > self.diagram.axis.first())?;
-        let times = [period.from, until];
+        // Its words stand before the stripes of an outage.
+        let outages = self.diagram.outages.iter().filter(|it| Some(it.node) == period.node);
+        let ends = outages.map(|it| it.from).filter(|it| *it > period.from);
+        let times = [period.from, ends.fold(until, Time::min)];
         let within = events.iter().filter(|it| (times[0]..=times[1]).contains(&it.time));
         let dots = within.filter(|it| Some(it.node) == period.node).take(2).count();
         let more = if period.look.is_filled { f32::from(lanes.filled_width) } else { 0.0 };
@@ -300,9 +304,10 @@ impl Wishes<'_> {
         };
         // An even axis gives way only to news: routine messages show their rhythm.
         if !diagram.axis.is_elastic() {
-            let Some(first) = arrows.filter(|it| !it.kind.routine).map(|it| it.sent).min() else {
-                return;
-            };
+            let Some(first) = arrows.map(|it| it.sent).min() else { return };
+            for bar in diagram.bars.iter().filter(|it| is_pointed(it) && !it.is_timed) {
+                self.of_meant_period(bar, at);
+            }
             let (whole, scale) = (micros([first, at]), diagram.axis.scale());
             self.strength *= (3.0 - 3.0 * whole * scale / self.space / SLIVER).clamp(0.0, 1.0);
             let width = (self.space * WORDS_SHARE).min(12.0 * whole * scale);
@@ -324,15 +329,19 @@ impl Wishes<'_> {
         }
         let periods = diagram.bands.iter().chain(&diagram.bars);
         for period in periods.filter(|it| is_new(it.from) || is_pointed(it)) {
-            if let Some((times, width)) = self.of_period(period) {
-                self.of_meant(times, width, at);
-            }
+            self.of_meant_period(period, at);
         }
         for it in &diagram.operations {
             if it.ended.is_none_or(is_new) || is_new(it.called) {
                 let width = diagram.rows.font().width(&it.look.text) + 16.0;
                 self.of_meant(it.times(diagram.now), width, at);
             }
+        }
+    }
+
+    fn of_meant_period(&mut self, period: &Period, at: Time) {
+        if let Some((times, width)) = self.of_period(period) {
+            self.of_meant(times, width, at);
         }
     }
 
