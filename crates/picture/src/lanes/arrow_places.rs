@@ -18,6 +18,8 @@ const BESIDE: f32 = 7.0;
 const HIDING: f32 = 22.0;
 /// Words that would leave less of their arrow in sight than this had better stand beside it.
 const IN_SIGHT_MIN: f32 = 64.0;
+/// Wider words than these would take too much space there.
+const NARROW: f32 = 112.0;
 /// What it costs to cover an arrow of the same fan, and to be near one that says something else.
 const ON_SIBLING: f32 = 6.0;
 const NEAR_STRANGER: f32 = 8.0;
@@ -127,13 +129,16 @@ impl<'a> Places<'a> {
         let most =
             if self.diagram.run.direction.is_pointing() { usize::MAX } else { SHARES_MOVING };
         let along = (end - start).unit();
+        // Beside a cross, the space is needed for the words of a step about the loss.
+        let may_step_aside = size.x <= NARROW && !way.is_lost();
         for share in shares.filter(|it| (0.05..0.95).contains(it)).take(most) {
             let (point, cost) = (way.at(share), self.cost_of_share(way, share));
             if cost >= limit {
                 continue;
             }
             let hidden = (size.x / along.x.abs().max(0.01)).min(size.y / along.y.abs().max(0.01));
-            let crowding = if way.length() - hidden < IN_SIGHT_MIN { BESIDE } else { 0.0 };
+            let is_short = way.length() - hidden < IN_SIGHT_MIN;
+            let crowding = if is_short && may_step_aside { BESIDE } else { 0.0 };
             let hiding = if moves { 0.0 } else { HIDING * hidden / way.length() + crowding };
             // The round end of the pill is next to the line.
             let across = along.turned();
