@@ -29,6 +29,8 @@ const BOW: f32 = 0.2;
 const BOW_MIN: f32 = 30.0;
 /// A shorter one would be hidden by its words, so they stand beside it.
 const WORDED_LENGTH_MIN: f32 = 44.0;
+/// Wider words would cut any chord in two, so they stand beside it too.
+const WORDS_WIDTH_MAX: f32 = 130.0;
 
 /// Whether a chord tells what has happened, and stands out from those that show a relation.
 pub(super) fn is_news(chord: &Trace) -> bool {
@@ -97,7 +99,7 @@ impl<'a> Stage<'a> {
             let is_around = inwards.length() > self.circle.radius;
             let away = inwards.unit() * if is_around { -1.0 } else { 1.0 };
             let beside = Point::new(away.x * (size.x / 2.0 + 4.0), away.y * 14.0);
-            let is_short = route.length() < WORDED_LENGTH_MIN + size.x;
+            let is_short = route.length() < WORDED_LENGTH_MIN + size.x || size.x > WORDS_WIDTH_MAX;
             let shifts = [0.0, 1.0, 1.8, 2.6].into_iter().skip(usize::from(is_short));
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
             let places = shifts.flat_map(|it| shares.map(|share| route.at(share) + beside * it));
