@@ -89,7 +89,7 @@ fn participant(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk
 }
 
 /// The outcome of an earlier trip is left out, because it would look like that of the current one.
-fn current_state(moment: &Moment<'_>, record: &Disk) -> TransactionState {
+pub(super) fn current_state(moment: &Moment<'_>, record: &Disk) -> TransactionState {
     let is_earlier = record.transaction < moment.storages[COORDINATOR.index()].disk.transaction;
     if is_earlier && !record.state.is_in_doubt() { TransactionState::Working } else { record.state }
 }

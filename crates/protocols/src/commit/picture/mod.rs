@@ -9,11 +9,13 @@ mod states;
 
 use super::Commit;
 use super::config::COORDINATOR;
+use super::protocol_info::INFO;
+use crate::shared::declare::past_messages::arrived;
 use alloc::vec::Vec;
-use faultline_kernel::Choice;
 use faultline_kernel::illustration::{
     Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Structure, Tint, Trace,
 };
+use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, Commit>;
 
@@ -66,10 +68,20 @@ fn graph(moment: &Moment<'_>) -> Illustration {
     } else {
         picture.density = Some(Density::Medium);
         picture.cards[COORDINATOR.index()].rows.extend(cards::votes(moment));
-        let links = moment.config.participants().map(|company| Trace::line(company, COORDINATOR));
-        picture.traces = Some(links.collect());
+        picture.traces = Some(moment.config.participants().map(|it| link(moment, it)).collect());
     }
     picture
+}
+
+/// It is an arrow once the coordinator's Commit has come that way.
+fn link(moment: &Moment<'_>, participant: NodeId) -> Trace {
+    let commits = arrived(moment.past, &INFO, participant, "commit");
+    let disk = &moment.storages[participant.index()].disk;
+    let has_booked = cards::current_state(moment, disk).outcome() == Some(true);
+    match has_booked && commits.iter().any(|commit| commit.from == COORDINATOR) {
+        true => Trace::arrow(COORDINATOR, participant, Tint::Good),
+        false => Trace::line(participant, COORDINATOR),
+    }
 }
 
 fn ring(moment: &Moment<'_>) -> Illustration {
