@@ -34,9 +34,14 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     let are_majorities = [quorums.phase_1.enough, quorums.phase_2.enough] == [majority; 2];
     picture.tally = (!are_majorities).then(|| (quorums.sizes(), Tint::Plain));
     picture.regions = quorums.regions(moment);
-    // An area replaces the arrows of a value once it is chosen.
+    // Arrows say whose votes an area has if rivals have raced for a majority.
+    let first_choice = ballots.choices.first().map(|choice| choice.time);
+    let has_raced = ballots.starts().count() > 1
+        && ballots.starts().all(|start| Some(start.time) < first_choice);
     let mut traces = sources(ballots);
-    traces.retain(|trace| ballots.choices.iter().all(|it| Tint::Of(it.value) != trace.tint));
+    if !(has_raced && are_majorities) {
+        traces.retain(|trace| ballots.choices.iter().all(|it| Tint::Of(it.value) != trace.tint));
+    }
     picture.traces = Some(traces);
     picture.cards = cards::in_graph(moment);
     for (card, (member, node, disk)) in picture.cards.iter_mut().zip(moment.nodes()) {

@@ -132,8 +132,11 @@ fn add_round_trips(lanes: &mut Lanes, moment: &Moment<'_>, ballots: &Ballots) {
     end_band(&mut lanes.bands, learning.time);
     lanes.arrows.extend(counted_votes(moment, proposal, learning, tint));
     lanes.events.extend(late_answers(moment, learning));
-    // Once the run has gone on, the round trips would be too narrow.
-    lanes.is_to_scale = moment.now.since(learning.time) <= AFTERMATH;
+    // Once the run has gone on, the round trips are too narrow for their words.
+    if moment.now.since(learning.time) > AFTERMATH {
+        lanes.is_to_scale = false;
+        lanes.arrows.iter_mut().for_each(|arrow| arrow.words = None);
+    }
 }
 
 /// The replies from which a proposer has learned that its value is chosen.
