@@ -71,9 +71,18 @@ fn add_sending(lanes: &mut Lanes, moment: &Moment<'_>, deed: &Deed, value: Value
     let last = later.iter().rfind(|vote| is_over && is_for(vote));
     for acceptor in nodes(moment.config.roles.acceptors()) {
         let vote = later.iter().find(|it| it.node == acceptor && it.vote().is_some());
-        if vote.is_none_or(is_for) && last.is_none_or(|last| last.node == acceptor) {
-            let arrow = sent(deed, acceptor, Some(Phrase::of(value)), Tint::Of(value));
-            lanes.arrows.push(arrow.stressed());
+        if vote.is_none_or(is_for) {
+            let arrow = sent(deed, acceptor, Some(Phrase::of(value)), Tint::Of(value)).stressed();
+            lanes.arrows.extend(last.is_none_or(|last| last.node == acceptor).then_some(arrow));
+        } else if !is_over && lanes.events.iter().all(|event| !event.is_refusal) {
+            // It was turned away. One example is enough.
+            let arrivals = moment.past.arrivals(acceptor);
+            let late = arrivals.iter().find(|it| it.from == deed.node && it.time > deed.time);
+            let Some(late) = late else { continue };
+            lanes.arrows.push(sent(deed, acceptor, None, Tint::Quiet));
+            let words = Some(Phrase::new("too-late").with("value", value));
+            let event = LaneEvent::new(acceptor, late.time, words, Tint::Of(value));
+            lanes.events.push(event.refusal());
         }
     }
 }
