@@ -268,6 +268,7 @@ pbft-picture-equal-replies = { $count ->
    *[other] { $count } equal replies
     }
 pbft-picture-waits = { $command } waits { $duration }
+pbft-picture-stories-differ = stories differ
 pbft-picture-executed-early = executed early
 pbft-picture-timeout = timeout
 pbft-picture-unheeded = { $node } stays

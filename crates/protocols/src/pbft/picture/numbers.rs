@@ -57,6 +57,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         }
     }
     let mut traces = stories(moment);
+    // A difference matters as the reason to replace the primary.
+    if !config.sabotage.keep_primary {
+        traces.extend(differences(moment));
+    }
     let change = last_change(moment);
     traces.extend(change.iter().flat_map(|change| handover(moment, change)));
     picture.traces = Some(traces);
@@ -70,6 +74,20 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     picture.figure_place = FigurePlace::Right(42);
     picture.density = (config.f == 1).then_some(Density::Dense);
     picture
+}
+
+/// A line between two backups next to each other, once one has heard that the other was told
+/// something else.
+fn differences(moment: &Moment<'_>) -> Vec<Trace> {
+    let pairs = correct(moment).zip(correct(moment).skip(1));
+    let lines = pairs.filter_map(|((one, first), (other, second))| {
+        let told = story(moment.config, first)?;
+        let has_heard = second.log.get(&told.number)?.prepares.get(&one) == Some(&told.command);
+        let mut line = Trace::line(one, other).saying(Phrase::new("stories-differ"));
+        line.tint = Tint::Warning;
+        (has_heard && story(moment.config, second)? != told).then_some(line)
+    });
+    lines.collect()
 }
 
 /// The last change of the view in which a request was reported as prepared, until its primary has
