@@ -551,6 +551,7 @@ raft-picture-cut-off = the smaller side: { $count } of { $whole }
 raft-picture-miscounted = { $server } counts { $count }, with itself
 
 # Lanes
+raft-picture-is-down = { $server } is down
 raft-picture-no-majority = no majority for { $duration }
 raft-picture-no-leader = no leader for { $duration }
 raft-picture-no-commit = no commit for { $duration }

@@ -107,12 +107,18 @@ fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
     Row::disk("stored", words.unwrap_or_default())
 }
 
-/// The operations of two clients, and the times without a majority after which a leader stepped
-/// down.
+/// The operations of two clients, since when servers are down, and the times without a majority
+/// after which a leader stepped down.
 fn operations(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(Vec::new());
     lanes.clients_above = 2;
     lanes.messages = LaneMessages::None;
+    let crashes = moment.past.crashes();
+    for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
+        let words = Phrase::new("is-down").with("server", server);
+        let crash = crashes.iter().rfind(|it| it.1 == server).filter(|it| it.0 < moment.now);
+        lanes.bands.extend(crash.map(|(time, _)| band(*time, None, words, Tint::Warning)));
+    }
     let timeout = moment.config.election_timeout.max;
     for Noted { time, .. } in past::notes(moment, &[note::LOSES_QUORUM]) {
         let words = Phrase::new("no-majority").with("duration", timeout);

@@ -78,6 +78,12 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
         bar.until.take_if(|end| *end > moment.now);
     }
     lanes.window = window_for_ends(&lanes.bars, since, moment.now);
+    // An election of a few milliseconds has no space for words.
+    for bar in &mut lanes.bars {
+        if bar.until.is_some_and(|end| end.since(bar.from).0 < config.heartbeat.0 / 4) {
+            bar.cell.text = Phrase::default();
+        }
+    }
     if let Some(lease) = oldest {
         add_renewal(moment, lanes, lease);
     }

@@ -13,9 +13,9 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span};
 
-/// The colours of a message with one entry, and of a batch.
+/// The colour of a message with one entry, and those of batches in turn.
 const SINGLE: Tint = Tint::Hue(1);
-const BATCH: Tint = Tint::Hue(2);
+const BATCHES: [Tint; 2] = [Tint::Hue(2), Tint::Hue(3)];
 /// A batch with more entries than these names only its first and its last.
 const NAMED_ENTRIES_MAX: u64 = 3;
 
@@ -24,6 +24,12 @@ pub(super) struct Stream<'a> {
     leader: NodeId,
     state: &'a Leader,
     writes: Vec<Noted>,
+}
+
+/// The entries of one message.
+struct Batch {
+    last_index: u64,
+    tint: Tint,
 }
 
 /// How many of a leader's messages are under way to one follower.
@@ -52,17 +58,19 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
     lanes.window = Some(Span(moment.now.since(writes[0].time).0 + moment.config.heartbeat.0 / 10));
     // The writes take the place of the leader's bar.
     lanes.bars.retain(|bar| bar.node != *leader);
-    add_messages(moment, lanes, stream);
+    let batches = add_messages(moment, lanes, stream);
     let peers = state.peers.iter().filter(|peer| !peer.probing);
     let next_to_send = peers.map(|peer| peer.next_index).max().unwrap_or(u64::MAX);
-    let is_waiting = |write: &&Noted| number(write, "index") >= next_to_send;
     for write in writes {
-        let tint = if is_waiting(&write) { Tint::Warning } else { SINGLE };
+        let index = number(write, "index");
+        let batch = batches.iter().find(|batch| batch.last_index >= index);
+        let tint =
+            if index >= next_to_send { Tint::Warning } else { batch.map_or(SINGLE, |it| it.tint) };
         lanes.events.push(LaneEvent::new(*leader, write.time, None, tint));
         let words = Some(Phrase::of(write.value("command")));
         lanes.arrows.push(LaneArrow::sent(*leader, write.time, words, tint).stressed());
     }
-    let waiting = writes.iter().filter(is_waiting).count();
+    let waiting = writes.iter().filter(|write| number(write, "index") >= next_to_send).count();
     let (id, count) =
         if waiting > 0 { ("writes-waiting", waiting) } else { ("writes", writes.len()) };
     if let Some(last) = lanes.events.last_mut() {
@@ -72,22 +80,28 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
 }
 
 /// The messages that brought new entries, with their replies. Those to one follower have words.
-fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
+fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) -> Vec<Batch> {
     let named =
         lanes.nodes.iter().copied().find(|it| *it != stream.leader && moment.memory(*it).is_some());
-    let mut reply = Some(Phrase::new("stored"));
+    let mut batches: Vec<Batch> = Vec::new();
     for stored in past::notes(moment, &[note::STORES_ENTRIES]) {
         if stored.time < stream.writes[0].time || stored.node_id("leader") != Some(stream.leader) {
             continue;
         }
         let count = number(&stored, "count");
         let last_index = number(&stored, "last");
-        let tint = if count > 1 { BATCH } else { SINGLE };
+        let is_first = batches.is_empty();
+        let known = batches.iter().find(|batch| batch.last_index == last_index).map(|it| it.tint);
+        let tint = known.unwrap_or(if count > 1 { BATCHES[batches.len() % 2] } else { SINGLE });
+        if known.is_none() {
+            batches.push(Batch { last_index, tint });
+        }
         let words = carried(log_of(moment, stream.leader), count, last_index);
         let words = words.filter(|_| Some(stored.node) == named);
         lanes.arrows.push(LaneArrow::received(stored.node, stored.time, words, tint));
         if stream.state.peers[stored.node.index()].match_index >= last_index {
-            lanes.arrows.push(LaneArrow::sent(stored.node, stored.time, reply.take(), Tint::Quiet));
+            let words = is_first.then(|| Phrase::new("stored"));
+            lanes.arrows.push(LaneArrow::sent(stored.node, stored.time, words, Tint::Quiet));
         }
     }
     for (from, to, message) in &moment.in_flight {
@@ -95,9 +109,10 @@ fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
             && entries.count() > 1
             && *prev_log_index >= log_of(moment, *to).last_index()
         {
-            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, BATCH));
+            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, BATCHES[0]));
         }
     }
+    batches
 }
 
 /// The entries of a message, or the first and the last of many.
