@@ -380,6 +380,7 @@ multipaxos-picture-value-chosen = { $value } chosen
 multipaxos-picture-reports-heading = reported to { $proposer }
 multipaxos-picture-reports = reports
 multipaxos-picture-no-report = nothing reported
+multipaxos-picture-starts-ballot = starts a ballot
 multipaxos-picture-promised-to = promised to
 multipaxos-picture-too-few-free = free: { $count } of { $servers }, too few
 multipaxos-picture-enough-free = free: { $count } of { $servers }, enough

@@ -54,11 +54,14 @@ fn add_events(lanes: &mut Lanes, moment: &Moment<'_>, since: Time) {
         note::READS_WITHOUT_LEASE,
         note::IS_CHOSEN,
         note::PROPOSES,
+        note::PREPARES,
         note::WAITS_FOR_LEASE,
         note::KEEPS_LEASE,
         note::LOSES_LEASE,
     ];
     let last_start = notes(moment, &[note::PREPARES]).last().map(|start| start.time);
+    let last_election = notes(moment, &[note::LEADS]).last().map(|leads| leads.time);
+    let may_break = moment.config.sabotage.break_lease;
     let mut last_choice: Option<Noted> = None;
     for noted in notes(moment, KINDS) {
         let command = noted.value("command");
@@ -70,6 +73,10 @@ fn add_events(lanes: &mut Lanes, moment: &Moment<'_>, since: Time) {
             }
             note::PROPOSES if read_key(&command).is_some() => warning("cannot-read"),
             note::WAITS_FOR_LEASE if Some(noted.time) > last_start => warning("must-wait"),
+            // A ballot that has succeeded has arrows, and a broken lease has a mark of its own.
+            note::PREPARES if Some(noted.time) > last_election && !may_break => {
+                (Phrase::new("starts-ballot"), Tint::Plain)
+            }
             note::KEEPS_LEASE => warning("gives-no-promise"),
             note::LOSES_LEASE => warning("steps-down"),
             note::READS_BY_LEASE | note::READS_WITHOUT_LEASE => {

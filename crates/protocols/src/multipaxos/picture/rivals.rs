@@ -20,11 +20,12 @@ const AT_ONCE: Span = Span(1);
 pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>) {
     let starts = notes(moment, &[note::PREPARES]);
     let starts = last_of(&starts, BALLOTS_MAX);
-    lanes.since = starts.first().map(|start| just_before(start.time));
+    lanes.since = origin(moment, starts).map(just_before);
     // A duel is a matter of rhythm.
     lanes.is_to_scale = moment.config.insist;
     add_bars(lanes, moment);
-    for start in starts {
+    let since = lanes.since;
+    for start in starts.iter().filter(|start| Some(start.time) >= since) {
         let words = Phrase::new("prepare").with("ballot", start.value("ballot"));
         let prepare = LaneArrow::sent(start.node, start.time, Some(words), Tint::node(start.node));
         let witnesses = witnesses(moment, starts, start.time, moment.now);
@@ -35,18 +36,34 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>) {
     add_commands(lanes, moment, starts);
 }
 
-/// The promises of the witnesses to each present leader, until it has proposed a command.
+/// The start of the first ballot in sight, or its first proposal if it got that far unopposed.
+fn origin(moment: &Moment<'_>, starts: &[Noted]) -> Option<Time> {
+    let first = starts.first()?;
+    let proposals = notes(moment, &[note::PROPOSES]);
+    let own = proposals.iter().find(|it| it.value("ballot") == first.value("ballot"));
+    let unopposed = own.filter(|own| starts.get(1).is_some_and(|second| own.time < second.time));
+    Some(unopposed.unwrap_or(first).time)
+}
+
+/// The promises of the witnesses to each present leader. Once it has proposed a command they are
+/// not stressed, and make way for a later ballot.
 fn add_last_promises(lanes: &mut Lanes, moment: &Moment<'_>, starts: &[Noted]) {
     let promises = notes(moment, &[note::PROMISES, note::PROMISES_AND_REPORTS]);
     let proposed = notes(moment, &[note::PROPOSES]).last().map(|proposal| proposal.time);
-    let is_new = |bar: &&Bar| bar.cell.filled && bar.until.is_none() && Some(bar.from) >= proposed;
-    for bar in lanes.bars.iter().filter(is_new) {
+    let last_ballot = starts.last().map(|start| start.value("ballot"));
+    let is_present = |bar: &&Bar| bar.cell.filled && bar.until.is_none();
+    for bar in lanes.bars.iter().filter(is_present).filter(|bar| Some(bar.from) >= lanes.since) {
+        let is_new = Some(bar.from) >= proposed;
         let given = promises.iter().filter(|it| it.node_id("candidate") == Some(bar.node));
         for witness in witnesses(moment, starts, bar.from, bar.from) {
             let Some(promise) = given.clone().rfind(|it| it.node == witness) else { continue };
+            if !is_new && Some(promise.value("ballot")) != last_ballot {
+                continue;
+            }
             let words = Some(Phrase::new("promise"));
             let arrow = LaneArrow::sent(witness, promise.time, words, bar.cell.tint);
-            lanes.arrows.push(arrow.with_peer(bar.node).stressed());
+            let arrow = arrow.with_peer(bar.node);
+            lanes.arrows.push(if is_new { arrow.stressed() } else { arrow });
         }
     }
 }
