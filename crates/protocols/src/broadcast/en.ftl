@@ -155,6 +155,7 @@ broadcast-picture-hops = { $count ->
     [one] 1 hop
    *[other] { $count } hops
 }
+broadcast-picture-one-sided = being set up
 broadcast-picture-has-dead-links = has dead links
 broadcast-picture-node = node
 broadcast-picture-has-message = has the message

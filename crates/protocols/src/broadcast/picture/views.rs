@@ -52,23 +52,30 @@ fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
     let repairs: Vec<Noted> =
         made.filter(|it| crashed.is_some_and(|time| time < it.time)).collect();
     let lacks = |node, other| moment.memory(node).is_some_and(|it| !it.has_neighbour(other));
+    let is_newcomer = |node| {
+        moment
+            .memory(node)
+            .is_some_and(|it| it.active_view.is_empty() && it.passive_view.is_empty())
+    };
     let mut links = links(moment);
     for link in &mut links {
         let is_made =
             |it: &Noted| it.node_id("peer").is_some_and(|peer| joins(link, it.node, peer));
         let is_dead = moment.memory(link.from).is_none() || moment.memory(link.to).is_none();
-        let is_new = !is_dead && repairs.iter().any(is_made);
-        link.tint = if is_dead {
-            Tint::Warning
-        } else if is_new {
-            Tint::Hue(2)
+        let (tint, words) = if is_dead {
+            (Tint::Warning, None)
+        } else if repairs.iter().any(is_made) {
+            (Tint::Hue(2), Some("new-link"))
+        } else if is_newcomer(link.from) || is_newcomer(link.to) {
+            (Tint::Quiet, Some("one-sided"))
         } else if lacks(link.from, link.to) || lacks(link.to, link.from) {
-            Tint::Quiet
+            (Tint::Quiet, None)
         } else {
-            Tint::Good
+            (Tint::Good, None)
         };
         link.is_weak = is_dead;
-        link.words = is_new.then(|| Phrase::new("new-link"));
+        link.tint = tint;
+        link.words = words.map(Phrase::new);
     }
     // The legend shows the first one.
     links.order_by(|link| link.tint != Tint::Good);
