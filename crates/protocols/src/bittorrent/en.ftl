@@ -158,6 +158,7 @@ bittorrent-picture-average = the others
 bittorrent-picture-copies = copies
 bittorrent-picture-times = { $count }×
 bittorrent-picture-asked-too = { $peer } was asked too
+bittorrent-picture-since-asked = time since the first request
 bittorrent-picture-rarest-first = Peers ask for the rarest piece first
 bittorrent-picture-at-random = Peers ask for any piece, at random
 bittorrent-picture-all-done = all have the file
