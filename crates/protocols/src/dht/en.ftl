@@ -144,6 +144,7 @@ dht-picture-asks = Who has “{ $text }”?
 dht-picture-searches = searching
 dht-picture-question = who has “{ $text }”?
 dht-picture-is-silent = { $number }: silent
+dht-picture-has-asked = Asked by { $origin }, in this order
 dht-picture-not-asked = not asked
 dht-picture-found = Answer: { $owner } owns “{ $text }”
 dht-picture-belongs = but it belongs to { $owner }

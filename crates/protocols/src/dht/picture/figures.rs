@@ -9,17 +9,30 @@ use faultline_kernel::{NodeId, Span};
 
 /// A longer route has no bars.
 const HOPS_MAX: usize = 4;
+/// So many nodes of a route are listed.
+const LISTED_MAX: usize = 18;
 
-pub(super) fn bars(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing) -> Option<Bars> {
+pub(super) fn add(moment: &Moment<'_>, search: &Search, ring: &mut KeyRing) {
     let route = search.route(moment);
-    let remarkable = match search.found {
+    ring.bars = match search.found {
         None => route.last().filter(|hop| hop.is_silent).map(|_| wait(moment, search)),
         Some(owner) => shares(moment, search, owner, ring)
             .or_else(|| times(moment, search).filter(|_| !is_small(moment))),
     };
-    let is_direct = route.len() <= HOPS_MAX && route.iter().all(|hop| !hop.is_silent);
-    remarkable
-        .or_else(|| (is_direct && !is_small(moment)).then(|| distances(moment, search, &route)))
+    if ring.bars.is_some() || is_small(moment) {
+        return;
+    }
+    if route.iter().any(|hop| hop.is_silent) {
+        // Silent nodes get no arrows, so the ring alone does not show the order of the questions.
+        let cell = |hop: &Hop| {
+            let tint = if hop.is_silent { Tint::Warning } else { Tint::Plain };
+            Cell::new(Phrase::of(hop.node), tint, !hop.is_silent)
+        };
+        let name = Phrase::new("has-asked").with("origin", search.origin);
+        ring.lists.push((name, route.iter().take(LISTED_MAX).map(cell).collect()));
+    } else if route.len() <= HOPS_MAX {
+        ring.bars = Some(distances(moment, search, &route));
+    }
 }
 
 fn durations(title: Phrase, all: [(&'static str, Span, Tint); 2]) -> Bars {

@@ -148,7 +148,7 @@ fn ring(moment: &Moment<'_>, search: Option<&Search>, cards: &mut [Card]) -> Key
     });
     if let Some(search) = recent {
         search.add_route(moment, &mut ring, cards);
-        ring.bars = figures::bars(moment, search, &mut ring);
+        figures::add(moment, search, &mut ring);
     } else {
         ring.centre.push(Rings::of(moment).headline(moment));
         neighbours::add_news(moment, &mut ring);
