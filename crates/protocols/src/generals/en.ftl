@@ -86,6 +86,7 @@ generals-picture-general = General { $number ->
 }
 generals-picture-no-plan = knows no plan
 generals-picture-unsure = not sure
+generals-picture-awaits = not sure until it is confirmed
 generals-picture-ready = will attack
 generals-picture-attacks = attacks
 generals-picture-stays = stays in camp

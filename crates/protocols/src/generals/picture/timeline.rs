@@ -34,6 +34,8 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         // One night of many messages needs the whole width.
         lanes.since = lanes.bands.last().map(|night| night.from);
         lanes.bars = lanes.bars.iter().flat_map(|bar| with_risk(bar, &lanes.bars)).collect();
+    } else {
+        name_wait(&mut lanes.bars);
     }
     let mut picture = generals(moment);
     picture.figure = Some(Figure::Lanes(lanes));
@@ -86,6 +88,17 @@ fn states(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Bar> {
         Some((note.time, note.node, cell))
     };
     state_bars(notes.iter().filter_map(change), moment.past)
+}
+
+/// The first general's last doubt says what has ended it, if that was a confirmation. The longer
+/// words also keep the messages of that time apart.
+fn name_wait(bars: &mut [Bar]) {
+    let mut own = bars.iter_mut().rev().filter(|bar| bar.node == FIRST);
+    if let (Some(last), Some(doubt)) = (own.next(), own.next())
+        && (last.cell.text.id, doubt.cell.text.id) == (Some("ready"), Some("unsure"))
+    {
+        doubt.cell.text = Phrase::new("awaits");
+    }
 }
 
 /// The time in which a general will attack while the other is not sure is a bar of its own.
