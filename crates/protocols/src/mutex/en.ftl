@@ -153,6 +153,7 @@ mutex-picture-queue = queue
 mutex-picture-holds = holds
 mutex-picture-needs = needs
 mutex-picture-grant-of = grant of { $node }
+mutex-picture-consents = OK from
 mutex-picture-holds-reply-to = holds reply to
 
 # Who waits for whom
@@ -215,6 +216,7 @@ mutex-picture-token = token { $number }
 mutex-picture-way-of-token = The token’s path
 mutex-picture-nobody-wants = nobody wants to enter
 mutex-picture-silence = no token for { $span }
+mutex-picture-copy = copy
 mutex-picture-token-again = Token { $number } again
 mutex-picture-already-had = already had { $number }
 mutex-picture-accepts-copy = accepts the copy

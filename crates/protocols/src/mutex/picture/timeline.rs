@@ -55,14 +55,12 @@ pub(super) fn lanes(moment: &Moment<'_>, nodes: Vec<NodeId>, notes: &[Noted]) ->
     }
     match moment.config.algorithm {
         Algorithm::Coordinator => {
-            if lanes.bands.is_empty() {
-                lanes.bands = lanes.bars.iter().filter(|bar| bar.cell.filled).map(turn).collect();
-            }
+            lanes.bands.extend(undisturbed_turns(&lanes));
             lanes.bars.extend(grants(moment, notes));
             // With the coordinator between two others, fewer arrows have to cross a lane.
             lanes.nodes.swap(0, 1);
         }
-        Algorithm::TokenRing => token::add_passes(&mut lanes, moment, notes),
+        Algorithm::TokenRing => token::add_copies(&mut lanes, moment, notes),
         Algorithm::Lamport | Algorithm::RicartAgrawala | Algorithm::Maekawa => {}
     }
     lanes
@@ -177,10 +175,18 @@ fn grant(holder: NodeId, queue: &[NodeId], suspect: Option<NodeId>) -> Cell {
     Cell::new(words, Tint::Plain, false)
 }
 
-/// A stay as a band across all lanes, which shows that no other overlaps it.
-fn turn(stay: &Bar) -> Band {
-    let mut band =
-        Band::new(stay.from, Phrase::new("turn").with("node", stay.node), stay.cell.tint);
-    band.until = stay.until;
-    band
+/// A band for each stay that overlaps no other.
+fn undisturbed_turns(lanes: &Lanes) -> Vec<Band> {
+    let is_apart = |stay: &Bar, overlap: &Band| {
+        overlap.until.is_some_and(|until| until <= stay.from)
+            || stay.until.is_some_and(|until| until <= overlap.from)
+    };
+    let band = |stay: &Bar| {
+        let words = Phrase::new("turn").with("node", stay.node);
+        let mut band = Band::new(stay.from, words, stay.cell.tint);
+        band.until = stay.until;
+        band
+    };
+    let stays = lanes.bars.iter().filter(|bar| bar.cell.filled);
+    stays.filter(|stay| lanes.bands.iter().all(|both| is_apart(stay, both))).map(band).collect()
 }

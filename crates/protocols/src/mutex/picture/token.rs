@@ -45,10 +45,18 @@ pub(super) fn ring(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
-/// The ring beside the way of the token along the time.
+/// The ring has the words of the token, so the past arrows of the lanes have none but the copies
+/// that were accepted.
 pub(super) fn ring_and_lanes(moment: &Moment<'_>) -> Illustration {
     let mut lanes = timeline::lanes(moment, moment.node_ids(), &timeline::notes(moment));
     lanes.title = Some(Phrase::new("way-of-token"));
+    let mut accepted = core::mem::take(&mut lanes.arrows);
+    accepted.retain(|arrow| arrow.words.as_ref().is_some_and(|it| it.id == Some("token-again")));
+    for node in moment.node_ids() {
+        let passes = moment.past.arrivals(node).into_iter().rev().take(PASSES_MAX);
+        lanes.arrows.extend(passes.map(|pass| LaneArrow::received(node, pass.time, None, TOKEN)));
+    }
+    lanes.arrows.extend(accepted);
     if requests(moment).filter(|request| request.inside).count() > 1 {
         // Beside two tokens, a copy that is still on its way would seem to be a third.
         lanes.messages = LaneMessages::Described;
@@ -81,21 +89,20 @@ fn pass_after(moment: &Moment<'_>, from: NodeId, after: Time, notes: &[Noted]) -
     Some(Pass { time, number: number(&moment.past.carried(to, time), "token"), is_ignored })
 }
 
-/// The passes of the token have no words, except for copies that were accepted. A bar shows the
-/// silence that made a server send a copy.
-pub(super) fn add_passes(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
-    for node in moment.node_ids() {
-        let passes = moment.past.arrivals(node).into_iter().rev().take(PASSES_MAX);
-        lanes.arrows.extend(passes.map(|pass| LaneArrow::received(node, pass.time, None, TOKEN)));
-    }
+/// The latest copies of the token, each with the silence that made a server send it.
+pub(super) fn add_copies(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
     let retry = moment.config.retry;
     let copies = notes.iter().rev().filter(|noted| noted.kind == note::PASSES_AGAIN);
     for &Noted { node, time, .. } in copies.take(COPIES_MAX) {
-        let pass = pass_after(moment, node, time, notes);
-        if let Some(copy) = pass.filter(|pass| pass.time < time + retry && !pass.is_ignored) {
-            let words = Phrase::new("token-again").with("number", copy.number);
-            lanes.arrows.push(LaneArrow::sent(node, time, Some(words), Tint::Warning));
-        }
+        let sent = |words, tint| LaneArrow::sent(node, time, words, tint);
+        let pass = pass_after(moment, node, time, notes).filter(|pass| pass.time < time + retry);
+        lanes.arrows.push(match pass {
+            None => sent(Some(Phrase::new("copy")), Tint::Warning),
+            Some(Pass { is_ignored: true, .. }) => sent(None, Tint::Quiet),
+            Some(Pass { number, .. }) => {
+                sent(Some(Phrase::new("token-again").with("number", number)), Tint::Warning)
+            }
+        });
         let from = time - retry;
         let overlaps = |bar: &Bar| bar.from < time && bar.until.is_none_or(|until| until > from);
         if !lanes.bars.iter().any(|bar| bar.node == node && overlaps(bar)) {

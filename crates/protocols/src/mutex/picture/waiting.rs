@@ -59,25 +59,31 @@ fn holder(moment: &Moment<'_>, node: NodeId) -> Option<NodeId> {
     Some(cards::durable(moment, node).granted?.request.node)
 }
 
-/// The queue of the coordinator. Among few servers, each has its own, or the grants that it holds
-/// and needs.
 fn rows(moment: &Moment<'_>, node: NodeId) -> Vec<Row> {
     let config = moment.config;
-    if config.algorithm == Algorithm::Maekawa && config.nodes <= FEW {
-        let row = |label, grants: Option<Vec<NodeId>>, is_held| {
-            let cell = |from: NodeId| {
+    let request = request_of(moment, node);
+    let given = request.into_iter().flat_map(|request| request.permissions.iter().copied());
+    let row = |label, cells| Row::memory(label, Content::Cells(cells, 0));
+    match config.algorithm {
+        _ if cards::is_coordinator(config, node) => [cards::queue_row(moment, node)].into(),
+        Algorithm::Maekawa if config.nodes <= FEW => {
+            let grant = |from: NodeId, is_held| {
                 Cell::new(Phrase::new("grant-of").with("node", from), tint(from), is_held)
             };
-            Row::memory(label, Content::Cells(grants.into_iter().flatten().map(cell).collect(), 0))
-        };
-        let request = request_of(moment, node);
-        let held = request.map(|request| request.permissions.iter().copied().collect());
-        let missing = request.map(|request| request.missing(config));
-        return [row("holds", held, true), row("needs", missing, false)].into();
+            let missing = request.into_iter().flat_map(|request| request.missing(config));
+            let holds = row("holds", given.map(|from| grant(from, true)).collect());
+            [holds, row("needs", missing.map(|from| grant(from, false)).collect())].into()
+        }
+        Algorithm::Lamport | Algorithm::RicartAgrawala if config.nodes <= FEW => {
+            let consents = given.map(|from| Cell::new(Phrase::of(from), Tint::Good, false));
+            [cards::queue_row(moment, node), row("consents", consents.collect())].into()
+        }
+        Algorithm::Coordinator
+        | Algorithm::TokenRing
+        | Algorithm::Lamport
+        | Algorithm::RicartAgrawala
+        | Algorithm::Maekawa => Vec::new(),
     }
-    let has_queue =
-        cards::is_coordinator(config, node) || config.has_clocks() && config.nodes <= FEW;
-    has_queue.then(|| cards::queue_row(moment, node)).into_iter().collect()
 }
 
 /// The place of a server's request in the order of timestamps, if it has a rival.
