@@ -213,3 +213,5 @@ primarybackup-picture-update = update { $number }
 primarybackup-picture-is-dropped = { $server } is dropped
 primarybackup-picture-all-data = All data
 primarybackup-picture-thinks-it-leads = thinks it leads
+primarybackup-picture-only-copy = only { $server } has { $update }
+primarybackup-picture-backups-differ = the backups’ values differ

@@ -9,6 +9,7 @@ use crate::shared::declare::service_lanes::{band, bar, next_crash};
 use crate::shared::declare::state_bars::state_bars;
 use crate::shared::kv::kv_picture;
 use crate::shared::replication::group_lanes::{self, LEAD, Stored};
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, PastRequest, Phrase, Tint,
 };
@@ -35,6 +36,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         lanes.messages = LaneMessages::Only(&["update"]);
         lanes.sets_others_aside = true;
         lanes.since = after_first(&moment.past.requests());
+        lanes.bands.extend(writes.last().and_then(|write| lag(moment, write, &stored)));
     } else {
         lanes.since = lanes.bands.last().and_then(|outage| hit_by(moment, outage.from));
         add_waits(&mut lanes, moment, &writes);
@@ -87,6 +89,29 @@ fn correction(note: &Noted, stored: &[Stored]) -> LaneEvent {
         None => Phrase::new("drops").with("count", note.value("count")),
     };
     event(words, Tint::Warning).refusal()
+}
+
+/// The time in which the copies of a write differ: from an early answer until a backup has it, or
+/// else from the first backup that has it to the last.
+fn lag(moment: &Moment<'_>, write: &Noted, stored: &[Stored]) -> Option<Band> {
+    // An outage has a band of its own, and a new primary settles which updates count.
+    let primaries = moment.latest_notes(&[note::BECOMES_PRIMARY]);
+    let is_settled = primaries.iter().any(|it| it.time > write.time && it.node != write.node);
+    if is_settled || !moment.past.crashes().is_empty() {
+        return None;
+    }
+    let update = write.value("update");
+    let is_copy =
+        |it: &&Stored| it.node != write.node && it.time >= write.time && it.update == update;
+    let copies: Vec<Time> = stored.iter().filter(is_copy).map(|copy| copy.time).collect();
+    if write.kind == note::ANSWERS_EARLY {
+        let words = Phrase::new("only-copy").with("server", write.node).with("update", update);
+        return Some(band(write.time, copies.first().copied(), words));
+    }
+    let is_complete = copies.len() + 1 >= moment.config.group.servers().count();
+    let until = copies.last().copied().filter(|_| is_complete);
+    let from = copies.first().copied().filter(|first| Some(*first) != until)?;
+    Some(band(from, until, Phrase::new("backups-differ")))
 }
 
 /// Shortly before the second request: the first has only given a variable its value.
