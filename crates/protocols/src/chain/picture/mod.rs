@@ -9,7 +9,7 @@ use super::protocol_info::{note, role};
 use super::show::node_view;
 use crate::shared::declare::service_picture::{show, show_alone};
 use crate::shared::kv::kv_picture;
-use crate::shared::replication::group_lanes::silences;
+use crate::shared::replication::group_lanes::{LEAD, silences};
 use crate::shared::replication::group_picture::{mark_dropped, server_card, service_card};
 use crate::shared::replication::view_service::ViewService;
 use alloc::vec::Vec;
@@ -62,6 +62,10 @@ fn add_chain(picture: &mut Illustration, moment: &Moment<'_>) {
 
     let mut lanes = kv_picture::told();
     lanes.bands = silences(&moment.notes(&[note::IS_SILENT])).collect();
+    // Once a crash has been noticed, the lanes begin with that silence, unless they would be empty.
+    let (requests, has_crash) = (moment.past.requests(), !moment.past.crashes().is_empty());
+    let since = lanes.bands.first().filter(|_| has_crash).map(|silence| silence.from - LEAD);
+    lanes.since = since.filter(|since| requests.iter().any(|request| request.asked >= *since));
     show(picture, Figure::Lanes(lanes), FigurePlace::Below(30));
 }
 
