@@ -267,5 +267,7 @@ leaderless-picture-round-trip = { $count } ms there and back
 leaderless-picture-has-replied = has replied
 leaderless-picture-is-awaited = has not replied yet
 leaderless-picture-is-late = is late
+leaderless-picture-no-reply = no reply yet
+leaderless-picture-late-reply = replied late
 leaderless-picture-trace = link
 leaderless-picture-weak-trace = no reply yet

@@ -127,6 +127,8 @@ fn add_links(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Client
                 Some(_) if !link.is_weak => mark(card, "has-replied", Tint::Good),
                 Some(_) | None => mark(card, "is-awaited", Tint::Quiet),
             }
+            let words = if link.is_weak { "no-reply" } else { "late-reply" };
+            link.words = card.is_filled.then(|| Phrase::new(words));
         } else if moment.memory(replica).is_some() {
             link.words = time.map(|time| Phrase::new("round-trip").with("count", millis(time)));
         }
