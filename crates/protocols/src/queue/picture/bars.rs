@@ -31,7 +31,24 @@ pub(super) fn add(lanes: &mut Lanes, payments: &Payments<'_>, consumers: &[NodeI
     add_records(lanes, payments);
     for &consumer in consumers {
         add_work(lanes, payments, consumer);
+        if payments.moment.memory(consumer).is_some() {
+            add_idle_times(lanes, consumer);
+        }
     }
+}
+
+/// The price of the order: a consumer has nothing to do while the next payment is held back.
+fn add_idle_times(lanes: &mut Lanes, consumer: NodeId) {
+    let ends_after = |one: &Bar, other: &Bar| one.until.is_none_or(|end| end > other.from);
+    let is_idle = |wait: &&Bar| {
+        let mut work = lanes.bars.iter().filter(|bar| bar.node == consumer);
+        !work.any(|work| ends_after(work, wait) && ends_after(wait, work))
+    };
+    let waits = lanes.bars.iter().filter(|bar| bar.cell.text.id == Some("holds-back"));
+    let cell = Cell::new(Phrase::new("is-idle"), Tint::Quiet, false);
+    let idle = waits.filter(is_idle).map(|wait| bar(consumer, wait.from, wait.until, cell.clone()));
+    let idle: Vec<Bar> = idle.collect();
+    lanes.bars.extend(idle);
 }
 
 fn listed(id: &'static str, payments: &[Value]) -> Phrase {
