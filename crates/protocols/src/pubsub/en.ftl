@@ -204,10 +204,15 @@ pubsub-picture-subscribes = subscribe
 pubsub-picture-queues = The broker keeps a queue for each subscriber
 pubsub-picture-queue-for = Queue for { $subscriber }
 pubsub-picture-more = and { $count } more
+pubsub-picture-events = { $count ->
+    [one] 1 event
+   *[other] { $count } events
+    }
 pubsub-picture-knows-nothing = memory: empty
 pubsub-picture-not-retained = other events are not kept
 pubsub-picture-is-sent = sent
 pubsub-picture-done-at = at { $time }
+pubsub-picture-copies-each = copies them
 pubsub-picture-knows-on-disk = on disk: { $event } is done
 pubsub-picture-sends-second-email = second email
 pubsub-picture-sends-no-email = known: no email

@@ -2,6 +2,7 @@
 
 use super::{FEW_SUBSCRIBERS, Moment, at_work, queue_for, subscribers};
 use crate::pubsub::Event;
+use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::note;
 use crate::shared::collections::order::OrderBy;
 use crate::shared::declare::board::{add_box, bare, captioned, in_line, part, slot, struck};
@@ -17,6 +18,13 @@ const EVENTS_MAX: usize = 5;
 
 pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let (config, mut board) = (moment.config, Tree::new(Phrase::new("queues")));
+    let published = Some(counted("events", moment.notes(&[note::PUBLISHES]).len()));
+    let name = Cell::new(Phrase::of(PUBLISHER), Tint::Quiet, false);
+    let shop = add_box(&mut board, [0, 0, 12, 24], name, Vec::new(), published);
+    let name = Cell::new(Phrase::of(BROKER), Tint::Plain, true);
+    let copies = Some(Phrase::new("copies-each"));
+    let broker = add_box(&mut board, [0, 38, 12, 24], name, Vec::new(), copies);
+    board.arrows.push((shop, broker, bare(Tint::Quiet)));
     // Where there is no space for all, the slowest come first.
     let mut candidates = subscribers(moment);
     candidates.order_by(|node| Reverse(config.work_of(*node)));
@@ -28,12 +36,12 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
         let name = Cell::new(Phrase::new("queue-for").with("subscriber", node), tint, false);
         let unlisted = queue_for(moment, node).len().saturating_sub(EVENTS_MAX);
         let more = (unlisted > 0).then(|| counted("more", unlisted));
-        let queue = add_box(&mut board, [0, top, 42, height], name, waiting(moment, node), more);
+        let queue = add_box(&mut board, [18, top, 32, height], name, waiting(moment, node), more);
         let name = Phrase::new("needs").with("subscriber", node).with("work", config.work_of(node));
         let name = Cell::new(name, tint, true);
         let name = if moment.memory(node).is_some() { name } else { struck(name) };
-        let work = add_box(&mut board, [50, top, 50, height], name, done(moment, node), None);
-        board.arrows.push((queue, work, bare(tint)));
+        let work = add_box(&mut board, [56, top, 44, height], name, done(moment, node), None);
+        board.arrows.extend([(broker, queue, bare(Tint::Quiet)), (queue, work, bare(tint))]);
     }
     board
 }
