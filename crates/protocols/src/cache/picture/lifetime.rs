@@ -1,9 +1,10 @@
 //! The time that a copy has left, as a curve: a sawtooth if every hit renews it.
 
-use super::Moment;
 use super::copies::REMOVING;
 use super::requests::{FETCHING, visits};
+use super::{EDGE_TINT, Moment};
 use crate::cache::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -12,6 +13,8 @@ use faultline_kernel::{Span, Time, Value};
 
 /// How many times to live the chart shows.
 const WINDOW_LIFETIMES: u64 = 6;
+/// How many of the latest hits are marked.
+const HITS_MAX: usize = 12;
 const MICROS_PER_MILLI: u64 = 1_000;
 
 /// Each time at which the expiry of a copy changed, with the new expiry.
@@ -34,8 +37,8 @@ pub(super) fn chart(moment: &Moment<'_>) -> Chart {
     let should_expire = by_rule.values().next_back().copied().filter(|it| *it <= moment.now);
     let crashes = moment.past.crashes().into_iter().filter(|(_, node)| Some(*node) == edge);
     by_rule.extend(crashes.map(|(time, _)| time).chain(times(REMOVING)).map(|end| (end, end)));
-    let mut renewed = by_rule.clone();
-    renewed.extend(times(&[note::RENEWS]).into_iter().map(|hit| (hit, hit + ttl)));
+    let (hits, mut renewed) = (times(&[note::RENEWS]), by_rule.clone());
+    renewed.extend(hits.iter().map(|&hit| (hit, hit + ttl)));
 
     let mut comparison = curve("by-rule", Tint::Good, &by_rule, moment.now);
     comparison.is_comparison = true;
@@ -45,7 +48,11 @@ pub(super) fn chart(moment: &Moment<'_>) -> Chart {
     // The name of the mark stands above the curve.
     chart.whole = Some((ttl.0 + ttl.0 / 5) / MICROS_PER_MILLI);
     chart.window = Some(Span(moment.now.0.clamp(2 * ttl.0, WINDOW_LIFETIMES * ttl.0)));
+    chart
+        .marks
+        .extend(hits.iter().rev().take(HITS_MAX).map(|it| (*it, Phrase::new("hit"), EDGE_TINT)));
     chart.marks.extend(should_expire.map(|time| (time, Phrase::new("should-expire"), Tint::Good)));
+    chart.marks.order_by(|(time, ..)| *time);
     chart
 }
 
