@@ -1,7 +1,8 @@
 //! The lives of the workers along the time, and what their supervisors do about each failure.
 
 use super::{
-    DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, workers,
+    DECISIONS, Moment, RUNNING, commands, counter_row, failure_count, failures_row, running_worker,
+    workers,
 };
 use crate::shared::declare::lane_marks::LaneMarks;
 use crate::shared::declare::recent_past::RecentPast;
@@ -42,7 +43,13 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     match &failures[..] {
         [] => {}
         [failure] => add_restart(&mut lanes, moment, failure),
-        series => add_series(&mut lanes, moment, series),
+        series @ [.., last] => {
+            add_series(&mut lanes, moment, series);
+            // Restarts have not cured a worker that has completed nothing since.
+            if running_worker(moment, last.node).is_some_and(|worker| worker.done == 0) {
+                picture.cards[last.node.index()].tint = Some(Tint::Warning);
+            }
+        }
     }
     hide_repeated_reports(&mut lanes, moment);
     show(picture, Figure::Lanes(lanes), FigurePlace::Alone);

@@ -92,13 +92,21 @@ fn edges(moment: &Moment<'_>) -> Vec<Trace> {
     moment.node_ids().into_iter().filter(|actor| *actor != TOP).map(edge).collect()
 }
 
-/// The subtree that the root has restarted, or all actors once it has given up.
+/// The actors that the last decision of a supervisor restarts, if they are several, or all actors
+/// once the root has given up.
 fn restarted(moment: &Moment<'_>) -> Option<Region> {
     let mut actors = moment.node_ids();
     if has_failed(moment, TOP) {
         return Some(Region::new(Phrase::new("is-down"), actors, Tint::Warning));
     }
-    moment.notes(&DECISIONS).pop().filter(|decision| decision.node == TOP)?;
-    actors.retain(|actor| *actor != TOP);
-    Some(Region::new(Phrase::new("restarted"), actors, RUNNING))
+    let decision = moment.notes(&DECISIONS).pop()?;
+    let first = match decision.kind {
+        note::GIVES_UP => return None,
+        _ if decision.node == TOP => SUPERVISOR,
+        note::ONE_FOR_ALL => *workers(moment).first()?,
+        note::REST_FOR_ONE => decision.node_id("actor")?,
+        _ => return None,
+    };
+    actors.retain(|actor| *actor >= first);
+    (actors.len() > 1).then(|| Region::new(Phrase::new("restarted"), actors, RUNNING))
 }
