@@ -74,13 +74,12 @@ fn lanes(moment: &Moment<'_>, delivered: impl Fn(&Noted) -> Phrase) -> Lanes {
         // No server waits for a reply.
         lanes.messages = LaneMessages::Only(&["mail", "bounce"]);
     }
-    let states = [note::DELIVERS, note::DELIVERS_TWICE, note::DELIVERS_RETURN, note::DELETES_EARLY];
+    let states = [note::DELIVERS, note::DELIVERS_TWICE, note::DELIVERS_RETURN];
     for noted in moment.latest_notes(&states) {
         let cell = match noted.kind {
             note::DELIVERS => Cell::new(delivered(&noted), Tint::Good, true),
             note::DELIVERS_TWICE => Cell::new(Phrase::new("delivers-again"), Tint::Warning, true),
-            note::DELIVERS_RETURN => Cell::new(Phrase::new("delivers-bounce"), Tint::Warning, true),
-            _ => Cell::new(Phrase::new("no-copy"), Tint::Warning, false),
+            _ => Cell::new(Phrase::new("delivers-bounce"), Tint::Warning, true),
         };
         switch(&mut lanes.bars, noted.node, noted.time, Some(cell));
     }
@@ -99,8 +98,25 @@ fn lanes(moment: &Moment<'_>, delivered: impl Fn(&Noted) -> Phrase) -> Lanes {
             lanes.add_dot(sent.node, sent.time, Phrase::new("sends-again"), Tint::Warning);
         }
     }
+    lanes.bars.extend(without_copy(moment));
     lanes.bars.extend(moment.node_ids().into_iter().flat_map(|server| kept(moment, server)));
     lanes
+}
+
+/// For each server that has deleted the latest such email early, the time until its delivery. From
+/// then on the missing copy is no danger, so it deserves no warning.
+fn without_copy(moment: &Moment<'_>) -> Vec<Bar> {
+    let mut notes = moment.latest_notes(&[note::DELETES_EARLY, note::DELIVERS]);
+    let last = notes.iter().rfind(|it| it.kind == note::DELETES_EARLY).map(|it| it.value("mail"));
+    notes.retain(|noted| Some(noted.value("mail")) == last);
+    let mut bars = Vec::new();
+    for &Noted { time, node, .. } in notes.iter().filter(|it| it.kind == note::DELETES_EARLY) {
+        let delivery = notes.iter().find(|noted| noted.kind == note::DELIVERS && noted.time > time);
+        switch(&mut bars, node, time, None);
+        let cell = Cell::new(Phrase::new("no-copy"), Tint::Warning, false);
+        bars.push(bar(node, time, delivery.map(|delivery| delivery.time), cell));
+    }
+    bars
 }
 
 /// A bar for each email in a server's queue, until the next server has accepted it or this one has
