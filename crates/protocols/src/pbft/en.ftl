@@ -273,6 +273,7 @@ pbft-picture-executed-early = executed early
 pbft-picture-timeout = timeout
 pbft-picture-unheeded = { $node } stays
 pbft-picture-expired = expired
+pbft-picture-unanswered = no answer: { $duration }
 pbft-picture-heard = { $node } heard these { $count }
 pbft-picture-new-order = new view: #{ $number } is { $command }
 pbft-picture-reported = { $count ->

@@ -71,7 +71,7 @@ pub(super) fn with_requests(moment: &Moment<'_>) -> Illustration {
 }
 
 /// For how long a client has waited for an answer.
-fn waited(moment: &Moment<'_>, client: NodeId) -> Span {
+pub(super) fn waited(moment: &Moment<'_>, client: NodeId) -> Span {
     let open =
         moment.past.requests().into_iter().find(|it| it.node == client && it.answer.is_none());
     Span::millis(open.map_or(0, |request| millis(moment.now.since(request.asked))))

@@ -3,7 +3,9 @@
 use super::super::Config;
 use super::super::message::ViewChange;
 use super::super::node_state::{Replica, Slot};
-use super::{Moment, Numbered, below_clients, cards, correct, replica, stories, story, supporters};
+use super::{
+    Moment, Numbered, below_clients, cards, clients, correct, replica, stories, story, supporters,
+};
 use crate::shared::kv::kv_picture;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -31,6 +33,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let column = if rank == 0 || 2 * rank == count { 2 } else { 4 * (2 * rank / count) };
         [column, 2 + 3 * rank.min(count - rank)]
     });
+    let stalled = stalled(moment);
     for (me, replica) in correct(moment) {
         let card = &mut picture.cards[me.index()];
         if let Some(told) = story(config, replica) {
@@ -40,7 +43,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let timer = match moment.memory(me) {
             None => Content::Blank,
             _ if replica.changing => Content::Words(Phrase::new("expired"), Tint::Warning),
-            _ if config.sabotage.keep_primary => {
+            _ if config.sabotage.keep_primary && !stalled.is_empty() => {
                 let words = Phrase::new("unheeded").with("node", config.primary(replica.view));
                 Content::Words(words, Tint::Warning)
             }
@@ -56,11 +59,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
             card.rows.push(cards::replies(moment, me));
         }
     }
-    let mut traces = stories(moment);
-    // A difference matters as the reason to replace the primary.
-    if !config.sabotage.keep_primary {
-        traces.extend(differences(moment));
-    }
+    let mut traces = [stories(moment), differences(moment), stalled].concat();
     let change = last_change(moment);
     traces.extend(change.iter().flat_map(|change| handover(moment, change)));
     picture.traces = Some(traces);
@@ -74,6 +73,20 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     picture.figure_place = FigurePlace::Right(42);
     picture.density = (config.f == 1).then_some(Density::Dense);
     picture
+}
+
+/// An arrow to the primary from each client that has waited twice as long as the backups should.
+fn stalled(moment: &Moment<'_>) -> Vec<Trace> {
+    let view = correct(moment).map(|(_, replica)| replica.view).max().unwrap_or(0);
+    let arrows = clients(moment).filter_map(|(me, client)| {
+        let (_, command) = client.queue.front()?;
+        let waited = cards::waited(moment, me);
+        let tint = kv_picture::command(*command, false).tint;
+        let words = Phrase::new("unanswered").with("duration", waited);
+        let arrow = Trace::arrow(me, moment.config.primary(view), tint).saying(words);
+        (waited.0 > 2 * moment.config.patience(0).0).then_some(arrow)
+    });
+    arrows.collect()
 }
 
 /// A line between two backups next to each other, once one has heard that the other was told
