@@ -2,8 +2,8 @@
 
 use super::{BALANCER, Moment, add_queue_rows, servers};
 use crate::shared::declare::board::{add_box, add_label, part};
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::service_cards::{counted, millis};
-use crate::shared::declare::service_picture::show;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{

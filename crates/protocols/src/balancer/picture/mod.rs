@@ -8,9 +8,9 @@ mod queues;
 
 use super::config::BALANCER;
 use super::{Balancer, LoadBalancing, Node, Policy, Server, Worker};
+use crate::shared::declare::picture_parts::{named, show};
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::declare::service_cards::{counted, dots, lettered};
-use crate::shared::declare::service_picture::{named, show};
 use alloc::vec::Vec;
 use core::iter::{once, repeat};
 use faultline_kernel::illustration::{

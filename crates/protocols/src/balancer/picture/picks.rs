@@ -3,8 +3,8 @@
 use super::{BALANCER, LISTED_MAX, Moment, Policy, REQUEST, known, servers, worker};
 use crate::balancer::protocol_info::note;
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::service_cards::{counted, dots, lettered};
-use crate::shared::declare::service_picture::show;
 use alloc::vec;
 use core::iter::repeat;
 use faultline_kernel::NodeId;

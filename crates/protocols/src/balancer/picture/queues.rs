@@ -3,8 +3,8 @@
 use super::{
     FEW_SERVERS, LISTED_MAX, Moment, OVERLOADED_MIN, REQUEST, add_beliefs, picks, queue_len,
 };
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_picture::show;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;

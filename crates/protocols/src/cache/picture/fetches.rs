@@ -7,10 +7,10 @@ use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::note;
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::{counted, dots};
 use crate::shared::declare::service_lanes::{bar, next_crash, timeline};
-use crate::shared::declare::service_picture::show;
 use alloc::vec::Vec;
 use core::iter::repeat;
 use faultline_kernel::illustration::{

@@ -9,8 +9,8 @@ mod requests;
 
 use super::config::ORIGIN;
 use super::{Caching, Edge, Node};
+use crate::shared::declare::picture_parts::{named, show, show_alone, warn};
 use crate::shared::declare::service_cards::{counted, lettered};
-use crate::shared::declare::service_picture::{named, show, show_alone, warn};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{

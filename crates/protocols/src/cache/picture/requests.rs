@@ -3,7 +3,7 @@
 use super::{EDGE_TINT, Moment};
 use crate::cache::config::ORIGIN;
 use crate::cache::protocol_info::note;
-use crate::shared::declare::service_picture::latest_bars;
+use crate::shared::declare::picture_parts::latest_bars;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bars, Noted, PastRequest, Phrase, Tint};

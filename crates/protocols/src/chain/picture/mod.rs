@@ -7,7 +7,7 @@ use super::Chain;
 use super::node_state::{Node, Server};
 use super::protocol_info::{note, role};
 use super::show::node_view;
-use crate::shared::declare::service_picture::{show, show_alone};
+use crate::shared::declare::picture_parts::{show, show_alone};
 use crate::shared::kv::kv_picture;
 use crate::shared::replication::group_lanes::{LEAD, silences};
 use crate::shared::replication::group_picture::{mark_dropped, server_card, service_card};

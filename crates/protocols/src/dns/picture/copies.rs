@@ -5,9 +5,9 @@ use crate::dns::protocol_info::note;
 use crate::dns::{DomainName, Zone};
 use crate::shared::declare::lane_bars::latest;
 use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::picture_parts::show_alone;
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_lanes::{Original, bar, next_crash, timeline, to_scale};
-use crate::shared::declare::service_picture::show_alone;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Cell, Figure, Illustration, LaneArrow, Lanes, Noted, Phrase, Tint,

@@ -4,9 +4,9 @@ use super::{Moment, memory};
 use crate::dns::protocol_info::note;
 use crate::dns::stranger::GUESSES;
 use crate::dns::{Message, NameService};
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_picture::show;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, InFlight, Phrase, Row,

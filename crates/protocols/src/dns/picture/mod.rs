@@ -7,8 +7,8 @@ mod queries;
 
 use super::stranger::FORGED;
 use super::{Disk, DomainName, NameService, Node, Resolver, Zone};
+use crate::shared::declare::picture_parts::named;
 use crate::shared::declare::service_cards::lettered;
-use crate::shared::declare::service_picture::named;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{

@@ -4,9 +4,9 @@ use super::{Moment, memory};
 use crate::dns::Zone;
 use crate::dns::protocol_info::{INFO, note};
 use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::picture_parts::{latest_bars, show, show_alone};
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_lanes::timeline;
-use crate::shared::declare::service_picture::{latest_bars, show, show_alone};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Density, Figure, FigurePlace, Illustration, PastRequest, Phrase, Tint,

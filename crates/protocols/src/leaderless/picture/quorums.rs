@@ -3,9 +3,9 @@
 use super::requests::{self, ClientRequest, Gap};
 use super::{Moment, mark, mark_out_of_date, replies};
 use crate::leaderless::Config;
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_lanes::band;
-use crate::shared::declare::service_picture::show;
 use crate::shared::kv::kv_picture;
 use faultline_kernel::Span;
 use faultline_kernel::illustration::{

@@ -3,8 +3,8 @@
 use super::requests::{ClientRequest, gaps, may_miss};
 use super::{Moment, mark, mark_out_of_date, millis};
 use crate::leaderless::Config;
+use crate::shared::declare::picture_parts::{latest_bars, show};
 use crate::shared::declare::service_cards::newest;
-use crate::shared::declare::service_picture::{latest_bars, show};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Arrival, Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,

@@ -4,8 +4,8 @@
 mod timeline;
 
 use super::{Disk, Mail, MailKind, StoreAndForward};
+use crate::shared::declare::picture_parts::{show, show_alone};
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
-use crate::shared::declare::service_picture::{show, show_alone};
 use alloc::vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,

@@ -5,8 +5,8 @@ mod timeline;
 
 use super::config::{BROKER, PUBLISHER};
 use super::{BrokerRecord, Event, Filter, Node, PubSub, Session, Subscriber, Topic};
+use crate::shared::declare::picture_parts::show_alone;
 use crate::shared::declare::service_cards::{cells, counted, last_repeated, log};
-use crate::shared::declare::service_picture::show_alone;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,

@@ -7,8 +7,8 @@ mod totals;
 
 use super::config::{BROKER, PRODUCER};
 use super::{BrokerRecord, ConsumerState, MessageQueue, Node, Payment, QueuedPayment};
+use crate::shared::declare::picture_parts::{named, warn};
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, log};
-use crate::shared::declare::service_picture::{named, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Row,

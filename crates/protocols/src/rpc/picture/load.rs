@@ -3,8 +3,8 @@
 use super::history::{Order, orders_of};
 use super::{FIRST_ATTEMPT, Moment, callers, queue_cards, server_queue};
 use crate::rpc::protocol_info::note;
+use crate::shared::declare::picture_parts::latest_bars;
 use crate::shared::declare::service_cards::{counted, millis, newest};
-use crate::shared::declare::service_picture::latest_bars;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
 use alloc::vec::Vec;

@@ -6,9 +6,9 @@ mod orders;
 mod timeline;
 
 use super::{Config, Key, Node, QueuedCall, RemoteCalls};
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::declare::service_cards::{cells, counted, dots, last_repeated, lettered, log};
-use crate::shared::declare::service_picture::show;
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{

@@ -16,7 +16,6 @@ pub(crate) mod recent_past;
 pub(crate) mod role_groups;
 pub(crate) mod service_cards;
 pub(crate) mod service_lanes;
-pub(crate) mod service_picture;
 pub(crate) mod service_sentences;
 pub(crate) mod state_bars;
 pub(crate) mod traitors;

@@ -1,8 +1,9 @@
 //! The parts that most pictures are put together from.
 
+use super::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Cell, Figure, FigurePlace, Illustration, Past, Phrase, Sign, Tint, Trace,
+    Bars, Card, Cell, Figure, FigurePlace, Illustration, Past, Phrase, Sign, Tint, Trace,
 };
 use faultline_kernel::{NodeId, Time};
 
@@ -10,12 +11,22 @@ use faultline_kernel::{NodeId, Time};
 pub(crate) fn with_figure(cards: Vec<Card>, figure: Figure, place: FigurePlace) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = cards;
-    picture.figure = Some(figure);
-    picture.figure_place = place;
+    show(&mut picture, figure, place);
     picture
 }
 
-/// The same picture for a crowd of peers: discs with these lines, and messages as background.
+pub(crate) fn show(picture: &mut Illustration, figure: Figure, place: FigurePlace) {
+    picture.figure = Some(figure);
+    picture.figure_place = place;
+}
+
+/// Gives a figure the whole stage. The cards lose their rows, since it says what they would.
+pub(crate) fn show_alone(picture: &mut Illustration, figure: Figure) {
+    picture.cards.iter_mut().for_each(|card| card.rows.clear());
+    show(picture, figure, FigurePlace::Alone);
+}
+
+/// The same picture for many peers: discs with these lines, and messages as background.
 pub(crate) fn as_discs(mut picture: Illustration, traces: Vec<Trace>) -> Illustration {
     picture.discs = true;
     picture.traces = Some(traces);
@@ -37,6 +48,35 @@ pub(crate) fn status_card(sign: Sign, status: Phrase, tint: Tint, is_filled: boo
     let mut card = disc(status, tint, is_filled);
     card.sign = Some(sign);
     card
+}
+
+/// A card with a name and a status.
+pub(crate) fn named(sign: Sign, name: Phrase, status: Phrase, tint: Option<Tint>) -> Card {
+    let mut card = Card::new(sign, Some(name));
+    card.status = Some(status);
+    card.tint = tint;
+    card
+}
+
+/// Fills a card in the colour of a warning, so that it is seen first.
+pub(crate) fn warn(card: &mut Card, status: Phrase) {
+    card.status = Some(status);
+    card.tint = Some(Tint::Warning);
+    card.is_filled = true;
+}
+
+/// A bar for each of the last `count` things. Blank ones keep the places of those to come.
+pub(crate) fn latest_bars<T>(
+    title: &'static str,
+    unit: &'static str,
+    all: &[T],
+    count: usize,
+    bar: impl Fn(&T) -> (Phrase, u64, Tint),
+) -> Bars {
+    let mut bars = Bars::new(Phrase::new(title), newest(all, count).iter().map(bar).collect());
+    bars.bars.resize_with(count, Default::default);
+    bars.unit = Some(unit);
+    bars
 }
 
 /// A cell whose text has no arguments.

@@ -8,8 +8,8 @@ use super::config::{CATALOGUE, DATABASE, GATEWAY, LOGIN, ORDERS, PAYMENT};
 use super::protocol_info::note;
 use super::services::sold;
 use super::{Gateway, Node, OrderState, Orders, Payment, Shop, Step};
+use crate::shared::declare::picture_parts::{named, show_alone, warn};
 use crate::shared::declare::service_cards::counted;
-use crate::shared::declare::service_picture::{named, show_alone, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint, Trace,

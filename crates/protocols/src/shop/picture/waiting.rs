@@ -1,9 +1,9 @@
 //! The customers who have no answer yet: over time, or each at its place in the gateway.
 
 use super::{Moment, gateway, orders_at};
+use crate::shared::declare::picture_parts::{show, warn};
 use crate::shared::declare::service_cards::{counted, newest};
 use crate::shared::declare::service_lanes::next_crash;
-use crate::shared::declare::service_picture::{show, warn};
 use crate::shop::config::{CATALOGUE, DATABASE, GATEWAY, LOGIN, ORDERS, PAYMENT};
 use crate::shop::protocol_info::{INFO, note};
 use crate::shop::{Request, Step};

@@ -9,8 +9,8 @@ use super::config::{SUPERVISOR, Strategy, TOP};
 use super::protocol_info::{INFO, note};
 use super::{LifeState, Node, Supervision, Supervisor, Worker};
 use crate::shared::collections::order::OrderBy;
+use crate::shared::declare::picture_parts::{named, show_alone, warn};
 use crate::shared::declare::recent_past::RecentPast;
-use crate::shared::declare::service_picture::{named, show_alone, warn};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Sign, Tint,

@@ -5,9 +5,9 @@ use super::{
     workers,
 };
 use crate::shared::declare::lane_marks::LaneMarks;
+use crate::shared::declare::picture_parts::show;
 use crate::shared::declare::recent_past::RecentPast;
 use crate::shared::declare::service_lanes::{bar, timeline, to_scale};
-use crate::shared::declare::service_picture::show;
 use crate::shared::declare::state_bars::state_bars;
 use crate::supervision::config::{SUPERVISOR, Strategy, TOP};
 use crate::supervision::protocol_info::note;
