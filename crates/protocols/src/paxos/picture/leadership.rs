@@ -4,8 +4,8 @@ use super::super::Message;
 use super::super::protocol_info::INFO;
 use super::Moment;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed};
-use crate::shared::consensus::ballot_lanes::wish_of;
-use crate::shared::declare::lane_bars::{end_at, latest, overlaps, switch};
+use crate::shared::consensus::ballot_lanes::{begin_band, wish_of};
+use crate::shared::declare::lane_bars::{end_at, latest, switch};
 use crate::shared::declare::past_messages::arrived;
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
@@ -29,39 +29,48 @@ pub(super) fn replace_ballots(lanes: &mut Lanes, moment: &Moment<'_>, ballots: &
             switch(&mut bars, proposer, Time::ZERO, Some(quiet("hears-no-heartbeat")));
         }
     }
+    lanes.bands.clear();
+    let mut rivals: Vec<NodeId> = Vec::new();
     for deed in ballots.deeds.iter().filter(|deed| deed.node != leader) {
-        let is_rival =
-            bars.iter().rfind(|bar| bar.node == deed.node).is_some_and(|bar| bar.cell.filled);
-        if deed.act == Act::Starts && !is_rival {
+        let band = |id, tint| Band::new(deed.time, Phrase::new(id), tint);
+        if deed.act == Act::Starts && !rivals.contains(&deed.node) {
             switch(&mut bars, deed.node, deed.time, Some(leads("leads-too", deed.node)));
-        } else if deed.act == Act::Defers && is_rival {
+            if rivals.is_empty() && is_up_since_start(moment, leader, deed.time) {
+                begin_band(&mut lanes.bands, band("two-leaders", Tint::Warning));
+            }
+            rivals.push(deed.node);
+        } else if deed.act == Act::Defers && rivals.contains(&deed.node) {
             switch(&mut bars, deed.node, deed.time, Some(quiet("gives-way")));
-            lanes.arrows.extend(giving_way(moment, deed, leader));
+            lanes.arrows.extend(giving_way(moment, deed));
+            rivals.retain(|rival| *rival != deed.node);
+            if rivals.is_empty() {
+                begin_band(&mut lanes.bands, band("one-leader", Tint::Good));
+            }
         }
     }
-    end_at(&mut bars, &latest(moment.past.crashes()));
-    lanes.bands = overlaps(&bars, "two-leaders");
-    if let Some(end) = lanes.bands.last().and_then(|band| band.until) {
-        lanes.bands.push(Band::new(end, Phrase::new("one-leader"), Tint::Good));
-    }
-    // The heartbeat that will make a rival give way.
-    for rival in bars.iter().filter(|bar| bar.cell.filled && bar.until.is_none()) {
+    for rival in rivals {
         let mut on_way =
-            moment.in_flight.iter().filter(|(from, to, _)| [*from, *to] == [leader, rival.node]);
+            moment.in_flight.iter().filter(|(from, to, _)| [*from, *to] == [leader, rival]);
         if on_way.all(|(.., message)| **message == Message::Heartbeat) {
             let words = Some(Phrase::new("heartbeat"));
-            lanes.arrows.push(LaneArrow::in_flight(leader, rival.node, words, Tint::Good));
+            lanes.arrows.push(LaneArrow::in_flight(leader, rival, words, Tint::Good));
         }
     }
     if ballots.starts().next().is_none() {
         lanes.messages = LaneMessages::Only(&["alive"]);
     }
+    end_at(&mut bars, &latest(moment.past.crashes()));
     lanes.bars.retain(|bar| ballots.acceptors.contains(&bar.node));
     lanes.bars.extend(bars);
 }
 
+fn is_up_since_start(moment: &Moment<'_>, node: NodeId, until: Time) -> bool {
+    !moment.past.crashes().iter().any(|(time, crashed)| *crashed == node && *time <= until)
+}
+
 /// The heartbeat that has made a rival give way, and the value that it hands to the leader.
-fn giving_way(moment: &Moment<'_>, deed: &Deed, leader: NodeId) -> Vec<LaneArrow> {
+fn giving_way(moment: &Moment<'_>, deed: &Deed) -> Vec<LaneArrow> {
+    let Some(leader) = deed.peer else { return Vec::new() };
     let words = |id| Some(Phrase::new(id));
     let forward = LaneArrow::sent(deed.node, deed.time, words("hands-over"), Tint::Plain);
     let heartbeats = arrived(moment.past, &INFO, deed.node, "alive");
