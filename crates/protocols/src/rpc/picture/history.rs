@@ -33,7 +33,9 @@ pub(super) fn orders_of(moment: &Moment<'_>, caller: NodeId) -> Vec<Order> {
     let (config, crashes) = (moment.config, moment.past.crashes());
     let (mut orders, mut requests) = (Vec::<Order>::new(), latest(moment.past.requests()));
     let refusals = moment.arrived(caller, &["refuse"]);
-    for note in moment.notes_of(caller, &[note::CALLS, note::CALLS_AGAIN]) {
+    // The latest of all callers, as the requests are: an older call would find no request.
+    let notes = moment.latest_notes(&[note::CALLS, note::CALLS_AGAIN]);
+    for note in notes.iter().filter(|note| note.node == caller) {
         let (sent, number) = (note.time, note.number("order").unwrap_or(0) as u32);
         let refused = refusals.iter().find(|it| it.asked == Some(sent)).map(|it| it.time);
         let backs_off = config.back_off && !config.sabotage.call_once;
