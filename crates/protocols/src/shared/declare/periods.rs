@@ -2,6 +2,7 @@
 //! the gaps between periods.
 
 use alloc::vec::Vec;
+use core::iter::successors;
 use faultline_kernel::illustration::{Arrival, Band, Phrase, Tint};
 use faultline_kernel::{NodeId, Span, Time};
 
@@ -34,14 +35,23 @@ pub(crate) fn leases(
     let mut latest: Vec<Arrival> = Vec::new();
     let mut leases: Vec<Period> = Vec::new();
     for reply in replies {
+        if latest.iter().any(|other| other.from == reply.from && other.asked > reply.asked) {
+            continue;
+        }
         latest.retain(|earlier| earlier.from != reply.from);
         latest.push(*reply);
         let is_granted = |asked: &Time| {
             let grants = latest.iter().filter(|grant| grant.asked >= Some(*asked));
             is_quorum(&Vec::from_iter(grants.map(|grant| grant.from)))
         };
-        let is_current = |asked: &Time| leases.last().is_none_or(|last| last.renewed <= *asked);
-        if let Some(renewed) = reply.asked.filter(is_current).filter(is_granted) {
+        // A reply also counts for the earlier requests that still lack a quorum.
+        let last_renewed = leases.last().map(|last| last.renewed);
+        let earlier = |asked: &Time| {
+            let requests = latest.iter().filter_map(|grant| grant.asked);
+            requests.filter(|other| other < asked && Some(*other) > last_renewed).max()
+        };
+        let own = reply.asked.filter(|asked| Some(*asked) >= last_renewed);
+        if let Some(renewed) = successors(own, earlier).find(is_granted) {
             leases.push(Period { from: reply.time, renewed, until: renewed + length });
         }
     }
@@ -78,4 +88,29 @@ pub(crate) fn band(from: Time, until: Option<Time>, words: Phrase, tint: Tint) -
 /// The nearest whole number of milliseconds.
 pub(crate) fn rounded(span: Span) -> Span {
     Span::millis((span.0 + 500) / 1_000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// When each lease begins and from when it counts, if two replies are a quorum. A reply is its
+    /// sender, the time of its request and that of its arrival.
+    fn renewals(replies: &[(u32, u64, u64)]) -> Vec<(u64, u64)> {
+        let arrival =
+            |&(from, asked, time)| Arrival::new(Time(time), NodeId(from), 0, Some(Time(asked)));
+        let replies = Vec::from_iter(replies.iter().map(arrival));
+        let leases = leases(&replies, Span(100), &|granters| granters.len() >= 2);
+        leases.iter().map(|lease| (lease.from.0, lease.renewed.0)).collect()
+    }
+
+    #[test]
+    fn a_reply_to_a_later_request_also_counts_for_an_earlier_one() {
+        assert_eq!(renewals(&[(1, 10, 15), (2, 20, 25)]), [(25, 10)]);
+    }
+
+    #[test]
+    fn a_late_reply_does_not_take_back_a_newer_one() {
+        assert_eq!(renewals(&[(1, 20, 25), (1, 10, 26), (2, 20, 27)]), [(27, 20)]);
+    }
 }
