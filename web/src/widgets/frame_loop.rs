@@ -72,6 +72,7 @@ impl FrameLoop {
         }
         // The last picture stays: a new one would show a moment that the clock does not name.
         if lab.read(Session::is_catching_up) {
+            move_playhead(lab, playback_refs);
             return FrameOutcome { redraw_panels: false, needs_frame: true };
         }
         let has_news = follow();
