@@ -29,12 +29,24 @@ const FLAGS = [
   "--no-sandbox",
 ];
 /**
- * A page of a test lives for seconds: optimising its scripts and collecting its garbage often cost
- * more than they gain. With these a test takes a tenth less processor time.
+ * A page of a test lives for seconds: optimising its code and collecting its garbage often cost
+ * more than they gain. WebAssembly that stays hot is still optimised.
  */
+const THRIFTY_JS_FLAGS = [
+  "--max-optimized-bytecode-size=0",
+  "--min-semi-space-size=32",
+  "--no-maglev",
+  "--wasm-tiering-budget=200000000",
+];
+/** With these a test takes a fifth less processor time. */
 const THRIFTY_FLAGS = [
-  "--js-flags=--max-optimized-bytecode-size=0,--no-maglev,--min-semi-space-size=32",
+  `--js-flags=${THRIFTY_JS_FLAGS.join()}`,
   "--in-process-gpu",
+  "--disable-gpu-compositing",
+  "--disable-software-rasterizer",
+  // Each tile is a task of its own, which costs more than painting it.
+  "--default-tile-width=1280",
+  "--default-tile-height=512",
   // It replaces the list of Playwright, which has the first.
   "--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2",
 ];

@@ -8,7 +8,9 @@ import { reuseProfiles } from "./profiles.mjs";
 // Under a locale without Unicode, Chromium drops names of files that are not ASCII.
 process.env.LC_ALL = "C.UTF-8";
 
-export const browser = await launch({ flags: ["--process-per-site"] });
+// Without the limit, each new tab would start a process only for its first, empty page.
+export const browser =
+  await launch({ flags: ["--process-per-site", "--renderer-process-limit=1"] });
 reuseProfiles(browser);
 after(() => browser.close());
 

@@ -192,8 +192,7 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     if let Some(folder) = &*built {
         return Ok(folder.clone());
     }
-    // The build of the unit tests ends on one core, and this one has the other meanwhile.
-    let mut cargo = shell::patient_command("cargo");
+    let mut cargo = shell::command("cargo");
     cargo.arg(if with_binaryen { "rustc" } else { "build" });
     let compiled = build::compile(&mut cargo, BENCH_PACKAGE, |cargo| {
         cargo.arg("--lib");

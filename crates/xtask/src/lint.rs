@@ -18,7 +18,7 @@ pub(crate) fn check() -> Result<TestCounts> {
     thread::scope(|scope| {
         let scripts = scope.spawn(script_lint::check);
         let mut count = TestCounts::one(workspace_is_clean()? & bindgen_is_clean()?);
-        count.add(TestCounts::one(page_is_clean()?));
+        count.add(TestCounts::one(shell::run(&mut clippy_for_page())?.success()));
         count.add(scripts.join().expect("it returns errors, and does not panic")?);
         Ok(count)
     })
@@ -68,7 +68,8 @@ fn bindgen_is_clean() -> Result<bool> {
     Ok(program & builds_without_warnings(cargo_for_bindgen("test").arg("--no-run"))?)
 }
 
-fn page_is_clean() -> Result<bool> {
+/// The command that lints the page for its own target.
+pub(crate) fn clippy_for_page() -> Command {
     let mut cargo = shell::command("cargo");
     // In the page's profile, the macros of other crates are compiled already.
     cargo.args(["clippy", "--quiet", "--profile", "web", "--target", setup::WASM_TARGET]);
@@ -76,7 +77,8 @@ fn page_is_clean() -> Result<bool> {
     // The protocols are the same for every target, and are linted natively. One that is in the
     // first load and one in a chunk show both kinds of code that is generated for them.
     cargo.env(SELECTION_VARIABLE, "raft,echo");
-    Ok(shell::run(cargo.args(["--", "-D", "warnings"]))?.success())
+    cargo.args(["--", "-D", "warnings"]);
+    cargo
 }
 
 /// Runs cargo, and prints each warning and error once. Warnings are not turned into errors, so that

@@ -132,19 +132,27 @@ pub(crate) fn at_full_length() -> Result<bool> {
     Ok(shell::run(&mut xtask)?.success())
 }
 
-/// Begins to build the page, while the tests are built and run. What follows the page takes only
-/// the processor time that they leave. What fails here fails again in its stage, which says so.
-fn build_early(with_no_std: bool) -> JoinHandle<()> {
+/// Begins to build the page, while the tests are built and run. What fails here fails again in its
+/// stage, which says so.
+///
+/// The `checks` of later stages follow, and nobody waits for them: cargo keeps their results. Each
+/// mostly uses one core, so it is best run while the unit tests fill the other.
+fn build_early(checks: Vec<Command>) -> JoinHandle<()> {
     thread::spawn(move || {
         if build::ensure_built(false).is_ok() {
             let _ = bench::module(is_nightly());
         }
-        if with_no_std {
-            for package in NO_STD_PACKAGES {
-                let _ = shell::capture(&mut no_std_check(shell::patient_command("cargo"), package));
-            }
-        }
+        thread::spawn(move || checks.into_iter().for_each(|mut it| drop(shell::capture(&mut it))));
     })
+}
+
+/// The commands of these stages that need nothing from the build of the tests.
+fn early_checks(wanted: impl Fn(&str) -> bool) -> Vec<Command> {
+    let mut checks = Vec::from_iter(wanted("lint").then(lint::clippy_for_page));
+    if wanted("no-std") {
+        checks.extend(NO_STD_PACKAGES.map(no_std_check));
+    }
+    checks
 }
 
 /// Runs the stages that the filters name, or all; other filters select tests by their names.
@@ -184,7 +192,7 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
 
 fn run_stages(wanted: impl Fn(&str) -> bool, tests: &[String]) -> Vec<StageResult> {
     let wants_early_builds = NEED_EARLY_BUILDS.iter().all(|name| wanted(name));
-    let mut early = wants_early_builds.then(|| build_early(wanted("no-std")));
+    let mut early = wants_early_builds.then(|| build_early(early_checks(&wanted)));
     let mut in_background = background_stages::STAGES.to_vec();
     in_background.retain(|name| wanted(name) && wanted("browser"));
     let (mut results, mut background) = (Vec::new(), None);
@@ -242,13 +250,14 @@ const NO_STD_PACKAGES: [&str; 2] = ["faultline-kernel", "faultline-protocols"];
 fn no_std_build() -> Result<TestCounts> {
     let mut count = TestCounts::default();
     for package in NO_STD_PACKAGES {
-        count.add(run_check(&mut no_std_check(shell::command("cargo"), package))?);
+        count.add(run_check(&mut no_std_check(package))?);
     }
     Ok(count)
 }
 
 /// It uses the folder of the page's profile, where the build of the tests never waits for it.
-fn no_std_check(mut cargo: Command, package: &str) -> Command {
+fn no_std_check(package: &str) -> Command {
+    let mut cargo = shell::command("cargo");
     cargo.args(["check", "--quiet", "--profile", "web", "--target", setup::NO_STD_TARGET]);
     cargo.args(["--package", package]);
     cargo
