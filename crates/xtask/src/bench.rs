@@ -203,6 +203,10 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
             // With the page's features, all below the lab is taken from the page's build. The page
             // itself has no library, and is not compiled.
             cargo.args(["--package", build::PAGE, "--features", "faultline-sim/chunks"]);
+            // The lab is compiled anew, without chunks. It only starts the runs that are compared.
+            for package in ["faultline-lab", BENCH_PACKAGE] {
+                cargo.arg(format!("--config=profile.web.package.{package}.opt-level=0"));
+            }
         }
     })?;
     let name = BENCH_PACKAGE.replace('-', "_");

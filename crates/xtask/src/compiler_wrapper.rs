@@ -3,6 +3,8 @@
 //!
 //! It compiles with clippy, which is the compiler with more lints. One build then serves the tests
 //! and the stage `lint`, whereas `cargo clippy` would check every crate and dependency once more.
+//! A library that has unit tests is linted with them, and is itself left to the plain compiler:
+//! clippy turns off the compiler's own inlining, which spares LLVM much of its work.
 //!
 //! It also leaves the unit tests of a library unoptimised. A library is compiled twice: for the
 //! laws and goldens, which replay millions of events, and with its own unit tests, which take
@@ -19,9 +21,15 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::OnceLock;
 
-/// What replaces the passes of level 1. A crate then compiles in about two thirds of the time.
-const FEW_PASSES: &str = "passes=function(sroa,early-cse,simplifycfg),\
-    cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce";
+/// What replaces level 1. A crate then compiles in about half the time. The compiler's own inlining
+/// begins at level 2, and after it LLVM need inline only small functions.
+const FEW_PASSES: [&str; 4] = [
+    "-Copt-level=2",
+    "-Cllvm-args=-inline-threshold=75",
+    "-Cno-prepopulate-passes",
+    "-Cpasses=function(sroa,early-cse,simplifycfg),\
+        cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce",
+];
 
 /// Lets this command of cargo compile the crates of the workspace through xtask.
 pub(crate) fn put_between(cargo: &mut Command) {
@@ -41,12 +49,25 @@ pub(crate) fn is_compiler(argument: &str) -> bool {
     Path::new(argument).file_stem().is_some_and(|name| name == "rustc")
 }
 
-/// Runs clippy, which takes the compiler as its first argument.
+/// Runs the compiler, or clippy, which takes the compiler as its first argument.
 pub(crate) fn compile(rustc: &str, arguments: &[String]) -> Result<ExitCode> {
-    let mut compiler = Command::new(clippy_beside(rustc));
-    compiler.arg(rustc).args(arguments).args(more_options(arguments));
+    let manifest = std::env::var_os("CARGO_MANIFEST_PATH").map(std::fs::read_to_string);
+    let mut compiler = Command::new(rustc);
+    if !manifest.transpose()?.is_some_and(|it| is_linted_with_tests(arguments, &it)) {
+        compiler = Command::new(clippy_beside(rustc));
+        compiler.arg(rustc);
+    }
+    compiler.args(arguments).args(more_options(arguments));
     let code = shell::run(&mut compiler)?.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
+}
+
+/// Whether this is a library that is compiled once more with its unit tests. The manifest is not
+/// parsed: if any of its targets goes without tests, the library is linted to be sure.
+fn is_linted_with_tests(arguments: &[String], manifest: &str) -> bool {
+    let has = |wanted: &str| arguments.iter().any(|argument| argument == wanted);
+    let lacks_tests = manifest.lines().any(|line| line.replace(' ', "").starts_with("test=false"));
+    has("--crate-type") && has("lib") && !has("--test") && !lacks_tests
 }
 
 /// The clippy of the same toolchain. If the compiler is found on the path, so is clippy.
@@ -60,7 +81,7 @@ fn more_options(arguments: &[String]) -> &'static [&'static str] {
     if stays_unoptimised(arguments) {
         &["-C", "opt-level=0", "-C", "codegen-units=16"]
     } else if arguments.iter().any(|argument| argument == "opt-level=1") {
-        &["-C", "no-prepopulate-passes", "-C", FEW_PASSES]
+        &FEW_PASSES
     } else {
         &[]
     }
@@ -97,11 +118,22 @@ mod tests {
     fn only_a_library_at_level_1_gets_few_passes() {
         let has_few = |line: &str| {
             let arguments: Vec<_> = line.split(' ').map(str::to_owned).collect();
-            more_options(&arguments).contains(&FEW_PASSES)
+            more_options(&arguments) == FEW_PASSES
         };
         assert!(has_few("crates/lab/src/lib.rs --crate-type lib -C opt-level=1"));
         assert!(!has_few("crates/lab/src/lib.rs --test -C opt-level=1"));
         assert!(!has_few("crates/sim/src/lib.rs --crate-type lib -C opt-level=2"));
+    }
+
+    #[test]
+    fn clippy_skips_only_a_library_that_it_sees_with_its_unit_tests() {
+        let is_skipped = |line: &str, manifest: &str| {
+            is_linted_with_tests(&line.split(' ').map(str::to_owned).collect::<Vec<_>>(), manifest)
+        };
+        assert!(is_skipped("src/lib.rs --crate-type lib", "[lib]\ndoctest = false"));
+        assert!(!is_skipped("src/lib.rs --crate-type lib", "[lib]\ntest = false"));
+        assert!(!is_skipped("src/lib.rs --test", ""));
+        assert!(!is_skipped("src/main.rs --crate-type bin", ""));
     }
 
     #[test]
