@@ -24,37 +24,35 @@ enum Fate {
     Lost(Time, LossReason),
 }
 
-/// Every message of a run: the event in which it was sent, and its fate.
-fn fates(log: &Log) -> BTreeMap<MessageId, (u32, Fate)> {
-    let mut names: BTreeMap<u32, MessageId> = BTreeMap::new();
-    let mut sent: BTreeMap<(NodeId, NodeId, Time), u16> = BTreeMap::new();
-    let mut fates = BTreeMap::new();
-    for (event, record) in (0..).zip(log.iter_from(0)) {
-        let (here, there) = (NodeId(record.node), NodeId(record.other));
-        let cause = record.caused_by().and_then(|cause| names.get(&cause).copied());
+/// Every message of a run with its fate, at the place of the event in which it was sent.
+fn fates(log: &Log) -> Vec<Option<(MessageId, Fate)>> {
+    let mut fates: Vec<Option<(MessageId, Fate)>> = vec![None; log.len() as usize];
+    let (mut now, mut sent_now) = (Time::ZERO, BTreeMap::<(NodeId, NodeId), u16>::new());
+    for (event, record) in log.iter_from(0).enumerate() {
+        let cause = record.caused_by().map(|cause| cause as usize);
         let fate = match record.kind() {
             EventKind::Send => {
-                let next = sent.entry((here, there, record.time)).or_default();
+                if std::mem::replace(&mut now, record.time) != record.time {
+                    sent_now.clear();
+                }
+                let (from, to) = (NodeId(record.node), NodeId(record.other));
+                let next = sent_now.entry((from, to)).or_default();
                 let ordinal = std::mem::replace(next, *next + 1);
-                let (from, to, sent_us, copy) = (here, there, record.time, false);
-                names.insert(event, MessageId { from, to, sent_us, ordinal, copy });
-                Fate::InFlight
+                let name = MessageId { from, to, sent_us: now, ordinal, copy: false };
+                fates[event] = Some((name, Fate::InFlight));
+                continue;
             }
             EventKind::Duplicate => {
-                let Some(original) = cause else { continue };
-                names.insert(event, MessageId { copy: true, ..original });
-                Fate::InFlight
+                let Some((original, _)) = cause.and_then(|cause| fates[cause]) else { continue };
+                fates[event] = Some((MessageId { copy: true, ..original }, Fate::InFlight));
+                continue;
             }
             EventKind::Deliver => Fate::Arrived(record.time),
             EventKind::Lost => Fate::Lost(record.time, record.loss_reason()),
             _ => continue,
         };
-        let sent_by = match fate {
-            Fate::InFlight => event,
-            Fate::Arrived(_) | Fate::Lost(..) => record.caused_by().expect("it was sent"),
-        };
-        if let Some(name) = names.get(&sent_by) {
-            fates.insert(*name, (sent_by, fate));
+        if let Some((_, known)) = &mut fates[cause.expect("it was sent")] {
+            *known = fate;
         }
     }
     fates
@@ -98,7 +96,9 @@ fn losing_one_message_leaves_the_fate_of_every_other_as_it_was() {
 /// How many messages were found in both runs and compared.
 fn compare_with_dropped_messages(id: &str, scenario: &Scenario) -> usize {
     let recording = HeadlessRun::of(scenario, DEFAULT_END).expect("a sound scenario");
-    let before = fates(recording.log());
+    let sent = (0_u32..).zip(fates(recording.log()));
+    let before: BTreeMap<MessageId, (u32, Fate)> =
+        sent.filter_map(|(event, it)| it.map(|(name, fate)| (name, (event, fate)))).collect();
     // What a node sends to itself cannot be taken away.
     let arrived = |(name, (_, fate)): &(&MessageId, &(u32, Fate))| {
         name.from != name.to && matches!(fate, Fate::Arrived(_))
@@ -111,11 +111,11 @@ fn compare_with_dropped_messages(id: &str, scenario: &Scenario) -> usize {
         let (taken, (sent_by, _)) = candidates[place];
         let changed = with_message_dropped(scenario, recording.log(), *taken, *sent_by);
         let other = HeadlessRun::of(&changed, DEFAULT_END).expect("a sound scenario");
-        let after = fates(other.log());
-        let gone = after.get(taken).map(|(_, fate)| *fate);
+        let after: Vec<_> = fates(other.log()).into_iter().flatten().collect();
+        let gone = after.iter().find(|(name, _)| name == taken).map(|(_, fate)| *fate);
         let expected = Fate::Lost(taken.sent_us, LossReason::DroppedByInput);
         assert_eq!(gone, Some(expected), "{id}: {taken:?} is taken away");
-        for (name, (_, fate)) in after.iter().filter(|(name, _)| *name != taken) {
+        for (name, fate) in after.iter().filter(|(name, _)| name != taken) {
             if let Some((_, known)) = before.get(name) {
                 assert_eq!(fate, known, "{id} without {taken:?}: {name:?} has another fate");
                 compared += 1;
