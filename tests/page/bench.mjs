@@ -12,6 +12,7 @@ const SLOW_LINK =
   { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 const FRAMES = 300;
 const JUMPS = 60;
+const JUMP_VISITS = 5;
 const SETTLING_MS = 500;
 /** For each figure a story with a crowded picture, and that moment in ms. */
 const CROWDED = [
@@ -169,8 +170,8 @@ async function frameWork(browser, site, t, about, fragment, options = "") {
   await close();
 }
 
-/** The work for a jump to a random moment of a recorded run, until the diagram is drawn. */
-async function jumps(browser, site, t, servers, seconds) {
+/** The work for jumps to random moments of a recorded run, each until the diagram is drawn. */
+async function jumpsOfVisit(browser, site, t, servers, seconds) {
   const { page, close } = await openMonitoredPage(t, browser, [site]);
   await page.goto(`${site}?t=${seconds * 1000}&autoplay=0#p=raft&n=${servers}`);
   await page.waitForFunction((seconds) =>
@@ -189,9 +190,18 @@ async function jumps(browser, site, t, servers, seconds) {
     }));
     spent.push((await work()) - before);
   }
+  await close();
+  return spent;
+}
+
+/** The 95th percentile of one visit would be its third slowest jump, which is mostly chance. */
+async function jumps(browser, site, t, servers, seconds) {
+  const spent = [];
+  for (let visit = 0; visit < JUMP_VISITS; visit += 1) {
+    spent.push(...await jumpsOfVisit(browser, site, t, servers, seconds));
+  }
   const seen = "all work of the main thread from the click to the drawing";
   print({ measure: "page.jump_ms", servers, virtual_s: seconds, seen, ...summary(spent) });
-  await close();
 }
 
 const cleanups = [];
