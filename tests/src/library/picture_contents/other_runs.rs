@@ -78,3 +78,37 @@ fn a_focus_may_be_written_with_capitals() {
         assert_eq!(scenario.expect("it is sound").staging.focus(), "votes");
     }
 }
+
+#[test]
+fn a_duel_has_one_leader_when_the_rival_gives_way_and_not_when_it_crashes() {
+    let tells_of_one_leader = |end: Value| {
+        let propose = |at_us: u64, node, value| {
+            let request = json!({ "propose": value });
+            json!({ "at_us": at_us, "do": "request", "node": node, "request": request })
+        };
+        let cut = json!({ "at_us": 0, "do": "cut-link", "from": "n1", "to": "n2" });
+        let inputs = [cut, propose(50_000, "n1", "blue"), propose(66_000, "n2", "red"), end];
+        let picture = changed("paxos", "duel-led", &json!({ "inputs": inputs }), 300_000)?;
+        let one_leader = words::plain("paxos-picture-one-leader");
+        Some(texts(&picture, |_| true).iter().any(|it| it.starts_with(&one_leader)))
+    };
+    assert_ne!(tells_of_one_leader(json!({ "at_us": 215_000, "do": "heal" })), Some(false));
+    let crash = json!({ "at_us": 215_000, "do": "crash", "node": "n2" });
+    assert_ne!(tells_of_one_leader(crash), Some(true));
+}
+
+#[test]
+fn an_order_that_was_paid_long_ago_does_not_wait_until_its_caller_crashes() {
+    let pay = |at_us: u64, node| json!({ "at_us": at_us, "do": "request", "node": node });
+    let marks_of_n1 = |first_caller| {
+        let mut inputs = vec![pay(1_000, first_caller)];
+        // More requests than a view reads.
+        inputs.extend((1..=210).map(|number| pay(number * 100_000, "n2")));
+        inputs.push(json!({ "at_us": 21_100_000, "do": "crash", "node": "n1" }));
+        let keys = json!({ "focus": "orders", "config": { "callers": 2 }, "inputs": inputs });
+        let picture = changed("rpc", "reliable-network", &keys, 21_150_000)?;
+        let of_n1 = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
+        Some(of_n1.map(|mark| mark.shapes.len()).sum::<usize>())
+    };
+    assert_eq!(marks_of_n1("n1"), marks_of_n1("n2"));
+}
