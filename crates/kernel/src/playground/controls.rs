@@ -84,18 +84,27 @@ pub struct Button {
     pub node: NodeId,
     /// What it does.
     pub action: Action,
+    /// Whether it gives the system work. After a fault, the reader is asked to press such a button.
+    pub is_work: bool,
 }
 
 impl Button {
     /// A button with these parts.
     #[must_use]
     pub fn new(label: Phrase, node: NodeId, action: Action) -> Self {
-        Self { label: label.with("node", node), node, action }
+        let is_work = matches!(action, Action::Request(_));
+        Self { label: label.with("node", node), node, action, is_work }
     }
 
     /// A button that makes a request.
     #[must_use]
     pub fn request<P: Protocol>(label: Phrase, node: NodeId, request: P::Request) -> Self {
         Self::new(label, node, Action::Request(Rc::new(request)))
+    }
+
+    /// A button whose request changes the system and gives it no work, as when a member leaves.
+    #[must_use]
+    pub fn change<P: Protocol>(label: Phrase, node: NodeId, request: P::Request) -> Self {
+        Self { is_work: false, ..Self::request::<P>(label, node, request) }
     }
 }

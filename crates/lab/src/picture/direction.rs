@@ -103,6 +103,7 @@ impl<'a> Direction<'a> {
         let hints = SubjectHints {
             selected: self.selected,
             pointed_now: pointer_now.and_then(|pointer| nodes_of(pointer).next()),
+            explained: self.remark.and_then(|remark| nodes_of(&remark.pointer).next()),
             follows_story: self.is_told
                 && !self.story.steps.is_empty()
                 && self.is_untouched

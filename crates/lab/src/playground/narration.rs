@@ -144,10 +144,10 @@ impl RunAt<'_> {
         let (faults, formatter) = (self.faults(), EventFormatter { about, play: self.play });
         let faults = faults[faults.len().saturating_sub(FAULTS_MAX)..].iter();
         let sentences = sentences.into_iter().take(SENTENCES_MAX);
-        let offers_request = buttons.iter().any(|it| matches!(it.action, Action::Request(_)));
+        let offers_work = buttons.iter().any(|button| button.is_work);
         Some(Narration {
             request: self.request_since_fault().and_then(|event| formatter.row(event)),
-            needs_request: offers_request && self.is_idle_since_fault(),
+            needs_request: offers_work && self.is_idle_since_fault(),
             faults: faults.filter_map(|(event, ..)| formatter.row(*event)).collect(),
             sentences: sentences.map(|sentence| self.sentence_row(sentence)).collect(),
             buttons: buttons.into_iter().filter_map(|button| self.button_row(button)).collect(),

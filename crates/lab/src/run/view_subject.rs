@@ -22,6 +22,8 @@ pub(crate) struct SubjectHints {
     pub(crate) pointed: Vec<NodeId>,
     /// The first node that the present step points at.
     pub(crate) pointed_now: Option<NodeId>,
+    /// The first node that the playground's sentence is about.
+    pub(crate) explained: Option<NodeId>,
     /// Whether the reader follows the story, and has not intervened.
     pub(crate) follows_story: bool,
 }
@@ -36,7 +38,11 @@ pub(crate) fn of(play: &ScenarioRun, events: u32, hints: &SubjectHints) -> ViewS
         subject.nodes = distinct(&[named, pointed, selected], members);
         subject.required = distinct(&[named, selected], members);
     } else {
-        let Happenings { urgent, involved, event, cut_off } = Happenings::of(play, events);
+        let Happenings { mut urgent, involved, event, cut_off } = Happenings::of(play, events);
+        // A view that follows one of several faults shows the causes of what the reader is told.
+        if let Some(node) = hints.explained.filter(|node| urgent.contains(node)) {
+            urgent.insert(0, node);
+        }
         subject.nodes = distinct(&[selected, &urgent, named, pointed, &involved], members);
         subject.required = distinct(&[selected, &urgent, named], members);
         (subject.event, subject.cut_off) = (event, cut_off);

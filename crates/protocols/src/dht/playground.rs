@@ -72,7 +72,7 @@ fn buttons(now: &Now<'_>, members: &[NodeId]) -> Vec<Button> {
     let is_outside = |id| now.memory(id).is_some_and(|node| node.stage == Stage::Outside);
     if let Some(&outsider) = those(&now.node_ids(), &is_outside).first() {
         let request = Request::Join { join: Ring::Ring };
-        buttons.push(Button::request::<Dht>(Phrase::new("join"), outsider, request));
+        buttons.push(Button::change::<Dht>(Phrase::new("join"), outsider, request));
     }
     buttons
 }

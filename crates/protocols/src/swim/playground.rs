@@ -53,7 +53,7 @@ pub(super) fn playground(now: &Now<'_>) -> Playground {
     if now.memory(target).is_some() {
         let (id, request) =
             if is_member(target) { ("leave", Request::Leave) } else { ("join", Request::Join) };
-        buttons.push(Button::request::<Swim>(Phrase::new(id), target, request));
+        buttons.push(Button::change::<Swim>(Phrase::new(id), target, request));
     }
     let is_removed =
         |down: &NodeId| members.iter().all(|id| opinion(now, *id, *down).state() == State::Faulty);

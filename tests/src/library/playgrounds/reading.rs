@@ -122,3 +122,27 @@ fn a_request_that_a_busy_node_refused_is_still_explained_later() {
         assert!(text.contains("busy"), "{protocol}: {text}");
     }
 }
+
+#[test]
+fn a_system_whose_requests_are_no_work_asks_for_none() {
+    let crash = Input::Crash { node: NodeId(2) };
+    let Some(session) = playing_after("swim", Time(100_000), crash) else { return };
+    let narration = session.narration().expect("it has a playground");
+    assert!(narration.buttons.iter().any(|it| it.id == "leave") && !narration.needs_request);
+}
+
+#[test]
+fn of_two_crashed_nodes_the_view_follows_the_one_that_the_sentence_is_about() {
+    let Ok(scenario) = library_scenario("swim", "crash") else { return };
+    // The story crashes n3 a moment later.
+    let (mut session, node) = (open(&scenario), NodeId(3));
+    go_to(&mut session, Time(468_000));
+    session.apply(Command::Intervene(Input::Crash { node })).expect("it is possible");
+    go_to(&mut session, Time(1_046_000));
+    let narration = session.point_at_narration().expect("it has a playground");
+    assert_eq!(narration.sentences[0].nodes, [node], "{}", narration.text());
+    let picture = session.picture(STAGES[0]);
+    let on_lanes = texts(&picture, |it| matches!(it, Subject::InFigure(_)));
+    assert!(on_lanes.iter().any(|it| it.starts_with("no ack")), "{on_lanes:?}");
+    assert!(on_lanes.iter().any(|it| it.starts_with("suspects n4")), "{on_lanes:?}");
+}
