@@ -38,6 +38,8 @@ mod build_fingerprint;
 mod test;
 mod test_groups;
 mod tidy;
+#[cfg(target_os = "linux")]
+mod time_slice;
 mod wasm_opt;
 
 use anyhow::{Result, bail};

@@ -166,6 +166,9 @@ pub(crate) fn run(filters: &[String]) -> Result<ExitCode> {
         (true, false) => with_tests.contains(&name),
     };
     refused_env_vars::check_test_env(std::env::vars_os())?;
+    // The tests only take longer without it.
+    #[cfg(target_os = "linux")]
+    let _ = crate::time_slice::lengthen();
     setup::install_for_tests()?;
     // Checked now, so that a missing browser is reported before ten minutes of other tests.
     if NEED_CHROMIUM.iter().any(|name| wanted(name)) {
