@@ -131,6 +131,8 @@ async function setHomework(guide) {
 /** Returns the path of the receipt. */
 async function doHomework(guide) {
   await guide.press("Start");
+  // The overview has the same field, and stays until the first problem has loaded.
+  await guide.page.getByRole("heading", { level: 1, name: /^Who can win/ }).waitFor();
   await guide.field("Your student ID").fill("701");
   await guide.page.keyboard.press("Enter");
   await answerProblem(guide.page);
