@@ -26,7 +26,9 @@ test("a goal is set as homework, reached, handed in and graded by its replay", a
   await page.getByLabel("Your name").waitFor();
   await page.reload();
   await page.getByText("1 of 1 done · 1 of 1 point").waitFor();
-  await page.getByLabel("Your name").fill("Ada");
+  // Key by key: the field must keep the focus when the first letter makes the receipt appear.
+  await page.getByLabel("Your name").pressSequentially("Ada", { delay: 50 });
+  assert.equal(await page.getByLabel("Your name").inputValue(), "Ada");
   const receipt = (await download(page, "Save the receipt")).buffer.toString();
 
   await link(page, "Grade receipts").click();

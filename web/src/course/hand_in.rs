@@ -49,7 +49,8 @@ pub(super) fn HandIn(Props { open, send }: &Props) -> Html {
             <button type="button" {disabled} {onclick}>
                 { words::plain("page-receipt-save") }
             </button>
-            { for copy }
+            // Always one node: if their number changed, Yew would replace the field above.
+            { copy.unwrap_or_default() }
             <p class="secondary-text">{ words::plain("page-receipt-about") }</p>
         </>
     };
