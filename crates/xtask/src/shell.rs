@@ -27,10 +27,6 @@ pub(crate) fn command(program: &str) -> Command {
     if has_huge_pages && std::env::var_os("MALLOC_CONF").is_none() {
         command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
     }
-    // The laws allocate many small blocks. They are 3 % faster if glibc keeps more free ones.
-    if std::env::var_os("GLIBC_TUNABLES").is_none() {
-        command.env("GLIBC_TUNABLES", "glibc.malloc.tcache_count=4000:glibc.malloc.hugetlb=1");
-    }
     command
 }
 

@@ -242,6 +242,10 @@ fn unit(filters: &[String]) -> Result<TestCounts> {
     let mut count = TestCounts::default();
     for mut cargo in [cargo_as_for_tests("test"), lint::cargo_for_bindgen("test")] {
         cargo.args(["--no-fail-fast", "--"]).args(filters);
+        // The laws allocate many small blocks, and are 3 % faster if glibc keeps more free ones.
+        if std::env::var_os("GLIBC_TUNABLES").is_none() {
+            cargo.env("GLIBC_TUNABLES", "glibc.malloc.tcache_count=4000:glibc.malloc.hugetlb=1");
+        }
         count.add(run_and_count(&mut cargo, parse_cargo_summary)?);
     }
     Ok(count)
