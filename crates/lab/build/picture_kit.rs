@@ -10,7 +10,7 @@ use std::path::Path;
 pub(crate) fn source(name: &str, folder: &Path, is_first_load: bool) -> String {
     let is_wanted = |figure: &&str| !is_first_load || *figure == "Grid";
     let later = if is_first_load { "None" } else { "Some(&crate::picture::LATER_PARTS)" };
-    let text = [folder.join("picture.rs"), folder.join("picture")].map(|it| read(&it)).concat();
+    let text = [folder.join("picture.rs"), folder.join("picture"), folder.join("presentation")].map(|it| read(&it)).concat();
     let sign = |sign: &str| format!("({sign:?}, &icondata_lu::Lu{sign}),");
     let signs: String = names_after(&text, "Sign::new(\"").map(sign).collect();
     let arm = |kind| format!("faultline_kernel::illustration::Figure::{kind}(it) => Some(it),");

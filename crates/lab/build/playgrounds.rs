@@ -5,11 +5,11 @@ use std::fs;
 use std::path::Path;
 
 /// The file with the texts of a playground.
-pub(crate) const TEXTS: &str = "playground.ftl";
+pub(crate) const TEXTS: &str = "presentation/playground.ftl";
 
 /// The scenario with which a playground starts, as JSON.
 pub(crate) fn start(folder: &Path) -> String {
-    let file = folder.join("playground.toml");
+    let file = folder.join("presentation/playground.toml");
     rerun_if_changed(&file);
     let text = fs::read_to_string(&file).unwrap_or_default();
     let scenario: toml::Table =

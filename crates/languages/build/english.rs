@@ -29,7 +29,7 @@ pub(crate) fn collect(root: &Path) -> Vec<Entry> {
     let mut protocols = paths_in(&root.join("crates/protocols/src"));
     protocols.retain(|folder| folder.join("en.ftl").is_file());
     for folder in &protocols {
-        all.add_messages(&stem(folder), &files_in(folder, "ftl"));
+        all.add_messages(&stem(folder), &fluent_files(folder));
     }
     all.add_file("course", "course", &root.join("examples/course.toml"));
     for folder in &protocols {
@@ -73,7 +73,7 @@ impl Collection {
     /// The titles and summaries of all stories are one part, because the library lists them.
     fn add_stories(&mut self, protocol: &Path) {
         let id = stem(protocol);
-        self.add_file("library", &format!("{id}/playground"), &protocol.join("playground.toml"));
+        self.add_file("library", &format!("{id}/playground"), &protocol.join("presentation/playground.toml"));
         for file in files_in(&protocol.join("scenarios"), "toml") {
             let name = format!("{id}/{}", stem(&file));
             prose::visit(&mut read_toml(&file), &name, &mut |place, text| match matches!(

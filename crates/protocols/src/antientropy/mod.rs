@@ -40,10 +40,8 @@ mod item;
 mod merkle_tree;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 #[cfg(test)]
 mod test_helpers;
 mod updates;
@@ -59,6 +57,7 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]

@@ -28,10 +28,8 @@ mod config;
 mod health_checks;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod worker;
 #[cfg(test)]
 mod tests;
@@ -47,12 +45,13 @@ use config::BALANCER;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct LoadBalancing;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = LoadBalancing;
 
 impl faultline_kernel::Protocol for LoadBalancing {

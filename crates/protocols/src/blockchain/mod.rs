@@ -32,10 +32,8 @@ mod message;
 mod mining;
 mod node_state;
 mod payments;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 #[cfg(test)]
 mod tests;
 
@@ -52,12 +50,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Blockchain;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Blockchain;
 
 impl faultline_kernel::Protocol for Blockchain {

@@ -35,10 +35,8 @@ mod message;
 mod node_state;
 mod partial_views;
 mod plumtree;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod shuffle;
 #[cfg(test)]
 mod test_helpers;
@@ -56,6 +54,7 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]

@@ -28,10 +28,8 @@ mod config;
 mod message;
 mod node_state;
 mod oral_messages;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod signed_messages;
 mod traitor;
 #[cfg(test)]
@@ -46,12 +44,13 @@ use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Byzantine;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Byzantine;
 
 impl faultline_kernel::Protocol for Byzantine {

@@ -31,10 +31,8 @@ mod edge;
 mod message;
 mod node_state;
 mod origin;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod writes;
 #[cfg(test)]
 mod tests;
@@ -49,12 +47,13 @@ use config::ORIGIN;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Caching;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Caching;
 
 impl faultline_kernel::Protocol for Caching {

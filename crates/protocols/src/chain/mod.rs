@@ -27,11 +27,9 @@ mod protocol_info;
 mod config;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod reads;
-mod show;
 mod updates;
 mod views;
 #[cfg(test)]
@@ -56,13 +54,14 @@ use crate::shared::replication::view_service;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 use protocol_info::{note, property};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Chain;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Chain;
 
 impl ReplicaGroup for Chain {

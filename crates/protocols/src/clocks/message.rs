@@ -1,7 +1,7 @@
 //! The messages, and the posts of the chat.
 
 use super::Timestamps;
-use super::show::CLOCKS;
+use super::presentation::show::CLOCKS;
 use crate::shared::consensus::ballot::Decree;
 use faultline_kernel::{NodeId, ProtocolMessage, Time};
 

@@ -29,11 +29,9 @@ mod config;
 mod hybrid_clock;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod post_order;
 mod properties;
-mod show;
 mod timestamps;
 mod vector_clock;
 mod wall_clock_sync;
@@ -51,12 +49,13 @@ pub use vector_clock::VectorClock;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Clocks;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Clocks;
 
 impl faultline_kernel::Protocol for Clocks {

@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::disk::TransactionState;
-use super::show::word;
+use super::presentation::show::word;
 use crate::shared::consensus::ballot::Ballot;
 use alloc::collections::BTreeSet;
 use faultline_kernel::{MessageKind, MessageView, NodeId, ProtocolMessage};

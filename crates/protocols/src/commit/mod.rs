@@ -37,10 +37,8 @@ mod disk;
 mod message;
 mod node_state;
 mod participant;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod takeover;
 mod termination;
 #[cfg(test)]
@@ -55,12 +53,13 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Commit;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Commit;
 
 impl faultline_kernel::Protocol for Commit {

@@ -33,14 +33,12 @@ mod pn_counter;
 mod exchange;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod lww_register;
 mod replica;
 mod request;
 mod or_set;
-mod show;
 mod rga_text;
 mod update;
 #[cfg(test)]
@@ -64,12 +62,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Crdt;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Crdt;
 
 impl faultline_kernel::Protocol for Crdt {

@@ -26,10 +26,8 @@ mod message;
 mod node_state;
 mod phi;
 mod heartbeats;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod window;
 
 pub use config::Config;
@@ -43,6 +41,7 @@ pub use window::SamplingWindow;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]

@@ -29,10 +29,8 @@ mod join;
 mod lookup;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod stabilize;
 #[cfg(test)]
 mod tests;
@@ -47,12 +45,13 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Dht;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Dht;
 
 impl faultline_kernel::Protocol for Dht {

@@ -1,6 +1,6 @@
 //! The messages.
 
-use super::show::address_value;
+use super::presentation::show::address_value;
 use super::{Address, DomainName, Zone};
 use faultline_kernel::{ProtocolMessage, Span};
 

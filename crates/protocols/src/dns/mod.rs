@@ -29,11 +29,9 @@ mod config;
 mod message;
 mod name_server;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod resolver;
-mod show;
 mod stranger;
 mod zone;
 #[cfg(test)]
@@ -49,12 +47,13 @@ pub use zone::{Address, DomainName, Zone};
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct NameService;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = NameService;
 
 impl faultline_kernel::Protocol for NameService {

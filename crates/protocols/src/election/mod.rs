@@ -25,11 +25,9 @@ mod bully;
 mod config;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod ring;
-mod show;
 
 pub use config::{Algorithm, Config, Order, Sabotage};
 pub use message::{Message, RingMessage};
@@ -41,13 +39,14 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
 };
+use presentation::{picture, playground, show};
 use protocol_info::note;
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Election;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Election;
 
 /// A server begins an election, or takes part in one that another has begun.

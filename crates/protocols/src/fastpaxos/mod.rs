@@ -34,12 +34,10 @@ mod learn;
 mod message;
 mod node_state;
 mod pick_value;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod request;
 mod role_assignment;
-mod show;
 #[cfg(test)]
 mod test_helpers;
 
@@ -60,12 +58,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct FastPaxos;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = FastPaxos;
 
 impl faultline_kernel::Protocol for FastPaxos {

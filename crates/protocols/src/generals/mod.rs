@@ -24,10 +24,8 @@ mod questions;
 mod exchange;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 
 pub use message::Message;
 pub use node_state::{ClientAnswer, Config, KnownPlan, Node, Request, Timer};
@@ -37,12 +35,13 @@ use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Generals;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Generals;
 
 impl faultline_kernel::Protocol for Generals {

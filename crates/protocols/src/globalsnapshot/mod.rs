@@ -28,11 +28,9 @@ mod config;
 mod marker_rules;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod local_snapshot;
-mod show;
 mod collect_parts;
 #[cfg(test)]
 mod test_helpers;
@@ -48,12 +46,13 @@ pub use reliable_channel::ReliableChannel;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct GlobalSnapshot;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = GlobalSnapshot;
 
 impl faultline_kernel::Protocol for GlobalSnapshot {

@@ -35,11 +35,9 @@ mod earlier_operations;
 mod hinted_handoff;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod replica;
-mod show;
 mod versions;
 #[cfg(test)]
 mod tests;
@@ -58,12 +56,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Leaderless;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Leaderless;
 
 impl faultline_kernel::Protocol for Leaderless {

@@ -24,10 +24,8 @@ mod config;
 mod lock_service;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod store;
 mod worker;
 #[cfg(test)]
@@ -44,12 +42,13 @@ pub use worker::{Lease, TaskPhase, WorkerTask};
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Locks;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Locks;
 
 impl faultline_kernel::Protocol for Locks {

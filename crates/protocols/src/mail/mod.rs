@@ -25,11 +25,9 @@ mod mail_set;
 mod mailbox;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod queue;
-mod show;
 #[cfg(test)]
 mod tests;
 
@@ -42,12 +40,13 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct StoreAndForward;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = StoreAndForward;
 
 impl faultline_kernel::Protocol for StoreAndForward {

@@ -1,6 +1,6 @@
 //! The tasks, and the messages.
 
-use super::show::words;
+use super::presentation::show::words;
 use super::word_count::Counts;
 use alloc::vec::Vec;
 use faultline_kernel::{MessageKind, MessageView, NodeId, ProtocolMessage, Time, Value};

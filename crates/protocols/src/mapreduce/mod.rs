@@ -28,11 +28,9 @@ mod coordinator;
 mod map_task;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod reduce_task;
-mod show;
 #[cfg(test)]
 mod tests;
 mod word_count;
@@ -50,12 +48,13 @@ use core::convert::Infallible;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct MapReduce;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = MapReduce;
 
 impl faultline_kernel::Protocol for MapReduce {

@@ -37,11 +37,9 @@ mod delivery;
 mod exchange;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod sequencer;
-mod show;
 #[cfg(test)]
 mod test_helpers;
 
@@ -56,12 +54,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Multicast;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Multicast;
 
 impl faultline_kernel::Protocol for Multicast {

@@ -42,13 +42,11 @@ mod lease;
 mod log;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod prepare;
 mod properties;
 mod propose;
 mod request;
-mod show;
 mod durable_sends;
 #[cfg(test)]
 mod test_helpers;
@@ -74,12 +72,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct MultiPaxos;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = MultiPaxos;
 
 impl faultline_kernel::Protocol for MultiPaxos {

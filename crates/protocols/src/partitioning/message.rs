@@ -1,7 +1,7 @@
 //! The messages.
 
 use super::node_state::ServerList;
-use super::show::KEYS_SHOWN_MAX;
+use super::presentation::show::KEYS_SHOWN_MAX;
 use alloc::vec::Vec;
 use faultline_kernel::{ProtocolMessage, RequestId, Value};
 

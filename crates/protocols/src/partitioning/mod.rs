@@ -26,13 +26,11 @@ mod config;
 mod message;
 mod node_state;
 mod owner;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod recovery;
 mod router;
 mod server;
-mod show;
 #[cfg(test)]
 mod tests;
 
@@ -50,12 +48,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Partitioning;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Partitioning;
 
 impl faultline_kernel::Protocol for Partitioning {

@@ -41,9 +41,7 @@ mod accept;
 mod request;
 mod retry;
 mod role_assignment;
-mod picture;
-mod playground;
-mod show;
+mod presentation;
 #[cfg(test)]
 mod test_helpers;
 
@@ -63,12 +61,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Paxos;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Paxos;
 
 impl faultline_kernel::Protocol for Paxos {

@@ -1,6 +1,6 @@
 //! The messages.
 
-use super::show::result;
+use super::presentation::show::result;
 use crate::shared::kv::kv_store::{Command, CommandId, KvStore, Outcome};
 use alloc::rc::Rc;
 use faultline_kernel::{NodeId, ProtocolMessage, Value};

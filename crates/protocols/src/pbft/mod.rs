@@ -30,10 +30,8 @@ mod client;
 mod config;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod traitor;
 mod view_change;
 #[cfg(test)]
@@ -51,12 +49,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Pbft;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Pbft;
 
 /// How many messages of later views a replica keeps.

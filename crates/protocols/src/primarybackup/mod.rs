@@ -30,11 +30,9 @@ mod backup;
 mod config;
 mod message;
 mod node_state;
-mod picture;
-mod playground;
+mod presentation;
 mod primary;
 mod properties;
-mod show;
 mod views;
 #[cfg(test)]
 mod tests;
@@ -58,13 +56,14 @@ use crate::shared::replication::view_service;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 use protocol_info::{note, property};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct PrimaryBackup;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = PrimaryBackup;
 
 impl ReplicaGroup for PrimaryBackup {

@@ -31,11 +31,9 @@ mod config;
 mod message;
 mod node_state;
 mod ordering;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod publisher;
-mod show;
 mod subscriber;
 #[cfg(test)]
 mod tests;
@@ -57,12 +55,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct PubSub;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = PubSub;
 
 impl faultline_kernel::Protocol for PubSub {

@@ -38,10 +38,8 @@ mod ledger;
 mod message;
 mod node_state;
 mod producer;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 #[cfg(test)]
 mod tests;
 
@@ -60,12 +58,13 @@ use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, ProtocolRequest,
     RequestId, StripCell,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageQueue;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = MessageQueue;
 
 impl faultline_kernel::Protocol for MessageQueue {

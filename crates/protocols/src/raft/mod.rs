@@ -25,7 +25,7 @@
 //! version)", 2014, to which plain section numbers refer; and Ongaro's dissertation, "Consensus:
 //! bridging theory and practice", 2014, which is cited as "diss.".
 //!
-//! Read [`Message`] first, then `term.rs`, `election.rs` and `voting.rs`, `log_replication.rs` and
+//! Read [`Message`] first, then `term.rs`, `election.rs` and `voting.rs`, `replication_by_leader.rs` and
 //! `replication_at_follower.rs`, and `commit.rs`; `durable_sends.rs` says what waits for the disk.
 //! The features that a scenario can turn on have files of their own: client sessions
 //! (`state_machine.rs`), reads (`reads.rs` with `heartbeat_rounds.rs`), snapshots (`snapshot.rs`
@@ -64,9 +64,7 @@ mod reads;
 mod replication_by_leader;
 mod request;
 mod server_set_names;
-mod picture;
-mod playground;
-mod show;
+mod presentation;
 mod snapshot;
 mod durable_sends;
 mod term;
@@ -103,6 +101,7 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
+use presentation::{picture, playground, show};
 use protocol_info::note;
 use replication_at_follower::Append;
 

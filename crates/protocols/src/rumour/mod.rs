@@ -45,9 +45,7 @@ mod paper_tests;
 mod properties;
 mod learn_rumour;
 mod rounds;
-mod picture;
-mod playground;
-mod show;
+mod presentation;
 #[cfg(test)]
 mod test_helpers;
 
@@ -65,6 +63,7 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]

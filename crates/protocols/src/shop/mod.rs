@@ -26,11 +26,9 @@ mod gateway;
 mod message;
 mod node_state;
 mod orders;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
 mod services;
-mod show;
 #[cfg(test)]
 mod tests;
 
@@ -47,12 +45,13 @@ use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Shop;
 
-/// The name under which `lab/build.rs` finds the protocol.
+/// The name under which `core/build.rs` finds the protocol.
 pub type ThisProtocol = Shop;
 
 impl faultline_kernel::Protocol for Shop {

@@ -1,7 +1,7 @@
 //! The messages between members.
 
 use super::opinion::{Opinion, Update};
-use super::show::{incarnation, word};
+use super::presentation::show::{incarnation, word};
 use alloc::vec::Vec;
 use faultline_kernel::{MessageView, NodeId, ProtocolMessage};
 

@@ -37,10 +37,8 @@ mod message;
 mod node_state;
 mod opinion;
 mod probe;
-mod picture;
-mod playground;
+mod presentation;
 mod properties;
-mod show;
 mod suspect;
 #[cfg(test)]
 mod test_helpers;
@@ -59,6 +57,7 @@ pub use properties::CheckerState;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use presentation::{picture, playground, show};
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]

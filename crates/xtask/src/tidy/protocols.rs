@@ -13,7 +13,7 @@ const REQUIRED_FILES: [&str; 7] = [
     "message.rs",
     "node_state.rs",
     "properties.rs",
-    "show.rs",
+    "presentation/show.rs",
     "en.ftl",
 ];
 

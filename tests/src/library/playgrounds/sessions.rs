@@ -110,7 +110,7 @@ fn earns_its_point(session: &Session, goal: &str) -> Result<(), String> {
 #[test]
 fn a_reader_can_reach_every_goal_and_is_told_what_happens() {
     check_each(|start| {
-        let file = file_of(&start.protocol, "playground_tests.toml");
+        let file = file_of(&start.protocol, "presentation/playground_tests.toml");
         let file: BTreeMap<String, Vec<Script>> = toml::from_str(&file).expect(&start.protocol);
         let scripts: Vec<Script> = file.into_values().flatten().collect();
         let (mut auditor, mut problems) = (Auditor::new(&start.protocol), Vec::new());

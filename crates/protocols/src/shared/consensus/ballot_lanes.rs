@@ -4,7 +4,7 @@
 use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, last_of};
-use crate::shared::declare::lane_bars::{end_at, latest, switch};
+use crate::shared::presentation::lane_bars::{end_at, latest, switch};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Band, Bar, Cell, LaneEvent, Lanes, Past, PastRequest, Phrase, Tint,

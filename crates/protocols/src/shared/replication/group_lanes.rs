@@ -2,10 +2,10 @@
 //! after which the view service has dropped one.
 
 use crate::shared::collections::order::OrderBy;
-use crate::shared::declare::recent_past::RecentPast;
-use crate::shared::declare::service_cards::newest;
-use crate::shared::declare::service_lanes::{band, next_crash};
 use crate::shared::kv::kv_picture::hue_of;
+use crate::shared::presentation::recent_past::RecentPast;
+use crate::shared::presentation::service_cards::newest;
+use crate::shared::presentation::service_lanes::{band, next_crash};
 use crate::shared::replication::replica_group::{Disk, GroupConfig};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Band, Cell, Illustrated, Noted, Phrase};

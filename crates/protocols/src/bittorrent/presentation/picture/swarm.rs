@@ -1,0 +1,137 @@
+//! Who is sending to whom, beside who has which piece. What stands out is what the first seed has
+//! sent, or what is damaged if a peer damages pieces.
+
+use super::{
+    FROM_OTHERS, FROM_SEED, Moment, Transfer, all_have_file, file, has_file, leechers, overdue,
+    peer_disc, pieces, ring, tint_from, under_way,
+};
+use crate::bittorrent::config::FIRST_SEED;
+use crate::bittorrent::protocol_info::{INFO, note};
+use crate::shared::presentation::outages::those;
+use crate::shared::presentation::past_messages::arrived;
+use crate::shared::presentation::service_cards::counted;
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Cell, Figure, Grid, Illustration, Phrase, Region, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Span};
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let late = overdue(moment);
+    let mut arrows = match moment.config.damages {
+        Some(_) => damage(moment),
+        None if all_have_file(moment) => ways_taken(moment),
+        None => under_way(moment).map(|it| it.arrow("piece", tint_from(it.from))).collect(),
+    };
+    for &Transfer { from, to, piece } in &late {
+        arrows.push(Transfer { from: to, to: from, piece }.arrow("late", Tint::Warning).weak());
+    }
+    if let [Transfer { from, to, piece }] = late[..] {
+        let has_it = |peer| peer != from && file(moment, peer).pieces.contains(&piece);
+        let line = |holder| Trace::line(holder, to).weak().saying(Phrase::new("not-asked"));
+        arrows.extend(those(&moment.node_ids(), &has_it).into_iter().map(line));
+    }
+    // A client has only the server to wait for.
+    for client in leechers(moment).into_iter().filter(|_| !moment.config.swarm) {
+        let is_served = arrows.iter().any(|arrow| arrow.to == client || arrow.from == client);
+        if !is_served && !has_file(moment, client) && moment.memory(client).is_some() {
+            arrows.push(Trace::line(client, FIRST_SEED).weak().saying(Phrase::new("waits")));
+        }
+    }
+    let look = |peer| look(moment, peer, &late);
+    let mut picture = ring(moment, look, arrows, Figure::Grid(grid(moment, !late.is_empty())));
+    let region = |peer| Region::new(Phrase::new("free-rider"), Vec::from([peer]), Tint::Warning);
+    picture.regions.extend(moment.config.free_rider.map(region));
+    if !moment.config.swarm {
+        let count = leechers(moment).into_iter().filter(|peer| has_file(moment, *peer)).count();
+        let tenths = (moment.now.0 + 50_000) / 100_000;
+        let words = Phrase::new("finished").with("time", Span::millis(100 * tenths));
+        let words = words.with("count", count as u64).with("all", moment.config.leechers);
+        picture.tally = Some((words, Tint::Plain));
+    }
+    picture
+}
+
+fn look(moment: &Moment<'_>, peer: NodeId, late: &[Transfer]) -> Card {
+    let (config, file) = (moment.config, file(moment, peer));
+    match peer {
+        _ if config.damages == Some(peer) => peer_disc("damages", FROM_SEED, true),
+        _ if !file.damaged.is_empty() => peer_disc("has-damage", Tint::Warning, true),
+        _ if config.damages.is_some() => peer_disc("is-intact", FROM_OTHERS, false),
+        FIRST_SEED => {
+            peer_disc(if config.swarm { "first-seed" } else { "server" }, FROM_SEED, true)
+        }
+        _ if late.iter().any(|it| it.to == peer) => peer_disc("waits", Tint::Warning, true),
+        _ if has_file(moment, peer) => peer_disc("has-file", FROM_OTHERS, true),
+        _ => peer_disc("leecher", Tint::Quiet, false),
+    }
+}
+
+/// Every way that a piece has taken. One that has brought the whole file says so.
+fn ways_taken(moment: &Moment<'_>) -> Vec<Trace> {
+    let mut ways = Vec::new();
+    for to in moment.node_ids() {
+        let pieces = arrived(moment.past, &INFO, to, "piece");
+        let senders: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.from).collect();
+        for &from in &senders {
+            let mut way = Trace::arrow(from, to, tint_from(from));
+            way.words = (senders.len() == 1).then(|| counted("all-pieces", pieces.len()));
+            ways.push(way);
+        }
+    }
+    ways
+}
+
+/// The ways of damaged pieces that peers have kept or are sending, and who shuns whom for one.
+fn damage(moment: &Moment<'_>) -> Vec<Trace> {
+    let damager = moment.config.damages;
+    let kept = moment.notes(&[note::KEEPS_DAMAGED]);
+    let ways: BTreeSet<_> =
+        kept.iter().filter_map(|it| Some((it.node_id("peer")?, it.node))).collect();
+    let tint = |from| if damager == Some(from) { FROM_SEED } else { Tint::Warning };
+    let mut arrows: Vec<_> =
+        ways.iter().map(|&(from, to)| Trace::arrow(from, to, tint(from))).collect();
+    for sent in under_way(moment).filter(|sent| !ways.contains(&(sent.from, sent.to))) {
+        if damager == Some(sent.from) || file(moment, sent.from).damaged.contains(&sent.piece) {
+            arrows.push(sent.arrow("damaged-piece", Tint::Warning));
+        }
+    }
+    for (member, node, _) in moment.nodes() {
+        for (&other, _) in node.iter().flat_map(|it| &it.peers).filter(|(_, it)| it.distrusted) {
+            let mut ban = Trace::arrow(member.id, other, Tint::Plain).weak();
+            let words = Phrase::new("shuns").with("node", member.id).with("peer", other);
+            ban.words = arrows.iter().all(|arrow| !arrow.is_weak).then_some(words);
+            arrows.push(ban);
+        }
+    }
+    arrows
+}
+
+fn grid(moment: &Moment<'_>, has_overdue: bool) -> Grid {
+    let key = |id, tint, filled| Cell::new(Phrase::new(id).with("seed", FIRST_SEED), tint, filled);
+    let mut grid;
+    if moment.config.damages.is_some() {
+        grid = pieces::grid(moment, Phrase::new("who-has"), |_, _| (FROM_OTHERS, false));
+        grid.key.push(key("damaged", Tint::Warning, true));
+    } else {
+        let sends = moment.notes(&[note::SEED_SENDS]);
+        let look = |peer: NodeId, piece: u32| {
+            let mut own = sends.iter().filter(|sent| sent.node_id("peer") == Some(peer));
+            let is_from_seed = own.any(|sent| sent.value("piece") == piece.into());
+            (if is_from_seed { FROM_SEED } else { tint_from(peer) }, true)
+        };
+        // A crash resets the seed's own count, and of a long run only the latest notes are known.
+        let sent = |peer| moment.memory(peer).map_or(0, |node| u64::from(node.sent));
+        let title = Phrase::new("sent").with("count", sent(FIRST_SEED).max(sends.len() as u64));
+        let by_others: u64 = leechers(moment).into_iter().map(sent).sum();
+        grid = pieces::grid(moment, title.with("seed", FIRST_SEED).with("others", by_others), look);
+        grid.key.push(key("from-seed", FROM_SEED, true));
+        grid.key.extend(moment.config.swarm.then(|| key("from-others", FROM_OTHERS, true)));
+    }
+    grid.key.push(match has_overdue {
+        true => key("awaited", Tint::Warning, true),
+        false => key("asked-for", Tint::Quiet, false),
+    });
+    grid
+}

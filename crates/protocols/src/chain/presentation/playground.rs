@@ -1,0 +1,89 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::chain::Chain;
+use crate::chain::protocol_info::INFO;
+use crate::chain::protocol_info::{note, property};
+use crate::shared::kv::kv_playground::{answered, read_button, write_button};
+use crate::shared::presentation::fault_sentences::{first_violation, fresh_request, stopped};
+use crate::shared::replication::group_sentences::{
+    current_view, dropped, view_sentences, with_view,
+};
+use alloc::vec;
+use faultline_kernel::playground::{Claim, Control, Playground, Sentence, Situation};
+use faultline_kernel::{NodeId, Value};
+
+type Now<'a> = Situation<'a, Chain>;
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let (around, view) = (now.around, current_view(now));
+    let [head, tail] = [view.first(), view.last()].map(|end| end.unwrap_or(NodeId(0)));
+    let old = dropped(now).into_iter().find(|(id, view)| view.last() == Some(*id));
+    let old = old.map(|(id, _)| id);
+    let unaware = |id| {
+        let sentence = Sentence::trouble("old-tail").about(id).pointing_at(&[tail]);
+        with_view(now, sentence.claim(Claim::Field(id, "behind", Value::Nothing)))
+    };
+    let gap = stopped(around, &[tail], "tail-stopped")
+        .or_else(|| stopped(around, &[head], "head-stopped"))
+        .or_else(|| broken_link(now));
+    let resent = now.note_since_fault(&[note::SENDS_REST]);
+    let resent = resent.map(|noted| Sentence::normal("resent").reporting(noted));
+    let mut sentences = vec![violation(now), request(now), old.map(unaware), gap, resent];
+    sentences.extend(view_sentences(now));
+    let reads_anywhere = Sentence::normal("reads-anywhere").claim(Claim::Knob("read_anywhere", 1));
+    sentences.push(now.config.read_anywhere.then_some(reads_anywhere));
+    let controls = vec![
+        Control::slider("servers", 1..=5),
+        Control::slider("timeout_ms", 70..=600),
+        Control::knob("read_anywhere"),
+        Control::knob("answer_early"),
+    ];
+    let reader = around.selected.unwrap_or(if now.config.read_anywhere { head } else { tail });
+    let mut buttons = vec![write_button("write", head, now.past), read_button("read", reader)];
+    buttons.extend(old.filter(|old| *old != reader).map(|old| read_button("read-old", old)));
+    let resent_at = now.notes(&[note::SENDS_REST]).first().map(|noted| noted.time);
+    let confirmed_at = now.last_note(&[note::IS_CONFIRMED]).map(|noted| noted.time);
+    let goals = [
+        ("repair", resent_at.is_some() && confirmed_at > resent_at),
+        ("rejoin", now.last_note(&[note::GETS_DATA]).is_some()),
+        ("stale-read", around.violation_of(property::FRESH_READS).is_some()),
+    ];
+    Playground::new(sentences.into_iter().flatten().collect(), controls, buttons, &goals)
+}
+
+fn violation(now: &Now<'_>) -> Option<Sentence> {
+    let sentences =
+        [(property::WRITES_SURVIVE, "lost-write"), (property::FRESH_READS, "stale-read")];
+    first_violation(now.around, &sentences)
+}
+
+/// How the last request has ended, or what it is waiting for.
+fn request(now: &Now<'_>) -> Option<Sentence> {
+    let request = fresh_request(now.around)?;
+    let kinds = [note::PASSES_ON, note::IS_CLEAN, note::ASKS_TAIL, note::READS_DIRTY];
+    let mut notes = now.notes(&kinds).into_iter();
+    let step = notes.rfind(|noted| noted.node == request.node && noted.time == request.asked);
+    let (waiting, read) = match step.map(|noted| noted.kind) {
+        Some(note::PASSES_ON) => (Some("writing"), "read"),
+        Some(note::ASKS_TAIL) => (Some("asks-tail"), "read-after-asking"),
+        Some(note::IS_CLEAN) => (None, "read-clean"),
+        Some(_) => (None, "read-dirty"),
+        None => (None, "read"),
+    };
+    let is_early = now.config.sabotage.answer_early;
+    if request.answer.is_some() {
+        return answered(request, &INFO, if is_early { "written-early" } else { "written" }, read);
+    }
+    let sentence = Sentence::normal(waiting.filter(|_| !is_early)?).reporting(step?);
+    Some(sentence.claim(Claim::Request(request)))
+}
+
+/// The first place at which updates cannot go on towards the tail.
+fn broken_link(now: &Now<'_>) -> Option<Sentence> {
+    let (around, view) = (now.around, current_view(now));
+    let mut links = view.servers().zip(view.servers().skip(1));
+    let (from, to) =
+        links.find(|(from, to)| !around.is_running(*to) || around.is_cut(*from, *to))?;
+    let sentence = Sentence::trouble("broken-link").about(from).with("next", to).pointing_at(&[to]);
+    Some(sentence.claim(Claim::Disconnected(from, to)))
+}

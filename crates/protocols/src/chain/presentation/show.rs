@@ -1,0 +1,69 @@
+//! How nodes are drawn. The ids used here have their texts in `en.ftl`.
+
+use crate::chain::node_state::{Node, Server};
+use crate::chain::protocol_info::role;
+use crate::chain::{Disk, ViewService};
+use crate::shared::replication::replica::{cells_on_disk, variables};
+use crate::shared::replication::replica_group::names;
+use alloc::vec::Vec;
+use faultline_kernel::{Field, NodeId, NodeSpec, NodeView, NumberBadge, OverlayLink};
+
+/// A node; `node` is `None` while it is down.
+pub(crate) fn node_view(node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
+    let view = match node {
+        Some(Node::Server(server)) => server_view(server),
+        Some(Node::ViewService(service)) => service_view(service),
+        None if member.class == "server" => {
+            let (strip_before, strip) = cells_on_disk(&disk.log);
+            NodeView { role: role::OUTSIDE, strip, strip_before, ..NodeView::default() }
+        }
+        None => NodeView { role: role::VIEW_SERVICE, ..NodeView::default() },
+    };
+    NodeView {
+        badge: (disk.view.number > 0).then_some(NumberBadge { number: disk.view.number }),
+        overlay_links: Some(view.overlay_links.unwrap_or_default()),
+        fields: [Field::disk("view", disk.view.number)].into_iter().chain(view.fields).collect(),
+        ..view
+    }
+}
+
+fn server_view(server: &Server) -> NodeView {
+    let replica = &server.replica;
+    let neighbours = server.neighbours();
+    let (strip_before, strip) = replica.strip();
+    let link = |to: NodeId| OverlayLink { to, strong: true };
+    let links = neighbours.into_iter().flatten().filter(|_| server.is_in_chain());
+    NodeView {
+        role: match neighbours {
+            _ if !server.is_in_chain() => role::OUTSIDE,
+            _ if !server.is_ready() => role::JOINING,
+            [None, None] => role::ALONE,
+            [None, Some(_)] => role::HEAD,
+            [Some(_), Some(_)] => role::MIDDLE,
+            [Some(_), None] => role::TAIL,
+        },
+        strip,
+        strip_before,
+        overlay_links: Some(links.map(link).collect()),
+        fields: [
+            Field::disk("updates", replica.durable.log.len()),
+            Field::memory("acknowledged", server.acknowledged),
+            Field::memory("variables", variables(replica)),
+            Field::memory("before", neighbours[0]),
+            Field::memory("behind", neighbours[1]),
+        ]
+        .into(),
+        ..NodeView::default()
+    }
+}
+
+fn service_view(service: &ViewService) -> NodeView {
+    let servers: Vec<NodeId> = service.durable.view.servers().collect();
+    let link = |to: &NodeId| OverlayLink { to: *to, strong: false };
+    NodeView {
+        role: role::VIEW_SERVICE,
+        overlay_links: Some(service.running.iter().map(link).collect()),
+        fields: [Field::disk("servers", names(&servers))].into(),
+        ..NodeView::default()
+    }
+}

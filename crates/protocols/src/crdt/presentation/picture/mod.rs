@@ -1,0 +1,147 @@
+//! The views: what is inside the copies, one merge, and the course of the copies or of one item.
+
+mod boxes;
+mod changes;
+mod contents;
+mod history;
+mod item;
+mod merge;
+mod parts;
+
+use crate::crdt::protocol_info::{INFO, note};
+use crate::crdt::{Crdt, Replica, VersionVector};
+use crate::shared::presentation::lane_order::set_others_aside;
+use alloc::vec::Vec;
+use contents::{PARTS_MAX, sum};
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Density, Figure, FigurePlace, Grid, Illustrated, Illustration, Lanes,
+    PastRequest, Phrase, Row, Sign, Structure, Tint,
+};
+use faultline_kernel::{Choice, NodeId, Value};
+
+type Moment<'a> = Illustrated<'a, Crdt>;
+
+/// Of how many replicas the counters are listed in one label.
+const LISTED_MAX: usize = 5;
+/// A picture of more replicas is not magnified.
+const MAGNIFIED_MAX: usize = 4;
+
+/// What the picture shows.
+#[derive(Clone, Copy, Choice)]
+pub(crate) enum View {
+    /// A table of the parts of all copies: counts, entries with their tags, and tombstones.
+    Parts,
+    /// The last change or merge as a sum: what a replica had, what came to it, and the result.
+    Merge,
+    /// Each state of each copy along the time.
+    History,
+    /// One item of the set along the time, with its tags and tombstones.
+    Item,
+    /// A box for each copy, with its counts, its items and the words of its text.
+    Boxes,
+}
+
+pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let disks = moment.nodes().map(|(_, node, disk)| node.map_or(disk, |node| &node.durable));
+    let replicas: Vec<&Replica> = disks.map(|disk| &*disk.replica).collect();
+    let mut picture = Illustration::default();
+    picture.structure = Structure::Ring;
+    picture.has_quiet_clients = !matches!(moment.view(), View::Parts);
+    picture.cards = cards(moment, &replicas);
+    picture.tally =
+        Some(counted(moment, &replicas).unwrap_or_else(|| agreement(moment, &replicas)));
+    match moment.view() {
+        View::Parts => show_grid(&mut picture, moment, parts::of_all(moment, &replicas)),
+        View::Merge => merge::add(&mut picture, moment, &replicas),
+        View::History => show_lanes(&mut picture, history::lanes(moment, &replicas)),
+        View::Item => item::add(&mut picture, moment, &replicas),
+        View::Boxes => boxes::add(&mut picture, moment, &replicas),
+    }
+    picture
+}
+
+/// Puts a table beside the replicas, whose cards then also list the updates that they hold back.
+fn show_grid(picture: &mut Illustration, moment: &Moment<'_>, grid: Grid) {
+    if moment.config.by_operation {
+        for (card, (_, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
+            let early = node.iter().flat_map(|node| node.early.values()).take(PARTS_MAX);
+            let early =
+                early.map(|it| Cell::new(Phrase::of(it.change.label()), Tint::Warning, true));
+            card.rows.push(Row::memory("held-back", Content::Cells(early.collect(), 0)));
+        }
+    }
+    picture.density = (moment.members.len() <= MAGNIFIED_MAX).then_some(Density::Medium);
+    picture.figure = Some(Figure::Grid(grid));
+    picture.figure_place = FigurePlace::Right(48);
+}
+
+/// Makes the lanes the whole stage.
+fn show_lanes(picture: &mut Illustration, mut lanes: Lanes) {
+    set_others_aside(&mut lanes);
+    picture.density = match lanes.nodes.len() {
+        ..=2 => Some(Density::Sparse),
+        count => (count <= MAGNIFIED_MAX).then_some(Density::Medium),
+    };
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+}
+
+/// All replicas have lanes, unless the subject requires several and no other one plays a part.
+fn with_lanes(moment: &Moment<'_>) -> Vec<NodeId> {
+    let subject = &moment.subject;
+    let is_closed = subject.required.len() > 1 && subject.required.len() == subject.nodes.len();
+    subject.choose(&moment.node_ids(), if is_closed { 0 } else { moment.members.len() })
+}
+
+/// The id of the kind of a request.
+fn kind_of(request: &PastRequest) -> &'static str {
+    INFO.requests[usize::from(request.kind)].id
+}
+
+fn cards(moment: &Moment<'_>, replicas: &[&Replica]) -> Vec<Card> {
+    let mut all = VersionVector::default();
+    for replica in replicas {
+        all.merge(&replica.seen);
+    }
+    let data_type = contents::type_in_use(replicas);
+    let card = |replica: &&Replica| {
+        let mut card = Card::new(Sign::new("Copy"), None);
+        // A replica that overwrites has heard of updates that it does not have.
+        if !moment.config.overwrite {
+            let lacks = all.total().saturating_sub(replica.seen.total());
+            card.status = Some(Phrase::new("updates").with("lacks", lacks));
+            card.tint = (lacks > 0).then_some(Tint::Warning);
+        }
+        card.rows.push(contents::row(data_type, &replica.data));
+        card
+    };
+    replicas.iter().map(card).collect()
+}
+
+fn agreement(moment: &Moment<'_>, replicas: &[&Replica]) -> (Phrase, Tint) {
+    match replicas.windows(2).all(|two| two[0].data == two[1].data) {
+        true if moment.notes(&[note::FORGETS_REMOVAL]).is_empty() => {
+            (Phrase::new("equal"), Tint::Good)
+        }
+        true => (Phrase::new("equal-but-wrong"), Tint::Warning),
+        false => (Phrase::new("different"), Tint::Warning),
+    }
+}
+
+/// If clients have done nothing but count: how far, and what the replicas make of it.
+fn counted(moment: &Moment<'_>, replicas: &[&Replica]) -> Option<(Phrase, Tint)> {
+    let requests = moment.past.requests();
+    if requests.len() > changes::CHANGES_MAX || replicas.len() > LISTED_MAX {
+        return None;
+    }
+    let amount = |request: &PastRequest| match (kind_of(request), request.args) {
+        ("increment", [Value::Number(amount), ..]) => Some(amount),
+        _ => None,
+    };
+    let done = requests.iter().filter(|request| request.answer.is_some());
+    let total = done.map(amount).sum::<Option<u64>>().filter(|total| *total > 0)?;
+    let is_right = replicas.iter().all(|it| it.data.counter.value() == i128::from(total));
+    let sums = Phrase::list(replicas.iter().map(|replica| sum(&replica.data)));
+    let words = Phrase::new("counted").with("total", total).with_phrase("sums", sums);
+    Some((words, if is_right { Tint::Good } else { Tint::Warning }))
+}

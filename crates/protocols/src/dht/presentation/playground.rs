@@ -1,0 +1,159 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::dht::node_state::key_of;
+use crate::dht::protocol_info::{note, property, role};
+use crate::dht::{Dht, Node, Purpose, Request, Ring, Stage};
+use crate::shared::consensus::ballot::Decree;
+use crate::shared::presentation::outages::{
+    Outage, Reason, crash_or_restart, naming, newest_first, those, violations, with_knob,
+};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
+
+type Now<'a> = Situation<'a, Dht>;
+
+const KEYS: [&str; 8] = ["song", "film", "photo", "letter", "recipe", "poem", "map", "novel"];
+/// The number of nodes that a lookup has to ask for the goal `long-lookup`.
+const LONG_LOOKUP: u64 = 4;
+
+const REASONS: &[Reason] = &[
+    ("ignored-newcomer", property::ONE_RING, note::IGNORES_NEWCOMER),
+    ("kept-predecessor", property::ONE_RING, note::TRUSTS_PREDECESSOR),
+    ("asked-once", property::LOOKUPS_END, note::WAITS_ON),
+];
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let nodes = now.node_ids();
+    let is_member = |id| now.memory(id).is_some_and(Node::is_member);
+    let members = those(&nodes, &|id| now.around.is_running(id) && is_member(id));
+    let rings = rings(now, &members);
+    let outages = Outage::all(now.around, &nodes);
+    let mut of_outages: Vec<_> = outages.iter().filter_map(|it| gap(now, it, &members)).collect();
+    if let Some(smallest) = rings.iter().min_by_key(|ring| ring.len()).filter(|_| rings.len() > 1) {
+        let link = |id| Claim::Field(id, "successor", successor(now, id).into());
+        let sentence = naming(Sentence::trouble("separate-ring"), smallest, &link);
+        of_outages.push(sentence.claim_each(&rings.concat(), &link));
+    }
+    let of_request = lookup(now, &members).into_iter().chain(joining(now)).collect();
+    let mut sentences = newest_first(now.around, &nodes, of_request, of_outages);
+    sentences.extend(violations(now, REASONS));
+    let routing =
+        with_knob(Sentence::normal("routing"), "no_fingers", now.config.no_fingers.into());
+    sentences.push(routing);
+    sentences.push(with_knob(
+        Sentence::normal("spares"),
+        "successors",
+        now.config.successors as u32,
+    ));
+    let controls = vec![
+        Control::knob("no_fingers"),
+        Control::slider("successors", 1..=4),
+        Control::slider("nodes", 4..=16),
+    ];
+    let is_closed = matches!(&rings[..], [ring] if *ring == members);
+    let finds = now.notes(&[note::FINDS]);
+    let goals = [
+        ("close-gap", is_closed && now.around.down.iter().any(|id| id.0 < now.config.founders)),
+        ("long-lookup", finds.iter().any(|found| found.number("hops") >= Some(LONG_LOOKUP))),
+        ("two-rings", rings.iter().filter(|ring| ring.len() > 1).count() > 1),
+    ];
+    Playground::new(sentences, controls, buttons(now, &members), &goals)
+}
+
+fn buttons(now: &Now<'_>, members: &[NodeId]) -> Vec<Button> {
+    let find = Decree::one_of(&KEYS, now.past.requests().len() as u32);
+    let (label, asked) = (Phrase::new("find").with("text", find), now.around.target_among(members));
+    let mut buttons = vec![Button::request::<Dht>(label, asked, Request::Find { find })];
+    let owner = now.last_note(&[note::FINDS]).and_then(|found| found.node_id("owner"));
+    buttons.extend(owner.map(|owner| crash_or_restart(now.around, owner)));
+    let is_outside = |id| now.memory(id).is_some_and(|node| node.stage == Stage::Outside);
+    if let Some(&outsider) = those(&now.node_ids(), &is_outside).first() {
+        let request = Request::Join { join: Ring::Ring };
+        buttons.push(Button::change::<Dht>(Phrase::new("join"), outsider, request));
+    }
+    buttons
+}
+
+fn successor(now: &Now<'_>, id: NodeId) -> Option<NodeId> {
+    now.memory(id)?.successors.first().copied()
+}
+
+/// The cycles that the successors of these members form, each from its lowest node on.
+fn rings(now: &Now<'_>, members: &[NodeId]) -> Vec<Vec<NodeId>> {
+    let ring_from = |&first: &NodeId| {
+        let (mut ring, mut next) = (Vec::new(), first);
+        while next >= first && members.contains(&next) && !ring.contains(&next) {
+            ring.push(next);
+            next = successor(now, next).unwrap_or(next);
+        }
+        (next == first).then_some(ring)
+    };
+    members.iter().filter_map(ring_from).collect()
+}
+
+/// Whether the other members have closed the gap that an outage leaves.
+fn gap(now: &Now<'_>, outage: &Outage, members: &[NodeId]) -> Option<Sentence> {
+    let others = outage.others(now.around, members);
+    let predecessor = |id| now.memory(id).and_then(|node| node.predecessor);
+    let is_neighbour = |away| {
+        others.iter().any(|id| [successor(now, *id), predecessor(*id)].contains(&Some(away)))
+    };
+    let sentence = match outage.nodes.iter().copied().any(is_neighbour) {
+        true => outage.sentence("gap-is-open"),
+        false if others.is_empty() => return None,
+        false => outage.sentence("bypassed"),
+    };
+    let sentence =
+        sentence.claim_each(&others, &|id| Claim::Field(id, "predecessor", predecessor(id).into()));
+    Some(
+        sentence
+            .claim_each(&others, &|id| Claim::Field(id, "successor", successor(now, id).into())),
+    )
+}
+
+/// What has become of the last lookup.
+fn lookup(now: &Now<'_>, members: &[NodeId]) -> Option<Sentence> {
+    let request = now.around.last_request.filter(|request| members.contains(&request.node))?;
+    let own = |kind| {
+        let mut notes = now.notes(&[kind]).into_iter();
+        notes.rfind(|noted| noted.node == request.node && noted.time >= request.asked)
+    };
+    let mut lookups = now.memory(request.node)?.lookups.values().map(|lookup| lookup.purpose);
+    if let Some(Purpose::Client(_, text)) = lookups.rfind(|it| matches!(it, Purpose::Client(..))) {
+        let sentence = match own(note::NO_ANSWER) {
+            Some(silence) => Sentence::trouble("detour").reporting(silence),
+            None => Sentence::normal("searching").with("node", request.node),
+        };
+        return Some(sentence.with("text", text).claim(Claim::Role(request.node, role::SEARCHING)));
+    }
+    let noted = own(note::FINDS).filter(|noted| noted.time >= now.around.last_fault_at())?;
+    let found = now.memory(request.node)?.last_found?;
+    let rightful = now.config.owner(key_of(found.text), members.iter().copied())?;
+    let sentence = if !now.around.connected(request.node, found.owner) {
+        Sentence::trouble("found-absent").claim(Claim::Disconnected(request.node, found.owner))
+    } else if rightful != found.owner {
+        Sentence::trouble("found-another")
+            .with("rightful", rightful)
+            .claim(Claim::Running(rightful))
+    } else {
+        Sentence::normal(if found.hops == 0 { "found-at-once" } else { "found" })
+    };
+    Some(sentence.reporting(noted).pointing_at(&[found.owner]))
+}
+
+fn joining(now: &Now<'_>) -> Option<Sentence> {
+    let is_joining =
+        |id| now.memory(id).is_some_and(|node| matches!(node.stage, Stage::Joining(_)));
+    let joiners = those(&now.node_ids(), &|id| now.around.is_running(id) && is_joining(id));
+    let Some(&node) = joiners.first() else {
+        return Some(Sentence::normal("joined").reporting(now.note_since_fault(&[note::JOINED])?));
+    };
+    let sentence = match now.note_since_fault(&[note::LOSES_RING]).filter(|it| it.node == node) {
+        Some(lost) => Sentence::trouble("lost-ring").reporting(lost),
+        None => Sentence::normal("joining").about(node),
+    };
+    Some(sentence.claim(Claim::Role(node, role::JOINING)))
+}

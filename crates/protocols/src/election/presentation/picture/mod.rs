@@ -1,0 +1,113 @@
+//! The views: the ring with the way of each number, who follows whom, and who leads when. A server
+//! is called by its number.
+
+mod bully;
+mod ring;
+mod tables;
+mod timeline;
+
+use crate::election::config::Algorithm;
+use crate::election::{Config, Election, Node};
+use faultline_kernel::illustration::{
+    Card, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Sign, Structure, Tint,
+};
+use faultline_kernel::{Choice, NodeId};
+
+type Moment<'a> = Illustrated<'a, Election>;
+
+/// With more servers, a picture needs all of any stage.
+const MAGNIFIED_SERVERS_MAX: u32 = 6;
+/// The shares of the tables beside the ring, in percent.
+const HOPS_SHARE: u8 = 46;
+const WAYS_SHARE: u8 = 36;
+
+#[derive(Clone, Copy, Choice)]
+pub(crate) enum View {
+    /// The servers, and on a ring how far each number has come.
+    Overview,
+    /// The servers alone.
+    Ring,
+    /// The servers, and on a ring what each has done with each number.
+    Ways,
+    /// All servers along the time, with their messages.
+    Messages,
+    /// Who leads when, and why one server has called an election.
+    Leaders,
+}
+
+pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let (config, mut picture) = (moment.config, Illustration::default());
+    picture.has_quiet_clients = true;
+    picture.cards.extend(moment.nodes().map(|(member, node, _)| card(config, member.id, node)));
+    picture.structure = Structure::Ring;
+    let lanes = |lanes| Some((Figure::Lanes(lanes), FigurePlace::Alone));
+    let figure = match (moment.view(), config.algorithm) {
+        (View::Messages, _) => lanes(timeline::messages(moment)),
+        (View::Leaders, _) => lanes(timeline::leaders(moment)),
+        (_, Algorithm::Bully) => {
+            bully::add(&mut picture, moment);
+            None
+        }
+        (view, Algorithm::Ring) => {
+            let deeds = ring::deeds(moment);
+            ring::add(&mut picture, moment, &deeds);
+            match view {
+                View::Overview => {
+                    Some((tables::hops(config, &deeds), FigurePlace::Right(HOPS_SHARE)))
+                }
+                View::Ways => Some((tables::ways(config, &deeds), FigurePlace::Right(WAYS_SHARE))),
+                View::Ring | View::Messages | View::Leaders => None,
+            }
+        }
+    };
+    let density = match figure {
+        Some((Figure::Grid(_), _)) => Density::Dense,
+        Some(_) => Density::Medium,
+        None => Density::Sparse,
+    };
+    picture.density = (config.servers <= MAGNIFIED_SERVERS_MAX).then_some(density);
+    if let Some((figure, place)) = figure {
+        picture.figure = Some(figure);
+        picture.figure_place = place;
+    }
+    picture
+}
+
+/// The colour of a server's number. The highest ones have the strongest.
+fn hue(config: &Config, number: u64) -> Tint {
+    Tint::Hue((u64::from(config.servers) + 1).saturating_sub(number))
+}
+
+fn tint(config: &Config, server: NodeId) -> Tint {
+    hue(config, config.number(server).into())
+}
+
+/// The leader of a running server that takes part in no election.
+fn settled_leader(moment: &Moment<'_>, server: NodeId) -> Option<NodeId> {
+    moment.memory(server).filter(|node| !node.takes_part)?.leader
+}
+
+fn card(config: &Config, me: NodeId, node: Option<&Node>) -> Card {
+    let mut card =
+        Card::new(Sign::SERVER, Some(Phrase::new("server").with("number", config.number(me))));
+    let Some(node) = node else { return card };
+    let follows = |id, leader| Phrase::new(id).with("leader", config.number(leader));
+    let (status, tint) = match node.leader {
+        Some(leader) if leader == me => {
+            card.sign = Some(Sign::CROWN);
+            card.tint = Some(tint(config, me));
+            card.is_filled = true;
+            return card;
+        }
+        _ if node.takes_part && node.higher_answered => (Phrase::new("steps-back"), Tint::Quiet),
+        _ if node.takes_part => return card,
+        Some(leader) if config.number(leader) < config.number(me) => {
+            (follows("follows-lower", leader), Tint::Warning)
+        }
+        Some(leader) => (follows("follows", leader), tint(config, leader)),
+        None => (Phrase::new("no-leader"), Tint::Plain),
+    };
+    card.status = Some(status);
+    card.tint = Some(tint);
+    card
+}

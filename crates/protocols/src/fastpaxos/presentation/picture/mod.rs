@@ -1,0 +1,131 @@
+//! The views. All are drawn from the deeds of the run, which this file reads from the notes.
+
+mod cards;
+mod delays;
+mod handover;
+mod reports;
+mod rounds;
+
+use crate::fastpaxos::FastPaxos;
+use crate::fastpaxos::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
+use crate::shared::consensus::ballot::Ballot;
+use crate::shared::consensus::ballot_deeds::{
+    Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
+};
+use crate::shared::consensus::ballot_lanes::{Wording, add_ballots, chosen_bands};
+use crate::shared::declare::role_groups::nodes;
+use faultline_kernel::illustration::{
+    Density, Figure, FigurePlace, Illustrated, Illustration, LaneMessages, Lanes, Noted, Tint,
+};
+use faultline_kernel::{Choice, Value};
+
+type Moment<'a> = Illustrated<'a, FastPaxos>;
+
+#[derive(Clone, Copy, Choice)]
+pub(crate) enum View {
+    /// The nodes beside the votes of each round, and what the latest coordinator has heard.
+    Rounds,
+    /// The way of a value along the time, with a band for each message delay.
+    Delays,
+    /// The rounds along the time, with the promises and votes of the acceptors.
+    Timeline,
+    /// The votes of all rounds, each after the reports that led to it.
+    History,
+    /// How a value is handed on from round to round.
+    Handover,
+}
+
+pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let ballots = ballots(moment);
+    let mut picture = match moment.view() {
+        View::Rounds => rounds::picture(moment, &ballots),
+        View::Delays => of_lanes(moment, delays::lanes(moment, &ballots)),
+        View::Timeline => of_lanes(moment, timeline(moment, &ballots)),
+        View::History => {
+            let mut picture = alone(moment, Figure::Grid(rounds::history(moment, &ballots)));
+            picture.density = Some(Density::Medium);
+            picture
+        }
+        View::Handover => alone(moment, Figure::Tree(handover::board(moment, &ballots))),
+    };
+    picture.has_much_traffic = true;
+    picture.has_quiet_clients = true;
+    picture
+}
+
+fn alone(moment: &Moment<'_>, figure: Figure) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.cards = cards::all(moment);
+    picture.figure = Some(figure);
+    picture.figure_place = FigurePlace::Alone;
+    picture
+}
+
+fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
+    lanes.events.order_by(|event| event.time);
+    let mut picture = alone(moment, Figure::Lanes(lanes));
+    // The lanes have the values.
+    picture.cards.iter_mut().for_each(|card| card.is_filled = false);
+    picture
+}
+
+/// The proposers are above the acceptors, and those who count the votes below them.
+fn timeline(moment: &Moment<'_>, ballots: &Ballots) -> Lanes {
+    const WORDING: Wording =
+        Wording { phase_1: "ballot", phase_2: "proposes", refusal: "too-late" };
+    let roles = moment.config.roles;
+    let order = [roles.proposers(), roles.acceptors(), roles.coordinators(), roles.learners()];
+    let mut lanes = Lanes::new(order.into_iter().flat_map(nodes).collect());
+    lanes.messages = LaneMessages::Only(&["report", "accept"]);
+    lanes.bands = chosen_bands(ballots);
+    add_ballots(&mut lanes, ballots, moment.past, &WORDING);
+    lanes
+}
+
+fn ballots(moment: &Moment<'_>) -> Ballots {
+    const SAVED: &[u8] =
+        &[note::PROMISES, note::PROMISES_AND_REPORTS, note::ACCEPTS, note::ACCEPTS_FAST];
+    const OTHERS: &[u8] = &[
+        note::PREPARES,
+        note::PREPARES_FAST,
+        note::OPENS,
+        note::PROPOSES,
+        note::ADOPTS,
+        note::MUST_GUESS,
+        note::ADOPTS_THE_ONLY,
+        note::IGNORES,
+        note::RECOVERS,
+        note::IS_PREEMPTED,
+        note::SENDS_TO_ALL,
+        note::FORGETS_PROMISE,
+        note::LEARNS,
+        note::LEARNS_FAST,
+    ];
+    let mut deeds = read_deeds(moment, SAVED, OTHERS, deed);
+    for (member, _, disk) in moment.nodes() {
+        add_disk(&mut deeds, member.id, moment.now, disk.promised, disk.accepted);
+    }
+    let acceptors = nodes(moment.config.roles.acceptors()).collect();
+    Ballots::new(deeds, acceptors, &|round| moment.config.quorum(round).enough, Tint::Of)
+}
+
+fn deed(noted: &Noted) -> Deed {
+    let (round, value) = (ballot_in(noted, "round"), noted.value("value"));
+    let (round, act) = match noted.kind {
+        note::PREPARES | note::PREPARES_FAST => (round, Act::Starts),
+        note::OPENS => (round, Act::Proposes(Value::Nothing)),
+        note::RECOVERS => (ballot_in(noted, "next"), Act::Proposes(value)),
+        note::IS_PREEMPTED => (round, Act::Stops),
+        note::SENDS_TO_ALL => (Ballot::NONE, Act::Sends(value)),
+        note::PROMISES => (round, Act::Promises(None)),
+        note::PROMISES_AND_REPORTS => {
+            (round, Act::Promises(Some(CastVote { ballot: ballot_in(noted, "accepted"), value })))
+        }
+        note::ACCEPTS | note::ACCEPTS_FAST => (round, Act::Accepts(value)),
+        note::FORGETS_PROMISE => (ballot_in(noted, "promised"), Act::Forgets),
+        note::LEARNS | note::LEARNS_FAST => (Ballot::NONE, Act::Learns(value)),
+        _ => (round, Act::Proposes(value)),
+    };
+    Deed::new(noted, round, act, noted.node_id("coordinator"))
+}

@@ -1,0 +1,84 @@
+//! The views: lanes with the payments, and with the last count of the money and its sum.
+
+mod balances;
+mod count;
+mod markers;
+mod servers;
+
+use crate::globalsnapshot::GlobalSnapshot;
+use crate::shared::presentation::lane_order::set_others_aside;
+use alloc::vec::Vec;
+use count::Count;
+use faultline_kernel::illustration::{
+    Card, Density, Figure, FigurePlace, Illustrated, Illustration, LaneArrow, LaneMessages, Lanes,
+    Phrase, Sign, Tint,
+};
+use faultline_kernel::{Choice, NodeId, Span, Value};
+
+type Moment<'a> = Illustrated<'a, GlobalSnapshot>;
+
+const MONEY: Tint = Tint::Hue(2);
+/// How long before a count the lanes begin.
+const LEAD: Span = Span::millis(2);
+/// A picture with more lanes is not magnified.
+const MAGNIFIED_MAX: usize = 3;
+
+/// What the picture shows.
+#[derive(Clone, Copy, Choice)]
+pub(crate) enum View {
+    /// The course of a snapshot: its markers, who waits for which, and the sum.
+    Markers,
+    /// The balance of each server along the time, and the cut through the counted balances.
+    Balances,
+    /// The money that was on its way, and the marker that followed it on its channel.
+    Channel,
+    /// The balances of two servers, and the markers and payments between them.
+    Pair,
+    /// The servers with their balances and what they have recorded.
+    Servers,
+}
+
+pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let count = Count::last(moment);
+    let mut lanes = match moment.view() {
+        View::Markers => markers::course(moment, &count),
+        View::Balances => balances::of_all(moment, &count),
+        View::Channel => markers::channel(moment, &count),
+        View::Pair => balances::of_pair(moment, &count),
+        View::Servers => return servers::illustrate(moment, &count),
+    };
+    set_others_aside(&mut lanes);
+    let mut picture = Illustration::default();
+    picture.has_quiet_clients = true;
+    picture.cards = moment.members.iter().map(|member| card(member.id, &count)).collect();
+    picture.tally = Some(count.sum(moment));
+    picture.density = (lanes.nodes.len() <= MAGNIFIED_MAX).then_some(Density::Sparse);
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture.figure_place = FigurePlace::Alone;
+    picture
+}
+
+/// Lanes from the beginning of the count on, with the payments and what each server has recorded.
+fn payment_lanes(moment: &Moment<'_>, count: &Count<'_>, servers: Vec<NodeId>) -> Lanes {
+    let mut lanes = Lanes::new(servers);
+    lanes.messages = LaneMessages::Only(&["money"]);
+    lanes.since = count.began().map(|time| time - LEAD);
+    lanes.events = count.records(moment);
+    for payment in &count.payments {
+        let words = Some(dollars(payment.amount));
+        lanes.arrows.push(LaneArrow::sent(payment.from, payment.time, words, MONEY).stressed());
+    }
+    lanes
+}
+
+fn card(server: NodeId, count: &Count<'_>) -> Card {
+    let is_counted = count.of(server).is_some();
+    let mut card = Card::new(Sign::new("Landmark"), None);
+    card.status = Some(Phrase::new(if is_counted { "counted" } else { "not-counted" }));
+    card.tint = Some(if is_counted { Tint::Good } else { Tint::Plain });
+    card
+}
+
+fn dollars(amount: impl Into<Value>) -> Phrase {
+    Phrase::new("dollars").with("amount", amount)
+}

@@ -1,0 +1,176 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::multipaxos::MultiPaxos;
+use crate::multipaxos::node_state::{Leader, Role};
+use crate::multipaxos::protocol_info::INFO;
+use crate::multipaxos::protocol_info::{note, property, role};
+use crate::shared::kv::kv_playground::{answered, read_button, write_button};
+use crate::shared::presentation::fault_sentences::{
+    Reach, first_violation, fresh_request, restarted,
+};
+use alloc::vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::playground::{Claim, Control, Playground, Sentence, Situation};
+
+type Now<'a> = Situation<'a, MultiPaxos>;
+
+const VIOLATIONS: &[(u8, &str)] = &[
+    (property::READS_ARE_FRESH, "stale-read"),
+    (property::PROMISE_ONLY_RISES, "forgot-promise"),
+    (property::ONE_VALUE_PER_BALLOT, "shared-ballot"),
+    (property::ONE_VALUE_CHOSEN, "two-commands"),
+    (property::APPLIED_ONCE, "applied-twice"),
+];
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let (config, around, servers) = (now.config, now.around, now.node_ids());
+    let leaders = servers.iter().filter_map(|id| Some((*id, now.memory(*id)?.leading()?)));
+    let newest = leaders.clone().max_by_key(|(_, leader)| leader.ballot);
+    let old = leaders.clone().find(|(_, it)| newest.is_some_and(|(_, new)| it.ballot < new.ballot));
+    let mut sentences = vec![first_violation(around, VIOLATIONS), answer(now)];
+    sentences.extend([
+        old.map(|(id, leader)| as_leader(id, leader, Sentence::trouble("old-leader").about(id))),
+        restarted(around, &servers, "restarted"),
+    ]);
+    match newest {
+        Some((id, leader)) => sentences.extend([
+            proposal(now, id, leader),
+            takeover(now, id),
+            Some(leadership(now, id, leader)),
+        ]),
+        None => sentences.push(no_leader(now, &servers)),
+    }
+    sentences.extend([
+        servers.iter().find_map(|id| candidacy(now, *id)),
+        lagging(now, &servers),
+        Some(reads(now)),
+    ]);
+    let controls = vec![
+        Control::slider("servers", 1..=7),
+        Control::slider("phase2_quorum", 1..=config.servers.into())
+            .showing(config.phase2_quorum.enough),
+        Control::slider("lease_ms", 0..=1_000),
+        Control::knob("stale_reads"),
+    ];
+    let target = around.target_among(&[newest.map(|(id, _)| id).as_slice(), &servers].concat());
+    let mut buttons = vec![write_button("write", target, now.past), read_button("read", target)];
+    buttons.extend(old.filter(|(id, _)| *id != target).map(|(id, _)| read_button("read-old", id)));
+    let elected = now.notes(&[note::LEADS]);
+    let goals = [
+        ("new-leader", elected.iter().any(|later| later.node != elected[0].node)),
+        ("lease-read", now.last_note(&[note::READS_BY_LEASE]).is_some()),
+        ("stale-read", around.violation_of(property::READS_ARE_FRESH).is_some()),
+    ];
+    Playground::new(sentences.into_iter().flatten().collect(), controls, buttons, &goals)
+}
+
+fn as_leader(id: NodeId, leader: &Leader, sentence: Sentence) -> Sentence {
+    let sentence = sentence.with("ballot", leader.ballot).claim(Claim::Role(id, role::LEADER));
+    sentence.claim(Claim::Badge(id, leader.ballot.0))
+}
+
+fn answer(now: &Now<'_>) -> Option<Sentence> {
+    let request = fresh_request(now.around)?;
+    let local = now.last_note(&[note::READS_BY_LEASE, note::READS_WITHOUT_LEASE]);
+    let local = local.filter(|noted| noted.node == request.node && noted.time >= request.asked);
+    let read = match local.map(|noted| noted.kind) {
+        Some(note::READS_BY_LEASE) => "read-by-lease",
+        Some(_) => "read-unchecked",
+        None => "read",
+    };
+    let mut sentence = answered(request, &INFO, "written", read)?;
+    sentence.claims.extend(local.map(Claim::Noted));
+    Some(sentence.with("enough", now.config.phase2_quorum.enough))
+}
+
+fn proposal(now: &Now<'_>, id: NodeId, leader: &Leader) -> Option<Sentence> {
+    let slot = leader.proposals.iter().find(|proposal| !proposal.chosen)?.slot;
+    let mut notes =
+        now.notes(&[note::PROPOSES, note::ADOPTS, note::FILLS, note::IGNORES]).into_iter();
+    let noted = notes.rfind(|noted| noted.node == id && noted.number("slot") == Some(slot))?;
+    let sentence = Sentence::normal(match noted.kind {
+        note::PROPOSES => "proposes",
+        note::ADOPTS => "adopts",
+        note::FILLS => "fills",
+        _ => return None,
+    });
+    Some(sentence.reporting(noted).with("enough", now.config.phase2_quorum.enough))
+}
+
+/// That the leader has been elected since the last fault, until a client asks for something.
+fn takeover(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
+    let [.., before, last] = now.notes(&[note::LEADS])[..] else { return None };
+    let is_news = last.time >= now.around.last_fault_at() && fresh_request(now.around).is_none();
+    let sentence = Sentence::normal("took-over").reporting(last).with("old", before.node);
+    (is_news && last.node == id && before.node != id).then(|| sentence.claim(Claim::Noted(before)))
+}
+
+fn leadership(now: &Now<'_>, id: NodeId, leader: &Leader) -> Sentence {
+    let (reach, enough) =
+        (Reach::of(now.around, id, &now.node_ids()), now.config.phase2_quorum.enough);
+    let sentence = if !now.around.is_running(id) {
+        Sentence::trouble("leader-paused").claim(Claim::Paused(id))
+    } else if reach.away.is_empty() {
+        Sentence::normal("leads")
+    } else if reach.has(enough) {
+        Sentence::normal("enough-left")
+    } else {
+        Sentence::trouble("leader-cut-off")
+    };
+    as_leader(id, leader, reach.tell(sentence)).with("enough", enough)
+}
+
+fn no_leader(now: &Now<'_>, servers: &[NodeId]) -> Option<Sentence> {
+    let (best, _) = Reach::best_and_worst(now.around, servers, servers)?;
+    let enough = now.config.phase1_quorum.enough;
+    let sentence = match now.last_note(&[note::LEADS]) {
+        _ if !best.has(enough) => best.tell(Sentence::trouble("no-quorum")).with("enough", enough),
+        Some(last) if now.around.down.contains(&last.node) => {
+            Sentence::trouble("leader-down").reporting(last).claim(Claim::Down(last.node))
+        }
+        _ => Sentence::normal("no-leader"),
+    };
+    Some(sentence.claim(Claim::RoleCount(&[role::LEADER], 0)))
+}
+
+fn candidacy(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
+    let node = now.memory(id).filter(|_| now.around.is_running(id))?;
+    if !matches!(node.role, Role::Candidate(_)) {
+        return None;
+    }
+    let (reach, enough) =
+        (Reach::of(now.around, id, &now.node_ids()), now.config.phase1_quorum.enough);
+    let sentence = match reach.has(enough) {
+        true => Sentence::normal("prepares"),
+        false => Sentence::trouble("prepares-in-vain"),
+    };
+    Some(reach.tell(sentence).with("enough", enough).claim(Claim::Role(id, role::CANDIDATE)))
+}
+
+/// After a fault, whether all servers know the chosen commands.
+fn lagging(now: &Now<'_>, servers: &[NodeId]) -> Option<Sentence> {
+    now.around.faults.last()?;
+    let chosen = |id: NodeId| now.storages[id.index()].disk.log.chosen();
+    let slot = servers.iter().map(|id| chosen(*id)).max().filter(|slot| *slot > 0)?;
+    let mut behind = servers.to_vec();
+    behind.retain(|id| chosen(*id) < slot);
+    // Those who are about to hear of the latest slot are not worth a sentence.
+    let informed = *servers.iter().find(|id| chosen(**id) == slot)?;
+    let is_routine = |id: &NodeId| chosen(*id) + 1 == slot && now.around.connected(informed, *id);
+    if behind.iter().any(is_routine) {
+        return None;
+    }
+    let sentence = Sentence::normal(if behind.is_empty() { "up-to-date" } else { "behind" });
+    let sentence = sentence.with_nodes("behind", &behind).pointing_at(&behind).with("slot", slot);
+    Some(sentence.claim_each(servers, &|id| Claim::Field(id, "chosen-slots", chosen(id).into())))
+}
+
+fn reads(now: &Now<'_>) -> Sentence {
+    let is_unchecked = now.config.sabotage.stale_reads;
+    let sentence = match now.config.lease {
+        _ if is_unchecked => Sentence::trouble("reads-are-unchecked"),
+        Some(lease) => Sentence::normal("leases").with("lease", lease),
+        None => Sentence::normal("reads-take-slots").claim(Claim::Knob("lease_ms", 0)),
+    };
+    sentence.claim(Claim::Knob("stale_reads", is_unchecked.into()))
+}

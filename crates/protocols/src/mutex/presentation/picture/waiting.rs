@@ -1,0 +1,233 @@
+//! The servers as a graph, with an arrow from each to those that it waits for.
+
+use super::{FEW, Moment, SEVERAL, cards, holds_back, request_of, requests, tint, token};
+use crate::mutex::OwnRequest;
+use crate::mutex::config::{Algorithm, COORDINATOR};
+use crate::mutex::protocol_info::note;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Density, Illustration, Phrase, Region, Row, Structure, Tint, Trace,
+};
+
+/// How many quorums are drawn as areas.
+const QUORUMS_MAX: usize = 3;
+/// With so many messages at a node, the past may not have all of them.
+const COUNTED_MAX: usize = 500;
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let config = moment.config;
+    if config.algorithm == Algorithm::TokenRing {
+        return token::ring(moment);
+    }
+    let stuck = stuck_requests(moment);
+    let mut picture = cards::picture(moment, |card, node| {
+        card.rows = rows(moment, node);
+        card.chip = rank(moment, node);
+        describe_blockage(card, moment, node, &stuck);
+    });
+    picture.has_much_traffic = true;
+    picture.tally = Some((cost(moment), Tint::Plain));
+    picture.traces = Some(traces(moment));
+    picture.density = (config.nodes <= SEVERAL).then_some(Density::Sparse);
+    if config.algorithm == Algorithm::Maekawa && config.nodes > FEW {
+        picture.regions = quorums(moment);
+    }
+    if config.algorithm == Algorithm::Coordinator {
+        let mut right = moment.node_ids();
+        right.retain(|node| *node != COORDINATOR);
+        let left = right.split_off(right.len().div_ceil(2));
+        let tiers = [left, [COORDINATOR].into(), right].into_iter();
+        picture.structure = Structure::Tiers(tiers.filter(|tier| !tier.is_empty()).collect());
+    }
+    picture
+}
+
+/// The same, with the grant that each server has on its disk.
+pub(super) fn with_grants(moment: &Moment<'_>) -> Illustration {
+    let mut picture = picture(moment);
+    for (card, node) in picture.cards.iter_mut().zip(moment.node_ids()) {
+        let cell = holder(moment, node).map(|to| Cell::new(Phrase::of(to), tint(to), true));
+        card.rows.push(Row::disk("granted-to", Content::Cells(cell.into_iter().collect(), 0)));
+    }
+    picture.density = picture.density.and(Some(Density::Medium));
+    picture
+}
+
+/// The server to which a node has given its grant.
+fn holder(moment: &Moment<'_>, node: NodeId) -> Option<NodeId> {
+    Some(cards::durable(moment, node).granted?.request.node)
+}
+
+fn rows(moment: &Moment<'_>, node: NodeId) -> Vec<Row> {
+    let config = moment.config;
+    let request = request_of(moment, node);
+    let given = request.into_iter().flat_map(|request| request.permissions.iter().copied());
+    let row = |label, cells| Row::memory(label, Content::Cells(cells, 0));
+    match config.algorithm {
+        _ if cards::is_coordinator(config, node) => [cards::queue_row(moment, node)].into(),
+        Algorithm::Maekawa if config.nodes <= FEW => {
+            let grant = |from: NodeId, is_held| {
+                Cell::new(Phrase::new("grant-of").with("node", from), tint(from), is_held)
+            };
+            let missing = request.into_iter().flat_map(|request| request.missing(config));
+            let holds = row("holds", given.map(|from| grant(from, true)).collect());
+            [holds, row("needs", missing.map(|from| grant(from, false)).collect())].into()
+        }
+        Algorithm::Lamport | Algorithm::RicartAgrawala if config.nodes <= FEW => {
+            let consents = given.map(|from| Cell::new(Phrase::of(from), Tint::Good, false));
+            [cards::queue_row(moment, node), row("consents", consents.collect())].into()
+        }
+        Algorithm::Coordinator
+        | Algorithm::TokenRing
+        | Algorithm::Lamport
+        | Algorithm::RicartAgrawala
+        | Algorithm::Maekawa => Vec::new(),
+    }
+}
+
+/// The place of a server's request in the order of timestamps, if it has a rival.
+fn rank(moment: &Moment<'_>, node: NodeId) -> Option<(Phrase, Tint)> {
+    let own = request_of(moment, node)?;
+    let place = requests(moment).filter(|request| request.at <= own.at).count() as u64;
+    let matters = moment.config.has_clocks() && requests(moment).count() > 1;
+    matters.then(|| (Phrase::new("rank").with("place", place), tint(node)))
+}
+
+/// The requests that need a node that is down, and have waited for longer than a message takes.
+fn stuck_requests<'a>(moment: &Moment<'a>) -> Vec<&'a OwnRequest> {
+    let is_stuck = |request: &&OwnRequest| {
+        let waited = moment.clocks[request.at.node.index()].since(request.since);
+        let needs_crashed =
+            request.missing(moment.config).iter().any(|node| moment.memory(*node).is_none());
+        needs_crashed && waited.0 >= moment.config.retry.0 / 10
+    };
+    requests(moment).filter(is_stuck).collect()
+}
+
+/// Marks a server that is stuck. An idle one says whom it lets in, that it would be stuck too, or
+/// when it was inside.
+fn describe_blockage(card: &mut Card, moment: &Moment<'_>, node: NodeId, stuck: &[&OwnRequest]) {
+    let is_stuck = |node: NodeId| stuck.iter().any(|request| request.at.node == node);
+    let is_closed = |permitter: NodeId| {
+        moment.memory(permitter).is_none() || holder(moment, permitter).is_some_and(is_stuck)
+    };
+    let is_idle = moment.memory(node).is_some_and(|memory| memory.own.is_none())
+        && !cards::is_coordinator(moment.config, node);
+    if is_stuck(node) {
+        card.tint = Some(Tint::Warning);
+        card.is_filled = true;
+    } else if is_idle && let Some(holder) = holder(moment, node) {
+        card.status = Some(Phrase::new("agrees-to").with("node", holder));
+        card.tint = Some(tint(holder));
+    } else if is_idle
+        && !stuck.is_empty()
+        && moment.config.permitters(node).into_iter().any(is_closed)
+    {
+        card.status = Some(Phrase::new("would-wait"));
+        card.tint = Some(Tint::Warning);
+    } else if is_idle && let Some(turn) = last_turn(moment, node) {
+        card.status = Some(Phrase::new("had-turn").with("number", turn));
+        card.tint = Some(tint(node));
+    }
+}
+
+/// The number of a server's last turn, while the turns are few and no server is down.
+fn last_turn(moment: &Moment<'_>, node: NodeId) -> Option<u64> {
+    let turns = moment.notes(&[note::ENTERS]);
+    let place = turns.iter().rposition(|turn| turn.node == node)?;
+    let are_up = moment.nodes().all(|(_, memory, _)| memory.is_some());
+    (are_up && turns.len() <= FEW as usize).then_some(place as u64 + 1)
+}
+
+/// The quorum of the server inside, or else those of the open requests, or of the latest ones.
+fn quorums(moment: &Moment<'_>) -> Vec<Region> {
+    let is_taken = requests(moment).any(|request| request.inside);
+    let open = requests(moment).filter(|request| request.inside || !is_taken);
+    let mut askers: Vec<NodeId> = open.map(|request| request.at.node).collect();
+    if askers.is_empty() {
+        askers.extend(moment.notes(&[note::REQUESTS]).iter().rev().map(|noted| noted.node));
+    }
+    askers.truncate(QUORUMS_MAX);
+    // They are always in the same order, so that each area keeps its size.
+    askers.sort_unstable();
+    askers.dedup();
+    let area = |node: NodeId| {
+        let name = Phrase::new("quorum-of").with("node", node);
+        Region::new(name, moment.config.permitters(node), tint(node)).tight()
+    };
+    askers.into_iter().map(area).collect()
+}
+
+/// Who waits for whom, and the links along which servers ask.
+pub(super) fn traces(moment: &Moment<'_>) -> Vec<Trace> {
+    let config = moment.config;
+    let stuck = stuck_requests(moment);
+    let mut traces: Vec<Trace> = Vec::new();
+    let mut add = |from: NodeId, to: NodeId, id, tint| {
+        if from != to && !traces.iter().any(|trace| (trace.from, trace.to) == (from, to)) {
+            traces.push(Trace::arrow(from, to, tint).saying(Phrase::new(id)));
+        }
+    };
+    for request in requests(moment) {
+        for permitter in request.missing(config) {
+            let is_held = holds_back(moment, permitter, request);
+            if is_held || (stuck.contains(&request) && moment.memory(permitter).is_none()) {
+                add(request.at.node, permitter, "waits-for", Tint::Warning);
+            }
+            // The way to the holder of a grant leads through the node that has given it.
+            let holder = holder(moment, permitter).filter(|_| is_held);
+            if let Some(holder) = holder.filter(|_| config.algorithm == Algorithm::Maekawa) {
+                add(permitter, holder, "granted-to", Tint::Warning);
+            }
+        }
+    }
+    // The consents of a stuck request show how little it lacks.
+    if let Some(request) = stuck.first().filter(|_| config.algorithm != Algorithm::Maekawa) {
+        for permitter in &request.permissions {
+            add(*permitter, request.at.node, "agrees", Tint::Good);
+        }
+    }
+    if config.algorithm == Algorithm::Coordinator {
+        let is_unlinked =
+            |node: &NodeId| *node != COORDINATOR && traces.iter().all(|it| it.from != *node);
+        let servers = moment.node_ids().into_iter().filter(is_unlinked);
+        let spokes: Vec<Trace> = servers.map(|server| spoke(moment, server)).collect();
+        return [spokes, traces].concat();
+    }
+    traces
+}
+
+/// The link of a server to the coordinator. While none wants to enter, it counts their messages.
+fn spoke(moment: &Moment<'_>, server: NodeId) -> Trace {
+    if moment.memory(COORDINATOR).is_some() && holder(moment, COORDINATOR) == Some(server) {
+        return Trace::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
+    }
+    let mut line = Trace::line(server, COORDINATOR);
+    line.is_weak = moment.memory(COORDINATOR).is_none();
+    if line.is_weak || requests(moment).next().is_some() || moment.config.nodes > SEVERAL {
+        return line;
+    }
+    let received = moment.past.arrivals(COORDINATOR);
+    let sent = received.iter().filter(|arrival| arrival.from == server).count();
+    if sent > 0 && received.len() < COUNTED_MAX {
+        let count = sent + moment.past.arrivals(server).len();
+        line.tint = tint(server);
+        line.words = Some(Phrase::new("messages-on-link").with("count", count as u64));
+    }
+    line
+}
+
+/// How many turns have begun, and how many messages have arrived from other nodes.
+pub(super) fn cost(moment: &Moment<'_>) -> Phrase {
+    let mut count = 0;
+    let mut id = "turns-and-messages";
+    for node in moment.node_ids() {
+        let arrivals = moment.past.arrivals(node);
+        count += arrivals.iter().filter(|arrival| arrival.from != node).count() as u64;
+        if arrivals.len() >= COUNTED_MAX {
+            id = "many-messages";
+        }
+    }
+    Phrase::new(id).with("count", count).with("turns", moment.notes(&[note::ENTERS]).len() as u64)
+}

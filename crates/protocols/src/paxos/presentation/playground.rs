@@ -1,0 +1,217 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::paxos::protocol_info::{note, property, role};
+use crate::paxos::{Decree, Paxos, Phase, Request};
+use crate::shared::declare::role_groups::nodes;
+use crate::shared::presentation::fault_sentences::{
+    Reach, first_violation, fresh_request, restarted, stopped,
+};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Noted, Phrase};
+use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
+use faultline_kernel::{NodeId, Time, Value};
+
+type Now<'a> = Situation<'a, Paxos>;
+
+/// The notes with which a proposer begins phase 2.
+const PROPOSALS: &[u8] = &[note::PROPOSES, note::ADOPTS, note::IGNORES];
+/// What the buttons of the first proposers ask for.
+const VALUES: [&str; 3] = ["blue", "green", "amber"];
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let (config, around, roles) = (now.config, now.around, now.config.roles);
+    let [proposers, acceptors, learners]: [Vec<NodeId>; 3] =
+        [roles.proposers(), roles.acceptors(), roles.learners()].map(|ids| nodes(ids).collect());
+    let mut sentences = vec![violation(now), answer(now), duel(now)];
+    sentences.extend(proposers.iter().map(|id| ballot(now, &Reach::of(around, *id, &acceptors))));
+    if !config.sabotage.forget_promise {
+        sentences.push(restarted(around, &acceptors, "acceptor-restarted"));
+    }
+    if !roles.shared {
+        sentences.extend([
+            restarted(around, &proposers, "proposer-restarted"),
+            stopped(around, &proposers, "proposer-stopped"),
+            stopped(around, &learners, "learner-stopped"),
+        ]);
+    }
+
+    sentences.extend([
+        Reach::worst(around, &proposers, &acceptors).and_then(|worst| contact(now, &worst)),
+        Some(choice(now, &acceptors)),
+        Some(quorums(now)),
+        proposers.iter().find_map(|id| unaware(now, *id)),
+    ]);
+    let all = u64::from(roles.acceptors);
+    let controls = vec![
+        Control::slider("acceptors", 1..=7),
+        Control::slider("phase1_quorum", 1..=all).showing(config.phase1_quorum.enough),
+        Control::slider("phase2_quorum", 1..=all).showing(config.phase2_quorum.enough),
+        Control::knob("ignore_accepted"),
+    ];
+    let button = |(node, id): (&NodeId, &'static str)| {
+        let propose = Decree::one_of(&VALUES, node.0);
+        Button::request::<Paxos>(Phrase::new(id).with("value", propose), *node, Request { propose })
+    };
+    let goals = [
+        ("adopt", now.notes(&[note::ADOPTS]).iter().any(gives_up_wish)),
+        ("block", now.last_note(&[note::LACKS_PROMISES, note::LACKS_ACCEPTANCES]).is_some()),
+        ("two-values", around.violation_of(property::ONE_VALUE_CHOSEN).is_some()),
+    ];
+    let buttons = proposers.iter().zip(VALUES).map(button).collect();
+    Playground::new(sentences.into_iter().flatten().collect(), controls, buttons, &goals)
+}
+
+fn gives_up_wish(noted: &Noted) -> bool {
+    ![Value::Nothing, noted.value("value")].contains(&noted.value("wish"))
+}
+
+fn last_note_of(now: &Now<'_>, node: NodeId, kinds: &[u8]) -> Option<Noted> {
+    now.notes(kinds).into_iter().rfind(|noted| noted.node == node)
+}
+
+/// How many acceptors a ballot needs for both of its phases.
+fn needed(now: &Now<'_>) -> u32 {
+    now.config.phase1_quorum.enough.max(now.config.phase2_quorum.enough)
+}
+
+fn violation(now: &Now<'_>) -> Option<Sentence> {
+    if let Some(second) = now.around.violation_of(property::ONE_VALUE_CHOSEN) {
+        let broken = |id| Sentence::broken(id, second.property);
+        let ignored = now.notes(&[note::IGNORES]).into_iter().find(|noted| {
+            noted.number("ballot") == Some(second.place)
+                && noted.value("told") != noted.value("value")
+        });
+        if let Some(ignored) = ignored {
+            return Some(broken("two-values-by-ignoring").reporting(ignored));
+        }
+        if !now.config.phase1_quorum.intersects(now.config.phase2_quorum) {
+            return Some(broken("two-values-by-quorums").pointing_at(&second.witnesses));
+        }
+    }
+    let sentences = [
+        (property::PROMISE_ONLY_RISES, "forgot-promise"),
+        (property::ONE_VALUE_PER_BALLOT, "shared-ballot"),
+        (property::LATER_BALLOTS_AGREE, "contradicts-choice"),
+    ];
+    first_violation(now.around, &sentences)
+}
+
+/// Why the last client got its answer, unless its own value has just been chosen.
+fn answer(now: &Now<'_>) -> Option<Sentence> {
+    let request = fresh_request(now.around)?;
+    let (.., told) = request.answer?;
+    let reason =
+        last_note_of(now, request.node, &[note::KNOWS_ALREADY, note::REFERS, note::ADOPTS])?;
+    let id = match reason.kind {
+        _ if reason.time < request.asked => return None,
+        note::KNOWS_ALREADY => "knows-already",
+        note::REFERS => "not-a-proposer",
+        _ if gives_up_wish(&reason) && reason.value("value") == told => "adopted",
+        _ => return None,
+    };
+    Some(Sentence::normal(id).reporting(reason).claim(Claim::Request(request)))
+}
+
+fn duel(now: &Now<'_>) -> Option<Sentence> {
+    let [.., first, second] = now.notes(&[note::IS_PREEMPTED, note::LEARNS])[..] else {
+        return None;
+    };
+    let are_refusals = [first.kind, second.kind] == [note::IS_PREEMPTED; 2];
+    (are_refusals && first.node != second.node && first.time > now.around.last_fault_at())
+        .then(|| Sentence::trouble("duel").claim(Claim::Noted(second)).claim(Claim::Noted(first)))
+}
+
+/// How far the ballot of a running proposer has come.
+fn ballot(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
+    let id = reach.node;
+    let proposer = now.memory(id).filter(|_| now.around.is_running(id))?.proposer.as_ref()?;
+    let report =
+        |sentence: Sentence, kind| Some(sentence.reporting(last_note_of(now, id, &[kind])?));
+    Some(match proposer.phase {
+        Phase::Idle => return None,
+        Phase::Deferring { to } => Sentence::normal("defers")
+            .about(id)
+            .with("leader", to)
+            .claim(Claim::Mark(id, "defers-to", Some(to))),
+        Phase::Preempted { .. } => report(Sentence::trouble("preempted"), note::IS_PREEMPTED)?,
+        Phase::Preparing { .. } | Phase::Proposing { .. } if !reach.has(needed(now)) => {
+            let sentence = reach.tell(Sentence::trouble("blocked")).with("enough", needed(now));
+            // An older ballot may have collected its promises before the fault.
+            let is_new =
+                last_note_of(now, id, &[note::PREPARES])?.time > now.around.last_fault_at();
+            match is_new && !reach.has(now.config.phase1_quorum.enough) {
+                true => sentence.claim(Claim::WillNotNote(Some(id), PROPOSALS)),
+                false => sentence,
+            }
+        }
+        Phase::Preparing { quorum, .. } => report(Sentence::normal("prepares"), note::PREPARES)?
+            .with("enough", quorum.enough)
+            .claim(Claim::Role(id, role::PREPARING)),
+        Phase::Proposing { quorum, value, .. } => {
+            let proposal = last_note_of(now, id, PROPOSALS)?;
+            let sentence = match proposal.kind {
+                note::ADOPTS => Sentence::normal("adopts"),
+                note::IGNORES => Sentence::trouble("ignores"),
+                _ => Sentence::normal("proposes"),
+            };
+            let sentence = sentence.reporting(proposal).with("enough", quorum.enough);
+            sentence.claim(Claim::Field(id, "proposal", value.into()))
+        }
+    })
+}
+
+/// What it means for a proposer that it has lost contact with acceptors.
+fn contact(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
+    let is_idle = now.memory(reach.node)?.proposer.as_ref()?.phase == Phase::Idle;
+    let sentence = match reach.has(needed(now)) {
+        true if !reach.away.is_empty() => Sentence::normal("enough-left").pointing_at(&reach.away),
+        false if is_idle => Sentence::trouble("too-few"),
+        true | false => return None,
+    };
+    Some(reach.tell(sentence).with("enough", needed(now)))
+}
+
+/// Whether a value is chosen, which it may be before any node has learned so.
+fn choice(now: &Now<'_>, acceptors: &[NodeId]) -> Sentence {
+    if let Some(learned) = now.notes(&[note::LEARNS]).first() {
+        let mut sentence = Sentence::normal("chosen").reporting(*learned);
+        sentence.points_at = acceptors.to_vec();
+        return sentence;
+    }
+    let vote_of = |node: &NodeId| now.storages[node.index()].disk.accepted;
+    let Some(vote) = acceptors.iter().filter_map(vote_of).max() else {
+        return Sentence::normal("nothing-accepted")
+            .claim_each(acceptors, &|node| Claim::Field(node, "accepted-value", Value::Nothing));
+    };
+    let mut voters = acceptors.to_vec();
+    voters.retain(|node| vote_of(node) == Some(vote));
+    let is_chosen = voters.len() >= now.config.phase2_quorum.enough as usize;
+    Sentence::normal(if is_chosen { "chosen-unnoticed" } else { "partly-accepted" })
+        .with("value", vote.value)
+        .pointing_at(&voters)
+        .claim_each(&voters, &|node| Claim::Field(node, "accepted-value", vote.value.into()))
+        .claim_each(&voters, &|node| Claim::Field(node, "accepted-ballot", vote.ballot.into()))
+        .claim(Claim::NoteCount(None, &[note::LEARNS], Time::ZERO, 0))
+}
+
+fn quorums(now: &Now<'_>) -> Sentence {
+    let (first, second) = (now.config.phase1_quorum, now.config.phase2_quorum);
+    let sentence = match first.intersects(second) {
+        false => Sentence::trouble("quorums-may-miss"),
+        true if now.config.sabotage.ignore_accepted => {
+            Sentence::trouble("reports-are-ignored").claim(Claim::Knob("ignore_accepted", 1))
+        }
+        true => Sentence::normal("quorums-overlap"),
+    };
+    let sentence = sentence.with("promises", first.enough).with("votes", second.enough);
+    sentence.with("all", first.of).claim(Claim::Knob("acceptors", first.of.into()))
+}
+
+fn unaware(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
+    let (node, learned) = (now.memory(id)?, now.last_note(&[note::LEARNS])?);
+    let is_idle = node.proposer.as_ref()?.phase == Phase::Idle && now.around.is_running(id);
+    let sentence = Sentence::normal("unaware").about(id).claim(Claim::Noted(learned));
+    (is_idle && node.chosen.is_none())
+        .then(|| sentence.claim(Claim::Field(id, "chosen", Value::Nothing)))
+}

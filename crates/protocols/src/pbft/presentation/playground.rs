@@ -1,0 +1,159 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::pbft::node_state::{Node, Replica};
+use crate::pbft::protocol_info::INFO;
+use crate::pbft::protocol_info::{note, property, role};
+use crate::pbft::{Pbft, Request};
+use crate::shared::kv::kv_playground::answered;
+use crate::shared::kv::kv_store::{Key, Operation};
+use crate::shared::presentation::fault_sentences::{
+    Reach, first_violation, fresh_request, next_number, restarted, stopped,
+};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
+
+type Now<'a> = Situation<'a, Pbft>;
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let (config, around) = (now.config, now.around);
+    let (replicas, clients): (Vec<NodeId>, Vec<NodeId>) =
+        now.node_ids().into_iter().partition(|id| config.is_replica(*id));
+    let begun = now.notes(&[note::BEGINS_VIEW]).into_iter().max_by_key(|it| it.number("view"));
+    let view = begun.and_then(|noted| noted.number("view")).unwrap_or(0);
+    let primary = config.primary(view);
+    let news = begun.filter(|noted| noted.time >= around.last_fault_at());
+    let sentences = [
+        violation(now),
+        request(now),
+        lie(now),
+        replicas.iter().find_map(|id| suspicion(now, *id, view)),
+        news.map(|noted| Sentence::normal("new-view").reporting(noted)),
+        restarted(around, &replicas, "restarted"),
+        stopped(around, &clients, "client-stopped"),
+        contact(now, &replicas, primary),
+        client_contact(now, &clients, &replicas),
+        config.traitors.first().map(|id| traitor(now, *id, primary)),
+        Some(Sentence::normal("sizes").claim(Claim::Knob("f", config.f.into()))),
+    ];
+    let with_sizes = |sentence: Sentence| {
+        let sentence = sentence.with_count("quorum", config.quorum());
+        sentence.with_count("replies", config.replies()).with("replicas", config.replicas())
+    };
+    let controls = vec![
+        Control::slider("f", 1..=2),
+        Control::slider("traitor", 0..=config.replicas().into()),
+        Control::knob("believe_first"),
+    ];
+    let (key, value) = (Key::sample(0), next_number(now.past));
+    let button = |id, operation| {
+        let label = Phrase::new(id).with("value", value);
+        Button::request::<Pbft>(label, around.target_among(&clients), Request(operation))
+    };
+    let buttons = vec![
+        button("write", Operation::Put { key, value }),
+        button("read", Operation::Get { key }),
+    ];
+    let lied_at = now.notes(&[note::LIES_TO_CLIENT]).first().map(|noted| noted.time);
+    let believed_at = now.last_note(&[note::BELIEVES]).map(|noted| noted.time);
+    let is_fooled = around.violation_of(property::RIGHT_ANSWERS).is_some();
+    let goals = [
+        ("new-primary", begun.is_some()),
+        ("outvote", lied_at.is_some() && believed_at > lied_at && !is_fooled),
+        ("fool", is_fooled),
+    ];
+    Playground::new(
+        sentences.into_iter().flatten().map(with_sizes).collect(),
+        controls,
+        buttons,
+        &goals,
+    )
+}
+
+fn correct_replica<'a>(now: &Now<'a>, id: NodeId) -> Option<&'a Replica> {
+    let Node::Replica(replica) = now.memory(id)? else { return None };
+    (now.around.is_running(id) && !now.config.is_traitor(id)).then_some(replica)
+}
+
+fn violation(now: &Now<'_>) -> Option<Sentence> {
+    let rules = &now.config.sabotage;
+    let order = if rules.execute_early { "executed-early" } else { "different-orders" };
+    first_violation(
+        now.around,
+        &[(property::SAME_ORDER, order), (property::RIGHT_ANSWERS, "fooled")],
+    )
+}
+
+/// How the last request has ended, or how far it has come.
+fn request(now: &Now<'_>) -> Option<Sentence> {
+    let request = now.around.last_request?;
+    if request.answer.is_some() {
+        return answered(fresh_request(now.around)?, &INFO, "written", "read");
+    }
+    let Node::Client(client) = now.memory(request.node)? else { return None };
+    let command = client.queue.front().filter(|_| now.around.is_running(request.node))?.1.value();
+    let mut steps =
+        now.notes(&[note::ASKS, note::ASKS_ALL, note::PROPOSES, note::PREPARES, note::COMMITS]);
+    let sent = steps.iter().rposition(|it| it.kind == note::ASKS && it.node == request.node)?;
+    steps.drain(..sent);
+    let stages = [
+        (note::COMMITS, "committed"),
+        (note::ASKS_ALL, "asks-all"),
+        (note::PREPARES, "prepared"),
+        (note::PROPOSES, "numbered"),
+        (note::ASKS, "asks"),
+    ];
+    stages.into_iter().find_map(|(kind, id)| {
+        let step = steps.iter().find(|it| it.kind == kind && it.value("command") == command)?;
+        Some(Sentence::normal(id).reporting(*step).claim(Claim::Field(
+            request.node,
+            "request",
+            command,
+        )))
+    })
+}
+
+fn lie(now: &Now<'_>) -> Option<Sentence> {
+    let asked = fresh_request(now.around)?.asked;
+    let lie = now.last_note(&[note::LIES_TO_CLIENT]).filter(|noted| noted.time >= asked)?;
+    Some(Sentence::trouble("lied").reporting(lie))
+}
+
+/// That a replica wants a later view than the one which has begun last.
+fn suspicion(now: &Now<'_>, id: NodeId, view: u64) -> Option<Sentence> {
+    let replica = correct_replica(now, id).filter(|it| it.changing && it.view > view)?;
+    let sentence = Sentence::trouble("suspects").with("view", replica.view);
+    Some(sentence.claim(Claim::Role(id, role::CHANGING)).claim(Claim::Badge(id, replica.view)))
+}
+
+fn contact(now: &Now<'_>, replicas: &[NodeId], primary: NodeId) -> Option<Sentence> {
+    let (config, (best, _)) = (now.config, Reach::best_and_worst(now.around, replicas, replicas)?);
+    if best.reached.len() < config.quorum() {
+        return Some(best.tell(Sentence::trouble("no-quorum")));
+    }
+    let reach = Reach::of(now.around, primary, replicas);
+    let correct = reach.reached.iter().filter(|id| !config.is_traitor(**id)).count();
+    let sentence = match reach.reached.len() >= config.quorum() {
+        _ if reach.away.is_empty() => return None,
+        true if correct < config.quorum() => Sentence::trouble("needs-traitor"),
+        true => Sentence::normal("enough-left").pointing_at(&reach.away),
+        false if config.sabotage.keep_primary => Sentence::trouble("primary-stays"),
+        false => Sentence::trouble("primary-away"),
+    };
+    Some(reach.tell(sentence))
+}
+
+fn client_contact(now: &Now<'_>, clients: &[NodeId], replicas: &[NodeId]) -> Option<Sentence> {
+    let worst = Reach::worst(now.around, clients, replicas)?;
+    (worst.reached.len() < now.config.replies())
+        .then(|| worst.tell(Sentence::trouble("client-cut-off")))
+}
+
+fn traitor(now: &Now<'_>, id: NodeId, primary: NodeId) -> Sentence {
+    let sentence = Sentence::normal(if id == primary { "traitor-leads" } else { "traitor" });
+    sentence
+        .about(id)
+        .claim(now.memory(id).map_or(Claim::Down(id), |_| Claim::Role(id, role::TRAITOR)))
+}

@@ -1,0 +1,128 @@
+//! The service as its clients see it: the copies of the data, and below them what was asked and
+//! answered.
+
+use super::servers::{self, Server, log_of, running};
+use super::{Moment, cards, has_details, log_grid, past, share, timeline, verdict};
+use crate::raft::{ReadMode, note};
+use crate::shared::presentation::periods::band;
+use alloc::{vec, vec::Vec};
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{
+    Content, Density, Figure, FigurePlace, Illustration, LaneMessages, Lanes, Noted, Phrase,
+    Region, Row, Structure, Tint,
+};
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    // Terms and replies matter to clients only if a leader has to check that it still leads.
+    let checks_leader = moment.config.read_mode != ReadMode::Log || moment.config.check_quorum;
+    let mut picture = if checks_leader { with_leadership(moment) } else { with_copies(moment) };
+    let mut lanes = operations(moment);
+    lanes.times_operations = !checks_leader;
+    lanes.title = (!checks_leader).then(|| Phrase::new("focus-clients"));
+    picture.figure_place = FigurePlace::Below(25);
+    picture.density =
+        picture.density.and(Some(if checks_leader { Density::Dense } else { Density::Medium }));
+    if moment.config.check_quorum {
+        // What clients are told depends on when a leader steps down and the next one begins.
+        lanes.nodes = moment.subject.choose(&moment.node_ids(), 2);
+        lanes.bars = timeline::roles(moment);
+        lanes.bars.retain(|bar| bar.cell.filled);
+        picture.figure_place = FigurePlace::Below(46);
+        picture.density = None;
+        picture.has_quiet_clients = true;
+    }
+    let cut_off = moment.subject.cut_off.clone();
+    if has_details(moment) && (checks_leader || !cut_off.is_empty()) {
+        picture.structure = minority_and_majority(moment);
+    }
+    let name = share("cut-off", cut_off.len() as u64, moment.config.servers);
+    picture.regions.push(Region::new(name, cut_off, Tint::Warning));
+    picture.traces = Some(Vec::new());
+    picture.figure = Some(Figure::Lanes(lanes));
+    picture
+}
+
+/// A leader's copy matters if it answers reads from that.
+fn with_leadership(moment: &Moment<'_>) -> Illustration {
+    cards::picture(moment, &|me| match moment.config.read_mode {
+        ReadMode::Log => vec![cards::duty(moment, me)],
+        ReadMode::Index | ReadMode::Lease => {
+            vec![cards::variables(moment, me, "applied"), cards::duty(moment, me)]
+        }
+    })
+}
+
+/// A few servers in columns of two, with a gap between the sides of the latest partition, or of one
+/// that a leader has to reckon with.
+fn minority_and_majority(moment: &Moment<'_>) -> Structure {
+    let servers = moment.node_ids();
+    let first = &servers[..servers.len().saturating_sub(1) / 2];
+    let cut_off = &moment.subject.cut_off[..];
+    let is_minor =
+        |server: &NodeId| if cut_off.is_empty() { first } else { cut_off }.contains(server);
+    let place = |server: &NodeId| {
+        let before = servers[..server.index()].iter().filter(|it| is_minor(it) == is_minor(server));
+        let rank = u8::try_from(before.count()).unwrap_or(0);
+        [if is_minor(server) { 0 } else { 5 + 3 * (rank / 2) }, 1 + 4 * (rank % 2)]
+    };
+    Structure::Places(servers.iter().map(place).collect())
+}
+
+/// Each server with its copy of the data, or until all who have stored the last write have applied
+/// it or while it is down, with what it has stored. Above them stands how many have the last write.
+fn with_copies(moment: &Moment<'_>) -> Illustration {
+    let mut tally = <(Phrase, Tint)>::default();
+    let mut is_waiting = false;
+    if let Some(server) = servers::foremost(moment)
+        && let index = server.node.log.last_index()
+        && let Some(entry) = server.node.log.entry(index)
+        && entry.command.written_key().is_some()
+    {
+        let voters = server.node.configuration().voters;
+        let holders = server.holders(moment, index);
+        let count = verdict(["copies-are-majority", "copies-are-too-few"], voters, holders);
+        let tint = if servers::is_majority(voters, holders) { Tint::Good } else { Tint::Warning };
+        tally = (count.with_phrase("name", Phrase::of(entry.command.label())), tint);
+        let lags = |it: Server<'_>| holders.contains(it.id) && it.node.commit_index < index;
+        is_waiting = running(moment).any(lags);
+    }
+    let mut picture =
+        cards::picture(moment, &|me| match is_waiting || moment.memory(me).is_none() {
+            true => vec![stored(moment, me)],
+            false => vec![cards::variables(moment, me, "its-copy")],
+        });
+    cards::hide_terms(&mut picture);
+    picture.hue_field = Some("entry");
+    picture.tally = Some(tally);
+    picture.has_quiet_clients = true;
+    picture
+}
+
+/// The last write among the latest entries of a log.
+fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
+    let log = log_of(moment, me);
+    let commands = log_grid::indexes(moment).filter_map(|index| Some(log.entry(index)?.command));
+    let write = commands.rev().find(|command| command.written_key().is_some());
+    let words = write.map(|it| Content::Words(Phrase::of(it.label()), cards::command_tint(it)));
+    Row::disk("stored", words.unwrap_or_default())
+}
+
+/// The operations of two clients, since when servers are down, and the times without a majority
+/// after which a leader stepped down.
+fn operations(moment: &Moment<'_>) -> Lanes {
+    let mut lanes = Lanes::new(Vec::new());
+    lanes.clients_above = 2;
+    lanes.messages = LaneMessages::None;
+    let crashes = moment.past.crashes();
+    for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
+        let words = Phrase::new("is-down").with("server", server);
+        let crash = crashes.iter().rfind(|it| it.1 == server).filter(|it| it.0 < moment.now);
+        lanes.bands.extend(crash.map(|(time, _)| band(*time, None, words, Tint::Warning)));
+    }
+    let timeout = moment.config.election_timeout.max;
+    for Noted { time, .. } in past::notes(moment, &[note::LOSES_QUORUM]) {
+        let words = Phrase::new("no-majority").with("duration", timeout);
+        lanes.bands.push(band(time - timeout, Some(time), words, Tint::Warning));
+    }
+    lanes
+}

@@ -1,0 +1,92 @@
+//! The logs aligned by index, as in Figures 6 to 8 of the paper.
+
+use super::Moment;
+use super::servers::{is_saved, log_of, logs};
+use crate::raft::quorum::ServerSet;
+use crate::raft::server_set_names::server_ranges;
+use crate::raft::{Command, Configuration, Entry, Log, StateMachine};
+use alloc::{format, vec::Vec};
+use core::ops::Range;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Cell, Column, Grid, Phrase, Tint};
+
+/// How many of the last indexes the grid has; no stage has space for more.
+pub(super) const INDEXES_MAX: u64 = 24;
+
+/// The indexes of the grid's columns.
+pub(super) fn indexes(moment: &Moment<'_>) -> Range<u64> {
+    let last = logs(moment).map(Log::last_index).max().unwrap_or(0);
+    let kept = logs(moment).map(|log| log.before().index).min().unwrap_or(0);
+    kept.max(last.saturating_sub(INDEXES_MAX) + 1)..last + 1
+}
+
+/// The logs, with the commit line behind the index `committed`.
+pub(super) fn grid(moment: &Moment<'_>, committed: u64) -> Grid {
+    let servers = moment.node_ids();
+    let mut grid =
+        Grid::new(Phrase::new("logs"), &servers).with_key("is-committed", "not-committed");
+    for index in indexes(moment) {
+        let cells = servers.iter().map(|server| cell(moment, *server, index)).collect();
+        let mut column = Column::new(Phrase::of(index), cells);
+        column.line_after = (index == committed).then(|| Phrase::new("commit-line"));
+        grid.columns.push(column);
+    }
+    grid
+}
+
+fn cell(moment: &Moment<'_>, server: NodeId, index: u64) -> Option<Cell> {
+    let log = log_of(moment, server);
+    let Some(entry) = log.entry(index) else {
+        // A snapshot stands at its last index, with its values if they are few.
+        let disk = &moment.storages[server.index()].disk;
+        let snapshot = disk.snapshot.as_ref().filter(|snapshot| snapshot.index == index)?;
+        let values = values_of(&snapshot.machine);
+        let mut cell = Cell::new(Phrase::new("snapshot").with("index", index), Tint::Good, true);
+        if matches!(values.len(), 1 | 2) {
+            cell.above = Some(core::mem::replace(&mut cell.text, Phrase::list(values)));
+        }
+        return Some(cell);
+    };
+    let is_committed = moment.memory(server).is_some_and(|node| index <= node.commit_index);
+    let mut cell = Cell::new(text(log, index, entry), Tint::Hue(entry.term.into()), is_committed);
+    cell.above = Some(match entry.command.configuration() {
+        Some(list) => Phrase::new(if list.learners.is_empty() { "voters" } else { "learner" }),
+        None => term(entry.term),
+    });
+    if !is_saved(moment, server, index, entry.term) {
+        cell.above = Some(Phrase::new("unsaved"));
+        cell.tint = Tint::Warning;
+    }
+    Some(cell)
+}
+
+/// What an entry says.
+pub(super) fn text(log: &Log, index: u64, entry: Entry) -> Phrase {
+    if let Command::Get { key } = entry.command {
+        return Phrase::new("read").with_phrase("key", Phrase::text(format!("{key}")));
+    }
+    match entry.command.configuration() {
+        Some(list) if list.learners.is_empty() => list_name(list),
+        Some(list) => names(list.learners),
+        None if entry.command != Command::NoOp => Phrase::of(entry.command.label()),
+        None if log.term_at(index - 1) == Some(entry.term) => Phrase::new("no-op"),
+        None => Phrase::new("start"),
+    }
+}
+
+pub(super) fn term(term: u32) -> Phrase {
+    Phrase::new("term").with("term", term)
+}
+
+pub(super) fn list_name(list: Configuration) -> Phrase {
+    if list.is_joint() { Phrase::new("both-lists") } else { names(list.voters) }
+}
+
+fn names(servers: ServerSet) -> Phrase {
+    Phrase::text(format!("{}", server_ranges(servers)))
+}
+
+pub(super) fn values_of(machine: &StateMachine) -> Vec<Phrase> {
+    let variables = machine.variables.iter();
+    variables.map(|(key, value)| Phrase::text(format!("{key}\u{a0}=\u{a0}{value}"))).collect()
+}

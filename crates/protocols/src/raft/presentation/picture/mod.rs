@@ -1,0 +1,67 @@
+//! The views of Raft. The usual one is in the first load of the page, so `overview.rs` and what it
+//! calls (`log_grid.rs`, `servers.rs`) use nothing of the others.
+
+mod cards;
+mod clients;
+mod log_grid;
+mod logs;
+mod overview;
+mod past;
+mod servers;
+mod timeline;
+mod votes;
+
+pub(crate) use overview::picture as illustrate_usual;
+
+use crate::raft::Raft;
+use crate::raft::quorum::ServerSet;
+use faultline_kernel::Choice;
+use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
+
+type Moment<'a> = Illustrated<'a, Raft>;
+
+/// For a figure of more servers than these, no stage has space.
+const SERVERS_MAX: usize = 40;
+/// Up to so many servers, a figure has space for details such as counts and arrows.
+const DETAILED_SERVERS_MAX: usize = 5;
+
+/// What a picture of Raft shows.
+#[derive(Clone, Copy, Choice)]
+pub(crate) enum View {
+    /// Each server with its term, vote and timer, and all logs aligned by index.
+    Overview,
+    /// Who voted for whom, and why the others refused.
+    Votes,
+    /// The logs with the copies that leaders count, and the lists of voters once they change.
+    Logs,
+    /// The copies of the data, and what clients asked and heard.
+    Clients,
+    /// Leaders, leases and writes along the time.
+    Timeline,
+}
+
+pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let has_space = moment.members.len() <= SERVERS_MAX;
+    match if has_space { moment.view() } else { View::Overview } {
+        View::Overview => overview::picture(moment),
+        View::Votes => votes::picture(moment),
+        View::Logs => logs::picture(moment),
+        View::Clients => clients::picture(moment),
+        View::Timeline => timeline::picture(moment),
+    }
+}
+
+fn has_details(moment: &Moment<'_>) -> bool {
+    moment.members.len() <= DETAILED_SERVERS_MAX
+}
+
+/// How many of a list are among these, with the first message if that is a majority.
+fn verdict([enough, too_few]: [&'static str; 2], list: ServerSet, these: ServerSet) -> Phrase {
+    let id = if servers::is_majority(list, these) { enough } else { too_few };
+    share(id, list.intersection(these).count(), list.count())
+}
+
+/// A message that says how many of how many.
+fn share(id: &'static str, count: impl Into<u64>, whole: impl Into<u64>) -> Phrase {
+    Phrase::new(id).with("count", count.into()).with("whole", whole.into())
+}

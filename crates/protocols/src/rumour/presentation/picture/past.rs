@@ -1,0 +1,105 @@
+//! What no site remembers: how it heard the rumour, and in which state it was at which time.
+
+use super::Moment;
+use crate::rumour::State;
+use crate::rumour::protocol_info::note;
+use crate::shared::collections::order::OrderBy;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::Noted;
+use faultline_kernel::{NodeId, Time};
+
+/// The past has no more notes than these.
+pub(super) const NOTES_MAX: usize = 4_096;
+
+/// A site enters a state.
+pub(super) struct Change {
+    pub(super) time: Time,
+    pub(super) site: NodeId,
+    pub(super) state: State,
+    pub(super) is_crash: bool,
+}
+
+/// How a site that knows the rumour has heard it.
+pub(super) struct Heard {
+    pub(super) site: NodeId,
+    pub(super) time: Time,
+    /// `None` if it was a client.
+    pub(super) teller: Option<NodeId>,
+    pub(super) round: u64,
+}
+
+/// Whether a site knows the rumour, or will find it on its disk.
+pub(super) fn knows(moment: &Moment<'_>, site: NodeId) -> bool {
+    let on_disk = moment.storages[site.index()].disk.knows;
+    moment.memory(site).map_or(on_disk, |node| node.state() != State::Susceptible)
+}
+
+/// The sites that do not know the rumour.
+pub(super) fn unaware(moment: &Moment<'_>) -> Vec<NodeId> {
+    moment.node_ids().into_iter().filter(|site| !knows(moment, *site)).collect()
+}
+
+/// The arrivals of the rumour at sites, whether or not it was news to them.
+pub(super) fn received(moment: &Moment<'_>) -> Vec<Noted> {
+    moment.notes(&[note::LEARNS, note::KNEW])
+}
+
+/// Each site has rounds of its own, so the picture counts in rounds of this average length.
+pub(super) fn round_length(moment: &Moment<'_>) -> u64 {
+    (moment.config.round.0 + moment.config.jitter.0 / 2).max(1)
+}
+
+pub(super) fn is_of_last_round(moment: &Moment<'_>, time: Time) -> bool {
+    moment.now.since(time) <= moment.config.round + moment.config.jitter
+}
+
+/// The sites that know the rumour, the earliest first.
+pub(super) fn heard(moment: &Moment<'_>) -> Vec<Heard> {
+    let (notes, length) = (moment.notes(&[note::BEGINS, note::LEARNS]), round_length(moment));
+    let mut all: Vec<Heard> = Vec::new();
+    for told in &notes {
+        let (teller, since) = (told.node_id("from"), told.time.since(notes[0].time).0);
+        let before = all.iter().find(|heard| Some(heard.site) == teller);
+        // With pull, rounds are under way when the rumour comes. Else a site waits for a whole one.
+        let round = match moment.config.pull {
+            true => since.div_ceil(length),
+            false => (since / length).max(before.map_or(0, |heard| heard.round + 1)),
+        };
+        all.retain(|heard| heard.site != told.node);
+        all.push(Heard { site: told.node, time: told.time, teller, round });
+    }
+    all.retain(|heard| knows(moment, heard.site));
+    all
+}
+
+/// When which site has entered which state, the earliest first.
+pub(super) fn changes(moment: &Moment<'_>) -> Vec<Change> {
+    let notes = moment.notes(&[
+        note::BEGINS,
+        note::LEARNS,
+        note::LOSES_INTEREST,
+        note::LOSES_INTEREST_BY_COIN,
+        note::ROUNDS_ARE_OVER,
+        note::FINDS_IT_ON_DISK,
+        note::IGNORES_DISK,
+    ]);
+    let noted = notes.into_iter().map(|noted| (noted.time, noted.node, Some(noted.kind)));
+    let crashes = moment.past.crashes().into_iter().map(|(time, site)| (time, site, None));
+    let mut events: Vec<_> = crashes.chain(noted).collect();
+    events.order_by(|(time, ..)| *time);
+    // Only what comes after a crash shows whether the rumour had reached the disk.
+    let mut kept: Vec<bool> = moment.members.iter().map(|site| knows(moment, site.id)).collect();
+    let mut changes = Vec::new();
+    for (time, site, kind) in events.into_iter().rev() {
+        let (state, knew_before) = match kind {
+            Some(note::BEGINS | note::LEARNS) => (State::Infective, false),
+            Some(note::IGNORES_DISK) => (State::Susceptible, true),
+            None if !kept[site.index()] => (State::Susceptible, false),
+            _ => (State::Removed, true),
+        };
+        kept[site.index()] = knew_before;
+        changes.push(Change { time, site, state, is_crash: kind.is_none() });
+    }
+    changes.reverse();
+    changes
+}

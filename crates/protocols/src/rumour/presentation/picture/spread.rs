@@ -1,0 +1,140 @@
+//! Who told whom and in which round, above the curves of the epidemic.
+
+use super::past::{self, Heard};
+use super::{Moment, TRACED_MAX, discs};
+use crate::rumour::{Message, State};
+use crate::shared::presentation::picture_parts::disc;
+use crate::shared::presentation::service_cards::{counted, newest};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Card, Chart, Figure, FigurePlace, Illustration, Phrase, Region, Series, Tint, Trace,
+};
+use faultline_kernel::{NodeId, Span};
+
+/// So many rounds have an area and a count.
+const ROUNDS_MAX: u64 = 12;
+/// The axis shows at least so many rounds, so that short epidemics can be compared. After the
+/// most it stops growing, and moves on.
+const ROUNDS_SHOWN_MIN: u64 = 7;
+const ROUNDS_SHOWN_MAX: u64 = 400;
+/// The colours of what was pushed, and of what was pulled where sites do both.
+const PUSHED: Tint = Tint::Good;
+const PULLED: Tint = Tint::Hue(2);
+
+pub(super) fn overview(moment: &Moment<'_>) -> Illustration {
+    let mut picture = who_told_whom(moment, &past::heard(moment));
+    for site in missed(moment) {
+        picture.cards[site.index()] = disc(Phrase::new("missed"), Tint::Warning, false);
+    }
+    picture
+}
+
+pub(super) fn by_round(moment: &Moment<'_>) -> Illustration {
+    let heard = past::heard(moment);
+    let mut picture = who_told_whom(moment, &heard);
+    let of_round = |round: u64| {
+        let sites = heard.iter().filter(|it| it.round == round).map(|it| it.site).collect();
+        Region::new(Phrase::new("round").with("number", round), sites, Tint::Quiet)
+    };
+    if moment.members.len() <= TRACED_MAX {
+        picture.regions = (1..=ROUNDS_MAX).map(of_round).chain([missed_area(moment)]).collect();
+    }
+    picture.tally = Some((growth(&heard), Tint::Plain));
+    picture
+}
+
+fn who_told_whom(moment: &Moment<'_>, heard: &[Heard]) -> Illustration {
+    let has_both_ways = moment.config.push && moment.config.pull;
+    let mut chart = if has_both_ways { by_way(moment, heard) } else { epidemic(moment) };
+    chart.whole = Some(moment.members.len() as u64);
+    chart.window = Some(window(moment));
+    let mut picture = discs(arrows(moment, heard), Figure::Chart(chart), FigurePlace::Below(32));
+    picture.cards = vec![Card::default(); moment.members.len()];
+    for heard in heard.iter().filter(|_| has_both_ways) {
+        picture.cards[heard.site.index()] = match heard.teller {
+            None => disc(Phrase::new("told-by-client"), Tint::Quiet, true),
+            Some(_) if way(moment, heard) == PUSHED => disc(Phrase::new("got-push"), PUSHED, true),
+            Some(_) => disc(Phrase::new("got-pull"), PULLED, true),
+        };
+    }
+    picture
+}
+
+/// The colour of the way in which a site has heard the rumour.
+fn way(moment: &Moment<'_>, heard: &Heard) -> Tint {
+    if !(moment.config.push && moment.config.pull) {
+        return PUSHED;
+    }
+    let arrivals = moment.past.arrivals(heard.site);
+    let is_push = arrivals.iter().any(|it| it.time == heard.time && it.kind == Message::Push as u8);
+    if is_push { PUSHED } else { PULLED }
+}
+
+/// An arrow to each of the latest sites that have heard the rumour, from the one that told it.
+pub(super) fn arrows(moment: &Moment<'_>, heard: &[Heard]) -> Vec<Trace> {
+    let arrow = |heard: &Heard| Some(Trace::arrow(heard.teller?, heard.site, way(moment, heard)));
+    newest(heard, TRACED_MAX).iter().filter_map(arrow).collect()
+}
+
+/// The sites that have not heard the rumour, once no site spreads it.
+fn missed(moment: &Moment<'_>) -> Vec<NodeId> {
+    let is_rumour = |message: &Message| matches!(message, Message::Push | Message::PullReply);
+    let is_spread = moment.nodes().any(|(_, node, _)| node.is_some_and(|it| it.is_infective()))
+        || moment.in_flight.iter().any(|(.., message)| is_rumour(message));
+    let unaware = past::unaware(moment);
+    if is_spread || unaware.len() == moment.members.len() { Vec::new() } else { unaware }
+}
+
+pub(super) fn missed_area(moment: &Moment<'_>) -> Region {
+    Region::new(Phrase::new("missed"), missed(moment), Tint::Warning)
+}
+
+/// How many sites knew the rumour after each round.
+fn growth(heard: &[Heard]) -> Phrase {
+    let Some(last) = heard.iter().map(|it| it.round).max() else { return Phrase::new("unknown") };
+    let count = |round: u64| Phrase::of(heard.iter().filter(|it| it.round <= round).count() as u64);
+    let then = |before, round| {
+        Phrase::new("then").with_phrase("before", before).with_phrase("count", count(round))
+    };
+    Phrase::new("growth").with_phrase("counts", (1..=last.min(ROUNDS_MAX)).fold(count(0), then))
+}
+
+/// How much of the latest time a chart shows.
+pub(super) fn window(moment: &Moment<'_>) -> Span {
+    let round = moment.config.round.0;
+    Span(moment.now.0.clamp(ROUNDS_SHOWN_MIN * round, ROUNDS_SHOWN_MAX * round))
+}
+
+/// How many sites know the rumour, and how many of them spread it.
+fn epidemic(moment: &Moment<'_>) -> Chart {
+    let changes = past::changes(moment);
+    let curve = |name, tint, counts: fn(State) -> bool| {
+        let (mut included, mut count) = (vec![false; moment.members.len()], 0);
+        let mut points = Vec::new();
+        for change in &changes {
+            let is_counted = counts(change.state);
+            if core::mem::replace(&mut included[change.site.index()], is_counted) != is_counted {
+                count = if is_counted { count + 1 } else { count - 1 };
+                points.push((change.time, count));
+            }
+        }
+        Series::steps(Some(Phrase::new(name)), tint, points)
+    };
+    let series = vec![
+        curve("knowing", Tint::Plain, |state| state != State::Susceptible),
+        curve("spreading", Tint::Good, |state| state == State::Infective),
+    ];
+    let messages = past::received(moment).len();
+    let is_counted = (1..past::NOTES_MAX).contains(&messages);
+    Chart::new(counted(if is_counted { "epidemic-after" } else { "epidemic" }, messages), series)
+}
+
+/// How many sites have got the rumour unasked, and how many by asking.
+fn by_way(moment: &Moment<'_>, heard: &[Heard]) -> Chart {
+    let curve = |name, tint| {
+        let own = heard.iter().filter(|it| it.teller.is_some() && way(moment, it) == tint);
+        Series::steps(Some(Phrase::new(name)), tint, own.map(|it| it.time).zip(1..).collect())
+    };
+    Chart::new(Phrase::new("ways"), vec![curve("pushed", PUSHED), curve("pulled", PULLED)])
+}

@@ -1,0 +1,198 @@
+//! The playground: what is going on, and what the reader can set, do and try.
+
+use crate::rumour::protocol_info::{note, property};
+use crate::rumour::{Message, Request, Rumour, State};
+use crate::shared::presentation::outages::{
+    Cause, Outage, Reason, crash_or_restart, has_healed, naming, network_trouble, repair, sides,
+    those, violations, with_knob,
+};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::playground::{
+    Button, Claim, Control, Controlled, Fault, Playground, Sentence, Situation,
+};
+use faultline_kernel::{NodeId, Value};
+
+type Now<'a> = Situation<'a, Rumour>;
+
+const INFECTIVE: &[u8] = &[State::Infective as u8];
+/// The sites that have yet to hear the rumour are named once there are no more than these.
+const LAST_SITES: usize = 3;
+
+/// How far the rumour has come.
+struct Epidemic {
+    sites: Vec<NodeId>,
+    unaware: Vec<NodeId>,
+    spreaders: Vec<NodeId>,
+    /// Whether the rumour is still being spread, sent or saved anywhere.
+    is_alive: bool,
+}
+
+const REASONS: &[Reason] = &[
+    ("forgot", property::NEVER_FORGETS, note::IGNORES_DISK),
+    ("kept-interest", property::INTEREST_ENDS, note::KEEPS_INTEREST),
+];
+
+pub(crate) fn playground(now: &Now<'_>) -> Playground {
+    let epidemic = Epidemic::of(now);
+    let mut sentences = violations(now, REASONS);
+    sentences.extend(request(now, &epidemic));
+    sentences.extend(restart(now).or_else(|| repair(now.around, &epidemic.sites)));
+    for outage in Outage::all(now.around, &epidemic.sites) {
+        sentences.extend(match outage.cause {
+            Cause::Down => crashes(now, &epidemic, &outage),
+            Cause::Paused if epidemic.unaware.is_empty() => vec![harmless(now, &outage)],
+            Cause::Paused => vec![outage.sentence("paused")],
+            Cause::CutOff => partition(now, &epidemic, &outage),
+        });
+    }
+    sentences.extend(progress(now, &epidemic));
+    sentences.extend(network_trouble(now.around, &epidemic.sites));
+    sentences.push(stopping_rule(now));
+    let controls = vec![
+        Control::slider("k", 1..=6),
+        Control::slider("fanout", 1..=4),
+        Control::knob(if now.config.push { "pull" } else { "push" }),
+        Control::of(Controlled::Loss, 0..=80),
+    ];
+    let listener = now.around.target_among(&[&epidemic.unaware[..], &epidemic.sites].concat());
+    let origin = now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node);
+    let buttons = vec![
+        Button::request::<Rumour>(Phrase::new("tell"), listener, Request {}),
+        crash_or_restart(now.around, origin),
+    ];
+    Playground::new(sentences, controls, buttons, &goals(now, &epidemic, origin))
+}
+
+impl Epidemic {
+    fn of(now: &Now<'_>) -> Self {
+        let sites = now.node_ids();
+        let unaware = those(&sites, &|site| !knows(now, site));
+        let spreaders = those(&sites, &|site| now.memory(site).is_some_and(|it| it.is_infective()));
+        let mut messages = now.in_flight.iter().map(|(.., message)| message);
+        let is_alive = !spreaders.is_empty()
+            || messages.any(|message| matches!(message, Message::Push | Message::PullReply))
+            || now.nodes().any(|(site, _, disk)| knows(now, site.id) && !disk.knows);
+        Self { sites, unaware, spreaders, is_alive }
+    }
+
+    fn has_begun(&self) -> bool {
+        self.unaware.len() < self.sites.len()
+    }
+}
+
+fn knows(now: &Now<'_>, site: NodeId) -> bool {
+    let on_disk = now.storages[site.index()].disk.knows;
+    now.memory(site).map_or(on_disk, |node| node.state() != State::Susceptible)
+}
+
+fn state_of(now: &Now<'_>, site: NodeId) -> Claim {
+    match now.memory(site) {
+        Some(node) => Claim::Role(site, node.role()),
+        None => {
+            Claim::Field(site, "knows", Value::Word(if knows(now, site) { "yes" } else { "no" }))
+        }
+    }
+}
+
+/// What has come of telling the rumour to one more site.
+fn request(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
+    let told = now.note_since_fault(&[note::BEGINS, note::KNOWS_ALREADY])?;
+    if told.kind == note::KNOWS_ALREADY {
+        return Some(Sentence::normal("knew-already").reporting(told));
+    }
+    let is_news = now.notes(&[note::BEGINS]).len() > 1
+        || epidemic.is_alive && epidemic.unaware.len() + 1 == epidemic.sites.len();
+    is_news.then(|| Sentence::normal("told").reporting(told))
+}
+
+fn restart(now: &Now<'_>) -> Option<Sentence> {
+    let found = now.note_since_fault(&[note::FINDS_IT_ON_DISK])?;
+    let has_restarted = now.around.faults.last()?.1 == Fault::Restart(found.node);
+    has_restarted.then(|| Sentence::normal("found-on-disk").reporting(found))
+}
+
+fn harmless(now: &Now<'_>, outage: &Outage) -> Sentence {
+    outage.sentence("no-harm").claim_each(&now.node_ids(), &|site| state_of(now, site))
+}
+
+fn crashes(now: &Now<'_>, epidemic: &Epidemic, down: &Outage) -> Vec<Sentence> {
+    if epidemic.unaware.is_empty() {
+        return vec![harmless(now, down)];
+    }
+    let of_informed = if epidemic.spreaders.is_empty() { "down-silent" } else { "down-replaced" };
+    let sentence = |(id, is_informed)| {
+        let part = down.only(&|site| knows(now, site) == is_informed)?;
+        let sentence = part.sentence(id).claim_each(&part.nodes, &|site| state_of(now, site));
+        Some(sentence.claim(Claim::RoleCount(INFECTIVE, epidemic.spreaders.len())))
+    };
+    [("down-unaware", false), (of_informed, true)].into_iter().filter_map(sentence).collect()
+}
+
+fn partition(now: &Now<'_>, epidemic: &Epidemic, cut_off: &Outage) -> Vec<Sentence> {
+    let all = sides(now.around, &epidemic.sites);
+    let state = |site| state_of(now, site);
+    let ignorant = all.iter().find(|side| side.iter().all(|site| !knows(now, *site)));
+    let informed = epidemic.sites.iter().find(|site| knows(now, **site));
+    let mut sentences = vec![match (ignorant, informed) {
+        (_, None) => return Vec::new(),
+        (Some(side), Some(&informed)) => naming(Sentence::trouble("behind-the-cut"), side, &state)
+            .claim_each(side, &|site| Claim::Cut(informed, site)),
+        _ if epidemic.unaware.is_empty() => harmless(now, cut_off),
+        _ => cut_off.sentence("on-every-side").claim_each(&epidemic.sites, &state),
+    }];
+    let is_lone_spreader = |site| epidemic.spreaders.contains(&site) && all.contains(&vec![site]);
+    if let Some(lone) = cut_off.only(&is_lone_spreader).filter(|_| !now.config.blind) {
+        sentences.push(lone.sentence("no-feedback").claim_each(&lone.nodes, &state));
+    }
+    sentences
+}
+
+fn progress(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
+    let Epidemic { sites, unaware, spreaders, is_alive } = epidemic;
+    let state = |site| state_of(now, site);
+    let is_spreading = spreaders.iter().any(|site| now.around.is_running(*site));
+    let is_reached = |site: &NodeId| spreaders.iter().any(|it| now.around.connected(*it, *site));
+    let sentence = if !epidemic.has_begun() {
+        Sentence::normal("untold")
+    } else if unaware.is_empty() {
+        Sentence::normal(if spreaders.is_empty() { "over" } else { "all-know" })
+    } else if !is_alive && !unaware.iter().any(|site| now.around.paused.contains(site)) {
+        naming(Sentence::trouble("died-out"), unaware, &state)
+    } else if !is_spreading {
+        return None;
+    } else if unaware.len() <= LAST_SITES.min(sites.len() / 4) && unaware.iter().all(is_reached) {
+        let id = if now.config.pull { "last-sites-ask" } else { "last-sites-wait" };
+        naming(Sentence::normal(id), unaware, &state)
+    } else {
+        let id = match (now.config.push, now.config.pull) {
+            (true, true) => "pushes-and-pulls",
+            (true, false) => "pushes",
+            (false, _) => "pulls",
+        };
+        with_knob(Sentence::normal(id), "fanout", now.config.fanout)
+    };
+    Some(sentence.with_count("sites", sites.len()).claim_each(sites, &state))
+}
+
+fn stopping_rule(now: &Now<'_>) -> Sentence {
+    let id = match now.config {
+        config if config.sabotage.keep_interest => "never-stops",
+        config if config.coin => "stops-by-coin",
+        config if config.blind => "stops-after-rounds",
+        _ => "stops-by-counter",
+    };
+    with_knob(with_knob(Sentence::normal(id), "k", now.config.k), "blind", now.config.blind.into())
+}
+
+fn goals(now: &Now<'_>, epidemic: &Epidemic, origin: NodeId) -> [(&'static str, bool); 3] {
+    let all_know = epidemic.unaware.is_empty();
+    let has_died = epidemic.has_begun() && !epidemic.is_alive && !all_know;
+    let has_spread_since = now.note_since_fault(&[note::LEARNS]).is_some();
+    [
+        ("lose-origin", all_know && has_spread_since && now.around.down.contains(&origin)),
+        ("die-out", has_died && now.around.faults.is_empty()),
+        ("cross-partition", all_know && has_spread_since && has_healed(now.around)),
+    ]
+}

@@ -1,0 +1,81 @@
+//! The news of one member in a large group: who told whom, and how many have heard it.
+
+use super::{Moment, SUSPECTING, about, doubts, suspect};
+use crate::shared::presentation::picture_parts::{as_discs, disc, with_figure};
+use crate::swim::{Node, State};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{
+    Card, Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trace,
+};
+
+/// The colour of those that count the suspect as faulty.
+const FAULTY: Tint = Tint::Hue(2);
+/// In a larger group no arrows are drawn.
+const TRACED_MAX: usize = 32;
+
+pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
+    let suspect = suspect(moment);
+    let mut notes = moment.notes(&[&doubts::SUSPICIONS[..], &doubts::VERDICTS].concat());
+    // The news of a member that is down begins with its crash.
+    let mut crashes = moment.past.crashes();
+    crashes.retain(|(_, member)| moment.memory(*member).is_none());
+    let crash_of = |member| crashes.iter().rfind(|(_, it)| *it == member).map(|(time, _)| *time);
+    notes.retain(|note| crash_of(about(note)) <= Some(note.time));
+    let of_suspect = || notes.iter().filter(|note| about(note) == suspect);
+    let heard = first_of_each(of_suspect());
+    let removed = first_of_each(of_suspect().filter(|note| doubts::is_verdict(note)));
+
+    let begin = crash_of(suspect).or(heard.first().map(|note| note.time)).unwrap_or(moment.now);
+    let curve = |name: Phrase, tint, notes: &[Noted]| {
+        let times = [begin].into_iter().chain(notes.iter().map(|note| note.time.max(begin)));
+        Series::steps(Some(name), tint, times.zip(0..).collect())
+    };
+    let mut series = Vec::from([
+        curve(Phrase::new("heard-of").with("member", suspect), SUSPECTING, &heard),
+        curve(Phrase::new("removed").with("member", suspect), FAULTY, &removed),
+    ]);
+    let down: BTreeSet<NodeId> = crashes.iter().map(|(_, member)| *member).collect();
+    if down.len() > 1 {
+        let name = Phrase::new("removed-all").with("count", down.len() as u64);
+        series.push(curve(name, Tint::Hue(4), &last_removals(moment, &notes, &down)));
+    }
+    let mut chart = Chart::new(Phrase::new("have-heard"), series);
+    chart.whole = Some((moment.members.len() - down.len()) as u64);
+
+    let arrow = |note: &Noted| match note.node_id("from") {
+        Some(teller) => Trace::arrow(teller, note.node, SUSPECTING),
+        None => Trace::arrow(note.node, suspect, Tint::Quiet).weak(),
+    };
+    let traced = if moment.members.len() <= TRACED_MAX { &heard[..] } else { &[] };
+    let cards = moment.nodes().map(|(_, node, _)| look(node, suspect)).collect();
+    let picture = with_figure(cards, Figure::Chart(chart), FigurePlace::Below(36));
+    as_discs(picture, traced.iter().map(arrow).collect())
+}
+
+/// The first note of each member.
+fn first_of_each<'a>(notes: impl Iterator<Item = &'a Noted>) -> Vec<Noted> {
+    let mut members = BTreeSet::new();
+    notes.filter(|note| members.insert(note.node)).copied().collect()
+}
+
+/// The notes with which members have removed the last of those that are down.
+fn last_removals(moment: &Moment<'_>, notes: &[Noted], down: &BTreeSet<NodeId>) -> Vec<Noted> {
+    let mut removed = alloc::vec![BTreeSet::new(); moment.members.len()];
+    let mut completes = |note: &&Noted| {
+        let own = &mut removed[note.node.index()];
+        down.contains(&about(note)) && own.insert(about(note)) && own.len() == down.len()
+    };
+    notes.iter().filter(|note| doubts::is_verdict(note) && completes(note)).copied().collect()
+}
+
+fn look(node: Option<&Node>, suspect: NodeId) -> Card {
+    let Some(node) = node else { return Card::default() };
+    let (id, tint) = match node.opinion(suspect).state() {
+        State::Suspect => ("suspects", SUSPECTING),
+        State::Faulty => ("counts-faulty", FAULTY),
+        State::Alive | State::Unknown | State::Left => ("unaware", Tint::Plain),
+    };
+    disc(Phrase::new(id).with("member", suspect), tint, tint != Tint::Plain)
+}
