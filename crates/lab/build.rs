@@ -1,11 +1,7 @@
 //! Compiles the texts and the library at build time, so that the page needs no parser for them.
 
-#[path = "build/first_scenario.rs"]
-mod first_scenario;
 #[path = "src/course/outline.rs"]
 mod outline;
-#[path = "build/picture_kit.rs"]
-mod picture_kit;
 #[path = "build/playgrounds.rs"]
 mod playgrounds;
 #[path = "build/questions.rs"]
@@ -16,13 +12,12 @@ mod released_stories;
 mod words;
 
 use faultline_catalogue::{Catalogue, Entry};
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 use words::rerun_if_changed;
 
 /// The protocols outside the catalogue, whose runs need more than knobs: the id of each, and its
-/// folder with `en.ftl`, `picture.rs` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
+/// folder with `en.ftl` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
 const GUESTS: [(&str, &str); 3] =
     [("code", "../code/src"), ("recording", "src/recording"), ("diagram", "src/diagram")];
 
@@ -46,20 +41,19 @@ fn main() {
         let file = [here.join(folder).join("en.ftl")];
         messages.extend(words::read(&file, is_title));
         write(&format!("{id}.txt"), words::write(&words::read(&file, |_| true)));
-        write(&format!("{id}-later.txt"), String::new());
     }
     write("words.txt", words::write(&messages));
-    // The texts of premises are loaded with the code that draws them.
     let mut premises = words::read(&[here.join("src/picture/premise.ftl")], |_| true);
     for id in &ids {
         let is_premise = |id: &str| id.contains("-knob-") && id.ends_with("-premise");
         let mut messages = words::read(&[words_of(id)], |_| true);
         premises.extend(messages.clone().into_iter().filter(|it| is_premise(&it.0)));
         messages.retain(|id, _| !is_premise(id));
-        let mut later = take_later(&mut messages, &words_of(id));
-        later.extend(words::read(&[protocols.join(id).join(playgrounds::TEXTS)], |_| true));
+        if *id == ids[0] {
+            write("first_load.txt", words::write(&messages));
+        }
+        messages.extend(words::read(&[protocols.join(id).join(playgrounds::TEXTS)], |_| true));
         write(&format!("{id}.txt"), words::write(&messages));
-        write(&format!("{id}-later.txt"), words::write(&later));
     }
     let former = words::read(&[here.join("src/picture/former_wordings.ftl")], |_| true);
     write("former_wordings.txt", words::write(&former));
@@ -72,8 +66,6 @@ fn main() {
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
-    let first = scenarios(&protocols.join(&ids[0]).join("scenarios")).into_iter().next();
-    write("first_scenario.rs", first_scenario::source(&ids[0], first, in_chunks));
     write("titles.txt", ids.iter().map(|id| titles(id, *id == ids[0], &protocols)).collect());
     write("summaries.txt", ids.iter().map(|id| summaries(id, &protocols)).collect());
     write("takeaways.txt", ids.iter().map(|id| takeaways(id, &protocols)).collect());
@@ -105,16 +97,6 @@ fn write_problem_texts(folder: &Path, write: impl Fn(&str, String)) {
     files.push(folder.join("en.ftl"));
     write("problem_texts.txt", words::write(&words::read(&files, |_| true)));
     write("problem_titles.txt", words::write(&words::read(&files, |id| id.ends_with("-title"))));
-}
-
-/// Below this line of a protocol's texts stand those that its usual picture does not need.
-const LATER_HEADING: &str = "\n## Only in the other pictures\n";
-
-/// Takes these out of the messages of a file, since the first load of the page does without them.
-fn take_later(messages: &mut BTreeMap<String, String>, file: &Path) -> BTreeMap<String, String> {
-    let text = fs::read_to_string(file).unwrap_or_default().replace('\r', "");
-    let lines = text.split_once(LATER_HEADING).map_or("", |it| it.1).lines();
-    lines.filter_map(|line| messages.remove_entry(line.split_once(" =")?.0)).collect()
 }
 
 /// The source of a list with an entry for each of these protocols.
@@ -151,22 +133,13 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
                  ProtocolEntry::of::<{this}>(faultline_worlds::{id});\n"
             ),
         };
-        statics += &format!(
-            "static {name}_TEXT: &str = include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}.txt\"));\n\
-             static {name}_WORDS: LazyLock<MessageTable> = LazyLock::new(|| joined({name}_TEXT, \
-             include_str!(concat!(env!(\"OUT_DIR\"), \"/{id}-later.txt\"))));\n"
-        );
-        statics += &picture_kit::source(&name, &folder, false);
-        let later = (!is_guest).then(|| later_fields(&this, &folder, in_chunks));
+        statics += &message_table(&name, id);
+        let later = (!is_guest).then(|| later_fields(&this, &folder));
         statics += &bundle(&name, &name, &scenario_texts(id, &scenarios, usize::MAX), later);
         let included = match in_chunks {
             false => format!("Some(&{name})"),
             true if id == ids[0] => {
-                statics += &picture_kit::source("FIRST", &folder, true);
-                statics += &format!(
-                    "static FIRST_WORDS: LazyLock<MessageTable> = \
-                     LazyLock::new(|| table({name}_TEXT));\n"
-                );
+                statics += &message_table("FIRST", "first_load");
                 statics += &bundle("FIRST", &name, &scenario_texts(id, &scenarios, 1), None);
                 "Some(&FIRST)".to_owned()
             }
@@ -180,7 +153,7 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
             statics += &format!(
                 "#[wasm_split_helpers::wasm_split({id}, fallible)]\n\
                  fn {id}() -> Result<&'static ProtocolBundle, SplitLoaderError> {{\n\
-                 crate::Scenario::enable_reading(); Ok(&{name}) }}\n"
+                 Ok(&{name}) }}\n"
             );
             arms += &format!("{id:?} => {id}().await.ok(),\n");
         } else {
@@ -196,20 +169,27 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
     )
 }
 
+/// The source of the static `NAME_WORDS`, which has the messages of a compiled text.
+fn message_table(name: &str, file: &str) -> String {
+    format!(
+        "static {name}_WORDS: LazyLock<MessageTable> = \
+         LazyLock::new(|| table(include_str!(concat!(env!(\"OUT_DIR\"), \"/{file}.txt\"))));\n"
+    )
+}
+
 /// The source of the fields of a bundle that guests and the first load of the page do without.
-fn later_fields(protocol_type: &str, folder: &Path, in_chunks: bool) -> String {
-    let of = |part: &str| format!("Some(faultline_sim::{part}::of::<{protocol_type}>())");
-    let illustrator = if in_chunks { of("Illustrator") } else { "None".to_owned() };
-    let (narrator, start) = (of("Narrator"), playgrounds::start(folder));
-    format!("illustrator: {illustrator}, narrator: {narrator}, playground: {start:?}")
+fn later_fields(protocol_type: &str, folder: &Path) -> String {
+    let start = playgrounds::start(folder);
+    format!("narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), playground: {start:?}")
 }
 
 /// The source of a static with what belongs to a protocol.
 fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
-    let later = later.as_deref().unwrap_or("illustrator: None, narrator: None, playground: \"\"");
+    let kit = if name == "FIRST" { "GRID_ONLY" } else { "ALL_FIGURES" };
+    let later = later.as_deref().unwrap_or("narrator: None, playground: \"\"");
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{name}_WORDS, picture_kit: &{name}_KIT, {later}, \
+         words: &{name}_WORDS, picture_kit: &crate::picture::{kit}, {later}, \
          scenarios: &[{scenarios}] }};\n"
     )
 }

@@ -1,14 +1,12 @@
 // `node wasm-opt.mjs [--debug-names] FILE…` makes WebAssembly files small, each in its place.
 //
 // For the program it does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects
-// -Oz` does, and for most chunks a part of that. It orders the functions unless they keep their
-// names. Binaryen is itself WebAssembly here, and compiling it takes Node longer than optimising a
-// chunk: so one process takes many files.
+// -Oz` does, and for most chunks a part of that. Binaryen is itself WebAssembly here, and
+// compiling it takes Node longer than optimising a chunk: so one process takes many files.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import binaryen from "binaryen";
-import { withNamesInOrder } from "./function-order.mjs";
 
 const { values, positionals: files } = parseArgs({
   options: { "debug-names": { type: "boolean" } },
@@ -43,7 +41,7 @@ binaryen.setGenerateStackIR(true);
 binaryen.setOptimizeStackIR(true);
 // The stack ends at address 0, so that nothing else is there: addresses can be combined.
 binaryen.setLowMemoryUnused(true);
-// Functions that stay apart can be put beside similar ones, and are compiled only if they run.
+// Functions that stay apart are compiled only if they run.
 binaryen.setOneCallerInlineMaxSize(30);
 binaryen.setDebugInfo(values["debug-names"] === true);
 
@@ -65,9 +63,7 @@ function optimise(file) {
     module.runPasses(["generate-global-effects"]);
     module.optimize();
   });
-  const order = (module) => module.runPasses(["reorder-functions-by-name"]);
-  const keepsOrder = values["debug-names"];
-  writeFileSync(file, keepsOrder ? optimised : changed(file, withNamesInOrder(optimised), order));
+  writeFileSync(file, optimised);
 }
 
 files.forEach(optimise);

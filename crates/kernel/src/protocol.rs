@@ -125,8 +125,7 @@ pub trait Protocol: Sized + 'static {
         Illustration::default()
     }
 
-    /// The same as [`Self::illustrate`] without a focus. Only the first protocol of the catalogue
-    /// has a reason to define it: the page's first load then lacks the code of its other pictures.
+    /// The same as [`Self::illustrate`]. Faultline does not call it; released programs may.
     fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
         Self::illustrate(moment)
     }

@@ -7,7 +7,6 @@ use crate::base::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 
 pub use crate::base::numbers::decimal;
 pub use crate::base::scripts::{count_words, is_ideographic};
-pub use crate::base::sort::sorted_by_key;
 pub use crate::caption::with_caption;
 pub use crate::figure::Drawn;
 pub use crate::input::clients::{
@@ -19,7 +18,7 @@ pub use crate::input::labels::Labels;
 pub use crate::input::scene::{
     Countdown, CutLink, LinkKind, MessageState, Moment, Scene, SceneMessage, SceneNode,
 };
-pub use crate::input::shown_run::{ShownRun, Signs, Site, Violation};
+pub use crate::input::shown_run::{ShownRun, Site, Violation};
 pub use crate::input::source::{
     Argument, Carried, Ending, History, Incident, IncidentKind, Sending, Source, Statement,
     StatementKind,
@@ -27,7 +26,7 @@ pub use crate::input::source::{
 pub use crate::input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 pub use crate::input::target::{Part, Place, Target};
 pub use crate::pointing::listing::possible_targets;
-pub use crate::stage::{LATER_PARTS, LaterParts, Parts, lay_out};
+pub use crate::stage::lay_out;
 
 /// The font of this size and weight.
 #[must_use]

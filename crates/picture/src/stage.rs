@@ -10,11 +10,11 @@ use crate::base::magnify::magnify;
 use crate::base::shapes::{Colour, Picture, Subject, colour_of};
 use crate::figure::{self, Drawn, FigureStage};
 use crate::graph::arrangement::Arrangement;
-use crate::graph::flights::{self, Flight};
+use crate::graph::flights;
 use crate::graph::node_contents::NodeContents;
 use crate::graph::nodes::draw_node;
 use crate::graph::{
-    callouts, clients, discs, message_labels, messages, network, places, regions, rubber_band,
+    callouts, clients, discs, message_labels, messages, network, places, regions,
     traces, walls,
 };
 use crate::input::shown_run::ShownRun;
@@ -31,43 +31,9 @@ const TALLY_HEIGHT: f32 = 22.0;
 /// How many times a sparse picture is magnified at most.
 const MAGNIFIED_MAX: f32 = 1.5;
 
-/// The code that draws what not every picture has. It is passed in, so that the page loads it with
-/// the protocols that need it.
-#[derive(Clone, Copy)]
-pub struct Parts<'a> {
-    /// The figure of the illustration.
-    pub figure: Option<&'a dyn Drawn>,
-    /// The first load of the page has none.
-    pub later: Option<&'static LaterParts>,
-}
-
-/// What the first picture of the page does not need.
-pub struct LaterParts {
-    draw_premise: fn(&mut Canvas, &ShownRun<'_>, Rect, f32) -> TopLine,
-    draw_late_premise: fn(&mut Canvas, &ShownRun<'_>, Rect),
-    fit_pattern: places::FitPattern,
-    rubber_band: regions::RubberBand,
-    draw_traces: DrawLines,
-    name_traces: DrawLines,
-    draw_above_nodes: fn(&mut Canvas, &ShownRun<'_>, &dyn Drawn, Rect) -> Option<FigureStage>,
-}
-
-type DrawLines = fn(&mut Canvas, &ShownRun<'_>, &Arrangement, &[Flight]);
-
-/// All of it.
-pub static LATER_PARTS: LaterParts = LaterParts {
-    draw_premise: premise::draw,
-    draw_late_premise: premise::draw_late,
-    fit_pattern: places::fit_pattern,
-    rubber_band: rubber_band::around,
-    draw_traces: traces::draw,
-    name_traces: traces::name,
-    draw_above_nodes: figure::alone::draw,
-};
-
-/// Lays a moment out on a stage of this size.
+/// Lays a moment out on a stage of this size. `drawn` is the figure of its illustration.
 #[must_use]
-pub fn lay_out(run: &ShownRun<'_>, parts: Parts<'_>, size: Point) -> Picture {
+pub fn lay_out(run: &ShownRun<'_>, drawn: Option<&dyn Drawn>, size: Point) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
     let line = if run.direction.has_premise { premise::HEIGHT } else { 0.0 };
     let times = stage_needed(&run.illustration).map_or(1.0, |[wide, high]| {
@@ -76,7 +42,7 @@ pub fn lay_out(run: &ShownRun<'_>, parts: Parts<'_>, size: Point) -> Picture {
         (times.clamp(1.0, MAGNIFIED_MAX) * 16.0).floor() / 16.0
     });
     let band = pointing::band_height(&run.direction, size);
-    let mut picture = draw(run, parts, size * (1.0 / times), band);
+    let mut picture = draw(run, drawn, size * (1.0 / times), band);
     if times > 1.0 {
         magnify(&mut picture.marks, Point::default(), times);
     }
@@ -95,35 +61,31 @@ fn stage_needed(illustration: &Illustration) -> Option<[u16; 2]> {
 }
 
 /// `band` is the height that stays free for the words of steps.
-fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture {
+fn draw(run: &ShownRun<'_>, drawn: Option<&dyn Drawn>, size: Point, band: f32) -> Picture {
     let (scene, mut canvas) = (run.scene, Canvas::default());
     canvas.picture.size = size;
     let whole = Rect::at(Point::default(), size).grown(-MARGIN);
-    let top = whole.top + draw_top_line(&mut canvas, run, parts.later, whole);
+    let top = whole.top + draw_top_line(&mut canvas, run, whole);
     let stage = Rect { top, bottom: whole.bottom - band, ..whole };
     let contents: Vec<_> = scene.nodes.iter().map(|node| NodeContents::of(run, node)).collect();
     let first_mark = canvas.picture.marks.len();
-    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, run, parts, &contents, stage);
+    let FigureStage { mut nodes, is_complete } = arrange(&mut canvas, run, drawn, &contents, stage);
     let mut figure = first_mark..canvas.picture.marks.len();
     // Nodes that the figure has drawn keep their places, and with all that it has drawn after them
     // they stay in front of the network.
     let first_node =
         canvas.picture.marks.iter().position(|it| matches!(it.subject, Subject::Node(_)));
     if first_node.is_none() {
-        let fit_pattern = parts.later.map(|it| it.fit_pattern);
-        places::move_nodes(&run.direction, &mut nodes, &contents, size, fit_pattern);
+        places::move_nodes(&run.direction, &mut nodes, &contents, size);
     }
     let (mut walls, mut flights, mut areas) = (Vec::new(), Vec::new(), Vec::new());
     if !is_complete {
         let front = first_node.map(|first| canvas.picture.marks.split_off(first));
-        areas = regions::draw(&mut canvas, run, &nodes, parts.later.map(|it| it.rubber_band));
+        areas = regions::draw(&mut canvas, run, &nodes);
         walls = walls::of(scene, &nodes);
         walls::draw(&mut canvas, &walls);
         flights = flights::of(run, &nodes, &walls, &canvas.taken);
-        match parts.later.filter(|_| run.illustration.traces.is_some()) {
-            Some(later) => (later.draw_traces)(&mut canvas, run, &nodes, &flights),
-            None => network::draw_links(&mut canvas, run, &nodes, &flights),
-        }
+        if run.illustration.traces.is_some() { traces::draw(&mut canvas, run, &nodes, &flights); } else { network::draw_links(&mut canvas, run, &nodes, &flights); }
         network::draw_cuts(&mut canvas, run, &nodes, &flights);
         messages::draw_ways(&mut canvas, &flights, run.direction.is_pointing());
         if let Some(front) = front {
@@ -136,9 +98,7 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
         }
     }
     regions::name(&mut canvas, &areas, &nodes);
-    if let Some(later) = parts.later {
-        (later.draw_late_premise)(&mut canvas, run, whole);
-    }
+    premise::draw_late(&mut canvas, run, whole);
     if !is_complete {
         if !run.direction.is_followed {
             callouts::draw_violation(&mut canvas, run, &nodes, true);
@@ -154,9 +114,9 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
     walls::name(&mut canvas, run, &walls, nodes.area);
     pointing::draw_words(&mut canvas, run, figure.clone());
     message_labels::draw(&mut canvas, run, &others, nodes.area);
-    if let Some(later) = parts.later.filter(|_| !is_complete) {
+    if !is_complete {
         pointed.extend(others);
-        (later.name_traces)(&mut canvas, run, &nodes, &pointed);
+        traces::name(&mut canvas, run, &nodes, &pointed);
     }
     pointing::light(&mut canvas, run, figure);
     pointing::banner::draw(&mut canvas, run);
@@ -168,7 +128,6 @@ fn draw(run: &ShownRun<'_>, parts: Parts<'_>, size: Point, band: f32) -> Picture
 fn draw_top_line(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
-    later: Option<&LaterParts>,
     stage: Rect,
 ) -> f32 {
     let tally = run.illustration.tally.as_ref().map(|(phrase, tint)| (run.say(phrase), *tint));
@@ -176,10 +135,7 @@ fn draw_top_line(
         Some((text, _)) => Font::HEADING.width(text),
         None => pointing::banner::width(run),
     };
-    let TopLine { height, free_from } = match later.filter(|_| run.direction.has_premise) {
-        Some(later) => (later.draw_premise)(canvas, run, stage, shared),
-        None => TopLine { height: 0.0, free_from: Some(stage.left) },
-    };
+    let TopLine { height, free_from } = if run.direction.has_premise { premise::draw(canvas, run, stage, shared) } else { TopLine { height: 0.0, free_from: Some(stage.left) } };
     let Some((text, tint)) = tally else { return height };
     let font = if shared > stage.size().x { Font::SMALL } else { Font::HEADING };
     let (above, left) = match run.direction.is_accompanied() {
@@ -199,7 +155,7 @@ fn draw_top_line(
 fn arrange(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
-    parts: Parts<'_>,
+    drawn: Option<&dyn Drawn>,
     contents: &[NodeContents],
     mut area: Rect,
 ) -> FigureStage {
@@ -213,14 +169,8 @@ fn arrange(
             .or_else(|| of_pattern(true))
     };
     canvas.picture.awaits_figure = figure::is_awaited(run);
-    if let Some(figure) = parts.figure.filter(|_| !canvas.picture.awaits_figure) {
-        let whole_stage = match parts.later {
-            _ if run.illustration.figure_place != FigurePlace::Alone => None,
-            Some(later) if figure.stands_above_nodes() => {
-                (later.draw_above_nodes)(canvas, run, figure, area)
-            }
-            _ => figure.draw_alone(canvas, run, area),
-        };
+    if let Some(figure) = drawn.filter(|_| !canvas.picture.awaits_figure) {
+        let whole_stage = if run.illustration.figure_place != FigurePlace::Alone { None } else if figure.stands_above_nodes() { figure::alone::draw(canvas, run, figure, area) } else { figure.draw_alone(canvas, run, area) };
         if let Some(stage) = whole_stage {
             return stage;
         }

@@ -300,8 +300,7 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
     }
 
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
-        let moment = self.illustrated(around, flights);
-        if cfg!(feature = "chunks") { P::illustrate_usual(&moment) } else { P::illustrate(&moment) }
+        P::illustrate(&self.illustrated(around, flights))
     }
 
     fn full_strip(&self, node: NodeId) -> Vec<StripCell> {

@@ -7,13 +7,8 @@ use std::path::{Path, PathBuf};
 use std::{fs, thread};
 
 /// The script that calls Binaryen.
-fn script() -> PathBuf {
+pub(crate) fn script() -> PathBuf {
     paths::page_tests().join("wasm-opt.mjs")
-}
-
-/// That script, and what it imports of ours.
-pub(crate) fn sources() -> [PathBuf; 2] {
-    [script(), paths::page_tests().join("function-order.mjs")]
 }
 
 /// Optimises each of the files in its place.

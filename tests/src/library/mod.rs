@@ -6,7 +6,6 @@ mod choices;
 // They name stories of several protocols.
 #[cfg(not(feature = "selection"))]
 mod courses;
-mod first_scenario;
 #[cfg(not(feature = "selection"))]
 mod goals_in_courses;
 pub(crate) mod goldens;

@@ -3,6 +3,7 @@
 //! Each program is an entry. A tab writes only over what it has itself read or written: where it
 //! finds anything else, it adds an entry. No entry is removed unless the user asks for that.
 
+use std::cmp::Reverse;
 use faultline_lab::{DraftStorage, read_json};
 use serde::{Deserialize, Serialize};
 
@@ -77,7 +78,8 @@ impl<S: DraftStorage> CodeStore<S> {
                 all.extend(self.read(&id).map(|held| (id, held.entry)));
             }
         }
-        faultline_lab::sorted_by_key(&all, |(_, entry)| [u64::MAX - entry.changed_ms, 0, 0])
+        all.sort_by_key(|(_, entry)| Reverse(entry.changed_ms));
+all
     }
 
     /// Opens an entry, and returns its text.

@@ -1,9 +1,9 @@
 //! The courses that this browser knows: those that were opened, and those that the user is putting
 //! together. Each is an entry of its own in the storage, which all tabs share.
 
+use std::cmp::Reverse;
 use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
-use crate::base::sort::sorted_by_key;
 use crate::browser::browser_storage::{local_storage, save_work};
 use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -213,10 +213,9 @@ impl Shelf {
         let prefix = self.key("");
         let ids = keys.iter().filter_map(|key| key.strip_prefix(&prefix));
         let entries = ids.map(|id| (id.to_owned(), self.text(id).and_then(|it| Entry::read(&it))));
-        let age = |it: &(String, Option<Entry>)| {
-            [u64::MAX - it.1.as_ref().map_or(0, |it| it.changed_ms), 0, 0]
-        };
-        sorted_by_key(&entries.collect::<Vec<_>>(), age)
+        let mut entries: Vec<_> = entries.collect();
+entries.sort_by_key(|(_, entry)| Reverse(entry.as_ref().map_or(0, |it| it.changed_ms)));
+entries
     }
 
     /// The id and the entry of the course with this id.

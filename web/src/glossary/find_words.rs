@@ -1,7 +1,7 @@
 //! Finds the words in a text that the glossary explains.
 
+use std::cmp::Reverse;
 use super::MAP;
-use crate::base::sort::sorted_by_key;
 use faultline_concepts::{ConceptSummary, Map};
 use faultline_lab::words::is_ideographic;
 use std::sync::OnceLock;
@@ -40,7 +40,8 @@ fn words_of(map: &'static Map) -> Vec<GlossaryEntry> {
             words.extend(forms.iter().map(|word| GlossaryEntry { word, sentence, concept }));
         }
     }
-    sorted_by_key(&words, |word| [u64::MAX - word.word.len() as u64, 0, 0])
+    words.sort_by_key(|word| Reverse(word.word.len()));
+words
 }
 
 /// Splits a text at the words of the glossary. Words that mean what is in `explained` are left out,

@@ -202,12 +202,9 @@ impl Source {
         {
             scenario = Ok(nearest);
         }
-        // The first load has the figure of the usual picture only, no premise, and no code for a
-        // pattern of places, in which the first node has one too.
+        // The first load has the figure of the usual picture only.
         if let Ok(scenario) = &scenario
-            && (scenario.staging.has_focus()
-                || scenario.has_premise()
-                || scenario.staging.place(NodeId(0)).is_some())
+            && scenario.staging.has_focus()
             && !load_protocol(&scenario.protocol).await
         {
             return LoadOutcome::Unavailable;

@@ -91,12 +91,7 @@ impl Component for Settings {
     type Message = Msg;
     type Properties = SettingsProps;
 
-    fn create(ctx: &Context<Self>) -> Self {
-        // Other settings may give the picture a premise, which the first load cannot draw.
-        let protocol = ctx.props().lab.read(|session| session.protocol().to_owned());
-        wasm_bindgen_futures::spawn_local(async move {
-            load_protocol(&protocol).await;
-        });
+    fn create(_: &Context<Self>) -> Self {
         Self { refused: None, last_change: None }
     }
 

@@ -2,7 +2,6 @@
 //! whole past, and the others branch off below.
 
 use crate::base::lab::{BranchRow, MarkLevel, Time};
-use crate::base::sort::sorted_by_key;
 
 /// One line on the timeline.
 #[derive(Clone, PartialEq, Debug)]
@@ -96,7 +95,9 @@ fn marks_after(row: &BranchRow, start: Time) -> Vec<(MarkLevel, Time)> {
 }
 
 fn sorted_by_time(marks: &[(MarkLevel, Time)]) -> Vec<(MarkLevel, Time)> {
-    sorted_by_key(marks, |(_, time)| [time.0, 0, 0])
+    let mut sorted = marks.to_vec();
+sorted.sort_by_key(|(_, time)| *time);
+sorted
 }
 
 #[cfg(test)]

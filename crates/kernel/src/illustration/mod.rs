@@ -171,8 +171,7 @@ impl Trace {
     }
 }
 
-/// The figure that explains a protocol. The build ships those that its `picture.rs` or `picture/`
-/// names as `Figure::Kind`.
+/// The figure that explains a protocol.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Figure {

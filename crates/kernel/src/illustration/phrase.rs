@@ -106,9 +106,8 @@ impl Sign {
     /// A crown, for a leader and nothing else.
     pub const CROWN: Self = Self("Crown");
 
-    /// The sign with this name, such as `Sign::new("BookOpen")`. The build looks for these calls in
-    /// the protocol's `picture.rs` or `picture/` and ships only their signs, so the name must stand
-    /// in the call.
+    /// The sign with this name, such as `Sign::new("BookOpen")`. It must be listed in
+    /// `crates/picture/src/base/icons.rs`.
     #[must_use]
     pub const fn new(name: &'static str) -> Self {
         Self(name)

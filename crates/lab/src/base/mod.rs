@@ -1,7 +1,6 @@
 //! Errors, reading and escaping text, and the plain data that pictures and panels show.
 //! It never knows a protocol, a scenario or a run.
 
-pub(crate) mod deferred;
 pub(crate) mod diagram_text;
 pub(crate) mod error;
 pub mod export_text;

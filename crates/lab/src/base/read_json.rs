@@ -3,7 +3,7 @@
 
 mod parser;
 
-pub(crate) use parser::{enable_parser, parse};
+pub(crate) use parser::{parse};
 
 use crate::Error;
 use crate::base::error::describe;
@@ -21,7 +21,7 @@ use std::fmt;
 /// # Errors
 /// If it is no JSON, or not of this type. The error names the key or the item that is wrong.
 pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
-    read(&parser::parse_now(text)?)
+    read(&parse(text)?)
 }
 
 /// Reads a value of JSON as a `T`.

@@ -1,6 +1,5 @@
 //! Unknown names: an error lists the names that exist, the nearest first.
 
-use crate::base::sort::sorted_by_key;
 
 /// How many characters a list of names has at most.
 const LIST_CHARS_MAX: usize = 300;
@@ -11,10 +10,8 @@ const LIST_CHARS_MAX: usize = 300;
 pub fn nearest_first<T: AsRef<str>>(wanted: &str, known: &[T]) -> String {
     // A long text is near to no name, and comparing it would take long.
     let wanted: String = wanted.chars().take(40).collect();
-    let names: Vec<&str> = known.iter().map(AsRef::as_ref).collect();
-    let names = sorted_by_key(&names, |name| {
-        [u64::from(!name.starts_with(&wanted)), distance(&wanted, name) as u64, 0]
-    });
+    let mut names: Vec<&str> = known.iter().map(AsRef::as_ref).collect();
+    names.sort_by_cached_key(|name| (!name.starts_with(&wanted), distance(&wanted, name)));
     let mut list = String::new();
     for (place, name) in names.iter().enumerate() {
         if list.len() + name.len() > LIST_CHARS_MAX {

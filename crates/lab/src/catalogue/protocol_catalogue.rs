@@ -24,10 +24,8 @@ pub(crate) struct ProtocolBundle {
     pub(crate) words: &'static LazyLock<MessageTable>,
     /// Its scenarios, in the order of the library.
     pub(crate) scenarios: &'static [BundledScenario],
-    /// The figures and signs of its picture, in a type that only the layout knows.
+    /// The code of its figures, in a type that only the layout knows.
     pub(crate) picture_kit: &'static (dyn std::any::Any + Sync + Send),
-    /// Its pictures with a focus, where its worlds lack them: in a chunk of the page.
-    pub(crate) illustrator: Option<faultline_sim::Illustrator>,
     /// Its playground. Guests have none, and neither has the first load of the page.
     pub(crate) narrator: Option<faultline_sim::Narrator>,
     /// The JSON of the scenario with which that starts; empty without one.
@@ -91,15 +89,6 @@ impl LoadableProtocol {
             wanted.is_none_or(|it| !it.json.is_empty())
         })
     }
-}
-
-/// The messages of two compiled texts as one table. The second has few.
-fn joined(text: &'static str, later: &'static str) -> MessageTable {
-    let mut messages = table(text);
-    for message in table(later) {
-        messages.insert(messages.partition_point(|it| it.0 < message.0), message);
-    }
-    messages
 }
 
 // The build script writes the static `CATALOGUE`, and the function `fetch`, which loads a chunk.

@@ -59,7 +59,6 @@ pub use story_result::{QuestionResult, StoryResult, TaskResult};
 pub use students::{Roster, STUDENT_ID_CHARS_MAX, StudentId, is_submitted_file};
 
 use crate::Error;
-use crate::base::sort::sorted_by_key;
 use crate::export_text::plain_line;
 use crate::sources::link;
 
@@ -202,7 +201,8 @@ impl Course {
 
 fn in_order_of_keys(items: &[Item]) -> Vec<&str> {
     let keys: Vec<&str> = items.iter().map(Item::key).collect();
-    sorted_by_key(&keys, |key| [outline::of_text(key), 0, 0])
+    keys.sort_by_key(|key| outline::of_text(key));
+keys
 }
 
 fn distinct(names: impl Iterator<Item = &'static str>) -> Vec<&'static str> {

@@ -2,7 +2,6 @@
 
 use super::Relation;
 use super::clocks::LogicalClocks;
-use crate::base::sort::sorted_by_key;
 use faultline_kernel::{NodeId, Time};
 
 /// The virtual time from one event to the next.
@@ -202,7 +201,7 @@ impl Diagram {
             clocks.advance(event.node(), &received);
             (event.column, event.clocks) = (column, clocks);
         }
-        self.events = sorted_by_key(&self.events, |it| [it.column as u64, it.process as u64, 0]);
+        self.events.sort_by_key(|event| (event.column, event.process));
     }
 
     /// Whether some event would have to happen before itself.

@@ -1,7 +1,7 @@
 //! What a scenario adds to the picture of its run: its view, the places of nodes, and what a step
 //! points at.
 
-use crate::base::sort::sorted_by_key;
+use std::cmp::Reverse;
 use crate::catalogue::words::translated;
 use crate::run::view_subject::SubjectHints;
 use crate::scenario::story::Step;
@@ -154,8 +154,8 @@ fn by_frequency(mentions: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
             None => counts.push((node, 1)),
         }
     }
-    let sorted = sorted_by_key(&counts, |(_, count)| [u64::MAX - count, 0, 0]);
-    sorted.into_iter().map(|(node, _)| node).collect()
+    counts.sort_by_key(|(_, count)| Reverse(*count));
+counts.into_iter().map(|(node, _)| node).collect()
 }
 
 /// If a question is answered at this time, its step or the next one, whichever is nearer.

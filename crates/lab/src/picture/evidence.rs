@@ -3,7 +3,6 @@
 
 use super::direction::Remark;
 use super::run_reader::RunReader;
-use crate::base::sort::sorted_by_key;
 use crate::run::scenario_run::mean_latency;
 use crate::run::view_subject::{EVENTS_READ_MAX, with_causes};
 use faultline_kernel::{NodeId, Time};
@@ -227,7 +226,8 @@ impl RunReader<'_> {
             let class = u64::from(Some(it.event) != told) + u64::from(it.kind.routine);
             [class, u64::from(!subject.contains(&it.way.1)), order.into()]
         };
-        sorted_by_key(&losses, rank)
+        losses.sort_by_key(rank);
+losses
     }
 }
 

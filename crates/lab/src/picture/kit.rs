@@ -1,31 +1,36 @@
-//! The code of pictures that the page loads with a protocol, and not before.
+//! The code of figures. The first load of the page has only the grid, and the others come with the
+//! first protocol that is loaded.
 
-use super::premise;
 use super::run_reader::RunReader;
-use crate::Scenario;
-use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::Figure;
-use faultline_picture::internal::{self as layout, Drawn, History, Signs, Statement};
+use faultline_picture::internal::{Drawn, History};
 
-/// The figures and signs that one protocol uses. The build script writes one for each protocol.
+/// The figures that can be drawn.
 pub(crate) struct PictureKit {
     pub(crate) figure: fn(&Figure) -> Option<&dyn Drawn>,
-    pub(crate) signs: Signs,
-    /// Only a protocol with lanes has it.
+    /// The past of the run, which only lanes read.
     pub(crate) history: Option<for<'a> fn(&'a RunReader<'a>) -> &'a dyn History>,
-    /// The first load of the page has none.
-    pub(crate) later_parts: Option<&'static LaterParts>,
 }
 
-/// What the first picture of the page does not need.
-pub(crate) struct LaterParts {
-    pub(super) layout: &'static layout::LaterParts,
-    pub(super) premise: fn(&ScenarioRun, &Scenario) -> Vec<Statement>,
-    pub(super) planned_premises: fn(&ScenarioRun, &Scenario) -> Vec<Vec<Statement>>,
-}
+pub(crate) static ALL_FIGURES: PictureKit = PictureKit {
+    figure: |figure| match figure {
+        Figure::Grid(grid) => Some(grid),
+        Figure::Chart(chart) => Some(chart),
+        Figure::Histogram(histogram) => Some(histogram),
+        Figure::Bars(bars) => Some(bars),
+        Figure::Lanes(lanes) => Some(lanes),
+        Figure::KeyRing(ring) => Some(ring),
+        Figure::Tree(tree) => Some(tree),
+        _ => None,
+    },
+    history: Some(|reader| reader),
+};
 
-pub(crate) static LATER_PARTS: LaterParts = LaterParts {
-    layout: &layout::LATER_PARTS,
-    premise: premise::now,
-    planned_premises: premise::planned,
+#[cfg(feature = "chunks")]
+pub(crate) static GRID_ONLY: PictureKit = PictureKit {
+    figure: |figure| match figure {
+        Figure::Grid(grid) => Some(grid),
+        _ => None,
+    },
+    history: None,
 };

@@ -18,7 +18,9 @@ pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget,
     Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
-pub(crate) use kit::{LATER_PARTS, PictureKit};
+pub(crate) use kit::ALL_FIGURES;
+#[cfg(feature = "chunks")]
+pub(crate) use kit::GRID_ONLY;
 
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
@@ -39,7 +41,7 @@ pub(crate) fn lay_out(
 ) -> Picture {
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, violations);
-    layout::lay_out(&run, reader.parts(&run), size)
+    layout::lay_out(&run, reader.figure(&run), size)
 }
 
 /// The picture of [`lay_out`], and what a step could point at in it.
@@ -53,7 +55,7 @@ pub(crate) fn with_targets(
     let reader = RunReader::new(play, scene, direction.scenario);
     let mut run = reader.shown_run(direction, violations);
     run.labels = layout::Labels::new(true);
-    let picture = layout::lay_out(&run, reader.parts(&run), size);
+    let picture = layout::lay_out(&run, reader.figure(&run), size);
     let targets = layout::possible_targets(&run, &picture);
     (picture, targets)
 }
@@ -66,7 +68,7 @@ pub(crate) fn figure_table(
 ) -> Vec<Vec<String>> {
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, &[]);
-    reader.parts(&run).figure.map(|figure| figure.table(&run)).unwrap_or_default()
+    reader.figure(&run).map(|figure| figure.table(&run)).unwrap_or_default()
 }
 
 /// The nodes whose events the picture of a scene shows, and the ids of the kinds of messages that

@@ -1,8 +1,8 @@
 //! Reads from a run what the layout asks for.
 
 use super::direction::Direction;
-use super::kit::{LaterParts, PictureKit};
-use super::stale_reads;
+use super::kit::PictureKit;
+use super::{premise, stale_reads};
 use crate::Scenario;
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
@@ -15,10 +15,10 @@ use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
-    Answer, Argument, Carried, Drawn, Ending, Evidence, History, Labels, Parts, Request, Sending,
+    Answer, Argument, Carried, Drawn, Ending, Evidence, History, Labels, Request, Sending,
     ShownRun, Source, Statement, Violation,
 };
-use faultline_sim::{ClientId, EventKind, Illustrator, Log, Record};
+use faultline_sim::{ClientId, EventKind, Log, Record};
 use std::any::Any;
 use std::cell::OnceCell;
 
@@ -30,7 +30,6 @@ pub(crate) struct RunReader<'a> {
     pub(super) play: &'a ScenarioRun,
     pub(super) scene: &'a Scene,
     scenario: &'a Scenario,
-    illustrator: Option<Illustrator>,
     kit: Option<&'static PictureKit>,
     guest_figure: Option<Box<dyn Drawn>>,
     stale_reads: OnceCell<Vec<PastRequest>>,
@@ -40,11 +39,10 @@ impl<'a> RunReader<'a> {
     pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, scenario: &'a Scenario) -> Self {
         let entry = protocol_catalogue::entry(play.protocol.about.id);
         let bundle = entry.and_then(LoadableProtocol::bundle);
-        let illustrator = bundle.and_then(|bundle| bundle.illustrator);
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
         let guest = play.protocol.hooks();
         let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
-        Self { play, scene, scenario, illustrator, kit, guest_figure, stale_reads: OnceCell::new() }
+        Self { play, scene, scenario, kit, guest_figure, stale_reads: OnceCell::new() }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -60,7 +58,6 @@ impl<'a> RunReader<'a> {
             scene: self.scene,
             illustration: self.illustrate(view, &subject),
             decisive_event: subject.event,
-            signs: self.kit.map_or(&[], |kit| kit.signs),
             violation: None,
             evidence: Evidence::default(),
             sites: &self.play.sites,
@@ -90,24 +87,15 @@ impl<'a> RunReader<'a> {
         let (play, moment) = (self.play, self.scene.moment);
         let past = PastOfRun { play, events: moment.events, subject };
         let world = play.run.view();
-        let mut illustration = world.illustrate_by(self.illustrator, moment.time, &past, view);
+        let mut illustration = world.illustrate(moment.time, &past, view);
         view_subject::bring_into(&mut illustration, subject);
         illustration
     }
 
-    /// The code that draws the figure of a picture, and the other parts that are loaded.
-    pub(super) fn parts<'b>(&'b self, run: &'b ShownRun<'_>) -> Parts<'b> {
+    /// The code that draws the figure of a picture.
+    pub(super) fn figure<'b>(&'b self, run: &'b ShownRun<'_>) -> Option<&'b dyn Drawn> {
         let figure = self.kit.zip(run.illustration.figure.as_ref());
-        Parts {
-            figure: figure
-                .and_then(|(kit, figure)| (kit.figure)(figure))
-                .or(self.guest_figure.as_deref()),
-            later: self.later_parts().map(|parts| parts.layout),
-        }
-    }
-
-    fn later_parts(&self) -> Option<&'static LaterParts> {
-        self.kit?.later_parts
+        figure.and_then(|(kit, figure)| (kit.figure)(figure)).or(self.guest_figure.as_deref())
     }
 
     pub(super) fn about(&self) -> &'static ProtocolInfo {
@@ -239,12 +227,11 @@ impl Source for RunReader<'_> {
     }
 
     fn premise(&self) -> Vec<Statement> {
-        self.later_parts().map(|it| (it.premise)(self.play, self.scenario)).unwrap_or_default()
+        premise::now(self.play, self.scenario)
     }
 
     fn planned_premises(&self) -> Vec<Vec<Statement>> {
-        let planned = self.later_parts().map(|it| (it.planned_premises)(self.play, self.scenario));
-        planned.unwrap_or_default()
+        premise::planned(self.play, self.scenario)
     }
 
     fn history(&self) -> Option<&dyn History> {

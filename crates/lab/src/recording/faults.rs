@@ -2,7 +2,6 @@
 
 use super::script::{Fate, Member};
 use crate::Input;
-use crate::base::sort::sorted_by_key;
 use crate::scenario::INPUTS_MAX;
 use faultline_foreign::recording::{Action, Recording, TIME_US_MAX};
 use faultline_kernel::NodeId;
@@ -101,7 +100,8 @@ impl Faults {
             let after_us = before.last().map_or(0, |step| step.at_us + 1);
             *at_us = after_us.min(TIME_US_MAX).max(*at_us);
         }
-        sorted_by_key(&self.inputs, |(at_us, _)| [*at_us, 0, 0])
+        self.inputs.sort_by_key(|(at_us, _)| *at_us);
+self.inputs
     }
 
     fn condition(&self, node: NodeId, at_us: u64) -> Condition {

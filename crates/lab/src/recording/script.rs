@@ -3,7 +3,6 @@
 use super::faults::Faults;
 use super::operations::Operations;
 use crate::Input;
-use crate::base::sort::sorted_by_key;
 use faultline_code::one_line;
 use faultline_foreign::Evidence;
 use faultline_foreign::recording::{Action, Class, Event, Node, Recording, TIME_US_MAX, shortened};
@@ -178,8 +177,8 @@ impl Script {
 fn members(recording: &Recording) -> (Vec<Member>, Vec<NodeId>) {
     let nodes: Vec<_> = recording.nodes.iter().enumerate().collect();
     let (mut members, mut ids) = (Vec::<Member>::new(), vec![NodeId(0); nodes.len()]);
-    for (place, node) in
-        sorted_by_key(&nodes, |(_, node)| [node.class as u64, client_number(node), 0])
+    nodes.sort_by_key(|(_, node)| (node.class as u64, client_number(node)));
+for (place, node) in nodes
     {
         let mut name = one_line(&short_name(node.name.trim()));
         if name.is_empty() || members.iter().any(|other| other.name == name) {

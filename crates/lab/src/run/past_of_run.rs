@@ -1,6 +1,5 @@
 //! The past of a run as protocols see it when they illustrate a moment.
 
-use crate::base::sort::sorted_by_key;
 use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, ViewSubject};
@@ -39,7 +38,7 @@ impl PastOfRun<'_> {
             all.extend_from_slice(&events[events.len().saturating_sub(LATEST_MAX)..]);
         }
         if subkinds.len() > 1 {
-            all = sorted_by_key(&all, |event| [u64::from(*event), 0, 0]);
+            all.sort_unstable();
         }
         let latest = all[all.len().saturating_sub(LATEST_MAX)..].iter();
         latest.filter_map(|event| Some((*event, self.play.run.log().get(*event)?))).collect()

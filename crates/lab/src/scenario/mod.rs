@@ -26,7 +26,6 @@ pub(crate) mod written;
 
 use crate::Error;
 use crate::base::scene::Moment;
-use crate::base::sort::sorted_by_key;
 use crate::catalogue::protocol_catalogue;
 pub use crate::scenario::expectation::Expectation;
 pub use crate::scenario::guest::Attachment;
@@ -182,9 +181,7 @@ fn is_zero(number: &u32) -> bool {
 
 /// Puts interventions in the order of their times; those of one time keep their order.
 fn sort_by_time(inputs: &mut Vec<ScheduledInput<Value>>) {
-    if !inputs.is_sorted_by_key(|input| input.at) {
-        *inputs = sorted_by_key(inputs, |input| [input.at.0, 0, 0]);
-    }
+    inputs.sort_by_key(|input| input.at);
 }
 
 impl Default for Network {

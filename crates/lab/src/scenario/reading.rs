@@ -1,15 +1,11 @@
-//! Reads a scenario from JSON. The first load of the page does without this code: its only scenario
-//! is compiled into it.
+//! Reads a scenario from JSON.
 
-use crate::base::deferred::Deferred;
-use crate::base::read_json::{enable_parser, parse, read};
+use crate::base::read_json::{parse, read};
 use crate::scenario::JSON_BYTES_MAX;
 use crate::scenario::guest::{Spelling, hooks_of};
 use crate::scenario::stored_positions::read_step_keys;
 use crate::{Error, Scenario};
 use serde_json::Value;
-
-static READER: Deferred<Value, Scenario> = Deferred::missing();
 
 impl Scenario {
     /// Reads a scenario and checks it.
@@ -34,20 +30,10 @@ impl Scenario {
     /// # Errors
     /// See [`Self::from_json`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
-        if cfg!(feature = "chunks") { READER.call(value) } else { Self::read_value(value) }
-    }
-
-    fn read_value(value: &Value) -> Result<Self, Error> {
         let mut changed = read_step_keys(value)?;
         if let Some(guest) = value.get("protocol").and_then(Value::as_str).and_then(hooks_of) {
             (guest.respell)(changed.get_or_insert_with(|| value.clone()), Spelling::Ids)?;
         }
         read::<Self>(changed.as_ref().unwrap_or(value))?.checked()
-    }
-
-    /// The chunks of the page and of the protocols call this when they arrive.
-    pub(crate) fn enable_reading() {
-        enable_parser();
-        READER.provide(Self::read_value);
     }
 }

@@ -15,18 +15,6 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::mem::take;
 
-/// A scenario of the library that the build script has translated into Rust.
-pub(crate) struct CompiledScenario {
-    pub(crate) protocol: &'static str,
-    pub(crate) id: &'static str,
-    pub(crate) make: fn() -> Scenario,
-}
-
-/// The first scenario, unless it has a key that `build/first_scenario.rs` does not know. That file
-/// also lists the fields of the steps below.
-pub(crate) const FIRST_SCENARIO: Option<CompiledScenario> =
-    include!(concat!(env!("OUT_DIR"), "/first_scenario.rs"));
-
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename = "Scenario", deny_unknown_fields)]
 pub(super) struct WrittenScenario {

@@ -6,7 +6,6 @@ use crate::base::typography::find_name;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND};
 use crate::catalogue::words;
-use crate::scenario::written::FIRST_SCENARIO;
 use crate::sources::link;
 use crate::{Error, Scenario};
 use faultline_kernel::{Knob, ProtocolInfo};
@@ -155,13 +154,7 @@ pub fn protocol_title(protocol: &str) -> String {
 /// # Errors
 /// If there is no such protocol or scenario.
 pub fn scenario(protocol: &str, id: &str) -> Result<Scenario, Error> {
-    if FIRST_SCENARIO.is_none() {
-        Scenario::enable_reading();
-    }
-    let mut scenario = match FIRST_SCENARIO {
-        Some(first) if (first.protocol, first.id) == (protocol, id) => (first.make)().checked()?,
-        _ => changed_scenario(protocol, id, &Map::new())?,
-    };
+    let mut scenario = changed_scenario(protocol, id, &Map::new())?;
     scenario.library_id = id.to_owned();
     Ok(scenario)
 }

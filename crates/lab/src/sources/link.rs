@@ -246,7 +246,6 @@ static INFLATER: OnceLock<Inflate> = OnceLock::new();
 #[doc(hidden)]
 pub fn enable_reader() {
     INFLATER.get_or_init(|| inflate);
-    Scenario::enable_reading();
     Scenario::enable_checks();
 }
 

@@ -8,6 +8,6 @@ pub(crate) mod magnify;
 pub(crate) mod numbers;
 pub(crate) mod scripts;
 pub(crate) mod shapes;
-pub(crate) mod sort;
 pub(crate) mod spread;
 pub(crate) mod text_block;
+pub(crate) mod icons;

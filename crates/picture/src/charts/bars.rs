@@ -5,7 +5,6 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Role, colour_of};
-use crate::base::sort::sorted_by_key;
 use crate::figure::Drawn;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::Span;
@@ -22,7 +21,8 @@ const LEVEL_HEIGHT: f32 = 15.0;
 
 /// The median and the slowest, each with its word.
 fn percentiles(run: &ShownRun<'_>, histogram: &Histogram) -> Vec<(String, Span)> {
-    let sorted = sorted_by_key(&histogram.samples, |span| [span.0, 0, 0]);
+    let mut sorted = histogram.samples.clone();
+sorted.sort_unstable();
     let percentile = |(id, percent): (&str, usize)| {
         let sample = sorted.get((sorted.len() * percent).div_ceil(100).checked_sub(1)?)?;
         Some((run.plain(id), *sample))

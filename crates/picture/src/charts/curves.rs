@@ -10,7 +10,6 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, crossing, float};
 use crate::base::numbers::decimal;
 use crate::base::shapes::{Colour, Paint, colour_of};
-use crate::base::sort::sorted_by_key;
 use crate::base::spread::spread;
 use crate::figure::Drawn;
 use crate::input::shown_run::ShownRun;
@@ -261,7 +260,8 @@ fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Ve
 
 /// For the end of each curve, the height of its name. No two names touch.
 fn heights_of_names(ends: &[Point], font: Font, plot: &Plot) -> Vec<(usize, f32)> {
-    let order = sorted_by_key(&Vec::from_iter(0..ends.len()), |it| [ends[*it].y as u64, 0, 0]);
+    let mut order = Vec::from_iter(0..ends.len());
+order.sort_by_key(|index| ends[*index].y as u64);
     let most = plot.area.size().y / float(ends.len().max(1));
     let pitch = most.clamp(font.line_height() + 1.0, font.line_height() + OUTLINE_GAP);
     let wanted: Vec<_> = order.iter().map(|it| (ends[*it].y, pitch)).collect();

@@ -6,7 +6,6 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject};
-use crate::base::sort::sorted_by_key;
 
 const LINE_HEIGHT: f32 = 22.0;
 /// The width of the sample before an entry of the legend, with its gap.
@@ -168,7 +167,8 @@ pub(super) fn of_messages(
             [12.0, 24.0, 36.0]
                 .map(|gap| canvas.hidden(Rect::around(*at, size).grown(gap), route) as u64)
         };
-        let places = sorted_by_key(&[0.5, 0.35, 0.65, 0.25, 0.75].map(beside).concat(), near);
+        let mut places = [0.5, 0.35, 0.65, 0.25, 0.75].map(beside).concat();
+places.sort_by_cached_key(near);
         let rect = take(canvas, frame, size, &places);
         canvas.begin(Subject::Figure);
         canvas.text(rect.centre(), Align::Middle, &message.label, font, Colour::Ink);

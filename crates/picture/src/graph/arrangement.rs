@@ -4,7 +4,6 @@
 use super::cards;
 use super::node_contents::NodeContents;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::sort::sorted_by_key;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::Structure;
 
@@ -188,10 +187,10 @@ pub(crate) fn padding(area: Rect) -> f32 {
 fn place(run: &ShownRun<'_>, area: Rect, sizes: &[Point], gap: f32) -> Option<Vec<Rect>> {
     let (nodes, structure) = (&run.scene.nodes, &run.illustration.structure);
     let mut order: Vec<usize> = (0..nodes.len()).collect();
-    let key = |node: &usize| [nodes[*node].group, nodes[*node].rank, 0].map(u64::from);
+    let key = |node: &usize| [nodes[*node].group, nodes[*node].rank];
     let tiers: Vec<Vec<usize>> = match structure {
         Structure::Groups => {
-            order = sorted_by_key(&order, key);
+            order.sort_by_key(key);
             order.chunk_by(|a, b| key(a)[0] == key(b)[0]).map(<[usize]>::to_vec).collect()
         }
         Structure::Tiers(tiers) => {

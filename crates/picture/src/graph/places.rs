@@ -27,9 +27,6 @@ const PATTERN_MAX: usize = 20;
 /// The place in `DETAILS` of the card that a pattern gets if it has the space.
 const USUAL_CARD: usize = 2;
 
-/// The code of [`fit_pattern`], which the first load of the page does not have.
-pub(crate) type FitPattern = fn(&Direction<'_>, &mut Arrangement, &[NodeContents], Point);
-
 /// Moves the nodes that have a place of their own on a stage of this size. A pattern is fitted in
 /// as a whole, and any other place is taken as it is.
 pub(crate) fn move_nodes(
@@ -37,10 +34,9 @@ pub(crate) fn move_nodes(
     nodes: &mut Arrangement,
     contents: &[NodeContents],
     size: Point,
-    fit_pattern: Option<FitPattern>,
 ) {
     let mut fitted: &[[u16; 2]] = &[];
-    if let Some(fit_pattern) = fit_pattern.filter(|_| !direction.pattern.is_empty()) {
+    if !direction.pattern.is_empty() {
         fit_pattern(direction, nodes, contents, size);
         fitted = &direction.pattern;
     }
@@ -57,7 +53,7 @@ fn on_stage(place: [u16; 2], size: Point) -> Point {
 }
 
 /// Puts the nodes into their pattern, in a size that suits it.
-pub(crate) fn fit_pattern(
+fn fit_pattern(
     direction: &Direction<'_>,
     nodes: &mut Arrangement,
     contents: &[NodeContents],

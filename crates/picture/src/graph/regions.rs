@@ -5,7 +5,7 @@
 //! leave the other nodes outside is drawn as one piece for each member.
 
 use super::arrangement::{Arrangement, Detail, padding};
-use super::rubber_band::Members;
+use super::rubber_band::{self, Members};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
@@ -37,15 +37,11 @@ pub(crate) struct Area {
     lines: Vec<Vec<Point>>,
 }
 
-/// Finds the line around a tight area. The first load of the page does not have this code.
-pub(crate) type RubberBand = fn(&Members<'_>, bool) -> Option<Vec<Point>>;
-
 /// Draws the data centres and the protocol's own areas behind the nodes.
 pub(crate) fn draw(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
     nodes: &Arrangement,
-    rubber_band: Option<RubberBand>,
 ) -> Vec<Area> {
     let own = run.illustration.regions.iter();
     let own = own.map(|it| (run.say(&it.name), &it.nodes, colour_or_soft(it.tint), it.is_tight));
@@ -70,7 +66,7 @@ pub(crate) fn draw(
         let is_clear = outside.iter().all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
         let radius = 8.0 + reach;
         let members = Members { inside: &inside, padded: &padded, radius, outside: &outside };
-        let band = rubber_band.filter(|_| is_tight).and_then(|around| around(&members, !is_clear));
+        let band = if is_tight { rubber_band::around(&members, !is_clear) } else { None };
         let lines = if let Some(line) = band {
             canvas.path(line.clone(), paint);
             vec![line]

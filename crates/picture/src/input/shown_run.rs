@@ -1,5 +1,6 @@
 //! A moment of a run as the layout reads it.
 
+use crate::base::icons;
 use super::clients::{Answer, Request};
 use super::direction::Direction;
 use super::evidence::Evidence;
@@ -15,9 +16,6 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_sim::ClientId;
 
-/// The signs that a protocol uses, by their names.
-pub type Signs = &'static [(&'static str, &'static icondata_core::Icon)];
-
 /// The nodes of a data centre, and the latency to the others if that is the same for all.
 pub type Site = (Vec<NodeId>, Option<Span>);
 
@@ -29,8 +27,6 @@ pub struct ShownRun<'a> {
     pub scene: &'a Scene,
     /// What the protocol wants shown.
     pub illustration: Illustration,
-    /// The signs of the illustration.
-    pub signs: Signs,
     /// The last violation of what was promised.
     pub violation: Option<Violation>,
     /// What has just happened, unless a story says where to look.
@@ -92,8 +88,7 @@ impl ShownRun<'_> {
 
     /// The elements of a sign.
     pub(crate) fn sign(&self, sign: Sign) -> &'static str {
-        let own = self.signs.iter().find(|(name, _)| *name == sign.name());
-        let shared = if sign == Sign::CROWN { icondata_lu::LuCrown } else { icondata_lu::LuServer };
+        icons::elements(sign)_lu::LuCrown } else { icondata_lu::LuServer };
         own.map_or(shared, |(_, icon)| icon).data
     }
 

@@ -1,7 +1,6 @@
 //! Where the positions of a key ring are on the stage.
 
 use crate::base::geometry::{Point, float};
-use crate::base::sort::sorted_by_key;
 use crate::base::spread::spread;
 
 /// The share of the circle that nodes may claim in order not to touch.
@@ -32,7 +31,8 @@ impl Circle {
     /// A circle of `size` positions, on which those of `nodes` are `pitch` apart if they can be.
     pub(super) fn new(centre: Point, radius: f32, size: u64, nodes: &[u64], pitch: f32) -> Self {
         let size = size.max(1);
-        let sorted = sorted_by_key(nodes, |position| [position % size, 0, 0]);
+        let mut sorted = nodes.to_vec();
+sorted.sort_by_key(|position| position % size);
         let mut turns: Vec<f32> = sorted.iter().map(|it| float(it % size) / float(size)).collect();
         // The circle is opened at its widest gap.
         let gap_before = |place: usize| match place {
@@ -59,7 +59,8 @@ impl Circle {
     /// they are few, the last one stands at the left, where there is space for words.
     pub(super) fn even(centre: Point, radius: f32, size: u64, landmarks: &[u64]) -> Self {
         let size = size.max(1);
-        let mut sorted = sorted_by_key(landmarks, |position| [position % size, 0, 0]);
+        let mut sorted = landmarks.to_vec();
+sorted.sort_by_key(|position| position % size);
         sorted.dedup();
         let first = if sorted.len() <= FEW { 0.75 + 1.0 / float(sorted.len()) } else { 0.0 };
         let anchor = |place: usize| {

@@ -7,7 +7,6 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_of};
-use crate::base::sort::sorted_by_key;
 use crate::cells::{CELL_HEIGHT, SmallBox};
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::{ArrowEnd, EventMark, SpaceTime};
@@ -103,7 +102,8 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes, past: &SpaceTime, since: Tim
     let crashes = past.marks.iter().rev().filter(|mark| mark.is_crash).take(EVENTS_MAX).map(crash);
     let own_events = latest(&lanes.events, EVENTS_MAX).iter().filter(|it| it.time >= since);
     let all: Vec<Event> = own_events.map(own).chain(crashes).collect();
-    sorted_by_key(&all, |event| [event.time.0, 0, 0])
+    all.sort_by_key(|event| event.time);
+all
 }
 
 /// The events that are in sight, with their points.

@@ -4,7 +4,6 @@ use super::decisive::Decisive;
 use super::past::RecentPast;
 use super::scale::time_words;
 use super::{EVENTS_MAX, arrows, clients, events, latest, periods};
-use crate::base::sort::sorted_by_key;
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::ArrowEnd;
 use faultline_kernel::Time;
@@ -53,7 +52,7 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Vec<String>> {
         rows.push((arrow.sent, run.name(arrow.from), run.shared("picture-arrow", &arguments)));
     }
     rows.retain(|row| !row.2.is_empty());
-    let rows = sorted_by_key(&rows, |row| [row.0.0, 0, 0]);
+    rows.sort_by_key(|(time, ..)| *time);
     let row = |(time, place, what): &(Time, String, String)| {
         vec![time_words(run, *time), place.clone(), what.clone()]
     };

@@ -3,7 +3,6 @@
 
 use super::things::{Form, HEADING_HEIGHT, Thing};
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::sort::sorted_by_key;
 use crate::base::spread::spread;
 use faultline_kernel::illustration::Tree;
 
@@ -224,9 +223,10 @@ impl Layout<'_> {
         // In the order of their parents, so that no two lines cross.
         let key = |place: &usize| {
             let parent = self.parents(level.members[*place]).next().and_then(|it| placed[it]);
-            [parent.map_or(0, |it| self.turn(it.ends[1]).y as u64), 0, 0]
+            parent.map_or(0, |it| self.turn(it.ends[1]).y as u64)
         };
-        let order = sorted_by_key(&Vec::from_iter(0..sizes.len()), key);
+        let mut order = Vec::from_iter(0..sizes.len());
+order.sort_by_key(key);
         let (low, high) = (self.turn(strip.corners()[0]).y, self.turn(strip.corners()[2]).y);
         let free = high - low - extents.iter().map(|extent| extent.y).sum::<f32>();
         let gap = (free / float(order.len().max(2) - 1)).min(8.0 * GAP);

@@ -463,7 +463,7 @@ raft-picture-confirmed = confirmed
 raft-picture-on-disk = on disk
 raft-picture-old-term = old term
 
-## Only in the other pictures
+## The other views
 
 # Cards
 raft-picture-forgot-vote = has forgotten its vote

@@ -1,24 +1,12 @@
 //! Parses a text of JSON into a value.
 
 use crate::Error;
-use crate::base::deferred::Deferred;
 use serde::de::{Deserialize, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 use std::fmt;
 
-static PARSER: Deferred<str, Value> = Deferred::missing();
-
-/// In a program with chunks, [`parse`] works once a chunk has called this.
-pub(crate) fn enable_parser() {
-    PARSER.provide(parse_now);
-}
-
 /// Parses JSON. No key may stand twice in one object: of two values one would be lost.
 pub(crate) fn parse(text: &str) -> Result<Value, Error> {
-    if cfg!(feature = "chunks") { PARSER.call(text) } else { parse_now(text) }
-}
-
-pub(super) fn parse_now(text: &str) -> Result<Value, Error> {
     let parsed: Result<UniqueKeys, _> = serde_json::from_str(text);
     parsed.map(|value| value.0).map_err(|error| Error::new(error.to_string()))
 }

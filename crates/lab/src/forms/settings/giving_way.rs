@@ -1,7 +1,8 @@
 //! A setting is an experiment: when the user changes a knob, the rest of the scenario gives way.
 
+use std::cmp::Reverse;
 use crate::catalogue::protocol_entry::ProtocolEntry;
-use crate::{Input, NodeId, Party, Scenario, sorted_by_key};
+use crate::{Input, NodeId, Party, Scenario};
 
 /// How many other knobs may move for one change.
 const MOVES_MAX: usize = 3;
@@ -77,9 +78,7 @@ fn fit(
     }
     // The size of the cluster changes only if nothing else helps.
     let sizes: Vec<bool> = (0..values.len()).map(|place| is_size(protocol, place)).collect();
-    let mut candidates = sorted_by_key(&candidates, |&(place, value)| {
-        [u64::from(sizes[place]), value.abs_diff(values[place]), u64::MAX - value]
-    });
+    candidates.sort_by_key(|&(place, value)| (sizes[place], value.abs_diff(values[place]), Reverse(value)));
     candidates.dedup();
     candidates.into_iter().find_map(|(place, value)| {
         let values = with(values, place, value);

@@ -4,7 +4,6 @@ use crate::dht::config::Config;
 use crate::dht::lookup::Purpose;
 use crate::dht::node_state::{Node, Stage};
 use crate::dht::protocol_info::role;
-use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::{Field, NodeId, NodeView, OverlayLink};
 
@@ -52,7 +51,7 @@ fn fields_of(config: &Config, node: &Node, id: NodeId) -> Vec<Field> {
     let others = node.successors.iter().skip(1);
     fields.extend(others.map(|other| Field::memory("next-successor", *other)));
     let mut fingers: Vec<NodeId> = node.fingers.iter().flatten().copied().collect();
-    fingers.order_by(|finger| config.position(id).distance_to(config.position(*finger)));
+    fingers.sort_by_key(|finger| config.position(id).distance_to(config.position(*finger)));
     fingers.dedup();
     fields.extend(fingers.into_iter().map(|finger| Field::memory("finger", finger)));
     fields.push(Field::memory("found", found.map(|found| found.text.label())));

@@ -3,7 +3,6 @@
 use crate::globalsnapshot::protocol_info::INFO;
 use crate::globalsnapshot::protocol_info::{note, property};
 use crate::globalsnapshot::{Accounts, Disk, GlobalSnapshot, Request, SnapshotId};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::outages::{
     Outage, naming, newest_first, request_since_fault, those, with_knob,
 };
@@ -38,7 +37,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         Control::of(Controlled::Loss, 0..=60),
     ];
     let mut by_wealth = servers.clone();
-    by_wealth.order_by(|server| (disk(now, *server).balance < PAYMENT, *server == NodeId(0)));
+    by_wealth.sort_by_key(|server| (disk(now, *server).balance < PAYMENT, *server == NodeId(0)));
     let payer = now.around.target_among(&by_wealth);
     let payee = NodeId(u32::from(payer == NodeId(0)));
     let label = Phrase::new("pay").with("amount", PAYMENT).with("to", payee);

@@ -2,6 +2,5 @@
 //! They never know a protocol, a message or a knob.
 
 pub(crate) mod number_set;
-pub(crate) mod order;
 pub(crate) mod shared_map;
 pub(crate) mod ttl_cache;

@@ -1,7 +1,6 @@
 //! Who did what in which ballot. An acceptor remembers only its last promise and vote, so pictures
 //! take the earlier ones from the notes.
 
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::{Ballot, Vote};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Noted, Tint};
@@ -101,7 +100,7 @@ pub(crate) fn read_deeds<P: Protocol>(
     for notes in [moment.notes(others), moment.notes_made_known(saved)] {
         deeds.extend(last_of(&notes, NOTES_MAX).iter().map(read));
     }
-    deeds.order_by(|deed| deed.time);
+    deeds.sort_by_key(|deed| deed.time);
     deeds
 }
 
@@ -192,7 +191,7 @@ impl Ballots {
             }
         }
         choices.retain(|choice| choice.acceptors.len() >= enough(choice.ballot) as usize);
-        choices.order_by(|choice| choice.time);
+        choices.sort_by_key(|choice| choice.time);
         Self { deeds, acceptors, choices, tint }
     }
 

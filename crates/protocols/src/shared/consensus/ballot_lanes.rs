@@ -1,7 +1,6 @@
 //! Ballots along the time. A bar is hollow in phase 1, and filled with its value in phase 2; a band
 //! begins at the moment at which a value is chosen.
 
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed, last_of};
 use crate::shared::presentation::lane_bars::{end_at, latest, switch};
@@ -54,7 +53,7 @@ pub(crate) fn add_ballots(lanes: &mut Lanes, ballots: &Ballots, past: &dyn Past,
     }
     end_at(&mut lanes.bars, &crashes);
     lanes.bars.extend(saved.into_iter().filter(|bar| bar.until != Some(bar.from)));
-    lanes.bars.order_by(|bar| bar.from);
+    lanes.bars.sort_by_key(|bar| bar.from);
 }
 
 /// The colour of the value that a client has last asked a node for.

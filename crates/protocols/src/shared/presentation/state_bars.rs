@@ -1,6 +1,5 @@
 //! States that last, as bars on the lanes of a picture.
 
-use crate::shared::collections::order::OrderBy;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bar, Cell, Past};
@@ -14,7 +13,7 @@ pub(crate) fn state_bars(
 ) -> Vec<Bar> {
     let crashes = past.crashes().into_iter().map(|(time, node)| (time, node, None));
     let mut changes: Vec<_> = changes.into_iter().chain(crashes).collect();
-    changes.order_by(|(time, ..)| *time);
+    changes.sort_by_key(|(time, ..)| *time);
     let (mut bars, mut open) = (Vec::<Bar>::new(), BTreeMap::<NodeId, usize>::new());
     for (time, node, state) in changes {
         if let Some(place) = open.remove(&node) {

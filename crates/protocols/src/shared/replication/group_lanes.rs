@@ -1,7 +1,6 @@
 //! What the timelines of replicated servers share: the update that each has, and the silences
 //! after which the view service has dropped one.
 
-use crate::shared::collections::order::OrderBy;
 use crate::shared::kv::kv_picture::hue_of;
 use crate::shared::presentation::recent_past::RecentPast;
 use crate::shared::presentation::service_cards::newest;
@@ -61,7 +60,7 @@ pub(crate) fn stored<P: Protocol<Disk = Disk>>(
         }
     }
     offers.retain(|offer| refusals.iter().all(|it| (it.time, it.node) != (offer.time, offer.node)));
-    offers.order_by(|offer| offer.time);
+    offers.sort_by_key(|offer| offer.time);
     let mut all: Vec<Stored> = Vec::new();
     for mut offer in offers {
         let last = all.iter().rfind(|it| it.node == offer.node);

@@ -5,7 +5,6 @@ use super::{ARROWS_MAX, Moment, store, tally};
 use crate::antientropy::Message;
 use crate::antientropy::item::Key;
 use crate::antientropy::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_order::set_others_aside;
 use crate::shared::presentation::picture_parts::{labelled, status_card, with_figure};
 use crate::shared::presentation::service_lanes::band;
@@ -71,7 +70,7 @@ fn on_stage(moment: &Moment<'_>, keys: &[Key], mut lanes: Lanes) -> Illustration
     };
     let cards = moment.node_ids().into_iter().map(card).collect();
     set_others_aside(&mut lanes);
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     let density = (lanes.nodes.len() <= FEW).then_some(Density::Medium);
     let mut picture = with_figure(cards, Figure::Lanes(lanes), FigurePlace::Alone);
     picture.tally = Some((tally(moment, keys), Tint::Plain));

@@ -2,7 +2,6 @@
 
 use super::{BALANCER, Moment};
 use crate::balancer::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_marks::LaneMarks;
 use crate::shared::presentation::recent_past::RecentPast;
 use crate::shared::presentation::service_cards::counted;
@@ -22,7 +21,7 @@ pub(super) fn add(lanes: &mut Lanes, moment: &Moment<'_>, server: NodeId) {
     let own: Vec<&Arrival> = answers.iter().filter(|answer| answer.from == server).collect();
     // A round of checks is known from its first answer. A server that runs may answer a bit later.
     let mut rounds: Vec<&Arrival> = answers.iter().collect();
-    rounds.order_by(|answer| answer.asked);
+    rounds.sort_by_key(|answer| answer.asked);
     rounds.dedup_by_key(|answer| answer.asked);
     let is_missed = |round: &Arrival| {
         let is_due =

@@ -2,7 +2,6 @@
 
 use super::{BALANCER, LISTED_MAX, Moment, Policy, REQUEST, known, servers, worker};
 use crate::balancer::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::show;
 use crate::shared::presentation::service_cards::{counted, dots, lettered};
 use alloc::vec;
@@ -69,7 +68,7 @@ fn piles(moment: &Moment<'_>, shown: &[NodeId]) -> Grid {
     let mut drawn = [("one", "load"), ("other", "other-load")]
         .map(|(server, load)| Some((draw?.node_id(server)?, draw?.number(load)? as usize)));
     // The one that was picked comes first.
-    drawn.order_by(|drawn| drawn.map(|(_, had)| had));
+    drawn.sort_by_key(|drawn| drawn.map(|(_, had)| had));
     for &server in shown {
         let load = load(moment, server);
         let had = drawn.iter().flatten().find_map(|(node, had)| (*node == server).then_some(*had));

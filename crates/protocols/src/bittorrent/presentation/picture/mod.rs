@@ -11,7 +11,6 @@ mod trades;
 use crate::bittorrent::config::FIRST_SEED;
 use crate::bittorrent::protocol_info::note;
 use crate::bittorrent::{BitTorrent, Disk};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::{as_discs, disc, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -65,7 +64,7 @@ fn ring(
     figure: Figure,
 ) -> Illustration {
     // The legend shows the first one.
-    arrows.order_by(|arrow| arrow.tint != FROM_OTHERS);
+    arrows.sort_by_key(|arrow| arrow.tint != FROM_OTHERS);
     let cards = moment.node_ids().into_iter().map(look).collect();
     let mut picture = with_figure(cards, figure, FigurePlace::Right(46));
     picture.structure = Structure::Ring;

@@ -3,7 +3,6 @@
 use super::{Moment, ROWS_MAX, joins, links};
 use crate::broadcast::Node;
 use crate::broadcast::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::{as_discs, disc, labelled, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -78,7 +77,7 @@ fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
         link.words = words.map(Phrase::new);
     }
     // The legend shows the first one.
-    links.order_by(|link| link.tint != Tint::Good);
+    links.sort_by_key(|link| link.tint != Tint::Good);
     links
 }
 
@@ -115,7 +114,7 @@ fn cells(moment: &Moment<'_>, node: &Node) -> [Vec<Cell>; 2] {
         Cell::new(Phrase::of(id), tint, is_filled)
     };
     let mut spares: Vec<Cell> = node.passive_view.iter().copied().map(cell).collect();
-    spares.order_by(|cell| !cell.filled);
+    spares.sort_by_key(|cell| !cell.filled);
     [node.active_view.iter().map(|peer| cell(peer.id)).collect(), spares]
 }
 

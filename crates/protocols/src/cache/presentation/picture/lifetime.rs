@@ -4,7 +4,6 @@ use super::copies::REMOVING;
 use super::requests::{FETCHING, visits};
 use super::{EDGE_TINT, Moment};
 use crate::cache::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -52,7 +51,7 @@ pub(super) fn chart(moment: &Moment<'_>) -> Chart {
         .marks
         .extend(hits.iter().rev().take(HITS_MAX).map(|it| (*it, Phrase::new("hit"), EDGE_TINT)));
     chart.marks.extend(should_expire.map(|time| (time, Phrase::new("should-expire"), Tint::Good)));
-    chart.marks.order_by(|(time, ..)| *time);
+    chart.marks.sort_by_key(|(time, ..)| *time);
     chart
 }
 

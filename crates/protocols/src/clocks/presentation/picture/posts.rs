@@ -4,7 +4,6 @@ use super::stamps::{Stamped, clock_name};
 use super::{Moment, disk, headline, setting, show_lanes};
 use crate::clocks::protocol_info::note;
 use crate::clocks::{Order, Post};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -45,7 +44,7 @@ pub(super) fn lanes(moment: &Moment<'_>, servers: Vec<NodeId>) -> Lanes {
         lanes.events.push(LaneEvent::new(note.node, note.time, Some(words), Tint::Warning));
     }
     setting::add_settings(&mut lanes, moment);
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     lanes
 }
 

@@ -4,7 +4,6 @@ use super::cards::{ABORT, ALL_YES};
 use super::{Moment, states};
 use crate::commit::config::COORDINATOR;
 use crate::commit::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::past_messages::arrived;
 use crate::shared::presentation::periods::band;
@@ -32,7 +31,7 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
         };
         lanes.events.push(LaneEvent::new(noted.node, noted.time, Some(Phrase::new(id)), tint));
     }
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     add_votes(&mut lanes, moment);
     add_phases(&mut lanes, moment);
     lanes

@@ -2,7 +2,6 @@
 
 use super::watch::{Silence, Watch};
 use crate::detector::Config;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::{last_crash, with_figure};
 use crate::shared::presentation::service_cards::{millis, newest};
 use alloc::collections::BTreeSet;
@@ -132,6 +131,6 @@ fn marks(watch: &Watch<'_>, silences: &[Silence]) -> Vec<(Time, Phrase, Tint)> {
         marks.extend(is_pause.then_some((silence.to, back, Tint::Good)));
     }
     marks.extend(unnoticed.map(|time| (time, watch.label("crashes"), Tint::Plain)));
-    marks.order_by(|(time, ..)| *time);
+    marks.sort_by_key(|(time, ..)| *time);
     marks
 }

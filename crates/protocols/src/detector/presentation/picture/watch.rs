@@ -4,7 +4,6 @@ use super::Moment;
 use crate::detector::heartbeats::record_interval;
 use crate::detector::protocol_info::note;
 use crate::detector::{Peer, SamplingWindow};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::outages::those;
 use crate::shared::presentation::picture_parts::{last_crash, status_card, with_figure};
 use alloc::vec::Vec;
@@ -140,7 +139,7 @@ impl<'a> Watch<'a> {
 
     /// A picture with these lanes as its whole stage.
     pub(super) fn on_lanes(&self, mut lanes: Lanes) -> Illustration {
-        lanes.events.order_by(|event| event.time);
+        lanes.events.sort_by_key(|event| event.time);
         let mut picture = with_figure(self.cards(), Figure::Lanes(lanes), FigurePlace::Alone);
         picture.density = Some(Density::Sparse);
         picture

@@ -3,7 +3,6 @@
 use super::{Moment, tint};
 use crate::election::Message;
 use crate::election::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::{latest, latest_states, overlaps};
 use crate::shared::presentation::past_messages::arrived;
 use crate::shared::presentation::service_lanes::bar;
@@ -59,7 +58,7 @@ pub(super) fn leaders(moment: &Moment<'_>) -> Lanes {
 
 fn by_rank(moment: &Moment<'_>) -> Vec<NodeId> {
     let mut servers = moment.node_ids();
-    servers.order_by(|server| moment.config.servers - moment.config.number(*server));
+    servers.sort_by_key(|server| moment.config.servers - moment.config.number(*server));
     servers
 }
 

@@ -8,7 +8,6 @@ mod rounds;
 
 use crate::fastpaxos::FastPaxos;
 use crate::fastpaxos::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{
     Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
@@ -63,7 +62,7 @@ fn alone(moment: &Moment<'_>, figure: Figure) -> Illustration {
 }
 
 fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     let mut picture = alone(moment, Figure::Lanes(lanes));
     // The lanes have the values.
     picture.cards.iter_mut().for_each(|card| card.is_filled = false);

@@ -4,7 +4,6 @@
 use super::Moment;
 use crate::leaderless::protocol_info::note;
 use crate::leaderless::versions::{Stamp, Versions};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::kv::kv_picture::hue_of;
 use crate::shared::presentation::board::{add_box, bare, part};
 use crate::shared::presentation::picture_parts::show;
@@ -116,6 +115,6 @@ fn written(moment: &Moment<'_>) -> Vec<Written> {
             all.push(old);
         }
     }
-    all.order_by(|version| version.stamp);
+    all.sort_by_key(|version| version.stamp);
     all
 }

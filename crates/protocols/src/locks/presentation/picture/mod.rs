@@ -10,7 +10,6 @@ mod worker_lanes;
 use crate::locks::Locks;
 use crate::locks::config::{LOCK_SERVICE, STORE, Sabotage};
 use crate::locks::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::service_lanes::timeline;
 use alloc::vec::Vec;
@@ -72,7 +71,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         View::Clocks => clocks(moment, &notes),
     };
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     let is_dense = lanes.nodes.len() > FEW_LANES;
     picture.density = Some(if is_dense { Density::Dense } else { Density::Medium });
     picture.figure = Some(Figure::Lanes(lanes));

@@ -4,7 +4,6 @@ use super::{Moment, Wording, tint};
 use crate::locks::Message;
 use crate::locks::config::STORE;
 use crate::locks::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::switch;
 use crate::shared::presentation::past_messages::{arrived, number};
 use alloc::vec::Vec;
@@ -35,7 +34,7 @@ fn accesses(moment: &Moment<'_>) -> Vec<Access> {
             }
         }
     }
-    accesses.order_by(|access| access.time);
+    accesses.sort_by_key(|access| access.time);
     accesses
 }
 

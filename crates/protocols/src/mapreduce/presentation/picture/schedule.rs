@@ -5,7 +5,6 @@ use super::{Moment, about_task, coordinator};
 use crate::mapreduce::config::COORDINATOR;
 use crate::mapreduce::protocol_info::{INFO, note};
 use crate::mapreduce::{Content, Task};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::past_messages::arrived;
 use crate::shared::presentation::service_lanes::{band, bar};
@@ -43,8 +42,8 @@ pub(super) fn lanes(moment: &Moment<'_>) -> Lanes {
     }
     add_lost_reports(moment, &attempts, &mut lanes);
     mark_forgotten_job(&attempts, &mut lanes);
-    lanes.bars.order_by(|bar| bar.from);
-    lanes.events.order_by(|event| event.time);
+    lanes.bars.sort_by_key(|bar| bar.from);
+    lanes.events.sort_by_key(|event| event.time);
     lanes
 }
 

@@ -5,7 +5,6 @@ use super::{MAGNIFIED_MAX, Moment};
 use crate::multicast::config::Order;
 use crate::multicast::protocol_info::note;
 use crate::multicast::{Disk, GroupMessage};
-use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Noted, Phrase, Sign, Tint,
@@ -47,7 +46,7 @@ pub(super) fn complete(
 /// What a server has delivered last, and then what it holds back, in the order of their places.
 fn row(journal: &Journal<'_>, disk: &Disk) -> Vec<Cell> {
     let mut held: Vec<&GroupMessage> = held_back(disk).collect();
-    held.order_by(|message| disk.places.get(&message.id).map(|place| place.timestamp));
+    held.sort_by_key(|message| disk.places.get(&message.id).map(|place| place.timestamp));
     let cell = |message: &GroupMessage| {
         let text = text_of(message);
         let place = disk.places.get(&message.id);

@@ -4,7 +4,6 @@ use super::Moment;
 use super::journal::Journal;
 use crate::multicast::config::{Order, SEQUENCER};
 use crate::multicast::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Bar, Cell, Noted, Phrase, Tint};
@@ -20,7 +19,7 @@ pub(super) fn all(moment: &Moment<'_>, journal: &Journal<'_>) -> Vec<Bar> {
     let mut waits = of_senders(moment, journal);
     waits.extend(of_receivers(moment, journal));
     waits.extend(journal.notes.iter().filter_map(|note| for_cause(journal, note)));
-    waits.order_by(|wait| wait.from);
+    waits.sort_by_key(|wait| wait.from);
     let mut bars: Vec<Bar> = Vec::new();
     for mut wait in waits {
         if let Some(before) = bars.iter().rfind(|bar| bar.node == wait.node) {

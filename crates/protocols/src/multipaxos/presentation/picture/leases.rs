@@ -7,7 +7,6 @@
 use super::{Moment, arrivals, cards, grants, leaderships, lease_events, of_lanes};
 use crate::multipaxos::lease;
 use crate::multipaxos::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot_deeds::last_of;
 use crate::shared::consensus::ballot_lanes::just_before;
 use crate::shared::presentation::clock_picture::{clock_row, window_for_ends};
@@ -40,7 +39,7 @@ pub(super) fn picture(moment: &Moment<'_>, length: Span) -> Illustration {
         let is_long = rest.until.unwrap_or(moment.now).since(rest.from) > sliver;
         lanes.bars.extend(held.into_iter().chain(is_long.then_some(rest)));
     }
-    lanes.bars.order_by(|bar| bar.from);
+    lanes.bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leases");
     let held = lanes.bars.iter().filter(|bar| bar.cell.filled);
     let held = held.map(|bar| (bar.from, bar.until.unwrap_or(moment.now)));

@@ -13,7 +13,6 @@ mod votes;
 
 use crate::multipaxos::MultiPaxos;
 use crate::multipaxos::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::{latest, latest_states};
 use crate::shared::presentation::past_messages::arrived;
 use crate::shared::presentation::state_bars::state_bars;
@@ -94,8 +93,8 @@ fn of_cards(moment: &Moment<'_>, cards: Vec<Card>) -> Illustration {
 
 fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes, cards: Vec<Card>) -> Illustration {
     lanes.messages = LaneMessages::Described;
-    lanes.events.order_by(|event| event.time);
-    lanes.bars.order_by(|bar| bar.from);
+    lanes.events.sort_by_key(|event| event.time);
+    lanes.bars.sort_by_key(|bar| bar.from);
     let mut picture = of_cards(moment, cards);
     picture.traces = None;
     picture.figure = Some(Figure::Lanes(lanes));

@@ -2,7 +2,6 @@
 
 use super::{Moment, cards, notes, of_table};
 use crate::multipaxos::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed, ballot_in};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
@@ -53,7 +52,7 @@ pub(super) fn ballots(moment: &Moment<'_>, slot: u64) -> Ballots {
     let mut all = notes(moment, PHASE_1);
     let phase_2 = moment.notes(&[note::PROPOSES, note::ACCEPTS]);
     all.extend(phase_2.into_iter().filter(|noted| noted.number("slot") == Some(slot)));
-    all.order_by(|noted| noted.time);
+    all.sort_by_key(|noted| noted.time);
     let mut deeds: Vec<Deed> = Vec::new();
     for noted in &all {
         let mut own = deeds.iter().rev().filter(|deed| deed.node == noted.node);

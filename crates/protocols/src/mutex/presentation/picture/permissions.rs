@@ -4,7 +4,6 @@ use super::{Moment, cards, density, holds_back, request_of, requests, tint, toke
 use crate::mutex::config::{Algorithm, COORDINATOR};
 use crate::mutex::protocol_info::note;
 use crate::mutex::{OwnRequest, Timestamp};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -98,7 +97,7 @@ fn consents(moment: &Moment<'_>) -> Illustration {
     let mut rows = moment.node_ids();
     rows.retain(|node| config.algorithm != Algorithm::Coordinator || *node == COORDINATOR);
     let mut turns = turns(moment);
-    turns.order_by(|turn| turn.clock.map(|clock| Timestamp { clock, node: turn.node }));
+    turns.sort_by_key(|turn| turn.clock.map(|clock| Timestamp { clock, node: turn.node }));
     let is_undecided = turns.iter().all(|turn| !turn.has_entered);
 
     let mut grid = Grid::new(Phrase::new("who-agrees"), &rows);

@@ -3,7 +3,6 @@
 use super::{Moment, cards, timeline, tint};
 use crate::mutex::config::Algorithm;
 use crate::mutex::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::past_messages::arrived;
 use alloc::vec::Vec;
@@ -69,5 +68,5 @@ fn compare_timestamps(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]) {
             }
         }
     }
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
 }

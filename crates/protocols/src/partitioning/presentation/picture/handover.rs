@@ -5,7 +5,6 @@ use super::{KEYS_SHOWN_MAX, tint};
 use crate::partitioning::config::ROUTER;
 use crate::partitioning::node_state::ServerList;
 use crate::partitioning::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::{latest, switch};
 use crate::shared::presentation::lane_order::set_others_aside;
 use crate::shared::presentation::service_lanes::{arrivals, band, timeline};
@@ -92,7 +91,7 @@ impl<'a> Handover<'a> {
             self.add_router(begin, &mut lanes);
         }
         set_others_aside(&mut lanes);
-        lanes.events.order_by(|event| event.time);
+        lanes.events.sort_by_key(|event| event.time);
         lanes
     }
 

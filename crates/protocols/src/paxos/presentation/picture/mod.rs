@@ -10,7 +10,6 @@ mod timeline;
 
 use crate::paxos::Paxos;
 use crate::paxos::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{
     Act, Ballots, CastVote, Deed, add_disk, ballot_in, read_deeds,
@@ -116,8 +115,8 @@ fn between_proposers(moment: &Moment<'_>, acceptors: Vec<NodeId>) -> Lanes {
 }
 
 fn of_lanes(moment: &Moment<'_>, mut lanes: Lanes) -> Illustration {
-    lanes.events.order_by(|event| event.time);
-    lanes.bars.order_by(|bar| bar.from);
+    lanes.events.sort_by_key(|event| event.time);
+    lanes.bars.sort_by_key(|bar| bar.from);
     let mut picture = Illustration::default();
     picture.cards = cards::all(moment);
     for card in &mut picture.cards {

@@ -4,7 +4,6 @@ use super::{FEW_SUBSCRIBERS, Moment, at_work, queue_for, subscribers};
 use crate::pubsub::Event;
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::board::{add_box, bare, captioned, in_line, part, slot, struck};
 use crate::shared::presentation::recent_past::RecentPast;
 use crate::shared::presentation::service_cards::{counted, millis, newest};
@@ -27,7 +26,7 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     board.arrows.push((shop, broker, bare(Tint::Quiet)));
     // Where there is no space for all, the slowest come first.
     let mut candidates = subscribers(moment);
-    candidates.order_by(|node| Reverse(config.work_of(*node)));
+    candidates.sort_by_key(|node| Reverse(config.work_of(*node)));
     let mut shown = moment.subject.choose(&candidates, FEW_SUBSCRIBERS);
     shown.sort();
     for (place, &node) in shown.iter().enumerate() {

@@ -4,7 +4,6 @@ use super::{FEW_SUBSCRIBERS, Moment, about, queue_for, session, subscribers};
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::protocol_info::note;
 use crate::pubsub::{Filter, Topic};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::switch;
 use crate::shared::presentation::lane_marks::LaneMarks;
 use crate::shared::presentation::recent_past::RecentPast;
@@ -31,7 +30,7 @@ struct Stay {
 pub(super) fn of_one(moment: &Moment<'_>) -> Lanes {
     // Unless the subject says otherwise, it is the one that subscribes last.
     let mut candidates = subscribers(moment);
-    candidates.order_by(|node| Reverse(moment.config.subscribes_after(*node)));
+    candidates.sort_by_key(|node| Reverse(moment.config.subscribes_after(*node)));
     let shown = moment.subject.choose(&candidates, 1);
     let publisher = moment.subject.first_of(&[PUBLISHER]);
     lanes(moment, [publisher.as_slice(), &[BROKER], &shown].concat(), &shown)

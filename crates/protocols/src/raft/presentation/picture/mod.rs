@@ -1,5 +1,4 @@
-//! The views of Raft. The usual one is in the first load of the page, so `overview.rs` and what it
-//! calls (`log_grid.rs`, `servers.rs`) use nothing of the others.
+//! The views of Raft.
 
 mod cards;
 mod clients;
@@ -10,8 +9,6 @@ mod past;
 mod servers;
 mod timeline;
 mod votes;
-
-pub(crate) use overview::picture as illustrate_usual;
 
 use crate::raft::Raft;
 use crate::raft::quorum::ServerSet;

@@ -3,7 +3,6 @@
 use super::Moment;
 use crate::rumour::State;
 use crate::rumour::protocol_info::note;
-use crate::shared::collections::order::OrderBy;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::Noted;
 use faultline_kernel::{NodeId, Time};
@@ -86,7 +85,7 @@ pub(super) fn changes(moment: &Moment<'_>) -> Vec<Change> {
     let noted = notes.into_iter().map(|noted| (noted.time, noted.node, Some(noted.kind)));
     let crashes = moment.past.crashes().into_iter().map(|(time, site)| (time, site, None));
     let mut events: Vec<_> = crashes.chain(noted).collect();
-    events.order_by(|(time, ..)| *time);
+    events.sort_by_key(|(time, ..)| *time);
     // Only what comes after a crash shows whether the rumour had reached the disk.
     let mut kept: Vec<bool> = moment.members.iter().map(|site| knows(moment, site.id)).collect();
     let mut changes = Vec::new();

@@ -3,7 +3,6 @@
 use super::past::{self, Change, Heard};
 use super::{Moment, TRACED_MAX, discs};
 use crate::rumour::{Message, State};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -35,7 +34,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let pulls = arrivals.into_iter().filter(|arrival| arrival.kind == Message::Pull as u8);
         questions.extend(pulls.map(|pull| Question { time: pull.time, asker: pull.from, partner }));
     }
-    questions.order_by(|question| question.time);
+    questions.sort_by_key(|question| question.time);
 
     let (unaware, heard) = (past::unaware(moment), past::heard(moment));
     let changes = past::changes(moment);

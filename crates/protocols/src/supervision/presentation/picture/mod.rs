@@ -5,7 +5,6 @@ mod mailbox;
 mod timeline;
 mod tree;
 
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::{named, show_alone, warn};
 use crate::shared::presentation::recent_past::RecentPast;
 use crate::supervision::config::{SUPERVISOR, Strategy, TOP};
@@ -120,7 +119,7 @@ fn commands(moment: &Moment<'_>, since: Time) -> Vec<Command> {
         }
     }
     all.dedup_by_key(|command| (command.actor, command.is_start));
-    all.order_by(|command| command.time);
+    all.sort_by_key(|command| command.time);
     if all.len() > 1 {
         for (number, command) in (1_u32..).zip(&mut all) {
             let id = if command.is_start { "numbered-start" } else { "numbered-stop" };

@@ -2,7 +2,6 @@
 //! of the time that the accuser allows has passed.
 
 use super::{Moment, SUSPECTING, about, accuser, doubts, label, open_suspicion, suspect};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::outages::those;
 use crate::shared::presentation::picture_parts::{status_card, with_figure};
 use crate::shared::presentation::service_cards::counted;
@@ -85,7 +84,7 @@ fn who_told_whom(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Trace> {
         }
         told.push(note.node);
     }
-    traces.order_by(|trace| trace.to);
+    traces.sort_by_key(|trace| trace.to);
     traces
 }
 

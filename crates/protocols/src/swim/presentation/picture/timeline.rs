@@ -3,7 +3,6 @@
 
 use super::doubts::{self, NOTES_MAX, begins, is_suspicion, lasts_at};
 use super::{Moment, about, accuser, failed_probes, label, suspect};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::picture_parts::{labelled, last_crash, status_card, with_figure};
 use crate::shared::presentation::state_bars::state_bars;
 use crate::swim::protocol_info::note;
@@ -109,7 +108,7 @@ fn lanes(moment: &Moment<'_>, suspect: NodeId) -> Lanes {
     let lacks_bar = |note: &&Noted| was_paused || note.kind != note::LEARNS_OWN_CONFIRM;
     lanes.events.extend(notes.iter().filter(lacks_bar).filter_map(doubts::reaction));
     lanes.events.dedup_by(|later, earlier| later.words == earlier.words);
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     lanes
 }
 

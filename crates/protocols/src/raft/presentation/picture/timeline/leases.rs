@@ -7,7 +7,6 @@ use crate::raft::presentation::picture::past::{self, heard_from_leaders, number}
 use crate::raft::presentation::picture::servers::{Server, running};
 use crate::raft::presentation::picture::{Moment, cards};
 use crate::raft::protocol_info::{INFO, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::clock_picture::{clock_row, window_for_ends};
 use crate::shared::presentation::lane_bars::{end_at, latest, overlaps, switch};
 use crate::shared::presentation::past_messages::arrived;
@@ -70,7 +69,7 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes) {
     let earliest = moment.now - Span(3 * config.election_timeout.min.0);
     let since = earliest.max(renewal - Span(config.heartbeat.0 / 4));
     lanes.since = Some(since);
-    lanes.bars.order_by(|bar| bar.from);
+    lanes.bars.sort_by_key(|bar| bar.from);
     lanes.bands = overlaps(&lanes.bars, "two-leaders");
     // Once there are two leaders, only the end of the older lease is worth the space ahead.
     let is_later = |bar: &&mut Bar| oldest.is_some_and(|lease| lease.leader != bar.node);

@@ -12,7 +12,6 @@ use super::servers::{self, Server, log_of, running};
 use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, share};
 use crate::raft::quorum::majority;
 use crate::raft::{Config, Configuration, ReadMode, note};
-use crate::shared::collections::order::OrderBy;
 use crate::shared::presentation::lane_bars::{end_at, latest, latest_states, switch};
 use crate::shared::presentation::lane_order::move_to_middle;
 use crate::shared::presentation::periods::gaps;
@@ -58,7 +57,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     if has_details(moment) && (replies_overlap(moment.config) || moment.config.parallel_writes) {
         cards::hide_terms(&mut picture);
     }
-    lanes.events.order_by(|event| event.time);
+    lanes.events.sort_by_key(|event| event.time);
     picture.figure = Some(Figure::Lanes(lanes));
     picture.figure_place = FigurePlace::Alone;
     picture.has_quiet_clients = true;
