@@ -1,8 +1,6 @@
 //! Compiles the texts of the page, in the same way as the lab compiles its own.
 
-#[path = "../crates/lab/build/words.rs"]
-mod words;
-
+use faultline_catalogue::words;
 use std::path::PathBuf;
 use std::{env, fs};
 

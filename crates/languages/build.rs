@@ -14,9 +14,8 @@ mod message_format;
 mod po;
 #[path = "src/prose.rs"]
 mod prose;
-#[path = "../lab/build/words.rs"]
-mod words;
 
+use faultline_catalogue::words;
 use std::path::PathBuf;
 use std::{env, fs};
 

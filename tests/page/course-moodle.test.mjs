@@ -15,7 +15,7 @@ import { browser } from "./shared-browser.mjs";
 const STATUS = "cmi.core.lesson_status";
 const RECORD = "cmi.suspend_data";
 const SCORE = "cmi.core.score.raw";
-const SOURCES = new URL("../../crates/lab/src/course/scorm/", import.meta.url);
+const SOURCES = new URL("../../crates/teaching/src/course/scorm/", import.meta.url);
 /** It loads when its button is pressed, and its other button earns one of two points. */
 const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" hidden>Earn</button>
 <script>

@@ -7,7 +7,7 @@
 #![cfg_attr(feature = "selection", allow(unused, reason = "it serves tests that are left out"))]
 
 // A group imports only `support` and `parallel`: see “Layers” in `docs/architecture.md`.
-mod parallel;
+pub mod parallel;
 mod support;
 mod nightly;
 #[cfg(test)]

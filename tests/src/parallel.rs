@@ -6,7 +6,7 @@ use std::thread;
 
 /// Calls `work` with every number below `count`, on all cores; what comes back is in order, so it
 /// does not depend on which core was quicker.
-pub(crate) fn on_all_cores<T: Send>(count: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> {
+pub fn on_all_cores<T: Send>(count: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> {
     let next = AtomicU64::new(0);
     let done = Mutex::new(Vec::new());
     let take = || {
@@ -26,8 +26,7 @@ pub(crate) fn on_all_cores<T: Send>(count: u64, work: impl Fn(u64) -> T + Sync) 
 }
 
 /// Calls `work` with each of the items, on all cores; what comes back is in their order.
-#[cfg(test)]
-pub(crate) fn for_each_on_all_cores<T: Sync, R: Send>(
+pub fn for_each_on_all_cores<T: Sync, R: Send>(
     items: &[T],
     work: impl Fn(&T) -> R + Sync,
 ) -> Vec<R> {
@@ -38,8 +37,7 @@ pub(crate) fn for_each_on_all_cores<T: Sync, R: Send>(
 
 /// The first number below `count` for which `is_found` holds. No later number is tried once one is
 /// found, so it is quick if the answer is near the start.
-#[cfg(test)]
-pub(crate) fn first_number(count: u64, is_found: impl Fn(u64) -> bool + Sync) -> Option<u64> {
+pub fn first_number(count: u64, is_found: impl Fn(u64) -> bool + Sync) -> Option<u64> {
     let next = AtomicU64::new(0);
     let first = AtomicU64::new(count);
     start_on_all_cores(|| {

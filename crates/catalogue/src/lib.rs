@@ -4,6 +4,9 @@
 //! and takes seconds instead of minutes. Without the feature the variable means nothing: cargo
 //! keeps the two builds apart, and no stray variable can take protocols out of the page.
 
+#[doc(hidden)]
+pub mod words;
+
 use std::path::Path;
 use std::{env, fmt, fs};
 use toml::{Table, Value};

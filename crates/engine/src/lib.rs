@@ -8,6 +8,8 @@
 //! pins their effects and their fuel.
 
 mod abi;
+#[doc(hidden)]
+pub mod case_player;
 mod diagnosis;
 mod effects;
 mod image;

@@ -19,13 +19,11 @@ struct Collection {
 pub(crate) fn collect(root: &Path) -> Vec<Entry> {
     let mut all = Collection::default();
     all.add_messages("page", &fluent_files(&root.join("web/src")));
-    let of_lab = ["crates/lab/src", "crates/picture", "crates/code/src"];
-    let (of_problems, of_lab): (Vec<_>, Vec<_>) = of_lab
-        .iter()
-        .flat_map(|folder| fluent_files(&root.join(folder)))
-        .partition(|file| file.starts_with(root.join("crates/lab/src/problem")));
+    let of_lab = ["crates/core/src", "crates/picture", "crates/code/src"];
+    let of_lab: Vec<_> =
+        of_lab.iter().flat_map(|folder| fluent_files(&root.join(folder))).collect();
     all.add_messages("lab", &of_lab);
-    all.add_messages("problems", &of_problems);
+    all.add_messages("problems", &fluent_files(&root.join("crates/teaching/src")));
     let mut protocols = paths_in(&root.join("crates/protocols/src"));
     protocols.retain(|folder| folder.join("en.ftl").is_file());
     for folder in &protocols {
@@ -40,7 +38,7 @@ pub(crate) fn collect(root: &Path) -> Vec<Entry> {
             all.add_file("exercises", &format!("{}/{}", stem(folder.as_ref()), stem(&file)), &file);
         }
     }
-    for folder in paths_in(&root.join("crates/lab/src")) {
+    for folder in paths_in(&root.join("crates/core/src")) {
         for file in files_in(&folder.join("scenarios"), "toml") {
             all.add_file("lab", &format!("{}/{}", stem(&folder), stem(&file)), &file);
         }
@@ -73,7 +71,11 @@ impl Collection {
     /// The titles and summaries of all stories are one part, because the library lists them.
     fn add_stories(&mut self, protocol: &Path) {
         let id = stem(protocol);
-        self.add_file("library", &format!("{id}/playground"), &protocol.join("presentation/playground.toml"));
+        self.add_file(
+            "library",
+            &format!("{id}/playground"),
+            &protocol.join("presentation/playground.toml"),
+        );
         for file in files_in(&protocol.join("scenarios"), "toml") {
             let name = format!("{id}/{}", stem(&file));
             prose::visit(&mut read_toml(&file), &name, &mut |place, text| match matches!(

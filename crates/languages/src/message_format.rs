@@ -23,7 +23,7 @@ fn written(pattern: &str, level: u8, is_in_plural: bool) -> String {
             continue;
         }
         let parts: Vec<&str> = part.split(char::from(level + 1)).collect();
-        let variants = || parts[1..].chunks_exact(2).map(|it| (it[0], it[1]));
+        let variants = || parts[1..].as_chunks().0.iter().map(|&[key, pattern]| (key, pattern));
         let is_number = |key: &str| key.parse::<u64>().is_ok();
         let is_plural = variants()
             .all(|(key, _)| key.is_empty() || CATEGORIES.contains(&key) || is_number(key));

@@ -3,6 +3,7 @@
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::icons;
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::Cell;
@@ -78,7 +79,7 @@ pub(crate) fn draw_key(canvas: &mut Canvas, run: &ShownRun<'_>, key: &[Cell], li
             let sample = Rect::at(next - Point::new(0.0, 6.5), Point::new(13.0, 13.0));
             canvas.boxed(sample, 3.0, look.paint());
             if let Some(sign) = cell.sign {
-                canvas.sign(sample.centre(), 10.0, run.sign(sign), look.ink());
+                canvas.sign(sample.centre(), 10.0, icons::elements(sign), look.ink());
             }
             let start = next + Point::new(SAMPLE_WIDTH, 0.0);
             canvas.text(start, Align::Left, &look.text, Font::SMALL, Colour::Soft);

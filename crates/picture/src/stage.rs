@@ -14,8 +14,7 @@ use crate::graph::flights;
 use crate::graph::node_contents::NodeContents;
 use crate::graph::nodes::draw_node;
 use crate::graph::{
-    callouts, clients, discs, message_labels, messages, network, places, regions,
-    traces, walls,
+    callouts, clients, discs, message_labels, messages, network, places, regions, traces, walls,
 };
 use crate::input::shown_run::ShownRun;
 use crate::pointing;
@@ -85,7 +84,11 @@ fn draw(run: &ShownRun<'_>, drawn: Option<&dyn Drawn>, size: Point, band: f32) -
         walls = walls::of(scene, &nodes);
         walls::draw(&mut canvas, &walls);
         flights = flights::of(run, &nodes, &walls, &canvas.taken);
-        if run.illustration.traces.is_some() { traces::draw(&mut canvas, run, &nodes, &flights); } else { network::draw_links(&mut canvas, run, &nodes, &flights); }
+        if run.illustration.traces.is_some() {
+            traces::draw(&mut canvas, run, &nodes, &flights);
+        } else {
+            network::draw_links(&mut canvas, run, &nodes, &flights);
+        }
         network::draw_cuts(&mut canvas, run, &nodes, &flights);
         messages::draw_ways(&mut canvas, &flights, run.direction.is_pointing());
         if let Some(front) = front {
@@ -125,17 +128,17 @@ fn draw(run: &ShownRun<'_>, drawn: Option<&dyn Drawn>, size: Point, band: f32) -
 
 /// Writes the premise and the protocol's count, and returns the height that they share. A picture
 /// that stands alone has a line for each, because nothing else would tell one that is left out.
-fn draw_top_line(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    stage: Rect,
-) -> f32 {
+fn draw_top_line(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) -> f32 {
     let tally = run.illustration.tally.as_ref().map(|(phrase, tint)| (run.say(phrase), *tint));
     let shared = match &tally {
         Some((text, _)) => Font::HEADING.width(text),
         None => pointing::banner::width(run),
     };
-    let TopLine { height, free_from } = if run.direction.has_premise { premise::draw(canvas, run, stage, shared) } else { TopLine { height: 0.0, free_from: Some(stage.left) } };
+    let TopLine { height, free_from } = if run.direction.has_premise {
+        premise::draw(canvas, run, stage, shared)
+    } else {
+        TopLine { height: 0.0, free_from: Some(stage.left) }
+    };
     let Some((text, tint)) = tally else { return height };
     let font = if shared > stage.size().x { Font::SMALL } else { Font::HEADING };
     let (above, left) = match run.direction.is_accompanied() {
@@ -170,7 +173,13 @@ fn arrange(
     };
     canvas.picture.awaits_figure = figure::is_awaited(run);
     if let Some(figure) = drawn.filter(|_| !canvas.picture.awaits_figure) {
-        let whole_stage = if run.illustration.figure_place != FigurePlace::Alone { None } else if figure.stands_above_nodes() { figure::alone::draw(canvas, run, figure, area) } else { figure.draw_alone(canvas, run, area) };
+        let whole_stage = if run.illustration.figure_place != FigurePlace::Alone {
+            None
+        } else if figure.stands_above_nodes() {
+            figure::alone::draw(canvas, run, figure, area)
+        } else {
+            figure.draw_alone(canvas, run, area)
+        };
         if let Some(stage) = whole_stage {
             return stage;
         }

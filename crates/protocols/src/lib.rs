@@ -95,3 +95,12 @@ pub mod swim;
 // End of what `cargo xtask catalogue` writes.
 
 mod shared;
+
+/// The logical clocks, for the diagrams that users draw. This is not a stable interface.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::shared::causality::lamport_clock::{
+        Timestamp, advance as advance_lamport_clock,
+    };
+    pub use crate::shared::causality::version_vector::VersionVector;
+}

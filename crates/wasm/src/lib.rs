@@ -14,6 +14,8 @@ pub mod host_message;
 #[cfg(feature = "module")]
 mod lab_class;
 pub mod result_message;
+#[doc(hidden)]
+pub mod view_options;
 
 #[doc(hidden)]
 pub use former_names::*;

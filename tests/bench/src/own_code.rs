@@ -1,8 +1,6 @@
 //! Nodes in JavaScript: a whole run, and the engine alone on the calls of that run.
 
-#[path = "../../../crates/engine/tests/effects/player.rs"]
-mod player;
-
+use faultline_engine::case_player as player;
 use faultline_lab::code::host::{Call, Effect, Host, Instance};
 use faultline_lab::{Command, Scenario, ScenarioFile, Session, code};
 use std::cell::RefCell;

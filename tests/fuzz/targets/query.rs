@@ -2,10 +2,8 @@
 
 #![no_main]
 
-#[path = "../../../web/src/base/view_options.rs"]
-mod view_options;
 
-use view_options::ViewOptions;
+use faultline_wasm::view_options::ViewOptions;
 
 libfuzzer_sys::fuzz_target!(|query: &str| {
     let options = ViewOptions::parse(query, query.len().is_multiple_of(2));

@@ -1,15 +1,17 @@
 //! What the simulator and a session promise, whichever protocol runs in them.
 //! It never asks whether a protocol is right.
 
-#[cfg(not(feature = "selection"))]
+#[cfg(feature = "full")]
 mod assignments;
 mod client_failover;
 mod crash_keeps_only_disk;
+#[cfg(feature = "full")]
 mod exercises;
 #[cfg(not(feature = "selection"))]
 mod network_parts;
 mod own_diagrams;
 mod own_files;
+#[cfg(feature = "full")]
 mod own_program;
 pub(crate) mod random_sessions;
 #[cfg(not(feature = "selection"))]

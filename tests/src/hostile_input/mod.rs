@@ -1,11 +1,14 @@
 //! Whatever comes from outside is read or refused, in bounded time and memory, without a panic;
 //! and what is read can be opened and played.
 //!
-//! Every parser takes 20 000 mutations of valid input from a fixed seed, and 100 000 at night.
+//! Every parser takes mutations of valid input from a fixed seed: 2000 in `cargo test`, 20 000 with
+//! the feature `full`, and 100 000 at night.
 //! `FAULTLINE_MUTATIONS=10000000 cargo test -p faultline-tests hostile -- --nocapture` goes on for
 //! longer in the same way; `cargo xtask fuzz` goes on guided by coverage.
 
 mod answers;
+#[cfg(feature = "full")]
+mod arguments;
 mod courses;
 mod diagrams;
 mod other_inputs;

@@ -6,6 +6,9 @@
 //!
 //! This is a target of its own because cargo tells only those where the program is.
 
+// The calls are written for a POSIX shell.
+#![cfg(unix)]
+
 mod gallery;
 mod generated;
 mod pages;

@@ -1,7 +1,6 @@
 //! The scenarios of the manual and of `examples/` open, play, and meet their expectations.
 
-use super::pages::{blocks, pages, paths_in, read};
-use faultline_lab::course::FileKind;
+use super::pages::{blocks, pages, read};
 use faultline_lab::swarm::SwarmRun;
 use faultline_lab::{HeadlessRun, Scenario, ScenarioFile};
 
@@ -43,8 +42,10 @@ fn every_scenario_in_the_manual_plays() {
 }
 
 #[test]
+#[cfg(feature = "full")]
 fn every_scenario_among_the_examples_plays() {
-    let mut files = paths_in("examples");
+    use faultline_lab::course::FileKind;
+    let mut files = super::pages::paths_in("examples");
     files.retain(|path| path.ends_with(".toml") || path.ends_with(".json"));
     files.retain(|path| FileKind::of(read(path).as_bytes()) != FileKind::Course);
     assert!(!files.is_empty());

@@ -2,9 +2,14 @@
 
 use super::pages::{in_repo, paths_in, read};
 
-/// The text of all Rust files of a crate.
+/// The text of all Rust files of a crate. The lab includes the crates that it re-exports, and the
+/// page its options.
 pub(super) fn source_of(name: &str) -> String {
-    text_under(&if name == "web" { "web/src".to_owned() } else { format!("crates/{name}/src") })
+    match name {
+        "web" => text_under("web/src") + &read("crates/wasm/src/view_options.rs"),
+        "lab" => source_of("core") + &source_of("teaching"),
+        _ => text_under(&format!("crates/{name}/src")),
+    }
 }
 
 fn text_under(path: &str) -> String {

@@ -21,9 +21,7 @@ mod scenarios;
 mod sessions;
 mod shared_runs;
 
-#[path = "../parallel.rs"]
-mod parallel;
-
+use faultline_tests::parallel;
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.

@@ -4,8 +4,10 @@ use std::env;
 use std::io::{Write, stdout};
 
 /// The number in this variable of the environment, or `usual` if it asks for less: a test
-/// cannot be made to pass by trying less.
+/// cannot be made to pass by trying less. Plain `cargo test` runs a tenth of `usual`.
 pub(crate) fn iterations(variable: &str, usual: u64) -> u64 {
+    let usual =
+        if cfg!(any(feature = "full", feature = "selection")) { usual } else { usual.div_ceil(10) };
     at_least(env::var(variable).ok().as_deref(), usual)
 }
 

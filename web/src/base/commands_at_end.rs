@@ -2,7 +2,7 @@
 //! says that it stops.
 
 use crate::base::lab::{Command, Time};
-use crate::base::view_options::ViewOptions;
+use faultline_wasm::view_options::ViewOptions;
 
 /// The commands for a run that was playing until `now`: none as long as it goes on.
 ///

@@ -4,6 +4,4 @@
 pub(crate) mod commands_at_end;
 pub(crate) mod lab;
 pub(crate) mod node_names;
-pub(crate) mod sort;
-pub(crate) mod view_options;
 pub(crate) mod words;

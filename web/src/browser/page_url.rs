@@ -6,8 +6,8 @@ use faultline_lab::single_file::with_language;
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 
-pub(crate) use crate::base::view_options::{ShownControls, ViewOptions};
 pub(crate) use crate::browser::loader::query;
+pub(crate) use faultline_wasm::view_options::{ShownControls, ViewOptions};
 
 /// The view options in the query.
 pub(crate) fn view_options() -> ViewOptions {

@@ -1,7 +1,7 @@
 //! The colour theme: light, dark, high contrast, or the same as the system.
 
-use crate::base::view_options::ViewOptions;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
+use faultline_wasm::view_options::ViewOptions;
 use gloo::utils::document_element;
 
 /// A theme.

@@ -3,9 +3,9 @@
 //! Each program is an entry. A tab writes only over what it has itself read or written: where it
 //! finds anything else, it adds an entry. No entry is removed unless the user asks for that.
 
-use std::cmp::Reverse;
 use faultline_lab::{DraftStorage, read_json};
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 
 /// The version of the entries.
 const FORMAT: u32 = 1;
@@ -79,7 +79,7 @@ impl<S: DraftStorage> CodeStore<S> {
             }
         }
         all.sort_by_key(|(_, entry)| Reverse(entry.changed_ms));
-all
+        all
     }
 
     /// Opens an entry, and returns its text.

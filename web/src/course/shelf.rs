@@ -1,7 +1,6 @@
 //! The courses that this browser knows: those that were opened, and those that the user is putting
 //! together. Each is an entry of its own in the storage, which all tabs share.
 
-use std::cmp::Reverse;
 use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
 use crate::browser::browser_storage::{local_storage, save_work};
@@ -9,6 +8,7 @@ use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
 use gloo::events::{EventListener, EventListenerOptions};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
+use std::cmp::Reverse;
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -214,8 +214,8 @@ impl Shelf {
         let ids = keys.iter().filter_map(|key| key.strip_prefix(&prefix));
         let entries = ids.map(|id| (id.to_owned(), self.text(id).and_then(|it| Entry::read(&it))));
         let mut entries: Vec<_> = entries.collect();
-entries.sort_by_key(|(_, entry)| Reverse(entry.as_ref().map_or(0, |it| it.changed_ms)));
-entries
+        entries.sort_by_key(|(_, entry)| Reverse(entry.as_ref().map_or(0, |it| it.changed_ms)));
+        entries
     }
 
     /// The id and the entry of the course with this id.

@@ -1,9 +1,9 @@
 //! Finds the words in a text that the glossary explains.
 
-use std::cmp::Reverse;
 use super::MAP;
 use faultline_concepts::{ConceptSummary, Map};
 use faultline_lab::words::is_ideographic;
+use std::cmp::Reverse;
 use std::sync::OnceLock;
 
 /// A word of the glossary.
@@ -41,7 +41,7 @@ fn words_of(map: &'static Map) -> Vec<GlossaryEntry> {
         }
     }
     words.sort_by_key(|word| Reverse(word.word.len()));
-words
+    words
 }
 
 /// Splits a text at the words of the glossary. Words that mean what is in `explained` are left out,

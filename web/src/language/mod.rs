@@ -6,10 +6,10 @@
 mod english_marks;
 mod reading;
 
-use crate::base::view_options::{InvalidOption, ViewOptions};
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use faultline_languages::{CHINESE, SPANISH};
+use faultline_wasm::view_options::{InvalidOption, ViewOptions};
 use std::pin::Pin;
 
 /// Switches to the language with this entry in the page's list; `false` if it did not arrive.

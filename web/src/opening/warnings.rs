@@ -1,8 +1,8 @@
 //! What the user is told of an address or a scenario that could not be understood.
 
 use crate::base::lab::link;
-use crate::base::view_options::{InvalidOption, ViewOptions, excerpt};
 use crate::base::words::{self, TextArgument, join_sentences};
+use faultline_wasm::view_options::{InvalidOption, ViewOptions, excerpt};
 
 /// A warning about the view options that could not be understood.
 pub(crate) fn invalid_options_text(view_options: &ViewOptions) -> Option<String> {

@@ -10,9 +10,9 @@ mod sentences;
 
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Session, StoryPhase, load_protocol};
-use crate::base::view_options::ViewOptions;
 use crate::browser::chunk::chunk;
 use crate::state::lab_handle::LabHandle;
+use faultline_wasm::view_options::ViewOptions;
 use std::cell::Cell;
 use yew::prelude::*;
 

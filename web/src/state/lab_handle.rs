@@ -2,12 +2,12 @@
 
 use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft, StoryPhase, StoryView};
 use crate::base::node_names::NodeNames;
-use crate::base::view_options::ViewOptions;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use faultline_lab::Error;
 use faultline_lab::authoring::{self, Presentation};
 use faultline_lab::playground::{Follower, Narration};
+use faultline_wasm::view_options::ViewOptions;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;

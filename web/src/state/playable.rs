@@ -1,9 +1,9 @@
 //! What a run of events and a swarm have in common for the page that plays them.
 
 use crate::base::lab::{Command, Session, Tempo, Time};
-use crate::base::view_options::ViewOptions;
 use faultline_lab::Error;
 use faultline_lab::swarm::SwarmSession;
+use faultline_wasm::view_options::ViewOptions;
 
 /// A session of either kind. The first three methods are its own.
 pub(crate) trait Playable {

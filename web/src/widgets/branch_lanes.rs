@@ -96,8 +96,8 @@ fn marks_after(row: &BranchRow, start: Time) -> Vec<(MarkLevel, Time)> {
 
 fn sorted_by_time(marks: &[(MarkLevel, Time)]) -> Vec<(MarkLevel, Time)> {
     let mut sorted = marks.to_vec();
-sorted.sort_by_key(|(_, time)| *time);
-sorted
+    sorted.sort_by_key(|(_, time)| *time);
+    sorted
 }
 
 #[cfg(test)]

@@ -3,8 +3,8 @@
 
 mod explanations;
 mod optional;
-mod player;
 
+use faultline_engine::case_player as player;
 use std::fs;
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases.golden");

@@ -42,7 +42,7 @@ pub(super) fn read_file(path: &str) -> Result<String, String> {
     }
     // PowerShell writes UTF-16.
     if let Some(rest) = bytes.strip_prefix(b"\xff\xfe") {
-        let units = rest.chunks_exact(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]]));
+        let units = rest.as_chunks().0.iter().map(|pair| u16::from_le_bytes(*pair));
         return Ok(String::from_utf16_lossy(&units.collect::<Vec<_>>()));
     }
     Ok(String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').to_owned())

@@ -22,7 +22,7 @@ const LEVEL_HEIGHT: f32 = 15.0;
 /// The median and the slowest, each with its word.
 fn percentiles(run: &ShownRun<'_>, histogram: &Histogram) -> Vec<(String, Span)> {
     let mut sorted = histogram.samples.clone();
-sorted.sort_unstable();
+    sorted.sort_unstable();
     let percentile = |(id, percent): (&str, usize)| {
         let sample = sorted.get((sorted.len() * percent).div_ceil(100).checked_sub(1)?)?;
         Some((run.plain(id), *sample))

@@ -261,7 +261,7 @@ fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Ve
 /// For the end of each curve, the height of its name. No two names touch.
 fn heights_of_names(ends: &[Point], font: Font, plot: &Plot) -> Vec<(usize, f32)> {
     let mut order = Vec::from_iter(0..ends.len());
-order.sort_by_key(|index| ends[*index].y as u64);
+    order.sort_by_key(|index| ends[*index].y as u64);
     let most = plot.area.size().y / float(ends.len().max(1));
     let pitch = most.clamp(font.line_height() + 1.0, font.line_height() + OUTLINE_GAP);
     let wanted: Vec<_> = order.iter().map(|it| (ends[*it].y, pitch)).collect();

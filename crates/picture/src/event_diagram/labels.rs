@@ -168,7 +168,7 @@ pub(super) fn of_messages(
                 .map(|gap| canvas.hidden(Rect::around(*at, size).grown(gap), route) as u64)
         };
         let mut places = [0.5, 0.35, 0.65, 0.25, 0.75].map(beside).concat();
-places.sort_by_cached_key(near);
+        places.sort_by_cached_key(near);
         let rect = take(canvas, frame, size, &places);
         canvas.begin(Subject::Figure);
         canvas.text(rect.centre(), Align::Middle, &message.label, font, Colour::Ink);

@@ -1,5 +1,6 @@
 //! What the card of a node says: the protocol's own card, or one that is made of its scene.
 
+use crate::base::icons;
 use crate::base::numbers::decimal;
 use crate::base::shapes::{Colour, colour_or_soft};
 use crate::input::scene::{Condition, SceneNode};
@@ -87,7 +88,7 @@ impl NodeContents {
 
     fn take_card(&mut self, run: &ShownRun<'_>, node: &SceneNode, card: &Card) {
         self.is_filled = card.is_filled;
-        self.sign = card.sign.map(|sign| run.sign(sign));
+        self.sign = card.sign.map(icons::elements);
         self.tag = Some(run.source.short_name(node.id)).filter(|id| *id != self.name);
         self.chip = card.chip.as_ref().map(|(text, tint)| (run.say(text), colour_or_soft(*tint)));
         self.status.splice(0..0, card.status.iter().map(|status| run.say(status)));

@@ -38,11 +38,7 @@ pub(crate) struct Area {
 }
 
 /// Draws the data centres and the protocol's own areas behind the nodes.
-pub(crate) fn draw(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
-    nodes: &Arrangement,
-) -> Vec<Area> {
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement) -> Vec<Area> {
     let own = run.illustration.regions.iter();
     let own = own.map(|it| (run.say(&it.name), &it.nodes, colour_or_soft(it.tint), it.is_tight));
     let sites = (1_u64..).zip(run.sites.iter()).map(|(number, (nodes, distance))| {

@@ -10,6 +10,7 @@ mod table;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::icons;
 use crate::base::magnify::{FACTORS, magnify, reduced};
 use crate::base::shapes::{Colour, Paint, Role, Subject, colour_or_soft};
 use crate::cells::{SmallBox, draw_key, key_behind, key_width};
@@ -221,7 +222,7 @@ impl Table<'_> {
             match node.filter(|_| indent > 0.0).map(|it| scene.nodes[it.index()].role.shape) {
                 Some(_) if is_down => canvas.cross(before, 7.0, true),
                 Some(RoleShape::Crowned) => {
-                    canvas.sign(before, 15.0, self.run.sign(Sign::CROWN), Colour::Leader);
+                    canvas.sign(before, 15.0, icons::elements(Sign::CROWN), Colour::Leader);
                 }
                 _ => {}
             }
@@ -295,7 +296,7 @@ impl Table<'_> {
         let mut centre = rect.centre();
         if let Some(sign) = cell.sign {
             let before = centre - Point::new(widest(&lines) / 2.0 + widest(&lines).min(2.0), 0.0);
-            canvas.sign(before, 14.0, self.run.sign(sign), look.ink());
+            canvas.sign(before, 14.0, icons::elements(sign), look.ink());
             centre.x += SIGN_WIDTH / 2.0;
         }
         for (place, CellLine { text, font, is_struck }) in lines.iter().enumerate() {

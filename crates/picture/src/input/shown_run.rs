@@ -1,6 +1,5 @@
 //! A moment of a run as the layout reads it.
 
-use crate::base::icons;
 use super::clients::{Answer, Request};
 use super::direction::Direction;
 use super::evidence::Evidence;
@@ -10,9 +9,7 @@ use super::source::{Argument, Source};
 use crate::input::labels::{Label, Labels};
 use crate::input::selector::Selector;
 use crate::input::target::{Place, Target};
-use faultline_kernel::illustration::{
-    self, DecisiveEvent, Figure, Illustration, Lanes, Phrase, Sign,
-};
+use faultline_kernel::illustration::{self, DecisiveEvent, Figure, Illustration, Lanes, Phrase};
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_sim::ClientId;
 
@@ -84,12 +81,6 @@ impl ShownRun<'_> {
     /// Whether an earlier step of the story has shown what happened at a time.
     pub(crate) fn was_shown(&self, time: Time) -> bool {
         self.direction.has_story() && self.direction.has_step_within(time..self.scene.moment.time)
-    }
-
-    /// The elements of a sign.
-    pub(crate) fn sign(&self, sign: Sign) -> &'static str {
-        icons::elements(sign)_lu::LuCrown } else { icondata_lu::LuServer };
-        own.map_or(shared, |(_, icon)| icon).data
     }
 
     /// A phrase in words.

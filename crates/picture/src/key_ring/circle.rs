@@ -32,7 +32,7 @@ impl Circle {
     pub(super) fn new(centre: Point, radius: f32, size: u64, nodes: &[u64], pitch: f32) -> Self {
         let size = size.max(1);
         let mut sorted = nodes.to_vec();
-sorted.sort_by_key(|position| position % size);
+        sorted.sort_by_key(|position| position % size);
         let mut turns: Vec<f32> = sorted.iter().map(|it| float(it % size) / float(size)).collect();
         // The circle is opened at its widest gap.
         let gap_before = |place: usize| match place {
@@ -60,7 +60,7 @@ sorted.sort_by_key(|position| position % size);
     pub(super) fn even(centre: Point, radius: f32, size: u64, landmarks: &[u64]) -> Self {
         let size = size.max(1);
         let mut sorted = landmarks.to_vec();
-sorted.sort_by_key(|position| position % size);
+        sorted.sort_by_key(|position| position % size);
         sorted.dedup();
         let first = if sorted.len() <= FEW { 0.75 + 1.0 / float(sorted.len()) } else { 0.0 };
         let anchor = |place: usize| {

@@ -106,7 +106,7 @@ fn greatest(most: f32, fits: &dyn Fn(f32) -> bool) -> f32 {
 /// These knots and the present, in order. Of those at one time, the widest is kept.
 fn in_order(knots: &[Knot], now: Time) -> Vec<Knot> {
     let mut knots = knots.to_vec();
-knots.sort_by_key(|knot| knot.time);
+    knots.sort_by_key(|knot| knot.time);
     knots.push(Knot::bare(now));
     let widest = |all: &[Knot]| all.iter().map(|it| it.words).fold(0.0, f32::max);
     let at_one_time = knots.chunk_by(|one, next| one.time == next.time);

@@ -101,9 +101,9 @@ pub(super) fn of(run: &ShownRun<'_>, lanes: &Lanes, past: &SpaceTime, since: Tim
     };
     let crashes = past.marks.iter().rev().filter(|mark| mark.is_crash).take(EVENTS_MAX).map(crash);
     let own_events = latest(&lanes.events, EVENTS_MAX).iter().filter(|it| it.time >= since);
-    let all: Vec<Event> = own_events.map(own).chain(crashes).collect();
+    let mut all: Vec<Event> = own_events.map(own).chain(crashes).collect();
     all.sort_by_key(|event| event.time);
-all
+    all
 }
 
 /// The events that are in sight, with their points.

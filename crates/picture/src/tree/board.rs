@@ -9,6 +9,7 @@
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::icons;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
@@ -229,7 +230,7 @@ fn draw_chip(canvas: &mut Canvas, run: &ShownRun<'_>, chip: &Cell, rect: Rect, s
     if let Some(sign) = chip.sign {
         let gap = if look.text.is_empty() { 0.0 } else { 1.5 * scale };
         let at = middle - Point::new(font.width(&look.text) / 2.0 + gap, 0.0);
-        canvas.sign(at, 13.0 * scale, run.sign(sign), look.ink());
+        canvas.sign(at, 13.0 * scale, icons::elements(sign), look.ink());
         middle.x += 8.0 * scale;
     }
     canvas.text(middle, Align::Middle, &look.text, font, look.ink());

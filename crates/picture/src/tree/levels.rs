@@ -226,7 +226,7 @@ impl Layout<'_> {
             parent.map_or(0, |it| self.turn(it.ends[1]).y as u64)
         };
         let mut order = Vec::from_iter(0..sizes.len());
-order.sort_by_key(key);
+        order.sort_by_key(key);
         let (low, high) = (self.turn(strip.corners()[0]).y, self.turn(strip.corners()[2]).y);
         let free = high - low - extents.iter().map(|extent| extent.y).sum::<f32>();
         let gap = (free / float(order.len().max(2) - 1)).min(8.0 * GAP);

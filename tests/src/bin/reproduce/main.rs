@@ -5,9 +5,6 @@
 //! The exit code is 1 if a number does not agree with its paper, or if a paper's number was not
 //! measured.
 
-#[path = "../../parallel.rs"]
-mod parallel;
-
 mod antientropy;
 mod balancer;
 mod blockchain;
@@ -28,6 +25,7 @@ mod rumour;
 mod setup;
 mod swim;
 
+use faultline_tests::parallel;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -6,7 +6,7 @@ use crate::library::receipts::{claim, claiming, course_of, forged, progress_of, 
 use crate::support::random_commands::{apply, open};
 use faultline_lab::course::{ClassReport, Course, Gradebook, Progress, ReportRow, StudentId};
 use faultline_lab::problem::Answer;
-use faultline_lab::{Command, Condition, Input, NodeId, Session, code, link};
+use faultline_lab::{Command, Condition, Input, NodeId, Session, link};
 use serde_json::json;
 
 fn report(course: &Course, receipts: &[String]) -> ClassReport {
@@ -83,7 +83,9 @@ fn a_missed_goal_opens_unless_its_run_cannot_exist() {
 }
 
 #[test]
+#[cfg(feature = "full")]
 fn a_program_that_fails_an_exercise_opens_in_that_run() {
+    use faultline_lab::code;
     code::set_host_of_thread(faultline_engine::host());
     let exercise = code::Exercise::all().next().expect("there is one");
     let file = format!("title = 'Code'\nitems = [{{ exercise = '{}' }}]", exercise.name());

@@ -9,8 +9,9 @@ pub(super) struct Texts(pub(super) BTreeMap<String, String>);
 
 impl Texts {
     pub(super) fn of(protocol: &str) -> Self {
-        let common = include_str!("../../../../crates/lab/src/playground/en.ftl");
-        let (own, prefix) = (file_of(protocol, "presentation/playground.ftl"), format!("{protocol}-"));
+        let common = include_str!("../../../../crates/core/src/playground/en.ftl");
+        let (own, prefix) =
+            (file_of(protocol, "presentation/playground.ftl"), format!("{protocol}-"));
         let (mut messages, mut id) = (BTreeMap::<String, String>::new(), "");
         for line in common.lines().chain(own.lines()).filter(|line| !line.starts_with('#')) {
             if line.starts_with(char::is_alphabetic) {

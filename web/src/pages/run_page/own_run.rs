@@ -1,9 +1,9 @@
 //! When the page shows the playground, and how it is loaded.
 
 use super::{Msg, RunPage};
-use crate::base::view_options::ViewOptions;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
+use faultline_wasm::view_options::ViewOptions;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -2,7 +2,6 @@
 
 use super::{Msg, RunPage, overlays::ChunkStatus};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::view_options::{ViewOptions, VisiblePanels};
 use crate::browser::{loader, page_url};
 use crate::code::{self, code_panel};
 use crate::dialog::dialogs;
@@ -17,6 +16,7 @@ use crate::search::searches;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::opened_runs;
 use crate::views::lower_view::{LowerViewProps, lower_view};
+use faultline_wasm::view_options::{ViewOptions, VisiblePanels};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

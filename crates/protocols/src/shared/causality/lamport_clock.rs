@@ -18,7 +18,7 @@ pub struct Timestamp {
 /// Advances the clock of a node for an event, and returns it: by one (implementation rule IR1), and
 /// if the event is the receipt of a message, beyond the timestamp of that message (IR2). For other
 /// events `received` is 0.
-pub(crate) fn advance(clock: &mut u64, received: u64) -> u64 {
+pub fn advance(clock: &mut u64, received: u64) -> u64 {
     *clock = (*clock).max(received).saturating_add(1);
     *clock
 }

@@ -11,7 +11,8 @@ pub struct VersionVector(Arc<Vec<(NodeId, u32)>>);
 
 impl VersionVector {
     /// How many there are of this node.
-    pub(crate) fn of(&self, node: NodeId) -> u32 {
+    #[doc(hidden)]
+    pub fn of(&self, node: NodeId) -> u32 {
         self.iter().find(|(known, _)| *known == node).map_or(0, |(_, count)| count)
     }
 
@@ -26,7 +27,8 @@ impl VersionVector {
     }
 
     /// Adds those of a node up to this number.
-    pub(crate) fn add(&mut self, node: NodeId, number: u32) {
+    #[doc(hidden)]
+    pub fn add(&mut self, node: NodeId, number: u32) {
         match self.0.binary_search_by_key(&node, |(known, _)| *known) {
             Ok(place) if self.0[place].1 >= number => {}
             Ok(place) => Arc::make_mut(&mut self.0)[place].1 = number,
@@ -35,12 +37,14 @@ impl VersionVector {
     }
 
     /// Adds those of another vector.
-    pub(crate) fn merge(&mut self, other: &Self) {
+    #[doc(hidden)]
+    pub fn merge(&mut self, other: &Self) {
         other.iter().for_each(|(node, count)| self.add(node, count));
     }
 
     /// Whether it has all that the other one has.
-    pub(crate) fn covers(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn covers(&self, other: &Self) -> bool {
         other.iter().all(|(node, count)| self.of(node) >= count)
     }
 }

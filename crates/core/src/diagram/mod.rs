@@ -1,0 +1,47 @@
+//! Space-time diagrams that users draw or type: see `docs/diagrams.md`.
+//!
+//! A diagram is a scenario of the protocol `diagram`, whose `program` is the text. So links, files,
+//! stories and courses carry it like any other. Its texts come with that protocol, which the page
+//! has to load first. This module is not part of the compatibility promise, but the text format is.
+
+mod clocks;
+mod model;
+mod reading;
+mod writing;
+mod editing;
+mod explaining;
+mod figure;
+mod protocol;
+pub(crate) mod entry;
+mod stories;
+
+pub use editing::{Edit, Spot};
+pub use faultline_picture::event_diagram::{EventDiagram, Frame, Relation};
+pub use model::{Ask, Clock, Diagram, Event, Message};
+pub use protocol::BEYOND_CUT;
+pub use reading::TextError;
+
+use crate::catalogue::words;
+use crate::{Error, Scenario, Session};
+
+/// The id of the protocol.
+pub const PROTOCOL: &str = "diagram";
+/// The link that opens the editor with an example.
+pub const LINK: &str = "p=diagram";
+
+/// The scenario that shows the diagram with this text.
+///
+/// # Errors
+/// What is wrong with the text, or that the protocol is not loaded.
+pub fn scenario(text: &str) -> Result<Scenario, Error> {
+    let (plain, title) = (Scenario::plain(PROTOCOL, 1)?, Diagram::read(text)?.title);
+    let untitled = || words::plain("diagram-untitled");
+    let title = if title.is_empty() { words::in_english(untitled) } else { title };
+    Ok(Scenario { title, program: text.to_owned(), ..plain })
+}
+
+/// The text of the diagram that a session shows.
+#[must_use]
+pub fn text_of(session: &Session) -> &str {
+    &session.opened_scenario().program
+}

@@ -1,0 +1,44 @@
+//! What `faultline-teaching` needs beyond the public interface. None of it is stable.
+
+pub use crate::base::error::quoted;
+pub use crate::base::read_json::{parse, read};
+pub use crate::base::typography::{find_name, is_dash, is_invisible, is_same_name};
+pub use crate::export::handout::html::paragraphs;
+pub use crate::run::stored_values;
+pub use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
+pub use crate::sources::library;
+pub use crate::sources::scenario_file::plain_key;
+pub use crate::sources::scenario_file::values::{switch, whole_number};
+
+use crate::catalogue::protocol_catalogue;
+use crate::run::past_of_run::PastOfRun;
+use crate::{HeadlessRun, Session};
+use faultline_kernel::illustration::{Figure, ViewSubject};
+use faultline_sim::{Run, World};
+
+/// The id of a protocol of the catalogue, whether or not it is loaded.
+pub fn known_protocol(id: &str) -> Option<&'static str> {
+    protocol_catalogue::entry(id).map(|entry| entry.id)
+}
+
+/// The figure of the protocol's usual view, which has some state that no field shows.
+pub fn figure(run: &HeadlessRun) -> Option<Figure> {
+    let play = &run.play;
+    let past = PastOfRun { play, events: play.head_events(), subject: &ViewSubject::default() };
+    play.run.head().illustrate(play.head_time(), &past, "").figure
+}
+
+/// The world at the end of what has been played.
+pub fn world(run: &HeadlessRun) -> &World {
+    run.play.run.head()
+}
+
+/// The simulator's run, for playing it within a budget.
+pub fn simulation(run: &mut HeadlessRun) -> &mut Run {
+    &mut run.play.run
+}
+
+/// How many nodes a session has.
+pub fn node_count(session: &Session) -> usize {
+    session.branch_run().play.members()
+}

@@ -1,0 +1,111 @@
+//! The interface to the simulator: scenarios, sessions, commands, scenes, texts, links.
+//!
+//! This crate knows both the simulator and the protocols. The crates above it see protocols as
+//! data, never as types. It **never** knows the DOM or a value of JavaScript.
+//! Programs use it through `faultline-lab`.
+
+#![forbid(unsafe_code)]
+
+// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+mod base;
+mod catalogue;
+pub mod scenario;
+mod sources;
+mod run;
+pub mod picture;
+mod session;
+mod forms;
+pub mod playground;
+pub mod swarm;
+mod analysis;
+#[doc(hidden)]
+pub mod results;
+#[doc(hidden)]
+pub mod lower_views;
+mod search;
+pub mod explore;
+mod export;
+pub mod code;
+pub mod recording;
+#[doc(hidden)]
+pub mod diagram;
+#[doc(hidden)]
+pub mod internal;
+
+pub use analysis::many_runs;
+pub use analysis::metrics;
+pub use analysis::space_time;
+pub use base::export_text;
+pub use base::markup;
+pub use catalogue::words;
+pub use export::{drawing, single_file};
+pub use export::{film, handout};
+pub use forms::settings;
+#[doc(hidden)]
+pub use forms::story::authoring;
+pub use search::chaos;
+#[doc(hidden)]
+pub use search::random_question;
+pub use search::violation_search;
+pub use sources::link;
+
+pub use analysis::client_history::ClientLine;
+pub use analysis::client_operations::{ClientOperation, Linearizability, OperationResult};
+pub use analysis::comparison::{Cost, UnlikeEntry};
+pub use analysis::other_protocol::UnderOtherProtocol;
+pub use base::error::{Error, PathStep};
+pub use base::json_values::Input;
+pub use base::panels_and_rows::{
+    Action, BranchRow, EventRow, FieldRow, LibraryRow, MarkLevel, MessagePanel, NodePanel,
+    PropertyRow, TimelineMark, Violation,
+};
+pub use base::read_json::read_json;
+pub use base::scene::{
+    Condition, Countdown, CutLink, LinkKind, MessageId, MessageState, Moment, Scene, SceneMessage,
+    SceneNode,
+};
+pub use base::sort::sorted_by_key;
+pub use base::text_encoding::decode_text;
+pub use base::unknown_names::nearest_first;
+pub use catalogue::protocol_catalogue::load as load_protocol;
+pub use export::catalogue_listing::{
+    KnobListing, PropertyListing, ProtocolListing, ScenarioListing, SwarmSupport, listing,
+};
+pub use export::json_export::{ExportedEvent, Exporter, NodeState};
+pub use export::log_export::{ARROWS_MAX, EXPORTED_EVENTS_MAX};
+pub use faultline_check as check;
+pub use faultline_kernel::{
+    CellState, ExchangeRole, MessageKind, MessageShape, NodeId, RoleKind, RoleShape, Span,
+    StoredIn, StripCell, Time, VoteCount,
+};
+pub use faultline_sim::swarm::TimeModel;
+pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
+pub use forms::request_form::{RequestField, RequestForm};
+pub use forms::story::draft_steps::DraftStaging;
+pub use forms::story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
+pub use forms::story::editor::{Fact, StoryDraft};
+pub use run::broken_properties::BrokenProperty;
+pub use run::headless_run::HeadlessRun;
+pub use run::node_table::NodeTable;
+pub use run::scene_clients::{RequestState, SceneClient};
+pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
+pub use scenario::staging::Staging;
+pub use scenario::story::exercise::{Exercise, Goal};
+pub use scenario::story::pointer::Pointer;
+pub use scenario::story::{PossibleOutcome, Question, Step};
+pub use scenario::{Expectation, OpenView, Scenario};
+pub use search::shrink::Shrinker;
+pub use session::Session;
+pub use session::clients::RequestRow;
+pub use session::command::{Command, Tempo};
+pub use session::run_until::StopCondition;
+pub use session::story::commentary::Commentary;
+pub use session::story::task::{TaskState, TaskView};
+pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
+pub use sources::library::{
+    choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
+    library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,
+    protocol_title, protocols, rows as library, scenario as library_scenario,
+};
+pub use sources::scenario_file::ScenarioFile;
+pub use sources::scenario_file::values::{read_knob, read_span};

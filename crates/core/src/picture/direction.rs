@@ -1,0 +1,168 @@
+//! What a scenario adds to the picture of its run: its view, the places of nodes, and what a step
+//! points at.
+
+use crate::catalogue::words::translated;
+use crate::run::view_subject::SubjectHints;
+use crate::scenario::story::Step;
+use crate::{Pointer, Scenario};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::internal as layout;
+use std::cell::Cell;
+use std::cmp::Reverse;
+
+/// What a sentence points at, and where the layout last put its words.
+pub(crate) struct Remark {
+    pub(crate) pointer: Pointer,
+    /// The event that the sentence reports.
+    pub(crate) event: Option<u32>,
+    place: Cell<Option<layout::WordsPlace>>,
+}
+
+impl Remark {
+    pub(crate) fn new(nodes: &[NodeId], words: Option<String>, event: Option<u32>) -> Self {
+        let on = nodes.iter().map(ToString::to_string).collect();
+        Self { pointer: Pointer { on, words }, event, place: Cell::default() }
+    }
+
+    /// The same as the successor of another remark. Words that stay the same keep their place.
+    pub(crate) fn after(self, before: Option<Self>) -> Self {
+        let same = before.filter(|before| before.pointer == self.pointer);
+        Self { place: same.map(|before| before.place).unwrap_or_default(), ..self }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Direction<'a> {
+    pub(super) scenario: &'a Scenario,
+    /// The scenario whose steps count. It is another one while an author writes new steps.
+    story: &'a Scenario,
+    /// The id of the view.
+    view: &'a str,
+    is_told: bool,
+    /// Whether the run is that of its story, whose steps say where to look.
+    is_followed: bool,
+    /// The index of the step that says where to look.
+    step: Option<usize>,
+    /// Whether the run answers a question between two steps.
+    is_at_answer: bool,
+    /// Whether the reader has not intervened in a story that is told.
+    is_untouched: bool,
+    selected: Option<NodeId>,
+    /// What the playground points at.
+    pub(super) remark: Option<&'a Remark>,
+}
+
+impl<'a> Direction<'a> {
+    /// `is_told` says whether the story is told, and `time` where it is, unless it was left.
+    pub(crate) fn new(scenario: &'a Scenario, is_told: bool, time: Option<Time>) -> Self {
+        let step = scenario.steps.iter().rposition(|step| Some(step.at_us) == time);
+        let near = time.filter(|_| is_told && step.is_none());
+        let near = near.and_then(|time| step_by_answer(&scenario.steps, time));
+        let pointer = step.or(near).and_then(|step| scenario.pointer(step));
+        let is_ahead = |time| scenario.steps.last().is_some_and(|last| time <= last.at_us);
+        let is_followed = pointer.is_some() || (is_told && time.is_some_and(is_ahead));
+        let (is_at_answer, is_untouched) = (near.is_some(), time.is_some());
+        Self {
+            scenario,
+            story: scenario,
+            view: scenario.view_and_subject().0,
+            is_told,
+            is_followed,
+            step: step.or(near),
+            is_at_answer,
+            is_untouched,
+            selected: None,
+            remark: None,
+        }
+    }
+
+    /// The same steps in this view, with the places, subject and premise of this scenario.
+    pub(crate) fn staged_by(self, scenario: &'a Scenario, view: &'a str) -> Self {
+        Self { scenario, view, ..self }
+    }
+
+    /// The same for a reader who has selected this node, and whose playground points at this.
+    pub(crate) fn with_reader(self, selected: Option<NodeId>, remark: Option<&'a Remark>) -> Self {
+        Self { selected, remark: remark.filter(|_| !self.is_followed), ..self }
+    }
+
+    /// The same for a story that points at this on its way to the next step.
+    pub(crate) fn with_commentary(self, pointer: Option<&'a Remark>) -> Self {
+        Self { remark: self.remark.or(pointer), ..self }
+    }
+
+    /// The view, and what the scenario and the reader say about its subject.
+    pub(crate) fn view_and_hints(self) -> (&'a str, SubjectHints) {
+        let (_, named) = self.scenario.view_and_subject();
+        let nodes_of = |pointer: &'a Pointer| pointer.targets().flat_map(|it| it.part.nodes());
+        let steps = (0..self.story.steps.len()).filter(|_| self.is_told);
+        let mentions = steps.filter_map(|step| self.story.pointer(step)).flat_map(nodes_of);
+        let pointed = by_frequency(mentions);
+        let has_subject = !(named.is_empty() && pointed.is_empty());
+        let pointer_now = self.step.and_then(|step| self.story.pointer(step));
+        let hints = SubjectHints {
+            selected: self.selected,
+            pointed_now: pointer_now.and_then(|pointer| nodes_of(pointer).next()),
+            explained: self.remark.and_then(|remark| nodes_of(&remark.pointer).next()),
+            follows_story: self.is_told
+                && !self.story.steps.is_empty()
+                && self.is_untouched
+                && (has_subject || self.is_followed),
+            named,
+            pointed,
+        };
+        (self.view, hints)
+    }
+
+    /// The same as plain data, for a run with so many nodes.
+    pub(super) fn for_layout(self, view: &'a str, nodes: usize) -> layout::Direction<'a> {
+        let Self { scenario, story, is_told, is_followed, step, is_at_answer, .. } = self;
+        let plain_step = |(index, step): (usize, &Step)| {
+            let pointer = story.pointer(index);
+            layout::Step {
+                at: step.at_us,
+                targets: pointer.into_iter().flat_map(Pointer::targets).collect(),
+                words: pointer.and_then(|pointer| pointer.words.as_deref()).map(translated),
+                has_task: step.exercise.is_some(),
+            }
+        };
+        layout::Direction {
+            view,
+            has_premise: scenario.has_premise(),
+            pattern: scenario.staging.pattern(nodes).unwrap_or_default(),
+            places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
+            steps: story.steps.iter().enumerate().map(plain_step).collect(),
+            is_told,
+            is_followed,
+            step,
+            is_at_answer,
+            remark: self.remark.map(|Remark { pointer, place, .. }| layout::Remark {
+                targets: pointer.targets().collect(),
+                words: pointer.words.as_deref(),
+                place,
+            }),
+        }
+    }
+}
+
+/// These nodes, each once: the most frequent first, and of equally frequent ones the earlier.
+fn by_frequency(mentions: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    let mut counts: Vec<(NodeId, u64)> = Vec::new();
+    for node in mentions {
+        match counts.iter_mut().find(|(known, _)| *known == node) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((node, 1)),
+        }
+    }
+    counts.sort_by_key(|(_, count)| Reverse(*count));
+    counts.into_iter().map(|(node, _)| node).collect()
+}
+
+/// If a question is answered at this time, its step or the next one, whichever is nearer.
+fn step_by_answer(steps: &[Step], time: Time) -> Option<usize> {
+    let next = steps.partition_point(|step| step.at_us < time);
+    let asking = &steps[next.checked_sub(1)?];
+    let is_nearer = |step: &Step| step.at_us.since(time) <= time.since(asking.at_us);
+    (asking.question.as_ref()?.decided_at() == time)
+        .then(|| if steps.get(next).is_some_and(is_nearer) { next } else { next - 1 })
+}

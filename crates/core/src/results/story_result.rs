@@ -1,0 +1,145 @@
+//! What a reader has done in the story of one session.
+
+use super::identity::StoryIdentity;
+use super::{Solution, recognition};
+use crate::session::story::results::Reading;
+use crate::swarm::SwarmSession;
+use crate::{Question, Scenario, Session};
+use std::ops::Deref;
+
+/// What a reader has done in a story since it was opened.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct StoryResult {
+    /// The key of the story in a course: its name if the library has it. See [`Self::in_item`].
+    pub key: String,
+    /// Its title.
+    pub title: String,
+    /// Its questions, in their order.
+    pub questions: Vec<QuestionResult>,
+    /// Its tasks, in their order.
+    pub tasks: Vec<TaskResult>,
+    /// Whether its last step was reached.
+    pub ended: bool,
+    #[doc(hidden)]
+    pub identity: StoryIdentity,
+}
+
+/// A question, and the first answer to it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct QuestionResult {
+    /// The index of its step.
+    pub step: usize,
+    /// The question.
+    pub text: String,
+    /// The index of the answer that was chosen first.
+    pub chosen: Option<usize>,
+    /// The index of the right answer, once one was chosen and the run has decided.
+    pub right: Option<usize>,
+}
+
+/// A task, and how it was solved.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct TaskResult {
+    /// The index of its step.
+    pub step: usize,
+    /// What to do.
+    pub text: String,
+    /// The latest solution. It stays if the reader takes it back.
+    pub solution: Option<Solution>,
+}
+
+/// What a result needs to know about an item of a course.
+pub trait CourseItem {
+    /// The key under which its results are stored.
+    fn key(&self) -> &str;
+    /// Its story, unless that comes from the library.
+    fn own_scenario(&self) -> Option<&Scenario>;
+}
+
+impl<Pointer: Deref<Target: CourseItem>> CourseItem for Pointer {
+    fn key(&self) -> &str {
+        (**self).key()
+    }
+
+    fn own_scenario(&self) -> Option<&Scenario> {
+        (**self).own_scenario()
+    }
+}
+
+impl StoryResult {
+    /// One point for each right answer and each solved task.
+    #[must_use]
+    pub fn score(&self) -> usize {
+        let right = self.questions.iter().filter(|it| it.right.is_some() && it.right == it.chosen);
+        right.count() + self.tasks.iter().filter(|task| task.solution.is_some()).count()
+    }
+
+    /// The highest score.
+    #[must_use]
+    pub fn max(&self) -> usize {
+        self.questions.len() + self.tasks.len()
+    }
+
+    /// The same result under the key of this item of a course, if the item carries this story.
+    #[must_use]
+    pub fn in_item(self, item: &impl CourseItem) -> Self {
+        let carried = item.own_scenario().map(StoryIdentity::of);
+        match carried.is_some_and(|it| it.own_key == self.identity.own_key) {
+            true => Self { key: item.key().to_owned(), ..self },
+            false => self,
+        }
+    }
+
+    /// The same result without the right answers, for graded homework.
+    #[must_use]
+    pub fn without_key(mut self) -> Self {
+        self.questions.iter_mut().for_each(|question| question.right = None);
+        self
+    }
+
+    fn new(
+        scenario: &Scenario,
+        reading: Reading<'_>,
+        right_answer: &dyn Fn(&Question) -> usize,
+    ) -> Option<Self> {
+        scenario.steps.first()?;
+        let (mut questions, mut tasks) = (Vec::new(), Vec::new());
+        for (step, written) in scenario.steps.iter().enumerate() {
+            if let Some(question) = &written.question {
+                let chosen = reading.story.achieved.first_answers[step];
+                let is_decided = chosen.is_some() && reading.has_decided(question);
+                let right = is_decided.then(|| right_answer(question));
+                questions.push(QuestionResult { step, text: question.text.clone(), chosen, right });
+            }
+            if let Some(exercise) = &written.exercise {
+                let solution = reading.story.achieved.solutions[step].clone();
+                tasks.push(TaskResult { step, text: exercise.text.clone(), solution });
+            }
+        }
+        let identity = StoryIdentity::of(scenario);
+        let key =
+            recognition::original(scenario).map_or_else(|| identity.own_key.clone(), |it| it.0);
+        let (title, ended) = (scenario.title.clone(), reading.has_ended());
+        Some(Self { key, title, questions, tasks, ended, identity })
+    }
+}
+
+impl Session {
+    /// What the reader has done in the story; `None` if the scenario has none. Call it when
+    /// [`Session::results_revision`] has changed.
+    #[must_use]
+    pub fn story_result(&self) -> Option<StoryResult> {
+        StoryResult::new(self.opened_scenario(), self.reading(), &|it| self.right_answer(it))
+    }
+}
+
+impl SwarmSession {
+    /// As [`Session::story_result`].
+    #[must_use]
+    pub fn story_result(&self) -> Option<StoryResult> {
+        StoryResult::new(&self.opened_scenario(), self.reading(), &|it| self.right_answer(it))
+    }
+}

@@ -1,0 +1,24 @@
+//! A scenario that is played, and what can be read from it: sentences, scenes, causes, tables.
+//! It never knows a user: no commands, no tempo, no undo.
+
+pub(crate) mod branch_run;
+pub(crate) mod broken_properties;
+pub(crate) mod causes;
+pub(crate) mod contradicting_entries;
+pub(crate) mod event_text;
+pub(crate) mod expectation_check;
+pub(crate) mod headless_run;
+pub(crate) mod input_sentences;
+pub(crate) mod inspector;
+mod log_index;
+pub(crate) mod node_names;
+mod past_messages;
+pub(crate) mod past_of_run;
+pub(crate) mod node_table;
+mod positions;
+pub(crate) mod scenario_run;
+pub(crate) mod scene_builder;
+pub(crate) mod scene_clients;
+pub(crate) mod space_time;
+pub mod stored_values;
+pub(crate) mod view_subject;

@@ -1,0 +1,36 @@
+//! What a session does for the playground, whose code the page loads later.
+
+use super::Session;
+use crate::picture::Remark;
+use faultline_kernel::NodeId;
+
+impl Session {
+    /// The node that the reader has selected.
+    #[doc(hidden)]
+    pub fn selected(&self) -> Option<NodeId> {
+        self.selected
+    }
+
+    /// Makes the picture of this moment point, unless a story does.
+    pub(crate) fn set_remark(&mut self, remark: Option<Remark>) {
+        let before = self.remark.take().map(|(.., remark)| remark);
+        let remark = remark.map(|remark| remark.after(before));
+        self.remark = remark.map(|remark| (self.current, self.cursor.events, remark));
+    }
+
+    /// What the picture points at. A remark about another moment may be false, and is not shown.
+    pub(super) fn remark(&self) -> Option<&Remark> {
+        let (branch, events, remark) = self.remark.as_ref()?;
+        (*branch == self.current && *events == self.cursor.events).then_some(remark)
+    }
+
+    /// Speeds the run up for so many milliseconds of the reader's time, once all has been read.
+    pub(crate) fn shorten_wait(&mut self, milliseconds: f64) {
+        self.playback_clock.waiting = milliseconds / 1_000.0;
+    }
+
+    /// Slows the run down for so many milliseconds of the reader's time.
+    pub(crate) fn give_time_to_read(&mut self, milliseconds: f64) {
+        self.playback_clock.linger(milliseconds / 1_000.0);
+    }
+}

@@ -1,0 +1,131 @@
+//! Checks a solution by doing what it says, with the commands and the rules that a reader has.
+
+use super::results::Solution;
+use crate::base::scene::Moment;
+use crate::scenario::TIME_MAX;
+use crate::session::long_tasks::PlaybackTask;
+use crate::session::{Session, TICK_EVENTS};
+use crate::{Command, Error, Scenario};
+use faultline_kernel::Time;
+use faultline_sim::Counting;
+
+const DOES_NOT_FIT: &str = "It names a moment that this run does not have.";
+const TOO_LONG: &str = "Its run is too long to be replayed.";
+
+impl Solution {
+    /// Replays this as a solution of the task of a step, and takes the events that it plays from
+    /// `events_left`. Returns whether an intervention was timed by hand: at a microsecond that
+    /// neither the story nor an event suggests.
+    ///
+    /// # Errors
+    /// Why it is no solution, in a sentence.
+    #[doc(hidden)]
+    pub fn replay(
+        &self,
+        story: &Scenario,
+        step: usize,
+        events_left: &mut u32,
+    ) -> Result<bool, String> {
+        if self.interventions.is_empty() {
+            return Err("The receipt has no interventions for it.".to_owned());
+        }
+        let mut session = Session::open(untouched(story)).map_err(|error| error.to_string())?;
+        session.event_capacity = *events_left;
+        let outcome = session.replay(self, step);
+        *events_left = session.event_capacity_left();
+        outcome.map_err(|reason| if session.is_full() { TOO_LONG.to_owned() } else { reason })
+    }
+
+    /// The run of this solution, up to the moment at which its replay ends or fails.
+    #[doc(hidden)]
+    pub fn as_far_as_it_goes(
+        &self,
+        story: &Scenario,
+        step: usize,
+        events_max: u32,
+    ) -> Option<Scenario> {
+        story.steps.get(step)?;
+        let mut session = Session::open(untouched(story)).ok()?;
+        session.event_capacity = events_max;
+        // The caller already knows why it fails.
+        let _ = session.replay(self, step);
+        Some(session.scenario_for_link())
+    }
+}
+
+/// A story at its beginning, whose positions count steps.
+fn untouched(story: &Scenario) -> Scenario {
+    let mut story = Scenario {
+        counting: Counting::Steps,
+        library_id: String::new(),
+        branches: Vec::new(),
+        branch: 0,
+        open_us: None,
+        end: None,
+        moment: None,
+        check: None,
+        ..story.clone()
+    };
+    story.inputs.retain(|input| input.after.is_none());
+    story
+}
+
+impl Session {
+    /// Opens a scenario at its moment, and takes the events that it plays from `events_left`.
+    /// `None` if they are not enough.
+    #[doc(hidden)]
+    pub fn replayed(scenario: Scenario, events_left: &mut u32) -> Result<Option<Self>, Error> {
+        let mut session = Self::open(scenario)?;
+        session.event_capacity = *events_left;
+        while session.work(TICK_EVENTS) {}
+        *events_left = session.event_capacity_left();
+        Ok((!session.is_full()).then_some(session))
+    }
+
+    fn replay(&mut self, solution: &Solution, step: usize) -> Result<bool, String> {
+        while self.work(TICK_EVENTS) {}
+        self.story.tell();
+        self.skip_story_until(TIME_MAX);
+        // A task may start before its step, but only for a reader who has been there.
+        let set_at = self.story.steps[step].at_us;
+        self.replay_command(Command::RunTo(set_at))?;
+        let start = self.scenario.staging_of(step).and_then(|staging| staging.task.start_us);
+        let mut suggested = vec![Time::ZERO, set_at, start.unwrap_or(set_at)];
+        let (mut is_timed_by_hand, mut earliest) = (false, Moment::default());
+        for intervention in &solution.interventions {
+            let events = intervention.after.ok_or(DOES_NOT_FIT)?;
+            self.replay_to(Moment { events, time: intervention.at }, earliest)?;
+            suggested.push(self.branch_run().moment_after(self.cursor.events).time);
+            // The run stops by itself whole milliseconds after such a time.
+            is_timed_by_hand |=
+                suggested.iter().all(|it| it.0 % 1_000 != intervention.at.0 % 1_000);
+            self.replay_command(Command::InterveneAll(vec![intervention.input.clone()]))?;
+            earliest = self.branch_run().play.stored(Counting::Steps, self.cursor);
+        }
+        self.replay_to(solution.moment, earliest)?;
+        self.check_task(step).map(|()| is_timed_by_hand)
+    }
+
+    /// Plays on to exactly this stored moment.
+    fn replay_to(&mut self, moment: Moment, earliest: Moment) -> Result<(), String> {
+        if moment.events < earliest.events || !(earliest.time..=TIME_MAX).contains(&moment.time) {
+            return Err(DOES_NOT_FIT.to_owned());
+        }
+        let branch = self.branch_run().id;
+        if self.branch_run().play.run.head().position() <= moment.events {
+            self.tasks.push_back(PlaybackTask::Record(branch, moment));
+        }
+        self.tasks.push_back(PlaybackTask::Show(branch, moment));
+        while self.work(TICK_EVENTS) {}
+        let reached = self.branch_run().play.stored(Counting::Steps, self.cursor);
+        let is_in_run = self.scenario.until_us.is_none_or(|until| moment.time <= until);
+        if reached == moment && is_in_run { Ok(()) } else { Err(DOES_NOT_FIT.to_owned()) }
+    }
+
+    fn replay_command(&mut self, command: Command) -> Result<(), String> {
+        self.apply(command).map_err(|error| format!("An intervention is impossible: {error}."))?;
+        while self.work(TICK_EVENTS) {}
+        // A command that had to wait reports its failure like this.
+        self.notice.take().map_or(Ok(()), Err)
+    }
+}

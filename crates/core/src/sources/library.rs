@@ -1,0 +1,243 @@
+//! The library: the scenarios that come with the protocols.
+
+use crate::base::json_values::take_key;
+use crate::base::panels_and_rows::LibraryRow;
+use crate::base::typography::find_name;
+use crate::base::unknown_names::nearest_first;
+use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND};
+use crate::catalogue::words;
+use crate::sources::link;
+use crate::{Error, Scenario};
+use faultline_kernel::{Knob, ProtocolInfo};
+use serde_json::{Map, Value};
+
+/// Every scenario, in the order of the protocols. Those of a protocol that is not loaded have no
+/// summary yet.
+#[must_use]
+pub fn rows() -> Vec<LibraryRow> {
+    let row = |line: &'static str| {
+        let mut parts = line.split('\t');
+        let (entry, id) = (protocol_catalogue::entry(parts.next()?)?, parts.next()?);
+        let in_path = parts.next()? == "true";
+        let loaded = entry.bundle().and_then(|all| all.scenarios.iter().find(|it| it.id == id));
+        let (title, listed) = (parts.next()?.to_owned(), parts.next()?);
+        let summary = loaded.map(|it| it.summary).filter(|it| !it.is_empty()).unwrap_or(listed);
+        Some(LibraryRow { protocol: entry.id, id, title, summary: summary.to_owned(), in_path })
+    };
+    protocol_catalogue::titles().lines().filter_map(row).collect()
+}
+
+/// Whether readers are offered a scenario. One that another has replaced only opens by its id.
+#[must_use]
+pub fn is_listed(protocol: &str, id: &str) -> bool {
+    protocol_catalogue::unlisted().lines().all(|it| it.split_once('/') != Some((protocol, id)))
+}
+
+/// Every listed scenario with its summary, also if its protocol is not loaded.
+#[must_use]
+pub fn library_with_summaries() -> Vec<LibraryRow> {
+    let mut rows = rows();
+    rows.retain(|row| is_listed(row.protocol, row.id));
+    for line in protocol_catalogue::summaries().lines() {
+        let mut parts = line.splitn(3, '\t');
+        let name = (parts.next(), parts.next());
+        if let Some(row) = rows.iter_mut().find(|row| (Some(row.protocol), Some(row.id)) == name) {
+            parts.next().unwrap_or_default().clone_into(&mut row.summary);
+        }
+    }
+    rows
+}
+
+/// The same, each with what it teaches: its questions, their explanations, and its last step.
+#[doc(hidden)]
+#[must_use]
+pub fn library_with_takeaways() -> Vec<(LibraryRow, &'static str)> {
+    let lines: Vec<&str> =
+        include_str!(concat!(env!("OUT_DIR"), "/takeaways.txt")).lines().collect();
+    let with_takeaway = |row: LibraryRow| {
+        let name = [row.protocol, "/", row.id, "\t"].concat();
+        (row, lines.iter().find_map(|line| line.strip_prefix(&name)).unwrap_or_default())
+    };
+    library_with_summaries().into_iter().map(with_takeaway).collect()
+}
+
+/// The story to read after the one with this title: the next one in the path through its protocol,
+/// or the first one of the next protocol.
+pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {
+    let row = |protocol, id, title: &str, summary: &str| LibraryRow {
+        protocol,
+        id,
+        title: title.to_owned(),
+        summary: summary.to_owned(),
+        in_path: true,
+    };
+    let mut entries = protocol_catalogue::entries().iter().skip_while(|it| it.id != protocol);
+    let entry = entries.next()?;
+    let mut later = entry.bundle()?.scenarios.iter().skip_while(|it| !it.is_titled(title));
+    let this = later.next()?;
+    match later.find(|it| it.is_listed && (it.in_path || !this.in_path)) {
+        Some(next) => Some(row(entry.id, next.id, next.title, next.summary)),
+        None => entries.find_map(|entry| {
+            let (id, title) = entry.first?;
+            Some(row(entry.id, id, title, ""))
+        }),
+    }
+}
+
+/// The protocol that has to be loaded before a link can be opened, if there is one.
+#[must_use]
+pub fn missing_protocol(fragment: &str) -> Option<&'static str> {
+    let fragment = link::clean(fragment).ok()?;
+    let scenario = fragment.split('&').find_map(|part| part.strip_prefix("scene="));
+    if_missing(&link::protocol_of(&fragment)?, scenario)
+}
+
+/// The same for the JSON of a scenario, which may be too long for a link.
+#[must_use]
+pub fn missing_protocol_in_json(json: &str) -> Option<&'static str> {
+    if_missing(&link::protocol_of_json(json)?, None)
+}
+
+/// The id of a protocol if it exists and has to be loaded for this scenario, or for its first one.
+pub fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'static str> {
+    let entry = protocol_catalogue::entry(protocol)?;
+    (!entry.has(scenario)).then_some(entry.id)
+}
+
+/// The ids of all protocols, loaded or not, and also of those that are in no list.
+pub fn protocol_ids() -> Vec<&'static str> {
+    protocol_catalogue::with_guests().iter().map(|entry| entry.id).collect()
+}
+
+/// How many protocols there are, loaded or not.
+#[must_use]
+pub fn protocol_count() -> usize {
+    protocol_catalogue::entries().len()
+}
+
+/// The ids of the scenarios of a protocol; none if it is not loaded.
+pub(crate) fn scenario_ids(protocol: &str) -> Vec<&'static str> {
+    let stories = scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id);
+    stories.chain(playground_of(protocol).map(|_| PLAYGROUND)).collect()
+}
+
+/// The JSON of the scenario with which the playground of a protocol starts, if it is loaded.
+fn playground_of(protocol: &str) -> Option<&'static str> {
+    Some(protocol_catalogue::entry(protocol)?.bundle()?.playground).filter(|json| !json.is_empty())
+}
+
+/// The id of the protocol that every program has.
+pub(crate) fn first_protocol() -> &'static str {
+    protocol_catalogue::entries()[0].id
+}
+
+/// The tables and the knobs of every protocol that is loaded.
+pub fn protocols() -> impl Iterator<Item = (&'static ProtocolInfo, &'static [Knob])> {
+    protocol_catalogue::protocols().map(|protocol| (protocol.about, protocol.knobs))
+}
+
+/// The knobs of a protocol that choose one of several variants, each with the names of its values
+/// from 0 up. It has none if the protocol does not exist or is not loaded.
+#[must_use]
+pub fn choices(protocol: &str) -> &'static [(&'static str, &'static [&'static str])] {
+    protocol_catalogue::protocol(protocol).map_or(&[], |protocol| protocol.choices)
+}
+
+/// The title of a protocol.
+#[must_use]
+pub fn protocol_title(protocol: &str) -> String {
+    words::word(&[protocol, "title"])
+}
+
+/// The scenario of a protocol with this id.
+///
+/// # Errors
+/// If there is no such protocol or scenario.
+pub fn scenario(protocol: &str, id: &str) -> Result<Scenario, Error> {
+    let mut scenario = changed_scenario(protocol, id, &Map::new())?;
+    scenario.library_id = id.to_owned();
+    Ok(scenario)
+}
+
+/// The same with other values for some keys of its JSON. Its expectations are left out then.
+pub(crate) fn changed_scenario(
+    protocol: &str,
+    id: &str,
+    changes: &Map<String, Value>,
+) -> Result<Scenario, Error> {
+    let all = scenarios_of(protocol)?;
+    let story = all.iter().find(|scenario| scenario.id == id).map(|scenario| scenario.json);
+    let json = story.or(playground_of(protocol).filter(|_| id == PLAYGROUND)).ok_or_else(|| {
+        let ids = nearest_first(id, &scenario_ids(protocol));
+        Error::new(format!("{protocol} has no scenario “{id}”; it has {ids}"))
+    })?;
+    let mut written = crate::base::read_json::parse(json)?;
+    protocol_catalogue::protocol(protocol)?.number_choices(&mut written)?;
+    if let Some(keys) = written.as_object_mut() {
+        for (key, value) in changes {
+            take_key(keys, "expect");
+            keys.insert(key.clone(), value.clone());
+        }
+    }
+    Scenario::from_value(&written)
+}
+
+/// The scenario that a user calls `raft/figure-8-lost`, or `raft` for the first one. Capitals make
+/// no difference.
+///
+/// # Errors
+/// If there is no such protocol or scenario.
+pub fn find(name: &str) -> Result<Scenario, Error> {
+    let (protocol, id) = name.split_once('/').map_or((name, None), |it| (it.0, Some(it.1)));
+    let protocol = find_name(protocol, &protocol_ids()).unwrap_or(protocol);
+    match id {
+        Some(id) => scenario(protocol, find_name(id, &scenario_ids(protocol)).unwrap_or(id)),
+        None => first_scenario_of(protocol),
+    }
+}
+
+/// Whether a scenario is the one of the library whose id it has. The moment that is shown and how
+/// far it was played make no difference.
+pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
+    let Ok(original) = scenario(&given.protocol, &given.library_id) else { return false };
+    let &Scenario { open_us, golden_us, end, moment, counting, .. } = given;
+    let (check, expect) = (given.check.clone(), given.expect.clone());
+    let mut original =
+        Scenario { open_us, golden_us, end, moment, counting, check, expect, ..original };
+    if original == *given {
+        return true;
+    }
+    // Links of earlier releases have no `known_as`.
+    original.staging.drop_known_as_of_steps();
+    original == *given
+}
+
+/// The first scenario of a protocol.
+///
+/// # Errors
+/// If there is no such protocol, or it has no scenarios.
+pub(crate) fn first_scenario_of(protocol: &str) -> Result<Scenario, Error> {
+    let first = scenarios_of(protocol)?.first();
+    let first = first.ok_or_else(|| match words::id(&[protocol, "is-missing"]) {
+        Some(id) => Error::new(words::plain(id)),
+        None => Error::new(format!("{protocol} has no scenarios yet")),
+    })?;
+    scenario(protocol, first.id)
+}
+
+/// The scenarios of a protocol that is loaded.
+fn scenarios_of(protocol: &str) -> Result<&'static [BundledScenario], Error> {
+    protocol_catalogue::protocol(protocol)?;
+    let entry =
+        protocol_catalogue::entry(protocol).expect("a protocol that is loaded has an entry");
+    let bundle = entry.bundle().expect("it is loaded");
+    Ok(bundle.scenarios)
+}
+
+/// The scenario that opens if a link names none.
+///
+/// # Errors
+/// Never in a release: a test opens it.
+pub fn first() -> Result<Scenario, Error> {
+    first_scenario_of(first_protocol())
+}

@@ -1,0 +1,356 @@
+//! Links: a scenario in the fragment of an address, the part after the `#`.
+//!
+//! `p=raft&scene=figure-8-lost&n=5&seed=42` is a *library link*: it opens the newest version of
+//! that scenario, and may set the protocol's choices, as in `algorithm=maekawa`. `s1=…` is a
+//! *record*: the JSON of a scenario, compressed with raw deflate and encoded as base64url. It opens
+//! exactly this run. A record without `format` and `protocol` has only the keys that differ from
+//! the scenario of the library that follows it: `s1=…&p=raft&scene=figure-8-lost`.
+//!
+//! Links are read as they arrive by mail or from a course system: see [`clean`].
+
+mod clean;
+mod nearest;
+mod short;
+mod unescape;
+
+pub use clean::{clean, clean_query, is_course, is_in};
+pub use nearest::with_nearest_size;
+pub use short::shortest;
+
+use crate::base::read_json::parse;
+use crate::base::scene::Moment;
+use crate::catalogue::choices::read_choice;
+use crate::catalogue::words;
+use crate::sources::library;
+use crate::{Error, Scenario};
+use base64::Engine;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use faultline_kernel::Time;
+use miniz_oxide::deflate::compress_to_vec;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use serde_json::{Map, Value};
+use std::sync::OnceLock;
+
+// What commit 2356e37d calls them, for programs that were written against it.
+#[doc(hidden)]
+pub use self::{
+    LENGTH_MAX as MOST, LENGTH_WARNING as WARN, READ_CHARS_MAX as READ_MOST,
+    encode_json as encode_text, library_link as readable, library_link_at as readable_at,
+    unknown_param as strange,
+};
+
+/// Some programs cut links with more characters than this.
+pub const LENGTH_WARNING: usize = 2_000;
+/// With more characters than this a file is better than a link.
+pub const LENGTH_MAX: usize = 8_000;
+/// How many characters of a link are read at most.
+pub const READ_CHARS_MAX: usize = 64 << 10;
+
+const RECORD_PREFIX: &str = "s1=";
+/// The parameters: a record may have the first three, a library link all but the first.
+const PARAMETERS: [&str; 8] = ["s1", "p", "scene", "n", "seed", "t", "e", "steps"];
+/// `scene=none` is a run of the protocol in which nothing has been prepared.
+pub const NO_SCENE: &str = "none";
+/// The highest one: links should be short, and are made seldom.
+const COMPRESSION_LEVEL: u8 = 10;
+/// A record may be cut at any character, or followed by text.
+const BASE64: GeneralPurpose =
+    GeneralPurpose::new(&base64::alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
+
+/// The record of a scenario, without the `#`. If its protocol is not the first one, a parameter
+/// names it: what has to be loaded is known before the record is unpacked.
+#[must_use]
+pub fn encode(scenario: &Scenario) -> String {
+    let mut link = encode_json(&scenario.to_json());
+    if scenario.protocol != library::first_protocol() {
+        link.push_str("&p=");
+        link.push_str(&scenario.protocol);
+    }
+    link
+}
+
+/// The record of a scenario's JSON. The JSON is not checked.
+#[must_use]
+pub fn encode_json(json: &str) -> String {
+    pack(RECORD_PREFIX, json)
+}
+
+/// A text, compressed, after a prefix.
+#[doc(hidden)]
+pub fn pack(prefix: &str, json: &str) -> String {
+    let packed = compress_to_vec(json.as_bytes(), COMPRESSION_LEVEL);
+    let mut link = String::from(prefix);
+    BASE64.encode_string(packed, &mut link);
+    link
+}
+
+/// The protocol that a clean fragment asks for. The rest of it is not checked, and the protocol may
+/// not exist.
+pub(crate) fn protocol_of(fragment: &str) -> Option<String> {
+    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+    if fragment.len() > READ_CHARS_MAX {
+        return None;
+    }
+    // The `p=` after a record is the first thing that is lost when a link is cut.
+    let in_record = match fragment.strip_prefix(RECORD_PREFIX) {
+        Some(record) if inflater().is_some() => protocol_of_json(&unpack(record).ok()?),
+        _ => None,
+    };
+    in_record.or_else(|| parameter(fragment, "p=").map(str::to_owned))
+}
+
+/// The value of a parameter, by its name with the `=`.
+fn parameter<'a>(fragment: &'a str, name: &str) -> Option<&'a str> {
+    fragment.split('&').find_map(|part| part.strip_prefix(name))
+}
+
+/// The protocol that the JSON of a scenario asks for. The rest of it is not checked.
+pub(crate) fn protocol_of_json(json: &str) -> Option<String> {
+    let short = json.len() <= crate::scenario::JSON_BYTES_MAX;
+    let asked = short.then(|| parse(json).ok())??;
+    Some(asked.get("protocol")?.as_str()?.to_owned())
+}
+
+/// The link to a scenario of the library, without the `#`.
+#[must_use]
+pub fn library_link(protocol: &str, id: &str) -> String {
+    format!("p={protocol}&scene={id}")
+}
+
+/// The same, for a moment. The number of events is needed if more of them happen at that time.
+#[must_use]
+pub fn library_link_at(protocol: &str, id: &str, time: Time, events: Option<u32>) -> String {
+    let mut link = format!("{}&t={}", library_link(protocol, id), time.0);
+    if let Some(events) = events {
+        link.push_str("&e=");
+        link.push_str(&events.to_string());
+    }
+    link
+}
+
+/// Reads a record or a library link: a whole address, or its fragment with or without `#`, in any
+/// form that [`clean`] takes. An empty fragment opens the first scenario of the library.
+///
+/// # Errors
+/// What is wrong with it. A link to a concept is an error too.
+pub fn decode(fragment: &str) -> Result<Scenario, Error> {
+    let fragment = &*clean(fragment)?;
+    if inflater().is_none() && !changes_nothing(fragment) {
+        return Err(no_reader());
+    }
+    if let Some(format) = unknown_record(fragment) {
+        return Err(Error::new(format!(
+            "the link is a record of format {format}; this release reads format 1"
+        )));
+    }
+    match fragment.strip_prefix(RECORD_PREFIX) {
+        Some(record) => decode_record(record).map_err(|error| error.within("the link")),
+        None => check_names_a_run(fragment).and_then(|()| decode_library_link(fragment)),
+    }
+}
+
+/// Refuses a library link that was cut, or is about something else: it would open another run than
+/// its sender meant.
+fn check_names_a_run(fragment: &str) -> Result<(), Error> {
+    let value = |name: &str| parameter(fragment, name);
+    let last = fragment.rsplit('&').next().unwrap_or(fragment);
+    let begins = |start: &str, names: &[&str]| names.iter().any(|name| name.starts_with(start));
+    let is_part = |start: &str, names: &[&str]| !names.contains(&start) && begins(start, names);
+    let is_cut = match last.split_once('=') {
+        None => !last.is_empty() && (begins(last, &PARAMETERS) || begins(last, &["amp"])),
+        Some((name, _)) if !PARAMETERS.contains(&name) => false,
+        Some((_, text)) if text.is_empty() || text.contains(['%', clean::CUT]) => true,
+        Some(("scene", NO_SCENE)) => false,
+        Some(("p", id)) => is_part(id, &library::protocol_ids()),
+        Some(("scene", id)) => is_part(id, &library::scenario_ids(value("p=").unwrap_or_default())),
+        Some(_) => false,
+    };
+    let has = |name: &&str| value(&[name, "="].concat()).is_some();
+    if clean::names_a_course(fragment) {
+        Err(Error::new("the link leads to a course, not to a scenario"))
+    } else if is_cut {
+        // The error of a name lists those that there are.
+        let more = decode_library_link(fragment).err().map(|error| format!("; {error}"));
+        let (last, more) = (crate::base::error::quoted(last), more.unwrap_or_default());
+        Err(Error::new(format!("the link is incomplete: it ends in “{last}”{more}")))
+    } else if fragment == "map" || has(&"c") && !has(&"p") {
+        Err(Error::new("the link leads to a concept, not to a scenario; open it in a browser"))
+    } else if !fragment.is_empty() && !PARAMETERS.iter().any(has) {
+        Err(Error::new("the link has neither p=, a protocol, nor s1=, a record"))
+    } else {
+        Ok(())
+    }
+}
+
+/// The first parameter of a [clean()] fragment that is ignored: it does not exist, is there twice,
+/// or lacks the parameter that it needs.
+#[must_use]
+pub fn unknown_param(fragment: &str) -> Option<&str> {
+    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+    let parts = || fragment.split('&').filter(|part| !part.is_empty());
+    let protocol = parts().find_map(|part| part.strip_prefix("p="));
+    let (known, choices) = match fragment.starts_with(RECORD_PREFIX) {
+        true => (&PARAMETERS[..3], &[][..]),
+        false => {
+            (&PARAMETERS[1..], library::choices(protocol.unwrap_or(library::first_protocol())))
+        }
+    };
+    let has_time = parts().any(|part| part.starts_with("t="));
+    let mut seen = 0_u64;
+    parts().find(|part| {
+        let name = part.split_once('=').map(|(name, _)| name);
+        let mut known = known.iter().chain(choices.iter().map(|(id, _)| id));
+        let place = known.position(|known| name == Some(known));
+        let before = seen;
+        seen |= place.map_or(0, |place| 1 << place);
+        seen == before || matches!(name, Some("e" | "steps")) && !has_time
+    })
+}
+
+/// The format of a record that this release cannot read, such as `s2=…`.
+fn unknown_record(fragment: &str) -> Option<&str> {
+    let (format, _) = fragment.strip_prefix('s')?.split_once('=')?;
+    let is_number = !format.is_empty() && format.bytes().all(|byte| byte.is_ascii_digit());
+    (is_number && format != "1").then_some(format)
+}
+
+/// A record may be followed by the protocol that the page has to load: `&p=paxos`.
+fn decode_record(record: &str) -> Result<Scenario, Error> {
+    let json = unpack(record)?;
+    let has = |keys: &Map<String, Value>, key: &str| keys.contains_key(key);
+    match (parse(&json), parameter(record, "p=").zip(parameter(record, "scene="))) {
+        (Ok(Value::Object(keys)), base)
+            if has(&keys, "version") && !has(&keys, "format") && !has(&keys, "protocol") =>
+        {
+            let missing = || Error::new("it is incomplete: its end is cut off or damaged");
+            let (protocol, id) = base.ok_or_else(missing)?;
+            library::changed_scenario(protocol, id, &keys)
+        }
+        _ => Scenario::from_json(&json),
+    }
+}
+
+/// The text in a record, which other parameters may follow.
+#[doc(hidden)]
+pub fn unpack(record: &str) -> Result<String, Error> {
+    let record = record.split_once('&').map_or(record, |(record, _)| record);
+    let inflate = inflater().ok_or_else(no_reader)?;
+    // A record that begins with `3D` looks like quoted-printable, and has lost that.
+    inflate(record).or_else(|error| inflate(&["3D", record].concat()).map_err(|_| error))
+}
+
+type Inflate = fn(&str) -> Result<String, Error>;
+
+static INFLATER: OnceLock<Inflate> = OnceLock::new();
+
+/// The first load of the page opens only the scenarios of the library, as they are. It has no code
+/// that unpacks a record or checks a scenario: every chunk calls this when it arrives.
+#[doc(hidden)]
+pub fn enable_reader() {
+    INFLATER.get_or_init(|| inflate);
+    Scenario::enable_checks();
+}
+
+/// Whether reading this text waits for [`enable_reader`].
+#[doc(hidden)]
+#[must_use]
+pub fn waits_for_reader(text: &str) -> bool {
+    inflater().is_none() && !clean(text).is_ok_and(|fragment| changes_nothing(&fragment))
+}
+
+fn changes_nothing(fragment: &str) -> bool {
+    let names =
+        |part: &str| part.is_empty() || part.starts_with("p=") || part.starts_with("scene=");
+    fragment.split('&').all(names)
+}
+
+fn no_reader() -> Error {
+    Error::new("the reader of links is not loaded")
+}
+
+fn inflater() -> Option<Inflate> {
+    if cfg!(feature = "chunks") { INFLATER.get().copied() } else { Some(inflate) }
+}
+
+fn inflate(record: &str) -> Result<String, Error> {
+    // One character more than a multiple of four is no byte yet.
+    let whole = record.len() - usize::from(record.len() % 4 == 1);
+    let packed = BASE64
+        .decode(&record.as_bytes()[..whole])
+        .map_err(|_| Error::new("it is damaged: it has characters that no link has"))?;
+    let json = decompress_to_vec_with_limit(&packed, crate::scenario::JSON_BYTES_MAX);
+    let json = json.map_err(|error| {
+        Error::new(match error.status {
+            TINFLStatus::HasMoreOutput => "it is damaged or too large",
+            TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => {
+                "it is incomplete: its end is cut off or damaged"
+            }
+            _ => "it is damaged or incomplete",
+        })
+    })?;
+    String::from_utf8(json).map_err(|_| Error::new("it is damaged: it does not contain text"))
+}
+
+/// Reads `p=raft&scene=figure-8-lost&n=5&seed=42&t=900000&e=120` (t in microseconds, e in events;
+/// in place of e, `steps` counts steps), and the choices of the protocol by their ids. Other
+/// parameters are ignored: see [`unknown_param`].
+fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
+    let part = |name: &str| {
+        fragment.split('&').filter_map(|part| part.split_once('=')).find(|part| part.0 == name)
+    };
+    let number = |name: &str| -> Result<Option<u64>, Error> {
+        let Some((_, text)) = part(name) else {
+            return Ok(None);
+        };
+        let number = text.parse().ok();
+        number.map(Some).ok_or_else(|| Error::new(format!("{name}={text} is not a number")))
+    };
+    let mut scenario = match (part("p"), part("scene")) {
+        (None, None) => library::first()?,
+        (Some((_, protocol)), Some((_, NO_SCENE))) => {
+            let title = words::in_english(|| words::plain("lab-no-story"));
+            Scenario { title, ..Scenario::plain(protocol, 1)? }
+        }
+        (Some((_, protocol)), Some((_, scene))) => library::scenario(protocol, scene)?,
+        (Some((_, protocol)), None) => library::first_scenario_of(protocol)?,
+        (None, Some((_, scene))) => {
+            return Err(Error::new(format!("scene={scene} needs p=, the protocol")));
+        }
+    };
+    if let Some(time) = number("t")?.map(Time) {
+        scenario.open_us = Some(time);
+        let steps = number("steps")?;
+        if steps.is_some() {
+            scenario.counting = crate::Counting::Steps;
+        }
+        let events = match steps.or(number("e")?).map(u32::try_from) {
+            Some(Err(_)) => return Err(Error::new("it counts more events than a run may have")),
+            events => events.and_then(Result::ok),
+        };
+        scenario.moment = events.map(|events| Moment { events, time });
+    }
+    let protocol = crate::catalogue::protocol_catalogue::protocol(&scenario.protocol)?;
+    let before = (scenario.seed, protocol.values(&scenario)?);
+    if let Some(seed) = number("seed")? {
+        scenario.seed = seed;
+    }
+    if let Some(size) = number("n")? {
+        scenario.config.insert(protocol.knobs[0].id.to_owned(), size);
+    }
+    for (id, names) in protocol.choices {
+        if let Some((_, text)) = part(id) {
+            let number = read_choice(names, text).map_err(|error| error.within(*id))?;
+            scenario.config.insert((*id).to_owned(), number);
+        }
+    }
+    if before != (scenario.seed, protocol.values(&scenario)?) {
+        scenario.adapt_to_settings()?;
+    }
+    scenario.check()?;
+    Ok(scenario)
+}
+
+#[cfg(test)]
+mod clean_tests;
+#[cfg(test)]
+mod tests;

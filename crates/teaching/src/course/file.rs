@@ -1,0 +1,401 @@
+//! A course as a file and as a link. Files are read as scenario files are, in TOML or JSON.
+
+use super::envelope::{self, Contents};
+use super::problem_item::{PROBLEM_OPTIONS, WrittenProblem};
+use super::{Assignment, Course, FORMAT, Item, Mode, check_item_count, distinct};
+use faultline_core::code::{self, Exercise};
+use faultline_core::internal::find_name;
+use faultline_core::internal::library;
+use faultline_core::internal::parse;
+use faultline_core::internal::plain_key;
+use faultline_core::internal::quoted;
+use faultline_core::link;
+use faultline_core::{Error, ScenarioFile, decode_text, nearest_first};
+use serde_json::{Map, Value};
+
+const RECORD_PREFIX: &str = "k1=";
+const COURSE_KEYS: [&str; 6] = ["format", "title", "summary", "items", "mode", "id_hint"];
+const ITEM_KEYS: [&str; 11] = [
+    "story",
+    "concept",
+    "exercise",
+    "goal",
+    "link",
+    "scenario",
+    "assignment",
+    "note",
+    "problem",
+    "version",
+    "seed",
+];
+
+/// The courses that come with the program, by their ids in links.
+const READY: [(&str, &str); 1] =
+    [("introduction", include_str!("../../../../examples/course.toml"))];
+
+/// The courses that come with the program. They need no protocol.
+#[must_use]
+pub fn ready_courses() -> Vec<Course> {
+    READY.iter().filter_map(|(_, text)| ready_course(text)).collect()
+}
+
+fn ready_course(text: &str) -> Option<Course> {
+    CourseFile::from_bytes(text.as_bytes()).and_then(|file| file.course()).ok()
+}
+
+/// What a file is that a user has brought. The content decides, not the name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum FileKind {
+    /// A course, or a text with a link to one.
+    Course,
+    /// A receipt, be it a damaged one.
+    Receipt,
+    /// Saved progress.
+    Progress,
+    /// Anything else: [`ScenarioFile`] reads it, or says what is wrong.
+    Other,
+}
+
+impl FileKind {
+    /// Looks into a file.
+    #[must_use]
+    pub fn of(bytes: &[u8]) -> Self {
+        let text = (bytes.len() <= ScenarioFile::BYTES_MAX).then(|| decode_text(bytes).ok());
+        match text.flatten().and_then(|text| envelope::contents(&text)) {
+            Some(Contents::Receipt) => Self::Receipt,
+            Some(Contents::Progress) => Self::Progress,
+            None if ScenarioFile::from_bytes(bytes).is_ok_and(|it| it.is_course()) => Self::Course,
+            None => Self::Other,
+        }
+    }
+
+    /// Whether a file is a scenario, a course, a receipt or progress, be it a damaged one. Such a
+    /// file is no trace of another tool, whatever its texts look like.
+    #[must_use]
+    pub fn is_own(bytes: &[u8]) -> bool {
+        ScenarioFile::is_meant(bytes) || !matches!(Self::of(bytes), Self::Other)
+    }
+}
+
+/// A course that was parsed. In the page the protocols of its own stories have to be loaded before
+/// it can be read.
+#[derive(Clone, PartialEq, Debug)]
+pub struct CourseFile {
+    written: WrittenCourse,
+    /// The file, which knows the lines; `None` for a record in a link.
+    file: Option<ScenarioFile>,
+    item: Option<usize>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct WrittenCourse {
+    title: String,
+    summary: String,
+    items: Vec<WrittenItem>,
+    mode: Mode,
+    id_hint: String,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct WrittenItem {
+    source: Source,
+    note: String,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+enum Source {
+    Named(Item),
+    Link(String),
+    Problem(WrittenProblem),
+    Scenario(ScenarioFile),
+    Assignment(Value),
+}
+
+impl CourseFile {
+    /// Parses a file: TOML, JSON, or a text with a link to a course.
+    ///
+    /// # Errors
+    /// What is wrong, with its line and its item.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, Error> {
+        let file = ScenarioFile::from_bytes(bytes)?;
+        let Some(value) = file.value() else { return Self::from_link(file.link().unwrap_or("")) };
+        if value.get("protocol").is_some() {
+            return Err(Error::new("this is a scenario, not a course"));
+        }
+        let written = read_course(value).map_err(|error| file.with_position(error))?;
+        Ok(Self { written, file: Some(file), item: None })
+    }
+
+    /// Parses a link, in any form that [`link::clean`] takes.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    pub fn from_link(text: &str) -> Result<Self, Error> {
+        let fragment = link::clean(text)?;
+        let value = |name: &str| fragment.split('&').find_map(|part| part.strip_prefix(name));
+        let file = if let Some(record) = fragment.strip_prefix(RECORD_PREFIX) {
+            let written = link::unpack(record).and_then(|json| read_course(&parse(&json)?));
+            let written = written.map_err(|error| error.within("the link"))?;
+            Self { written, file: None, item: None }
+        } else if let Some(id) = value("course=") {
+            let ids = READY.map(|(id, _)| id);
+            let found = READY.iter().find(|(known, _)| Some(*known) == find_name(id, &ids));
+            let (id, ids) = (quoted(id), ids.join(", "));
+            let unknown = || Error::new(format!("there is no course “{id}”; there is {ids}"));
+            Self::from_bytes(found.ok_or_else(unknown)?.1.as_bytes())?
+        } else {
+            return Err(Error::new(
+                "the link has neither k1= nor course=: it does not lead to a course",
+            ));
+        };
+        // A link whose end is lost still leads to the course.
+        let item = value("item=").and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
+        Ok(Self { item: item.filter(|item| *item < file.written.items.len()), ..file })
+    }
+
+    /// The index of the item at which its link opens, if it names one that exists.
+    #[must_use]
+    pub fn item(&self) -> Option<usize> {
+        self.item
+    }
+
+    /// Whether it is a teacher's own file, rather than a link such as students get.
+    #[must_use]
+    pub fn is_source_file(&self) -> bool {
+        self.file.is_some()
+    }
+
+    /// The protocols that have to be loaded before [`Self::course`] is called.
+    #[must_use]
+    pub fn missing_protocols(&self) -> Vec<&'static str> {
+        let needed = |item: &WrittenItem| match &item.source {
+            Source::Named(_) | Source::Problem(_) => None,
+            Source::Link(text) => library::missing_protocol(text),
+            Source::Scenario(file) => file.missing_protocol(),
+            Source::Assignment(_) => library::if_missing(code::PROTOCOL, None),
+        };
+        distinct(self.written.items.iter().filter_map(needed))
+    }
+
+    /// Reads the course and checks it.
+    ///
+    /// # Errors
+    /// What is wrong, with its line and its item.
+    pub fn course(&self) -> Result<Course, Error> {
+        let WrittenCourse { title, summary, items, mode, id_hint } = &self.written;
+        let with_options = |course: Course| course.with_mode(*mode).with_id_hint(id_hint);
+        let item = |(place, WrittenItem { source, note }): (usize, &WrittenItem)| {
+            let item = match source {
+                Source::Named(item) => Ok(item.clone()),
+                Source::Problem(problem) => Ok(problem.item()),
+                Source::Link(text) => Item::from_link(text).map_err(|error| error.within("link")),
+                Source::Scenario(file) => {
+                    file.scenario().and_then(Item::own).map_err(|error| error.within("scenario"))
+                }
+                Source::Assignment(table) => Assignment::from_value(table)
+                    .map(Item::from)
+                    .map_err(|error| error.within("assignment")),
+            };
+            Ok(item.map_err(|error| error.within(place).within("items"))?.with_note(note))
+        };
+        let items: Result<Vec<Item>, Error> = items.iter().enumerate().map(item).collect();
+        match &self.file {
+            Some(file) => items
+                .and_then(|items| Course::new(title, summary, items))
+                .and_then(with_options)
+                .map_err(|error| file.with_position(error)),
+            None => items
+                .and_then(|items| Course::of_any_length(title, summary, items))
+                .and_then(with_options)
+                .map_err(|error| error.within("the link")),
+        }
+    }
+}
+
+/// A table whose keys are spelled as we do, and are all known.
+pub(super) fn table(value: &Value, known: &[&str]) -> Result<Map<String, Value>, Error> {
+    let entries = value.as_object().ok_or_else(|| Error::new("it has no keys and values"))?;
+    let mut table = Map::new();
+    for (written, value) in entries.iter().filter(|(_, value)| !value.is_null()) {
+        let key = plain_key(written);
+        let message = if !known.contains(&key.as_str()) {
+            format!("there is no such key; there are {}", nearest_first(&key, known))
+        } else if table.insert(key, value.clone()).is_some() {
+            "it is there twice, in two spellings".to_owned()
+        } else {
+            continue;
+        };
+        return Err(Error::new(message).within(written.as_str()));
+    }
+    Ok(table)
+}
+
+pub(super) fn text(table: &Map<String, Value>, key: &str) -> Result<String, Error> {
+    match table.get(key) {
+        None => Ok(String::new()),
+        // Windows keeps its line ends in a text of several lines.
+        Some(Value::String(text)) => Ok(text.replace("\r\n", "\n")),
+        Some(_) => Err(Error::new("it must be a text in quotation marks").within(key)),
+    }
+}
+
+fn read_course(value: &Value) -> Result<WrittenCourse, Error> {
+    // A later format may have other keys, and its number explains that best.
+    let format = value.get("format").map(|it| it.as_str().map_or(it.to_string(), str::to_owned));
+    if let Some(format) = format.filter(|it| it.trim().trim_end_matches(".0") != "1") {
+        let message = format!("it is {}; this release reads {FORMAT}", quoted(&format));
+        return Err(Error::new(message).within("format"));
+    }
+    let course = table(value, &COURSE_KEYS)?;
+    let items = course.get("items").and_then(Value::as_array);
+    let items = items.ok_or_else(|| Error::new("a course needs a list of them").within("items"))?;
+    check_item_count(items.len()).map_err(|error| error.within("items"))?;
+    let item = |(place, item)| read_item(item).map_err(|it| it.within(place).within("items"));
+    let mut items: Vec<WrittenItem> =
+        items.iter().enumerate().map(item).collect::<Result<_, _>>()?;
+    let problems = items.iter_mut().filter_map(|item| match &mut item.source {
+        Source::Problem(problem) => Some(problem),
+        _ => None,
+    });
+    WrittenProblem::assign_seeds(problems.collect());
+    let (title, summary) = (text(&course, "title")?, text(&course, "summary")?);
+    let mode = Mode::named(&text(&course, "mode")?).map_err(|error| error.within("mode"))?;
+    Ok(WrittenCourse { title, summary, items, mode, id_hint: text(&course, "id_hint")? })
+}
+
+fn read_item(value: &Value) -> Result<WrittenItem, Error> {
+    if let Value::String(name) = value {
+        let key = if name.contains('/') { "story" } else { "concept" };
+        return Ok(WrittenItem { source: read_source(key, value)?, note: String::new() });
+    }
+    let item = table(value, &ITEM_KEYS)?;
+    let is_option = |key: &str| key == "note" || PROBLEM_OPTIONS.contains(&key);
+    let mut sources = item.iter().filter(|(key, _)| !is_option(key));
+    let (Some((key, value)), None) = (sources.next(), sources.next()) else {
+        let keys = "story, concept, problem, exercise, assignment, goal, link and scenario";
+        return Err(Error::new(format!("an item has exactly one of {keys}")));
+    };
+    let source = match PROBLEM_OPTIONS.iter().find(|option| item.contains_key(**option)) {
+        _ if key == "problem" => Source::Problem(WrittenProblem::read(&text(&item, key)?, &item)?),
+        Some(option) => return Err(Error::new("only a problem has this key").within(*option)),
+        None => read_source(key, value).map_err(|error| error.within(key.as_str()))?,
+    };
+    Ok(WrittenItem { source, note: text(&item, "note")? })
+}
+
+fn read_source(key: &str, value: &Value) -> Result<Source, Error> {
+    match (key, value) {
+        ("assignment", _) => Ok(Source::Assignment(value.clone())),
+        ("scenario", Value::Object(_)) => {
+            Ok(Source::Scenario(ScenarioFile::of_value(value.clone())))
+        }
+        ("scenario", Value::String(text)) => {
+            ScenarioFile::from_bytes(text.as_bytes()).map(Source::Scenario)
+        }
+        (_, Value::String(text)) if key == "link" || text.contains('=') => {
+            let named = Item::named_by_link(text).transpose()?;
+            Ok(named.map_or_else(|| Source::Link(text.clone()), Source::Named))
+        }
+        ("exercise", Value::String(name)) => Ok(Source::Named(Exercise::named(name)?.into())),
+        ("goal", Value::String(name)) => Item::goal(name).map(Source::Named),
+        ("story", Value::String(name)) => Item::story(name).map(Source::Named),
+        (_, Value::String(id)) => Item::concept(id).map(Source::Named),
+        _ => Err(Error::new("it must be a text in quotation marks")),
+    }
+}
+
+impl Course {
+    /// The link to the course or to one of its items, without the `#`.
+    #[must_use]
+    pub fn link(&self, item: Option<usize>) -> String {
+        let is_this =
+            |text: &str| text.contains(&self.title) && ready_course(text).as_ref() == Some(self);
+        let link = match READY.iter().find(|(_, text)| is_this(text)) {
+            Some((id, _)) => format!("course={id}"),
+            None => link::pack(RECORD_PREFIX, &self.to_json()),
+        };
+        item.map_or_else(|| link.clone(), |item| format!("{link}&item={}", item + 1))
+    }
+
+    /// The course as JSON, which is also a file. It has no hidden runs and no solutions.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        let item = |item: &Item| {
+            let (key, value) = match item.own_scenario().filter(|_| !item.is_of_library()) {
+                Some(own) => ("scenario", parse(&own.to_json()).expect("it was just written")),
+                None => source_of(item),
+            };
+            let [version, seed] = item.problem_options();
+            object([(key, value), version, seed, ("note", item.note().into())])
+        };
+        let items = ("items", self.items.iter().map(item).collect());
+        let (title, summary) = (("title", self.title().into()), ("summary", self.summary().into()));
+        let (mode, hint) =
+            (("mode", self.mode.written().into()), ("id_hint", self.id_hint().into()));
+        object([("format", FORMAT.into()), title, summary, mode, hint, items]).to_string()
+    }
+
+    /// The course as a file that is easy to edit. Own stories stand in it as links. It has no
+    /// hidden runs and no solutions.
+    #[must_use]
+    pub fn to_toml(&self) -> String {
+        self.for_students().to_teachers_toml()
+    }
+
+    /// The same with the hidden runs and solutions of its assignments.
+    #[must_use]
+    pub fn to_teachers_toml(&self) -> String {
+        // A string of JSON is one of TOML, but for this character.
+        let line = |key: &str, value: Value| match value == "" {
+            true => String::new(),
+            false => format!("{key} = {}\n", value.to_string().replace('\u{7f}', "\\u007f")),
+        };
+        let mut toml = line("format", FORMAT.into());
+        toml += &line("title", self.title().into());
+        toml += &line("summary", self.summary().into());
+        toml += &line("mode", self.mode.written().into());
+        toml += &line("id_hint", self.id_hint().into());
+        for item in &self.items {
+            if let Some(assignment) = item.assignment() {
+                let note = line("note", item.note().into());
+                toml.extend(["\n[[items]]\n", &note, &assignment.to_toml()]);
+                continue;
+            }
+            let (key, value) = source_of(item);
+            toml.extend(["\n[[items]]\n", &line(key, value)]);
+            toml.extend(item.problem_options().map(|(key, value)| line(key, value)));
+            toml += &line("note", item.note().into());
+        }
+        toml
+    }
+}
+
+fn source_of(item: &Item) -> (&'static str, Value) {
+    if let Some(assignment) = item.assignment() {
+        return ("assignment", assignment.for_students().to_value());
+    }
+    if let Some(exercise) = item.exercise() {
+        return ("exercise", exercise.name().into());
+    }
+    if let Some(kind) = item.problem_kind() {
+        return ("problem", kind.id.into());
+    }
+    if let Some(name) = item.goal_name() {
+        return ("goal", name.into());
+    }
+    match (item.own_scenario(), item.concept_id()) {
+        (Some(_), _) => ("link", item.link().into()),
+        (None, Some(id)) => ("concept", id.into()),
+        (None, None) => ("story", item.key().into()),
+    }
+}
+
+/// An object without the entries that are empty texts.
+fn object<const N: usize>(entries: [(&str, Value); N]) -> Value {
+    let mut object = Map::new();
+    for (key, value) in entries.into_iter().filter(|(_, value)| value != "") {
+        object.insert(key.to_owned(), value);
+    }
+    object.into()
+}

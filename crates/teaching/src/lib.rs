@@ -1,0 +1,8 @@
+//! Teaching with the simulator: problems with variants, exams, courses, receipts and grading.
+//!
+//! Programs use this crate through `faultline-lab`. It **never** knows the DOM.
+
+#![forbid(unsafe_code)]
+
+pub mod problem;
+pub mod course;

@@ -1,0 +1,88 @@
+//! What the problems about Raft share: logs that can really occur, their scenario and their table.
+
+use super::writing::{headings, node, server};
+use crate::problem::random::Random;
+use crate::problem::script::Script;
+use crate::problem::texts::text;
+use crate::problem::{Cell, Given};
+use faultline_core::internal::world;
+use faultline_core::{Error, HeadlessRun};
+use serde_json::json;
+
+pub(super) const SERVERS: usize = 5;
+pub(super) const MAJORITY: usize = 3;
+/// When a server starts its election, when the votes are on their way, and when it has won.
+pub(super) const ELECTION_MS: u64 = 10;
+pub(super) const VOTED_MS: u64 = 25;
+pub(super) const ELECTED_MS: u64 = 35;
+
+/// The terms of a log's entries.
+pub(super) type Log = Vec<u64>;
+
+/// Goes through some terms by the rules. Each leader reaches only a few followers before it fails.
+pub(super) fn draw_logs(random: &mut Random, terms: u64) -> Vec<Log> {
+    let mut logs = vec![vec![1]; SERVERS];
+    for term in 1..=terms {
+        let leader = draw_leader(random, &logs);
+        logs[leader].extend(vec![term; random.pick(&[1, 1, 2, 2, 3])]);
+        let entries = logs[leader].clone();
+        for log in &mut logs {
+            let sent = &entries[..entries.len() - random.index(2)];
+            if random.percent(30) && !log.starts_with(sent) {
+                *log = sent.to_vec();
+            }
+        }
+    }
+    logs
+}
+
+/// A server that can win the next election.
+pub(super) fn draw_leader(random: &mut Random, logs: &[Log]) -> usize {
+    let votes = |log: &Log| logs.iter().filter(|it| last_entry(it) <= last_entry(log)).count();
+    let electable: Vec<usize> = (0..SERVERS).filter(|it| votes(&logs[*it]) >= MAJORITY).collect();
+    random.pick(&electable)
+}
+
+/// The term and the index of the last entry.
+pub(super) fn last_entry(log: &[u64]) -> (u64, usize) {
+    (log.last().copied().unwrap_or(0), log.len())
+}
+
+pub(super) fn longest(logs: &[Log]) -> usize {
+    logs.iter().map(Vec::len).max().unwrap_or(0)
+}
+
+/// How many entries the student has to look at.
+pub(super) fn entry_count(logs: &[Log]) -> usize {
+    logs.iter().map(Vec::len).sum()
+}
+
+/// Servers with these logs, which start no election by themselves.
+pub(super) fn cluster(logs: &[Log], term: u64, batch: u64) -> Result<Script, Error> {
+    let config = json!({
+        "servers": SERVERS, "batch": batch, "heartbeat_ms": 1_000,
+        "election_min_ms": 30_000, "election_max_ms": 60_000,
+    });
+    let mut script = Script::new("raft", config)?;
+    script.set("focus", "logs");
+    script.name_nodes(SERVERS, server);
+    for (index, log) in logs.iter().enumerate() {
+        script.set_for("disks", node(index), json!({ "current_term": term, "log": log }));
+    }
+    Ok(script)
+}
+
+/// The logs at the moment that a run has reached. The hue of an entry is its term.
+pub(super) fn logs_of(run: &HeadlessRun) -> Vec<Log> {
+    let strips = (0..SERVERS).map(|index| world(run).full_strip(node(index)));
+    strips.map(|strip| strip.iter().map(|entry| entry.hue).collect()).collect()
+}
+
+pub(super) fn table(logs: &[Log]) -> Given {
+    let rows = logs.iter().enumerate().map(|(index, log)| {
+        let entries = log.iter().map(|term| Cell::hued(term, *term));
+        [Cell::plain(server(index))].into_iter().chain(entries).collect()
+    });
+    let columns = headings(text!("problem-raft-index"), 1..=longest(logs));
+    Given::table(text!("problem-raft-caption"), columns, rows.collect())
+}

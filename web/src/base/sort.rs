@@ -1,3 +1,0 @@
-//! Stable sorting by numbers.
-
-pub(crate) 
