@@ -18,18 +18,20 @@ defaults:
 
 env:
   CARGO_INCREMENTAL: "0"
+  # As `rust-version` in Cargo.toml.
+  RUST_VERSION: "1.95"
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: rustup update stable --no-self-update
-      - name: Install WebKit, whose journey would be skipped
-        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --no-self-update
+          rustup default "$RUST_VERSION"
       - run: .ci/run
 
   site:
@@ -43,7 +45,9 @@ jobs:
       - name: The tag is the version
         if: github.ref_type == 'tag'
         run: grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-      - run: rustup update stable --no-self-update
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --no-self-update
+          rustup default "$RUST_VERSION"
       - run: cargo xtask check-packages site html npm
       - uses: actions/upload-artifact@v7
         with:
@@ -93,7 +97,9 @@ jobs:
           name: quickjs
           path: target/downloads
       - run: python -m zipfile -e target/downloads/faultline-site-*.zip "$FAULTLINE_SITE"
-      - run: rustup update stable --no-self-update
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --no-self-update
+          rustup default "$RUST_VERSION"
       - if: runner.os != 'Linux'
         run: cargo xtask package program wheel
       - name: Package with glibc 2.28, which older clusters have

@@ -13,19 +13,25 @@ defaults:
   run:
     shell: bash
 
+env:
+  # As `rust-version` in Cargo.toml.
+  RUST_VERSION: "1.95"
+
 jobs:
   nightly:
     strategy:
       fail-fast: false
       matrix:
-        part: [protocols, consensus, tests, serve, trunk]
+        part: [protocols, consensus, tests, guides, serve, trunk, fuzz]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: rustup update stable --no-self-update
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --no-self-update
+          rustup default "$RUST_VERSION"
       - name: Install WebKit, whose journey would be skipped
         if: matrix.part == 'tests'
         run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb

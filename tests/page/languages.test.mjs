@@ -13,7 +13,8 @@ import {
 } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
-const PROGRAM = new URL("../../target/debug/faultline", import.meta.url).pathname;
+const PROGRAM = process.env.FAULTLINE_PROGRAM
+  ?? new URL("../../target/debug/faultline", import.meta.url).pathname;
 const SHARE = { en: "Share", es: "Compartir", "zh-Hans": "分享", fr: "Partager" };
 
 async function assertLanguage(frame, tag) {

@@ -3,13 +3,10 @@
 //! Each benchmark is a program that prints such lines itself; this file only builds and starts it,
 //! so that a new measurement touches one place.
 
-use crate::{
-    browser, build, development_check, package, paths, setup, shell, sizes, test, wasm_opt,
-};
+use crate::{browser, build, paths, setup, shell, sizes, test, wasm_opt};
 use anyhow::{Result, bail};
 use serde_json::json;
 use std::path::PathBuf;
-use std::process::ExitCode;
 use std::sync::Mutex;
 use std::{env, fs};
 
@@ -119,37 +116,6 @@ pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
     run_or_fail("the report", &mut cargo)
 }
 
-/// The nightly test: more seeds than `cargo xtask test` has time for, optimised but with
-/// assertions, the long tests at full length, and the checks of the packages and of the servers for
-/// development. Fails if a property was violated or a test fails.
-pub(crate) fn nightly(arguments: &[String]) -> Result<ExitCode> {
-    let passed = match arguments {
-        [] => {
-            let mut passed = random_runs(arguments)? & test::at_full_length()?;
-            passed &= package::check::run(&[])?.failed == 0;
-            passed &= crate::manual::follow_guides(false)?;
-            for server in development_check::SERVERS {
-                passed &= development_check::passes(server)?;
-            }
-            passed
-        }
-        [name] if name == "guides" => crate::manual::follow_guides(false)?,
-        [name] if name == "tests" => test::at_full_length()?,
-        [name] if development_check::SERVERS.contains(&name.as_str()) => {
-            development_check::passes(name)?
-        }
-        _ => random_runs(arguments)?,
-    };
-    Ok(if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE })
-}
-
-fn random_runs(arguments: &[String]) -> Result<bool> {
-    let mut cargo = shell::command("cargo");
-    cargo.args(["run", "--quiet", "--profile", "nightly", "--package", "faultline-tests"]);
-    cargo.args(["--bin", "nightly", "--"]).args(arguments);
-    Ok(shell::run(&mut cargo)?.success())
-}
-
 /// The same benchmark in WebAssembly, in Node.
 fn node() -> Result<()> {
     let module = module(true)?;
@@ -184,7 +150,7 @@ pub(crate) fn native_logs() -> Result<PathBuf> {
 }
 
 /// The benchmark as a JavaScript module, compiled like the page but without chunks; returns its
-/// folder. The tests begin to build it while others run, and it is built once. Binaryen takes
+/// folder. It is built once. Binaryen takes
 /// minutes for it, so only measurements and the nightly tests ask for that.
 pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     static BUILT: Mutex<Option<PathBuf>> = Mutex::new(None);
@@ -202,9 +168,9 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
         } else {
             // With the page's features, all below the lab is taken from the page's build. The page
             // itself has no library, and is not compiled.
-            cargo.args(["--package", build::PAGE, "--features", "faultline-sim/chunks"]);
+            cargo.args(["--package", build::PAGE]);
             // The lab is compiled anew, without chunks. It only starts the runs that are compared.
-            for package in ["faultline-lab", BENCH_PACKAGE] {
+            for package in ["faultline-core", "faultline-teaching", BENCH_PACKAGE] {
                 cargo.arg(format!("--config=profile.web.package.{package}.opt-level=0"));
             }
         }

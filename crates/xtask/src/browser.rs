@@ -6,7 +6,6 @@ use crate::shell;
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::Mutex;
 
 /// Chromium without its windows. With it the tests of the page take half the time.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
@@ -18,7 +17,7 @@ const INSTALL_HINT: &str = "run `sudo apt-get update && sudo apt-get install --y
                     or let CHROMIUM name one that is there";
 
 /// The Chromium that `CHROMIUM` names, or one on the path. None if Debian's can be installed.
-pub(crate) fn find_or_check_installable() -> Result<Option<PathBuf>> {
+fn find_or_check_installable() -> Result<Option<PathBuf>> {
     if let Some(named) = std::env::var_os("CHROMIUM").filter(|name| !name.is_empty()) {
         let named = PathBuf::from(named);
         if named.is_file() {
@@ -38,10 +37,8 @@ pub(crate) fn find_or_check_installable() -> Result<Option<PathBuf>> {
     Ok(None)
 }
 
-/// Returns a Chromium that is there, or Debian's, installed now. A call waits for earlier ones.
+/// Returns a Chromium that is there, or Debian's, installed now.
 pub(crate) fn find_or_install() -> Result<PathBuf> {
-    static INSTALLING: Mutex<()> = Mutex::new(());
-    let _turn = INSTALLING.lock();
     if let Some(found) = find_or_check_installable()? {
         return Ok(found);
     }

@@ -4,9 +4,6 @@
 use crate::{browser, setup, shell, test};
 use anyhow::Result;
 
-/// The servers, each named like its file of tests.
-pub(crate) const SERVERS: [&str; 2] = ["serve", "trunk"];
-
 /// Whether all tests of this server pass.
 pub(crate) fn passes(server: &str) -> Result<bool> {
     setup::install_for_page()?;
@@ -17,7 +14,7 @@ pub(crate) fn passes(server: &str) -> Result<bool> {
     let file = format!("tests/page/development/{server}.test.mjs");
     node.args(["--test", "--test-reporter=tap", &file]);
     node.env("CHROMIUM", browser::find_or_install()?);
-    let count = test::run_and_count(&mut node, test::parse_tap_summary)?;
+    let count = test_counts::run_and_count(&mut node, test_counts::parse_tap_summary)?;
     println!("{}", count.summary());
     Ok(count.failed == 0)
 }

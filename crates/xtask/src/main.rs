@@ -8,20 +8,18 @@
     reason = "xtask measures real seconds; the rule is for what runs in virtual time"
 )]
 
-mod background_stages;
 mod bench;
 mod browser;
 mod build;
 mod chunk_loader;
-mod compiler_wrapper;
 mod development_check;
 mod fuzz;
 mod lint;
 mod manual;
 mod refused_env_vars;
-mod released_programs;
 mod stderr_summary;
 mod new_protocol_check;
+mod nightly;
 mod package;
 mod page_files;
 mod paths;
@@ -36,10 +34,9 @@ mod minify_wasm;
 mod sizes;
 mod build_fingerprint;
 mod test;
+mod test_counts;
 mod test_groups;
 mod tidy;
-#[cfg(target_os = "linux")]
-mod time_slice;
 mod wasm_opt;
 
 use anyhow::{Result, bail};
@@ -55,7 +52,9 @@ cargo xtask <command>
   build [--debug-names]  build the page into dist/
   manual                 build only the manual, into dist/manual/
   pictures               do the steps of the guides in the page, and renew the manual's pictures
-  test [filter…]         run every check, or the stages or tests that a filter names
+  test [filter…]         run `cargo test` and the other checks, or only the stages or tests that
+                         a filter names
+  test --skip STAGE      leave out a stage; the stage unit is plain `cargo test`
   test --protocol NAME [filter…]
                          the tests of one protocol, or of several (raft,paxos), in a quick build
                          without the others; with FAULTLINE_UPDATE=1 it rewrites their goldens
@@ -68,22 +67,24 @@ cargo xtask <command>
                          linearizability wherever it is promised. A name is a protocol, `protocols`
                          (all of them) or `consensus` (more runs of Raft and Paxos); without one,
                          all of these
-  nightly tests          the long tests at full length; `nightly` alone runs these, too
+  nightly tests          the long tests at full length, Firefox and WebKit, and the stage protocol
   nightly serve          try the page of `serve` in a browser, while files change
-  nightly trunk          the same for `trunk serve`; `nightly` alone does both, too
-  nightly guides         check the steps of the guides; `nightly` alone does, too
+  nightly trunk          the same for `trunk serve`
+  nightly guides         check the steps of the guides
+  nightly fuzz           fuzz each parser for a minute
+  nightly packages       the same as `check-packages`. `nightly` alone runs all of its parts
   package [name…] [--profile NAME]
                          the packages of a release, in target/packages/; with FAULTLINE_SITE
                          around the site in that folder, and not a new build of the page
   check-packages [part…] [--profile NAME]
-                         make them, and try each in an empty folder; `nightly` alone does, too
+                         make them, and try each in an empty folder
   tidy                   check the rules for the repository
   lint-scripts           lint JavaScript and Python and check their types, as the stage lint does
   new-protocol NAME      copy the protocol echo under another name
   catalogue              declare the modules of the protocols after a change to catalogue.toml
   setup [page]           install what is missing, or only what building the page needs
 
-Stages of test: tidy format unit release lint no-std protocol wasm page browser.
+Stages of test: tidy format unit full release lint no-std protocol wasm page browser.
 Benchmarks: native growth checkers explore grading real-time traces node chromium page.
 Packages: site html npm program wheel.
 Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.
@@ -106,9 +107,6 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         return Ok(ExitCode::FAILURE);
     };
     match command.as_str() {
-        rustc if compiler_wrapper::is_compiler(rustc) => {
-            return compiler_wrapper::compile(rustc, rest);
-        }
         "setup" if rest == ["page"] => setup::install_for_page()?,
         "setup" => setup::install_all()?,
         "build" => build::run(flag(rest, "--debug-names")?)?,
@@ -125,7 +123,7 @@ fn dispatch(arguments: &[String]) -> Result<ExitCode> {
         "lint-scripts" => return script_lint::run(),
         "bench" => bench::run(rest)?,
         "fuzz" => fuzz::run(rest)?,
-        "nightly" => return bench::nightly(rest),
+        "nightly" => return nightly::run(rest),
         "reproduce" => bench::reproduce(rest)?,
         "new-protocol" => match rest {
             [name] => new_protocol::create(name)?,

@@ -2,7 +2,7 @@
 //! of the smallest protocol must build, and its scenarios must produce the logs of the original.
 //! The copy also gets the guides' knob, which is off in those, their scenario and their view.
 
-use crate::test::{self, TestCounts};
+use crate::test_counts::TestCounts;
 use crate::{build_fingerprint, new_protocol, paths, protocol_guide, shell};
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
@@ -13,12 +13,10 @@ use std::path::{Path, PathBuf};
 const COPY_NAME: &str = "trial_copy";
 /// The scenario that the guide adds.
 const GUIDE_SCENARIO: &str = "no-reply";
-/// The crates whose code depends on the protocols, which are compiled for the copy.
-const REBUILT: [&str; 6] = ["protocols", "worlds", "swarms", "lab", "languages", "cli"];
 
 /// Builds the copy and runs its scenarios.
 pub(crate) fn check() -> Result<TestCounts> {
-    let copy = paths::target().join("new-protocol");
+    let copy = paths::target().join("new-protocol/checkout");
     let mut files = BTreeMap::new();
     for folder in ["crates", "web", "tests", "examples"] {
         for file in build_fingerprint::files_under(&paths::in_repo(folder))? {
@@ -65,13 +63,11 @@ pub(crate) fn check() -> Result<TestCounts> {
     Ok(count)
 }
 
-/// Makes a folder contain exactly these files. Cargo goes by dates, and the copy shares its target
-/// folder with the checkout: a file that is as its original gets the date of the original, so that
-/// neither build makes the other one stale.
+/// Makes a folder contain exactly these files. Unchanged ones keep their dates, for cargo.
 fn sync_folder(copy: &Path, files: &BTreeMap<PathBuf, Vec<u8>>) -> Result<()> {
     let mut wanted = BTreeMap::new();
     for (file, text) in files {
-        wanted.insert(copy.join(file.strip_prefix(paths::root())?), (file, text));
+        wanted.insert(copy.join(file.strip_prefix(paths::root())?), text);
     }
     if copy.is_dir() {
         for file in build_fingerprint::files_under(copy)? {
@@ -80,39 +76,29 @@ fn sync_folder(copy: &Path, files: &BTreeMap<PathBuf, Vec<u8>>) -> Result<()> {
             }
         }
     }
-    for (file, (original, text)) in wanted {
+    for (file, text) in wanted {
         if fs::read(&file).ok().as_ref() != Some(text) {
             fs::create_dir_all(file.parent().context("a file has a folder")?)?;
             fs::write(&file, text)?;
-        }
-        if fs::read(original).ok().as_ref() == Some(text) {
-            let modified = fs::metadata(original)?.modified()?;
-            fs::File::options().write(true).open(&file)?.set_modified(modified)?;
         }
     }
     Ok(())
 }
 
-/// Builds the command line with only the new protocol, without optimisation: nothing is measured
-/// here. It is built as a part of the whole workspace, for which the tests have compiled all
-/// dependencies.
+/// The copy has a target folder of its own, so that it never replaces the checkout's program.
+fn target() -> PathBuf {
+    paths::target().join("new-protocol/target")
+}
+
+/// Builds the command line with only the new protocol.
 fn build(copy: &Path) -> Result<()> {
-    let mut cargo = test::cargo_as_for_tests("build");
+    let mut cargo = shell::command("cargo");
     cargo
         .current_dir(copy)
-        .args([
-            "--quiet",
-            "--locked",
-            "--bin",
-            "faultline",
-            "--features",
-            "faultline-lab/selection",
-        ])
-        // With an example, even this small one, cargo chooses features as it does for the tests.
-        .args(["--example", "benchmark"])
-        .args(REBUILT.map(|it| format!("--config=profile.test.package.faultline-{it}.opt-level=0")))
+        .args(["build", "--quiet", "--locked", "--package", "faultline-cli"])
+        .args(["--features", "faultline-lab/selection"])
         .env(faultline_catalogue::SELECTION_VARIABLE, COPY_NAME)
-        .env("CARGO_TARGET_DIR", paths::target());
+        .env("CARGO_TARGET_DIR", target());
     if shell::run(&mut cargo)?.success() {
         return Ok(());
     }
@@ -122,7 +108,7 @@ fn build(copy: &Path) -> Result<()> {
 /// Runs a scenario of the copy and returns its log.
 fn run_scenario(scene: &str) -> Result<String> {
     let name = format!("{COPY_NAME}/{scene}");
-    let program = paths::target().join("debug").join("faultline");
+    let program = target().join("debug").join("faultline");
     let mut run = std::process::Command::new(program);
     let output = shell::capture(run.args(["run", &name, "--log", "text"]))?;
     if !output.status.success() {

@@ -4,7 +4,7 @@
 //! stories, cases, declarations, injected bugs, crashes, replays and extreme runs. A test there
 //! that names a protocol is left out with `cfg(not(feature = "selection"))`.
 
-use crate::test::{parse_cargo_summary, run_and_count};
+use crate::test_counts::{parse_cargo_summary, run_and_count};
 use crate::{new_protocol, paths, shell};
 use anyhow::{Result, bail};
 use faultline_catalogue::{Catalogue, SELECTION_VARIABLE};
@@ -18,10 +18,11 @@ pub(crate) fn run(arguments: &[String]) -> Result<ExitCode> {
     let (ids, filters) = parse(arguments)?;
     let mut cargo = shell::command("cargo");
     cargo
-        .args(["test", "--profile", "selection", "--features", "faultline-tests/selection"])
+        .args(["test", "--features", "faultline-tests/selection"])
         .args(["--package", "faultline-protocols", "--package", "faultline-tests", "--lib"])
         .args(["--no-fail-fast", "--"])
         .args(filters)
+        .env("CARGO_INCREMENTAL", "1")
         .env(SELECTION_VARIABLE, ids);
     let count = run_and_count(&mut cargo, parse_cargo_summary)?;
     println!("{}", count.summary());

@@ -7,7 +7,7 @@
 //!
 //! The files in `script_lint/unchecked.txt` are left out.
 
-use crate::test::TestCounts;
+use crate::test_counts::TestCounts;
 use crate::{build_fingerprint, paths, setup, shell, tidy};
 use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
@@ -174,7 +174,7 @@ fn install_python_tools() -> Result<PathBuf> {
     let done = folder.join(".faultline");
     if build_fingerprint::read(&done) != Some(want) {
         eprintln!("Installing Ruff and mypy into {}", paths::relative_path(&folder));
-        let mut venv = shell::command("python3");
+        let mut venv = shell::command(recent_python()?);
         shell::run_quietly(venv.args(["-m", "venv", "--clear"]).arg(&folder), "python3 -m venv")?;
         let mut pip = Command::new(&python);
         pip.args(["-m", "pip", "install", "--quiet", "--only-binary=:all:", "--requirement"]);
@@ -182,6 +182,16 @@ fn install_python_tools() -> Result<PathBuf> {
         build_fingerprint::write(&done, want)?;
     }
     Ok(python)
+}
+
+/// A Python on the path that is new enough for mypy. The `python3` of macOS is not.
+fn recent_python() -> Result<&'static str> {
+    let names =
+        ["python3", "python", "python3.14", "python3.13", "python3.12", "python3.11", "python3.10"];
+    let probe = "import sys; sys.exit(sys.version_info < (3, 10))";
+    let is_recent =
+        |name: &&str| shell::stdout_of(shell::command(name).args(["-c", probe])).is_ok();
+    names.into_iter().find(is_recent).context("mypy needs Python 3.10 or newer on the path")
 }
 
 #[cfg(test)]

@@ -87,16 +87,28 @@ pub(crate) fn install_for_tests() -> Result<()> {
 /// Checks that the compiler is new enough. No file pins a toolchain: where that version is
 /// missing and cannot be downloaded, cargo would stop before xtask could explain it.
 fn check_compiler() -> Result<()> {
+    let (found, wanted) = compiler_versions()?;
+    if major_minor(&found) < major_minor(&wanted) {
+        bail!("rustc {found} is too old, this needs {wanted} or newer: run `rustup update stable`");
+    }
+    Ok(())
+}
+
+/// Whether the compiler is newer than the one that the workflow uses.
+pub(crate) fn has_newer_compiler() -> Result<bool> {
+    let (found, wanted) = compiler_versions()?;
+    Ok(major_minor(&found) > major_minor(&wanted))
+}
+
+/// The version that is installed, and the one that `Cargo.toml` asks for.
+fn compiler_versions() -> Result<(String, String)> {
     let manifest =
         fs::read_to_string(paths::in_repo("Cargo.toml")).context("Cargo.toml is missing")?;
     let line = manifest.lines().find_map(|line| line.strip_prefix("rust-version = "));
     let wanted = line.context("Cargo.toml names no rust-version")?.trim_matches('"');
     let told = shell::stdout_of(shell::command("rustc").arg("--version"))?;
     let found = told.split_whitespace().nth(1).unwrap_or("");
-    if major_minor(found) < major_minor(wanted) {
-        bail!("rustc {found} is too old, this needs {wanted} or newer: run `rustup update stable`");
-    }
-    Ok(())
+    Ok((found.to_owned(), wanted.to_owned()))
 }
 
 /// Checks that Node and npm are installed, and that Node's test runner has the flags we use.
@@ -221,6 +233,15 @@ mod tests {
         let read = |file| fs::read_to_string(paths::in_repo(file)).expect("it is there");
         assert!(read("Trunk.toml").contains(&format!("trunk-version = \"{TRUNK_VERSION}\"")));
         assert!(read("Cargo.toml").contains(&format!("bindgen = \"={WASM_BINDGEN_VERSION}\"")));
+    }
+
+    #[test]
+    fn the_workflows_use_the_compiler_whose_lints_are_errors() {
+        let (_, wanted) = compiler_versions().expect("both are known");
+        for file in [".github/workflows/main.yml", ".github/workflows/nightly.yml"] {
+            let workflow = fs::read_to_string(paths::in_repo(file)).expect("it is there");
+            assert!(workflow.contains(&format!("RUST_VERSION: \"{wanted}\"")), "{file}");
+        }
     }
 
     #[test]

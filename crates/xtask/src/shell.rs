@@ -22,11 +22,6 @@ pub(crate) fn command(program: &str) -> Command {
     let mut command =
         Command::new(if cfg!(windows) && program == "npm" { "npm.cmd" } else { program });
     command.current_dir(paths::root()).env("PATH", path_with_tools());
-    // With huge pages for its allocator, the compiler takes about a tenth less time.
-    let has_huge_pages = std::path::Path::new("/sys/kernel/mm/transparent_hugepage").exists();
-    if has_huge_pages && std::env::var_os("MALLOC_CONF").is_none() {
-        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
-    }
     command
 }
 
@@ -162,6 +157,7 @@ mod tests {
         );
     }
 
+    #[cfg(unix)]
     fn shell(script: &str) -> Command {
         let mut shell = Command::new("sh");
         shell.args(["-c", script]);
@@ -169,6 +165,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg(unix)]
     fn a_silent_command_is_told_to_be_at_work() {
         let mut words = Vec::new();
         let every = Duration::from_millis(20);
@@ -179,6 +176,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg(unix)]
     fn what_comes_after_a_line_that_is_no_text_is_heard() {
         let script = r"printf '\377\376\n' >&2; echo 'error: the disk is full' >&2; exit 1";
         let error = run_quietly(&mut shell(script), "it").expect_err("it exits 1");

@@ -10,7 +10,7 @@ mod line_lengths_and_machine_paths;
 mod named_files;
 mod wording;
 
-use crate::test::TestCounts;
+use crate::test_counts::TestCounts;
 use crate::{build_fingerprint, paths, shell};
 use anyhow::{Context, Result};
 use serde_json::Value;

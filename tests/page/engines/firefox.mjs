@@ -2,7 +2,9 @@
 // Playwright asks for commands that an extended support release does not have yet.
 
 import { on, once } from "node:events";
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import WebSocket from "ws";
@@ -41,7 +43,9 @@ function preferences(proxy) {
 
 /** Starts the program, and returns the address at which it listens. */
 async function start(cleanUps, proxy) {
-  const profile = await temporaryFolder(cleanUps);
+  // Ubuntu's Firefox is a snap, which has a temporary folder of its own, but can see the home.
+  const isSnap = existsSync("/snap/bin/firefox");
+  const profile = await temporaryFolder(cleanUps, isSnap ? homedir() : tmpdir());
   const lines = Object.entries(preferences(proxy))
     .map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`);
   await writeFile(join(profile, "user.js"), lines.join(""));

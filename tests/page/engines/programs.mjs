@@ -10,8 +10,8 @@ import { join } from "node:path";
 /** Starting for longer than this is an error even on a slow machine. */
 export const START_MS = 60_000;
 
-export async function temporaryFolder(cleanUps) {
-  const folder = await mkdtemp(join(tmpdir(), "faultline-"));
+export async function temporaryFolder(cleanUps, parent = tmpdir()) {
+  const folder = await mkdtemp(join(parent, "faultline-"));
   cleanUps.push(() => rm(folder, { recursive: true, force: true, maxRetries: 10 }));
   return folder;
 }

@@ -6,7 +6,6 @@ use crate::shell;
 use anyhow::{Result, anyhow, ensure};
 use std::ffi::OsString;
 use std::path::PathBuf;
-use std::sync::OnceLock;
 
 /// A browser beside Chromium.
 struct Engine {
@@ -49,23 +48,17 @@ const WEBKIT: Engine = Engine {
 type Found = Result<PathBuf, String>;
 type Variables = Vec<(String, OsString)>;
 
-/// The environment for the tests of the page. The first call installs what is missing, and later
-/// ones wait for it.
+/// The environment for the tests of the page. Installs what is missing.
 pub(crate) fn variables() -> Result<Variables> {
-    static VARIABLES: OnceLock<Result<Variables, String>> = OnceLock::new();
-    let find_all = || -> Result<Variables> {
-        let mut variables = Vec::new();
-        for engine in [FIREFOX, WEBKIT] {
-            let found = engine.find_or_install()?;
-            if let Err(reason) = &found {
-                eprintln!("The journey in {} is skipped: {reason}", engine.name);
-            }
-            variables.extend(engine.variables(found));
+    let mut variables = Vec::new();
+    for engine in [FIREFOX, WEBKIT] {
+        let found = engine.find_or_install()?;
+        if let Err(reason) = &found {
+            eprintln!("The journey in {} is skipped: {reason}", engine.name);
         }
-        Ok(variables)
-    };
-    let found = VARIABLES.get_or_init(|| find_all().map_err(|error| format!("{error:#}")));
-    found.clone().map_err(|error| anyhow!(error))
+        variables.extend(engine.variables(found));
+    }
+    Ok(variables)
 }
 
 impl Engine {
@@ -127,7 +120,7 @@ impl Engine {
     }
 
     fn install(&self) -> Result<()> {
-        // Another stage may be installing something else.
+        // Another program may be installing something else.
         let wait = "DPkg::Lock::Timeout=300";
         let mut install = apt(&["-o", wait, "install", "--yes", "--no-install-recommends"]);
         shell::run_quietly(install.args(self.packages), "apt-get install")

@@ -2,7 +2,7 @@
 //! checkout, and has it do its job there. The tests are in `tests/page/packages/`.
 
 use super::{VERSION, folder, make, read_arguments, ready_site};
-use crate::test::{self, TestCounts};
+use crate::test_counts::{self, TestCounts};
 use crate::{browser, paths, setup, shell};
 use anyhow::{Context, Result};
 use faultline_site::SITE_VARIABLE;
@@ -84,7 +84,7 @@ fn run_tests(part: &str) -> Result<TestCounts> {
         }
         _ => {}
     }
-    test::run_and_count(&mut node, test::parse_tap_summary)
+    test_counts::run_and_count(&mut node, test_counts::parse_tap_summary)
 }
 
 /// The one on the path, or conda-forge's among the project's tools.

@@ -49,6 +49,7 @@ impl Report {
 mod tests {
     use super::*;
 
+    #[cfg(unix)]
     fn failure(script: &str) -> String {
         let mut shell = Command::new("sh");
         shell.args(["-c", &format!("({script}) >&2; exit 1")]);
@@ -56,6 +57,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg(unix)]
     fn a_failure_is_reported_from_its_first_error_on() {
         let compiler =
             "echo 'warning: unused'; echo 'error: one'; echo ' --> a.rs'; echo 'error: 2'";
