@@ -6,7 +6,7 @@
 
 #![cfg_attr(feature = "selection", allow(unused, reason = "it serves tests that are left out"))]
 
-// A group imports only `support` and `parallel`: see “Layers” in `docs/architecture.md`.
+// A group imports only `support` and `parallel`: see “Layers” in the README.
 pub mod parallel;
 mod support;
 mod nightly;

@@ -7,7 +7,7 @@
 
 #![forbid(unsafe_code)]
 
-// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+// A folder imports only those before it: see “Layers” in the README.
 mod base;
 mod input;
 mod cells;

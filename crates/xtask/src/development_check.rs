@@ -1,7 +1,7 @@
 //! `cargo xtask nightly serve` and `cargo xtask nightly trunk`: each starts its server for
 //! development, and tries its page in Chromium. The tests are in `tests/page/development/`.
 
-use crate::{browser, setup, shell, test};
+use crate::{browser, setup, shell, test_counts};
 use anyhow::Result;
 
 /// Whether all tests of this server pass.

@@ -124,6 +124,7 @@ fn has_word(text: &str, word: &str) -> bool {
 fn rename_echo(text: &str, name: &ProtocolName) -> String {
     let text = text
         .replace("\"echo\"", &format!("\"{}\"", name.id))
+        .replace("crate::echo::", &format!("crate::{}::", name.id))
         .replace("echo-", &format!("{}-", name.id));
     let mut result = String::with_capacity(text.len());
     let mut rest = text.as_str();

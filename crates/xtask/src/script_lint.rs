@@ -9,7 +9,7 @@
 
 use crate::test_counts::TestCounts;
 use crate::{build_fingerprint, paths, setup, shell, tidy};
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};

@@ -10,7 +10,7 @@ const DEPENDENCIES_DOC: &str = "docs/dependencies.md";
 /// The arrow from a crate to its dependencies.
 const ARROW: &str = "──►";
 /// Test packages, which may depend on everything.
-const TEST_PACKAGES: [&str; 2] = ["tests", "bench"];
+const TEST_PACKAGES: [&str; 3] = ["tests", "bench", "released-programs"];
 
 /// The allowed dependencies, as drawn in architecture.md.
 struct AllowedDependencies<'a>(BTreeMap<&'a str, BTreeSet<&'a str>>);
@@ -219,12 +219,12 @@ mod tests {
             |path: &str, line: &str| RepoFile { path: path.to_owned(), text: line.to_owned() };
         let found = forbidden_file_reads(&[
             map_with("lab ──► protocols\nweb ──► lab"),
-            file("crates/core/build.rs", r#"here.join("../../web/words/en.ftl"); // "../x""#),
-            file("crates/core/src/a.rs", r#"include_str!("../../protocols/src/lib.rs")"#),
-            file("web/build.rs", r#"#[path = "../crates/core/build/words.rs"]"#),
+            file("crates/lab/build.rs", r#"here.join("../../web/words/en.ftl"); // "../x""#),
+            file("crates/lab/src/a.rs", r#"include_str!("../../protocols/src/lib.rs")"#),
+            file("web/build.rs", r#"#[path = "../crates/lab/build/words.rs"]"#),
             file("tests/src/a.rs", r#"#[path = "../../crates/cli/src/out.rs"]"#),
         ]);
-        assert_eq!(found, ["crates/core/build.rs:1: lab may not read files of web"]);
+        assert_eq!(found, ["crates/lab/build.rs:1: lab may not read files of web"]);
     }
 
     #[test]

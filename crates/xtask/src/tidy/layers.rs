@@ -1,12 +1,12 @@
 //! The rule that imports between the folders of a crate run one way.
 //!
-//! The orders stand in the section “Layers” of `docs/architecture.md`. The rule sees paths, not
+//! The orders stand in the section “Layers” of each README. The rule sees paths, not
 //! types: the call of a method that a later folder adds to a type escapes it.
 
 use super::RepoFile;
 use super::imports::{Import, declared_uses, from_root, imports, is_test_module};
 
-const ARCHITECTURE_DOC: &str = "docs/architecture.md";
+const README: &str = "README.md";
 const HEADING: &str = "## Layers";
 /// The files that declare the modules of a folder. They stand above all its layers.
 const ROOT_FILES: [&str; 3] = ["lib.rs", "main.rs", "mod.rs"];
@@ -21,10 +21,10 @@ struct LayeredFolder<'a> {
 
 /// Imports that point the wrong way, modules in no layer, and layers that do not exist.
 pub(super) fn violations(sources: &[RepoFile]) -> Vec<String> {
-    let document = sources.iter().find(|source| source.path == ARCHITECTURE_DOC);
-    let folders = read_orders(document.map_or("", |document| &document.text));
+    let documents = sources.iter().filter(|source| source.path.ends_with(README));
+    let folders: Vec<_> = documents.flat_map(|document| read_orders(&document.text)).collect();
     if folders.is_empty() {
-        return vec![format!("{ARCHITECTURE_DOC} has no order of folders under “{HEADING}”")];
+        return vec![format!("no {README} has an order of folders under “{HEADING}”")];
     }
     folders.iter().flat_map(|folder| folder.violations(sources)).collect()
 }
@@ -56,7 +56,7 @@ impl LayeredFolder<'_> {
         let has_module = |name: &str| files.iter().any(|(path, _)| top_module(path) == name);
         let missing = self.layers.iter().flatten().filter(|name| !has_module(name));
         let mut violations: Vec<String> = missing
-            .map(|name| format!("{ARCHITECTURE_DOC} names {}{name}, which is not there", self.path))
+            .map(|name| format!("{README} names {}{name}, which is not there", self.path))
             .collect();
         // A program of its own is another crate.
         let is_program = |name: &str| {
@@ -164,7 +164,7 @@ mod tests {
 
     /// The violations of a sound crate with this further file.
     fn with_file(path: &str, text: &str) -> Vec<String> {
-        let mut sources = vec![file(ARCHITECTURE_DOC, ORDER), file("c/src/lib.rs", ROOT)];
+        let mut sources = vec![file(README, ORDER), file("c/src/lib.rs", ROOT)];
         let modules = ["low/mod.rs", "left/mod.rs", "right.rs", "top/mod.rs"];
         sources.extend(modules.map(|module| file(&format!("c/src/{module}"), "")));
         sources.push(file(&format!("c/src/{path}"), text));
@@ -232,19 +232,16 @@ mod tests {
     fn the_order_names_every_module_and_no_other() {
         assert_eq!(with_file("loose.rs", ""), ["c/src/loose.rs is in no layer"]);
         assert_eq!(with_file("new/mod.rs", ""), ["c/src/new/mod.rs is in no layer"]);
-        let sources = [file(ARCHITECTURE_DOC, "## Layers\n```\nc/src/\n  gone/\n```")];
-        assert_eq!(
-            violations(&sources),
-            ["docs/architecture.md names c/src/gone, which is not there"]
-        );
-        let sources = [file(ARCHITECTURE_DOC, "## Layers\n\n## Next\n```\nc/src/\n```")];
-        assert!(violations(&sources)[0].contains("has no order"));
+        let sources = [file(README, "## Layers\n```\nc/src/\n  gone/\n```")];
+        assert_eq!(violations(&sources), ["README.md names c/src/gone, which is not there"]);
+        let sources = [file(README, "## Layers\n\n## Next\n```\nc/src/\n```")];
+        assert!(violations(&sources)[0].contains("no README.md has an order"));
     }
 
     #[test]
     fn a_folder_below_the_root_knows_nothing_beside_it() {
         let sources = [
-            file(ARCHITECTURE_DOC, "## Layers\n```\nc/src/shared/\n  low.rs\n  top.rs\n```"),
+            file(README, "## Layers\n```\nc/src/shared/\n  low.rs\n  top.rs\n```"),
             file("c/src/shared/low.rs", "use super::top;"),
             file("c/src/shared/top.rs", "use crate::shared::low;\nuse crate::raft::Log;"),
         ];
