@@ -10,6 +10,7 @@ mod courses;
 mod goals_in_courses;
 pub(crate) mod goldens;
 mod injected_bugs;
+#[cfg(not(feature = "selection"))]
 mod picture_contents;
 mod pictures;
 #[cfg(not(feature = "selection"))]
@@ -22,6 +23,7 @@ mod protocol_declarations;
 mod random_questions;
 mod reader_input;
 mod receipts;
+mod starting_nodes;
 mod stories;
 mod stories_in_motion;
 #[cfg(not(feature = "selection"))]

@@ -242,20 +242,18 @@ fn the_picture_of_every_step_can_be_read_in_three_sizes() {
     assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
 }
 
-/// The picture of a story of the library on a laptop; `None` in a build without its protocol.
-pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
-    if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
-        return None;
-    }
+/// The picture of a story of the library on a laptop.
+pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
     let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     let mut session = without_story(&scenario);
     go_to(&mut session, Time(time_us));
-    Some(session.picture(LAPTOP))
+    session.picture(LAPTOP)
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn in_lanes_a_violation_points_at_the_time_at_which_it_happened() {
-    let Some(picture) = picture_at("locks", "lost-update", 465_000) else { return };
+    let picture = picture_at("locks", "lost-update", 465_000);
     let ring = shapes(&picture).find_map(|it| match it {
         (Subject::InFigure(_), Shape::Box(ring, _, paint)) => {
             paint.stroke.is_some_and(|it| it.0 == Colour::Violation).then_some(*ring)
@@ -272,10 +270,6 @@ fn in_lanes_a_violation_points_at_the_time_at_which_it_happened() {
 #[cfg(not(feature = "selection"))]
 mod contents {
     use super::*;
-
-    fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
-        super::picture_at(protocol, story, time_us).expect("all protocols are there")
-    }
 
     #[test]
     fn flaws_are_noticed() {

@@ -19,8 +19,9 @@ fn a_link_with_an_impossible_size_has_a_nearest_one_in_its_own_protocol() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn an_old_link_says_whether_its_run_is_still_the_same() {
-    let Some(session) = story("raft", "first-leader&t=200000") else { return };
+    let session = story("raft", "first-leader&t=200000");
     let saved = Scenario { version: 1, ..session.scenario_for_link() };
     for (check, verdict) in [
         (saved.check.clone(), "its run is the same"),
@@ -34,16 +35,18 @@ fn an_old_link_says_whether_its_run_is_still_the_same() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_run_is_played_only_until_a_role_that_a_node_can_take_on() {
-    let Some(session) = story("paxos", "none") else { return };
+    let session = story("paxos", "none");
     let is_offered = |text: &str| session.stop_conditions().iter().any(|it| it.0 == text);
     assert!(is_offered("one node is proposing"));
     assert!(!is_offered("one node is node") && !is_offered("one node is acceptor"));
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_form_refuses_a_domain_name_with_an_empty_part() {
-    let Some(session) = story("dns", "none") else { return };
+    let session = story("dns", "none");
     let mut form = session.request_forms().swap_remove(0);
     for (name, is_valid) in [("a..b", false), (".org", false), ("a.b", true), ("org", true)] {
         name.clone_into(&mut form.fields[0].text);

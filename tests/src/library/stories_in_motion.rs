@@ -7,13 +7,12 @@ use faultline_lab::{Command, Session, StoryPhase, Tempo, Time, link, words};
 
 const FRAME_MS: u32 = 50;
 
-/// A story of the library that is told; `None` in a build without its protocol.
-pub(super) fn story(protocol: &str, rest_of_link: &str) -> Option<Session> {
-    words::id(&[protocol, "title"])?;
+/// A story of the library that is told.
+pub(super) fn story(protocol: &str, rest_of_link: &str) -> Session {
     let scenario = link::decode(&format!("p={protocol}&scene={rest_of_link}"));
     let mut session = open(&scenario.expect("it is in the library"));
     session.tell_story();
-    Some(session)
+    session
 }
 
 /// Plays to the next stop. Returns each sentence with the milliseconds for which it was shown.
@@ -37,8 +36,9 @@ fn travel(session: &mut Session) -> Vec<(String, u32)> {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_burst_of_events_is_told_one_by_one_with_time_to_read() {
-    let Some(mut session) = story("raft", "figure-8-lost&t=56000") else { return };
+    let mut session = story("raft", "figure-8-lost&t=56000");
     let shown = travel(&mut session);
     for event in ["votes for n1", "becomes the leader", "n1 to n2", "n1 and n4"] {
         let is_readable = |(text, ms): &(String, u32)| text.contains(event) && *ms >= 1_500;
@@ -48,8 +48,9 @@ fn a_burst_of_events_is_told_one_by_one_with_time_to_read() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_step_recedes_when_only_heartbeats_have_followed_it_for_a_while() {
-    let Some(mut session) = story("raft", "first-leader&t=234000") else { return };
+    let mut session = story("raft", "first-leader&t=234000");
     assert_eq!(session.commentary(), None);
     apply(&mut session, Command::RunTo(Time(340_000)));
     let said = session.commentary().and_then(|mut it| it.sentences.pop());
@@ -57,8 +58,9 @@ fn a_step_recedes_when_only_heartbeats_have_followed_it_for_a_while() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_fixed_speed_is_not_slowed_down() {
-    let Some(mut session) = story("raft", "figure-8-lost&t=56000") else { return };
+    let mut session = story("raft", "figure-8-lost&t=56000");
     apply(&mut session, Command::Tempo(Tempo::Fixed(0.25)));
     apply(&mut session, Command::Continue);
     session.tick(125.0);
@@ -66,16 +68,18 @@ fn a_fixed_speed_is_not_slowed_down() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_first_step_waits_for_the_events_that_it_describes() {
-    let Some(mut session) = story("raft", "first-leader&t=100000") else { return };
+    let mut session = story("raft", "first-leader&t=100000");
     assert!(session.commentary().is_some_and(|it| it.is_before_first_step));
     apply(&mut session, Command::RunTo(Time(155_000)));
     assert_eq!(session.commentary(), None);
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_film_tells_the_events_between_two_steps() {
-    let Some(session) = story("raft", "figure-8-lost&t=56000") else { return };
+    let session = story("raft", "figure-8-lost&t=56000");
     let scenario = session.scenario_at_moment();
     let mut film = Film::begin(&scenario, FilmPart::FromHere, Theme::Light).expect("it opens");
     loop {
@@ -90,8 +94,9 @@ fn a_film_tells_the_events_between_two_steps() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_status_line_of_a_step_is_not_about_a_disk_that_is_not_drawn() {
-    let Some(mut session) = story("commit", "blocked") else { return };
+    let mut session = story("commit", "blocked");
     let first = session.story().expect("it is told").moments[0];
     apply(&mut session, Command::RunTo(first));
     let is_about_disk = |row: faultline_lab::EventRow| row.text.contains("finished writing");
@@ -100,9 +105,10 @@ fn the_status_line_of_a_step_is_not_about_a_disk_that_is_not_drawn() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
     for back in [Command::RunTo(Time(169_500)), Command::GoToStep(1)] {
-        let Some(mut session) = story("raft", "first-leader") else { return };
+        let mut session = story("raft", "first-leader");
         apply(&mut session, Command::RunTo(Time(800_000)));
         apply(&mut session, back);
         assert_eq!(session.story().map(|story| story.state), Some(StoryPhase::Asks));
@@ -111,24 +117,27 @@ fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_story_that_opens_late_begins_with_what_has_happened() {
-    let Some(session) = story("rumour", "forgets") else { return };
+    let session = story("rumour", "forgets");
     let said = session.commentary().expect("the first step is yet to come").sentences;
     let past = session.events(0..session.event_count());
     assert!(past.iter().any(|row| row.text == said[0]), "{said:?}");
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_story_that_opens_late_does_not_begin_with_bookkeeping() {
-    let Some(session) = story("raft", "partial-partition-stuck&t=295000") else { return };
+    let session = story("raft", "partial-partition-stuck&t=295000");
     let said = session.commentary().expect("the first step is yet to come").sentences;
     assert!(said[0].contains("n1") && !said[0].contains("learns"), "{said:?}");
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_first_picture_is_the_same_whether_or_not_it_plays() {
     use super::pictures::{STAGES, texts};
-    let Some(mut session) = story("raft", "first-leader") else { return };
+    let mut session = story("raft", "first-leader");
     let paused = session.picture(STAGES[0]);
     apply(&mut session, Command::Play);
     assert_eq!(texts(&session.picture(STAGES[0]), |_| true), texts(&paused, |_| true));

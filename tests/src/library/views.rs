@@ -35,14 +35,14 @@ fn no_story_of_the_library_has_a_former_focus() {
     }
 }
 
-/// Eight nodes of `echo` in its timeline, which has lanes for four; `None` in a build without it.
-fn timeline_of_eight() -> Option<Session> {
-    let mut scenario = Scenario::plain("echo", 1).ok()?;
+/// Eight nodes of `echo` in its timeline, which has lanes for four.
+fn timeline_of_eight() -> Session {
+    let mut scenario = Scenario::plain("echo", 1).expect("it is in the library");
     scenario.config.insert("nodes".to_owned(), 8);
     let mut session = open(&scenario);
     session.set_focus("timeline");
     go_to(&mut session, Time(10_000));
-    Some(session)
+    session
 }
 
 fn has_lane(session: &Session, node: NodeId) -> bool {
@@ -51,8 +51,9 @@ fn has_lane(session: &Session, node: NodeId) -> bool {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_node_that_the_reader_selects_crashes_or_cuts_off_comes_into_the_picture() {
-    let Some(mut session) = timeline_of_eight() else { return };
+    let mut session = timeline_of_eight();
     let [selected, crashed, cut_off] = [5, 6, 7].map(NodeId);
     assert!([selected, crashed, cut_off].iter().all(|node| !has_lane(&session, *node)));
     session.select(Some(selected));
@@ -66,8 +67,9 @@ fn a_node_that_the_reader_selects_crashes_or_cuts_off_comes_into_the_picture() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_subject_of_a_milestone_begins_with_the_request_that_caused_it() {
-    let Some(mut session) = timeline_of_eight() else { return };
+    let mut session = timeline_of_eight();
     let (asked, neighbour) = (NodeId(6), NodeId(7));
     apply(&mut session, Command::Intervene(Input::request(asked, None)));
     go_to(&mut session, Time(90_000));
@@ -80,8 +82,9 @@ fn the_subject_of_a_milestone_begins_with_the_request_that_caused_it() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_subject_that_names_no_node_of_the_run_is_refused() {
-    let Ok(plain) = Scenario::plain("echo", 1) else { return };
+    let plain = Scenario::plain("echo", 1).expect("it is in the library");
     let mut written = serde_json::to_value(plain).expect("a scenario is JSON");
     written["subject"] = serde_json::json!(["n2", "n99"]);
     let error = Scenario::from_value(&written).expect_err("there is no n99").to_string();

@@ -65,7 +65,7 @@ fn the_cause_stands_beside_its_effect() {
         ("supervision", "comes-back", 305_000, "on faulty order 2", 1),
     ];
     for (protocol, story, time_us, text, times) in cases {
-        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let picture = picture_at(protocol, story, time_us);
         assert_eq!(count(&picture, text), times, "{protocol}/{story}: {text}");
     }
 }
@@ -74,7 +74,7 @@ fn the_cause_stands_beside_its_effect() {
 fn the_row_of_an_order_has_a_pause_after_each_call_without_a_reply() {
     let keys = json!({ "focus": "orders" });
     for (time_us, pauses) in [(240_000, 1), (540_000, 2)] {
-        let Some(picture) = changed("rpc", "doubling", &keys, time_us) else { return };
+        let picture = changed("rpc", "doubling", &keys, time_us);
         assert_eq!([count(&picture, "order 1"), count(&picture, "pause")], [1, pauses]);
     }
 }
@@ -85,7 +85,7 @@ fn a_handover_follows_the_server_that_was_added() {
         "config": { "servers": 6, "first": 4, "rule": 1, "virtual_nodes": 10 },
         "inputs": [request(100_000, "n1", &json!({ "add": "n7" }))],
     });
-    let Some(picture) = changed("partitioning", "copies-kept", &keys, 200_000) else { return };
+    let picture = changed("partitioning", "copies-kept", &keys, 200_000);
     let of_newcomer = texts(&picture, |it| it == Subject::InFigure(NodeId(6)));
     assert!(of_newcomer.iter().any(|it| it.starts_with("has keys")), "{of_newcomer:?}");
 }
@@ -94,7 +94,7 @@ fn a_handover_follows_the_server_that_was_added() {
 fn the_caches_to_compare_with_remember_as_long_as_the_real_one() {
     let read = |number: u64| request(number * 50_000, "n2", &json!({ "read": 1 }));
     let keys = json!({ "inputs": (1..=120).map(read).collect::<Vec<_>>() });
-    let Some(picture) = changed("cache", "larger-misses-more", &keys, 6_010_000) else { return };
+    let picture = changed("cache", "larger-misses-more", &keys, 6_010_000);
     assert_eq!(count(&picture, "1 miss"), 2, "each has missed once, at the first request");
 }
 
@@ -102,7 +102,7 @@ fn the_caches_to_compare_with_remember_as_long_as_the_real_one() {
 fn a_shop_counts_requests_that_have_been_open_for_long() {
     let load = json!({ "every_us": 5_000, "node": "n1", "timeout_us": 60_000_000 });
     let keys = json!({ "load": load, "focus": "waiting" });
-    let Some(picture) = changed("shop", "slow-payment", &keys, 3_000_000) else { return };
+    let picture = changed("shop", "slow-payment", &keys, 3_000_000);
     let all = texts(&picture, |it| it == Subject::Figure);
     let open = all.iter().filter_map(|it| it.split_once(": ")?.1.parse::<u64>().ok());
     assert!(open.sum::<u64>() > 400, "{all:?}");
@@ -116,6 +116,6 @@ fn a_balancer_says_when_it_counts_only_the_latest_requests() {
         "load": { "every_us": 1_000, "node": "n1" },
         "inputs": [],
     });
-    let Some(picture) = changed("balancer", "four-small", &keys, 4_400_000) else { return };
+    let picture = changed("balancer", "four-small", &keys, 4_400_000);
     assert!(texts(&picture, |_| true).iter().any(|it| it.starts_with("The latest")));
 }

@@ -4,24 +4,21 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{
-    Command, Input, Session, is_listed, library_scenario, library_with_summaries, words,
-};
+use faultline_lab::{Command, Input, Session, is_listed, library_scenario, library_with_summaries};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 
-/// A story at its step with this number; `None` in a build without its protocol.
-fn at_step(protocol: &str, story: &str, number: usize) -> Option<Session> {
-    words::id(&[protocol, "title"])?;
+/// A story at its step with this number.
+fn at_step(protocol: &str, story: &str, number: usize) -> Session {
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps[number - 1].at_us);
-    Some(session)
+    session
 }
 
-fn step(protocol: &str, story: &str, number: usize) -> Option<Picture> {
-    Some(at_step(protocol, story, number)?.picture(STAGE))
+fn step(protocol: &str, story: &str, number: usize) -> Picture {
+    at_step(protocol, story, number).picture(STAGE)
 }
 
 fn places_of(picture: &Picture, words: &str) -> Vec<Rect> {
@@ -35,7 +32,7 @@ fn places_of(picture: &Picture, words: &str) -> Vec<Rect> {
 #[test]
 fn the_arrow_of_a_link_that_is_cut_one_way_has_that_direction() {
     for (from, to) in [(NodeId(1), NodeId(2)), (NodeId(2), NodeId(1))] {
-        let Some(mut session) = at_step("raft", "first-leader", 1) else { return };
+        let mut session = at_step("raft", "first-leader", 1);
         apply(&mut session, Command::Intervene(Input::CutLink { from, to, both: false }));
         let is_cross = |it: &Shape| matches!(it, Shape::Sign(_, _, Colour::Warning));
         let marks = session.picture(STAGE).marks;
@@ -46,17 +43,14 @@ fn the_arrow_of_a_link_that_is_cut_one_way_has_that_direction() {
 
 #[test]
 fn a_named_card_has_its_id_only_outside_a_story() {
-    let Some(told) = step("queue", "same-account", 2) else { return };
-    let alone = picture_at("queue", "same-account", 158_000).expect("it has the protocol");
+    let told = step("queue", "same-account", 2);
+    let alone = picture_at("queue", "same-account", 158_000);
     let has_id = |it: &Picture| texts(it, |it| it == Subject::Node(NodeId(1))).contains(&"n2");
     assert_eq!([&told, &alone].map(has_id), [false, true]);
 }
 
 #[test]
 fn a_question_stands_above_its_reply_whichever_node_is_at_the_left() {
-    if words::id(&["echo", "title"]).is_none() {
-        return;
-    }
     for [asker, other] in [[150, 850], [850, 150]] {
         let point = serde_json::json!({ "on": ["n3>n2:Reply", "n2>n3:Echo"] });
         let scenario = serde_json::json!({
@@ -76,19 +70,19 @@ fn a_question_stands_above_its_reply_whichever_node_is_at_the_left() {
 
 #[test]
 fn each_of_a_few_messages_that_a_step_points_at_has_its_words() {
-    let Some(picture) = step("mutex", "quorums", 2) else { return };
+    let picture = step("mutex", "quorums", 2);
     assert_eq!(places_of(&picture, "Request").len(), 4);
 }
 
 #[test]
 fn an_even_axis_has_no_remark() {
-    let Some(even) = picture_at("paxos", "duel-ended", 139_000) else { return };
+    let even = picture_at("paxos", "duel-ended", 139_000);
     assert!(places_of(&even, "time not to scale").is_empty());
 }
 
 #[test]
 fn only_the_arrows_of_lanes_recede_and_they_do_not_repeat_what_a_bar_says() {
-    let Some(picture) = step("paxos", "duel-ended", 2) else { return };
+    let picture = step("paxos", "duel-ended", 2);
     let mut lanes = picture.marks.iter().filter(|it| matches!(it.subject, Subject::InFigure(_)));
     assert!(lanes.all(|mark| !mark.is_dimmed));
     assert_eq!(places_of(&picture, "Prepare 6").len(), 1);
@@ -96,13 +90,13 @@ fn only_the_arrows_of_lanes_recede_and_they_do_not_repeat_what_a_bar_says() {
 
 #[test]
 fn at_a_step_lanes_have_no_dots_for_messages_without_arrows() {
-    let Some(picture) = step("raft", "all-at-once", 3) else { return };
+    let picture = step("raft", "all-at-once", 3);
     assert!(picture.marks.iter().all(|mark| !matches!(mark.subject, Subject::Message(_))));
 }
 
 #[test]
 fn a_read_that_was_promised_less_is_not_called_a_violation() {
-    let Some(session) = at_step("leaderless", "fast-or-fresh", 3) else { return };
+    let session = at_step("leaderless", "fast-or-fresh", 3);
     let broken = session.properties().into_iter().find_map(|row| row.broken).expect("it is old");
     assert!(!session.was_promised(broken.event), "{}", broken.text);
     assert!(broken.text.contains("not promised") && !broken.text.contains("violated"));
@@ -110,7 +104,7 @@ fn a_read_that_was_promised_less_is_not_called_a_violation() {
 
 #[test]
 fn a_story_that_is_not_listed_still_opens() {
-    let Some(session) = at_step("supervision", "rest-for-one", 1) else { return };
+    let session = at_step("supervision", "rest-for-one", 1);
     assert!(!is_listed("supervision", "rest-for-one") && is_listed("supervision", "middle-fails"));
     assert!(library_with_summaries().iter().all(|row| row.title != session.title()));
 }

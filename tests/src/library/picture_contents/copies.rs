@@ -81,7 +81,7 @@ fn picture_of(protocol: &str, focus: &str, inputs: &Value) -> Picture {
 
 #[test]
 fn blocked_participants_hold_their_places_and_the_coordinator_has_no_decision() {
-    let Some(picture) = picture_at("commit", "blocked", 900_000) else { return };
+    let picture = picture_at("commit", "blocked", 900_000);
     assert_has(&card(&picture, 1), &["crashed", "decision", "none", "votes", "lost"]);
     assert_has(&card(&picture, 3), &["Hotel", "blocked", "bed", "held"]);
     assert_eq!(count(&picture, "still held: blocked"), 3);
@@ -89,34 +89,32 @@ fn blocked_participants_hold_their_places_and_the_coordinator_has_no_decision() 
 
 #[test]
 fn a_card_says_who_announces_an_abort_and_who_steps_back() {
-    if let Some(picture) = picture_at("commit", "blocked", 1_010_000) {
-        assert_has(&card(&picture, 1), &["announces abort"]);
-    }
-    let Some(picture) = picture_at("election", "the-bully", 598_500) else { return };
+    let picture = picture_at("commit", "blocked", 1_010_000);
+    assert_has(&card(&picture, 1), &["announces abort"]);
+    let picture = picture_at("election", "the-bully", 598_500);
     let steps_back = [1, 2, 3, 4].map(|server| card(&picture, server).contains(&"steps back"));
     assert_eq!(steps_back, [true, true, true, false]);
 }
 
 #[test]
 fn a_commit_has_its_phases_and_is_partly_booked_until_the_last_company_hears() {
-    let Some(picture) = picture_at("commit", "booked", 130_000) else { return };
+    let picture = picture_at("commit", "booked", 130_000);
     let phases = ["Phase 1: prepare", "Phase 2: commit", "held", "booked"];
     assert_eq!(phases.map(|text| count(&picture, text)), [1, 1, 3, 3]);
-    let partly =
-        |time| picture_at("commit", "seen-too-early", time).map(|it| count(&it, "partly booked"));
-    assert_eq!([partly(192_000), partly(225_000)], [Some(0), Some(1)]);
+    let partly = |time| count(&picture_at("commit", "seen-too-early", time), "partly booked");
+    assert_eq!([partly(192_000), partly(225_000)], [0, 1]);
 }
 
 #[test]
 fn the_acceptors_that_decide_are_those_on_the_larger_side() {
-    let Some(picture) = picture_at("commit", "partition-and-acceptors", 460_000) else { return };
+    let picture = picture_at("commit", "partition-and-acceptors", 460_000);
     let majority = [false, false, false, false, false, true, true];
     assert_eq!(areas(&picture), [majority, [false, false, false, false, true, false, false]]);
 }
 
 #[test]
 fn a_confirmed_write_is_missing_at_the_new_primary() {
-    let Some(picture) = picture_at("primarybackup", "asynchronous", 630_000) else { return };
+    let picture = picture_at("primarybackup", "asynchronous", 630_000);
     assert_has(&lane(&picture, 1), &["has x=2"]);
     assert!(lane(&picture, 2).contains(&"has x=1") && !lane(&picture, 2).contains(&"has x=2"));
     assert_has(&clients(&picture), &["write x=2 → done", "read x → 1"]);
@@ -125,14 +123,14 @@ fn a_confirmed_write_is_missing_at_the_new_primary() {
 
 #[test]
 fn a_primary_says_for_which_backup_it_waits() {
-    let Some(picture) = picture_at("primarybackup", "backup-crashes", 190_000) else { return };
+    let picture = picture_at("primarybackup", "backup-crashes", 190_000);
     assert_has(&card(&picture, 1), &["primary, awaits n3"]);
     assert_eq!(count(&picture, "Client c2"), 0, "a client that asks nothing has no lane");
 }
 
 #[test]
 fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
-    let Some(picture) = picture_at("chain", "down-the-chain", 71_000) else { return };
+    let picture = picture_at("chain", "down-the-chain", 71_000);
     let is_pending = |number| card(&picture, number).ends_with(&["pending", "x=1"]);
     assert_eq!([1, 2, 3, 4].map(is_pending), [true, true, false, false]);
     // Lanes without nodes do not say whom a client asks, so it stands there as well.
@@ -142,7 +140,7 @@ fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
 
 #[test]
 fn a_read_goes_back_while_a_write_has_no_quorum() {
-    let Some(picture) = picture_at("leaderless", "new-then-old", 145_200) else { return };
+    let picture = picture_at("leaderless", "new-then-old", 145_200);
     assert_has(&clients(&picture), &["write x=2 …", "read x → 2", "read x → 1"]);
     assert_has(&card(&picture, 1), &["writes x: 1 of 2 stored"]);
     assert!(has_red(&picture));
@@ -150,38 +148,34 @@ fn a_read_goes_back_while_a_write_has_no_quorum() {
 
 #[test]
 fn the_areas_of_a_write_and_a_read_overlap_only_if_the_quorums_do() {
-    let Some(meet) = picture_at("leaderless", "two-of-three", 185_000) else { return };
+    let meet = picture_at("leaderless", "two-of-three", 185_000);
     assert_eq!(areas(&meet), [[true, true, false], [true, false, true]]);
     assert_has(&card(&meet, 1), &["in both quorums"]);
-    let Some(handed_off) = picture_at("leaderless", "two-of-three", 292_000) else { return };
+    let handed_off = picture_at("leaderless", "two-of-three", 292_000);
     assert!(areas::<3>(&handed_off).is_empty(), "a handoff ends the areas");
-    let Some(miss) = picture_at("leaderless", "one-is-enough", 66_000) else { return };
+    let miss = picture_at("leaderless", "one-is-enough", 66_000);
     assert_eq!(areas(&miss), [[true, false, false], [false, true, false]]);
 }
 
 #[test]
 fn an_old_value_is_no_violation_for_a_client_that_asked_for_one_copy() {
-    let Some(picture) =
-        changed("leaderless", "fast-or-fresh", &json!({ "focus": "history" }), 260_000)
-    else {
-        return;
-    };
+    let picture = changed("leaderless", "fast-or-fresh", &json!({ "focus": "history" }), 260_000);
     assert_has(&lane(&picture, 2), &["not promised to be fresh"]);
     assert!(!has_red(&picture));
     // The same read is one where the system's own quorums are too small.
-    assert!(picture_at("leaderless", "one-is-enough", 66_000).is_some_and(|it| has_red(&it)));
+    assert!(has_red(&picture_at("leaderless", "one-is-enough", 66_000)));
 }
 
 #[test]
 fn a_version_stands_below_the_siblings_that_it_replaces() {
-    let Some(picture) = picture_at("leaderless", "siblings", 751_000) else { return };
+    let picture = picture_at("leaderless", "siblings", 751_000);
     let texts = ["x=2, replaced", "x=3, replaced", "x=5 at n1, n2, n3", "n1: 1", "n3: 1", "n2: 2"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1, 1, 1, 2, 2, 1]);
 }
 
 #[test]
 fn only_the_last_of_nine_copies_is_still_missing() {
-    let Some(picture) = picture_at("leaderless", "slowest-of-nine", 150_000) else { return };
+    let picture = picture_at("leaderless", "slowest-of-nine", 150_000);
     let texts = ["8 copies", "9 copies", "9 copies: not yet"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1, 0, 1]);
 }
@@ -189,9 +183,7 @@ fn only_the_last_of_nine_copies_is_still_missing() {
 #[test]
 fn a_lost_removal_is_not_shown_as_agreement() {
     let lanes = json!({ "focus": "history" });
-    let Some(picture) = changed("crdt", "forgotten-removal", &lanes, 435_000) else {
-        return;
-    };
+    let picture = changed("crdt", "forgotten-removal", &lanes, 435_000);
     assert_has(&lane(&picture, 1), &["empty", "removes milk"]);
     assert_has(&lane(&picture, 1), &["bread", "milk", "removal lost"]);
     assert_eq!(count(&picture, "The copies agree, but a removal was lost"), 1);
@@ -201,15 +193,12 @@ fn a_lost_removal_is_not_shown_as_agreement() {
 
 #[test]
 fn a_merge_shows_what_a_replica_had_and_what_it_was_sent() {
-    let Some(counter) = picture_at("crdt", "separate-counts", 62_000) else { return };
+    let counter = picture_at("crdt", "separate-counts", 62_000);
     let rows = ["Lima had", "Oslo sent", "Lima has now", "2"];
     assert_eq!(rows.map(|text| count(&counter, text)), [1; 4]);
     assert_eq!(count(&counter, "0"), 5);
     assert_has(&card(&counter, 3), &["counter", "2"]);
-    let Some(set) = changed("crdt", "remembered-removal", &json!({ "focus": "merge" }), 324_500)
-    else {
-        return;
-    };
+    let set = changed("crdt", "remembered-removal", &json!({ "focus": "merge" }), 324_500);
     assert_eq!(["milk", "bread"].map(|text| count(&set, text)), [3, 2]);
     assert_has(&card(&set, 1), &["set", "bread"]);
 }
@@ -222,9 +211,7 @@ fn the_tables_of_copies_show_what_is_thrown_away_and_the_merge_of_the_subject() 
         // Ann has merged last, but it is Cem who shows the violation.
         ("forgotten-removal", "merge", 350_000, "Cem merges, tag by tag", 1),
     ] {
-        let Some(picture) = changed("crdt", story, &json!({ "focus": focus }), time_us) else {
-            return;
-        };
+        let picture = changed("crdt", story, &json!({ "focus": focus }), time_us);
         let found = texts(&picture, |_| true).iter().filter(|it| **it == text).count();
         assert_eq!(found, times, "{story}: {text}");
     }
@@ -232,9 +219,6 @@ fn the_tables_of_copies_show_what_is_thrown_away_and_the_merge_of_the_subject() 
 
 #[test]
 fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
-    if picture_at("crdt", "offline-list", 0).is_none() {
-        return;
-    }
     let add =
         json!({ "at_us": 10_000, "do": "request", "node": "n1", "request": { "insert": "tea" } });
     assert_eq!(count(&picture_of("crdt", "history", &json!([add])), "tea"), 3);
@@ -247,16 +231,16 @@ fn earlier_states_are_shown_only_if_they_lead_to_the_present_ones() {
 
 #[test]
 fn each_size_of_quorum_has_its_promise_and_a_link_its_round_trip() {
-    let Some(picture) = picture_at("leaderless", "one-workload", 1_050_000) else { return };
+    let picture = picture_at("leaderless", "one-workload", 1_050_000);
     let texts = ["1 copy: may be old", "2 copies: up to date", "3 copies: a crash stops it"];
     assert_eq!(texts.map(|text| count(&picture, text)), [1; 3]);
-    let Some(picture) = picture_at("leaderless", "how-long-to-wait", 221_000) else { return };
+    let picture = picture_at("leaderless", "how-long-to-wait", 221_000);
     assert_eq!(count(&picture, "25 ms there and back"), 1);
 }
 
 #[test]
 fn only_a_write_that_waits_for_a_dead_backup_has_a_bar() {
-    let Some(picture) = picture_at("primarybackup", "backup-crashes", 630_000) else { return };
+    let picture = picture_at("primarybackup", "backup-crashes", 630_000);
     assert_eq!(
         ["has x=1, waits for n3", "240 ms", "23 ms"].map(|text| count(&picture, text)),
         [1; 3]
@@ -265,15 +249,15 @@ fn only_a_write_that_waits_for_a_dead_backup_has_a_bar() {
 
 #[test]
 fn the_third_phase_may_be_that_of_a_company_that_has_taken_over() {
-    let third = |time| picture_at("commit", "three-phases", time).map(|it| count(&it, "3: commit"));
-    let Some(before) = third(398_900) else { return };
-    assert_eq!((before, third(470_000)), (0, Some(1)));
+    let third = |time| count(&picture_at("commit", "three-phases", time), "3: commit");
+    let before = third(398_900);
+    assert_eq!((before, third(470_000)), (0, 1));
 }
 
 #[test]
 fn a_primary_that_nobody_obeys_only_thinks_that_it_leads() {
     for (story, counts) in [("two-primaries", [2, 1]), ("split-brain", [0, 3])] {
-        let Some(picture) = picture_at("primarybackup", story, 392_000) else { return };
+        let picture = picture_at("primarybackup", story, 392_000);
         assert_eq!(["thinks it leads", "leads"].map(|text| count(&picture, text)), counts);
     }
 }

@@ -40,7 +40,7 @@ fn the_deciding_fact_is_written_where_it_holds_and_nowhere_else() {
         ("rpc", "waves", 890_000, "6 calls", 1),
     ];
     for (protocol, story, time_us, text, times) in cases {
-        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let picture = picture_at(protocol, story, time_us);
         let all = texts(&picture, |_| true);
         let found = all.iter().filter(|it| it.replace('\u{a0}', " ") == text).count();
         assert_eq!(found, times, "{protocol}/{story}: {text} in {all:?}");

@@ -25,7 +25,7 @@ fn lanes_begin_before_the_crash_that_came_shortly_before_what_the_view_is_about(
         { "at_us": 500_000, "do": "crash", "node": "n3" },
         { "at_us": 900_000, "do": "crash", "node": "n5" },
     ] });
-    let Some(picture) = changed("swim", "crash", &keys, 1_950_000) else { return };
+    let picture = changed("swim", "crash", &keys, 1_950_000);
     let crashed = faultline_lab::words::plain("picture-crashed");
     for node in [2, 4].map(NodeId) {
         let on_lane = texts(&picture, |it| it == Subject::InFigure(node));
@@ -35,7 +35,7 @@ fn lanes_begin_before_the_crash_that_came_shortly_before_what_the_view_is_about(
 
 #[test]
 fn the_messages_that_led_to_a_milestone_are_wider_than_the_others() {
-    let Some(picture) = picture_at("mutex", "three-at-once", 120_000) else { return };
+    let picture = picture_at("mutex", "three-at-once", 120_000);
     let widths = arrow_widths(&picture, false);
     let widest = widths.iter().copied().fold(0.0, f32::max);
     let stressed = widths.iter().filter(|width| **width == widest).count();
@@ -45,7 +45,7 @@ fn the_messages_that_led_to_a_milestone_are_wider_than_the_others() {
 #[test]
 fn a_quorum_on_a_ring_is_one_area() {
     let keys = json!({ "places": {} });
-    let Some(picture) = changed("mutex", "quorums", &keys, 75_000) else { return };
+    let picture = changed("mutex", "quorums", &keys, 75_000);
     let figure = picture.marks.iter().filter(|mark| mark.subject == Subject::Figure);
     let is_area = |shape: &&Shape| match shape {
         Shape::Path(_, paint) | Shape::Box(.., paint) => paint.is_faint,
@@ -56,7 +56,7 @@ fn a_quorum_on_a_ring_is_one_area() {
 
 #[test]
 fn heartbeats_recede_beside_the_election_that_has_just_happened() {
-    let Some(picture) = picture_at("raft", "slow-disk", 650_000) else { return };
+    let picture = picture_at("raft", "slow-disk", 650_000);
     let [receding, others] = [true, false].map(|is_dimmed| arrow_widths(&picture, is_dimmed));
     assert!(!receding.is_empty() && !others.is_empty(), "{receding:?} and {others:?}");
     assert!(receding.iter().all(|thin| others.iter().all(|wide| thin < wide)), "{others:?}");

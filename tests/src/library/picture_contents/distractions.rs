@@ -28,7 +28,7 @@ fn colours(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<Colour> 
 
 #[test]
 fn a_story_shows_a_table_only_once_there_is_something_in_it() {
-    let Some(mut session) = story("raft", "first-leader") else { return };
+    let mut session = story("raft", "first-leader");
     let has_table = |it: &Picture| it.marks.iter().any(|mark| mark.subject == Subject::Figure);
     let shown: Vec<bool> = steps(&mut session).iter().map(has_table).collect();
     assert_eq!(shown[..4], [false, false, true, true]);
@@ -36,7 +36,7 @@ fn a_story_shows_a_table_only_once_there_is_something_in_it() {
 
 #[test]
 fn a_setting_is_a_banner_only_at_the_first_step() {
-    let Some(mut session) = story("commit", "blocked") else { return };
+    let mut session = story("commit", "blocked");
     let (steps, is_premise) = (steps(&mut session), |it| it == Subject::Premise);
     assert!(!colours(&steps[0], is_premise).is_empty());
     assert_eq!(colours(&steps[1], is_premise), []);
@@ -45,7 +45,7 @@ fn a_setting_is_a_banner_only_at_the_first_step() {
 
 #[test]
 fn the_label_of_a_crash_is_in_the_row_of_its_node() {
-    let Some(mut session) = story("commit", "blocked") else { return };
+    let mut session = story("commit", "blocked");
     go_to(&mut session, Time(77_000));
     apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(1) }));
     let picture = session.picture(Point::new(940.0, 560.0));
@@ -63,7 +63,7 @@ fn the_label_of_a_crash_is_in_the_row_of_its_node() {
 
 #[test]
 fn a_stale_read_is_not_green() {
-    let Some(mut session) = story("raft", "stale-leader-answers") else { return };
+    let mut session = story("raft", "stale-leader-answers");
     go_to(&mut session, Time(2_000_000));
     let broken = session.properties().into_iter().find_map(|property| property.broken);
     let broken = broken.expect("a read is stale");
@@ -75,7 +75,7 @@ fn a_stale_read_is_not_green() {
 
 #[test]
 fn a_member_that_suspects_another_does_not_have_the_colour_of_a_fault() {
-    let Some(mut session) = story("swim", "one-way-alone") else { return };
+    let mut session = story("swim", "one-way-alone");
     session.set_focus("news");
     let mut suspecting = 0;
     for picture in steps(&mut session) {

@@ -4,12 +4,11 @@ use crate::library::pictures::{STAGES, outlines};
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
 use faultline_lab::picture::{Point, Rect};
-use faultline_lab::{Session, link, words};
+use faultline_lab::{Session, link};
 
-/// A story of Raft that is told; `None` in a build without Raft.
-fn story(name: &str) -> Option<Session> {
-    words::id(&["raft", "title"])?;
-    Some(told(&faultline_lab::library_scenario("raft", name).expect("it is there")))
+/// A story of Raft that is told.
+fn story(name: &str) -> Session {
+    told(&faultline_lab::library_scenario("raft", name).expect("it is there"))
 }
 
 fn told(scenario: &faultline_lab::Scenario) -> Session {
@@ -41,7 +40,7 @@ fn drag(session: &mut Session, stage: Point, node: NodeId, distance: Point) {
 fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
     let node = NodeId(0);
     for stage in STAGES {
-        let Some(mut session) = story("leader-cut-off") else { return };
+        let mut session = story("leader-cut-off");
         let (home, short_link) = (cards(&session, stage), session.fragment());
         drag(&mut session, stage, node, Point::new(0.0, 80.0));
         drag(&mut session, stage, node, Point::new(40.0, 30.0));
@@ -56,7 +55,7 @@ fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
 #[test]
 fn the_last_node_that_gets_a_place_moves_no_other() {
     for stage in STAGES {
-        let Some(mut session) = story("first-leader") else { return };
+        let mut session = story("first-leader");
         let before = cards(&session, stage);
         let middle = before.iter().copied().reduce(Rect::joined).expect("it has nodes").centre();
         for (node, card) in (0..).map(NodeId).zip(before) {

@@ -8,14 +8,13 @@ use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
 use serde_json::json;
 
 /// A moment of a story in the usual picture of its protocol.
-pub(super) fn overview_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
-    picture_at(protocol, story, 0)?;
+pub(super) fn overview_at(protocol: &str, story: &str, time_us: u64) -> Picture {
     let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     scenario.steps.clear();
     let mut session = open(&scenario);
     session.set_focus("");
     go_to(&mut session, Time(time_us));
-    Some(session.picture(Point::new(900.0, 520.0)))
+    session.picture(Point::new(900.0, 520.0))
 }
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {
@@ -48,7 +47,7 @@ fn assert_in_figure(picture: &Picture, text: &str) {
 
 #[test]
 fn a_rumour_counts_its_messages_and_not_a_site_that_lost_it_in_a_crash() {
-    let Some(picture) = overview_at("rumour", "crash", 1_303_000) else { return };
+    let picture = overview_at("rumour", "crash", 1_303_000);
     assert_in_figure(&picture, "The epidemic, after 38 messages: how many sites …");
     assert_in_figure(&picture, "know it: 13");
     assert_in_figure(&picture, "spread it: 0");
@@ -56,7 +55,7 @@ fn a_rumour_counts_its_messages_and_not_a_site_that_lost_it_in_a_crash() {
 
 #[test]
 fn a_rumour_keeps_who_told_whom_and_counts_by_round() {
-    let Some(picture) = picture_at("rumour", "spreads", 660_000) else { return };
+    let picture = picture_at("rumour", "spreads", 660_000);
     assert_in_figure(&picture, "Sites that know it: 1 → 2 → 4 → 7 → 11");
     assert_eq!([count(&picture, "round 4"), count(&picture, "round 5")], [1, 0]);
     assert!(has_link(&picture, 1, 12) && has_link(&picture, 9, 14));
@@ -64,14 +63,14 @@ fn a_rumour_keeps_who_told_whom_and_counts_by_round() {
 
 #[test]
 fn sites_are_missed_only_when_none_spreads_the_rumour() {
-    let missed = |time_us| Some(count(&picture_at("rumour", "dies-early", time_us)?, "missed"));
-    let Some(before) = missed(907_200) else { return };
-    assert_eq!((before, missed(1_100_000)), (0, Some(1)));
+    let missed = |time_us| count(&picture_at("rumour", "dies-early", time_us), "missed");
+    let before = missed(907_200);
+    assert_eq!((before, missed(1_100_000)), (0, 1));
 }
 
 #[test]
 fn a_rumour_that_dies_early_shows_who_told_whom_and_that_sites_are_missed() {
-    let Some(picture) = overview_at("rumour", "dies-early", 1_100_000) else { return };
+    let picture = overview_at("rumour", "dies-early", 1_100_000);
     assert_in_figure(&picture, "know it: 12");
     assert!(has_link(&picture, 1, 8) && (1..=16).all(|site| !has_link(&picture, site, 2)));
     assert!(texts(&picture, |it| it == Subject::Legend).contains(&"missed"));
@@ -79,30 +78,30 @@ fn a_rumour_that_dies_early_shows_who_told_whom_and_that_sites_are_missed() {
 
 #[test]
 fn a_push_is_told_from_a_pull() {
-    let Some(picture) = picture_at("rumour", "push-and-pull", 665_000) else { return };
+    let picture = picture_at("rumour", "push-and-pull", 665_000);
     assert!(has_link(&picture, 1, 3) && link(&picture, 1, 3).is_empty());
-    let Some(first_round) = picture_at("rumour", "push-and-pull", 171_000) else { return };
+    let first_round = picture_at("rumour", "push-and-pull", 171_000);
     assert_in_figure(&first_round, "by push: 1");
     assert_in_figure(&first_round, "by pull: 4");
 }
 
 #[test]
 fn a_crash_takes_the_rumour_only_from_a_site_that_has_not_written_it() {
-    let Some(picture) = picture_at("rumour", "crash", 1_303_000) else { return };
+    let picture = picture_at("rumour", "crash", 1_303_000);
     assert!(row(&picture, 12).contains(&"only in memory"));
     assert!(row(&picture, 1).contains(&"on disk, stopped"));
-    let Some(forgets) = picture_at("rumour", "forgets", 520_000) else { return };
+    let forgets = picture_at("rumour", "forgets", 520_000);
     let held = card(&forgets, 12);
     assert!(held.ends_with(&["memory", "empty", "disk", "rumour"]), "{held:?}");
 }
 
 #[test]
 fn only_the_first_broadcast_has_duplicates() {
-    let Some(bars) = picture_at("broadcast", "tree", 2_600_000) else { return };
+    let bars = picture_at("broadcast", "tree", 2_600_000);
     assert_eq!([count(&bars, "28 copies"), count(&bars, "8 copies")], [1, 2]);
-    let Some(first) = overview_at("broadcast", "tree", 1_560_000) else { return };
+    let first = overview_at("broadcast", "tree", 1_560_000);
     assert_in_figure(&first, "Message 1 of n1: 8 useful, 20 duplicates");
-    let Some(second) = overview_at("broadcast", "tree", 2_100_000) else { return };
+    let second = overview_at("broadcast", "tree", 2_100_000);
     assert_in_figure(&second, "Message 2 of n1: 8 useful, 0 duplicates");
     let legend = texts(&second, |it| it == Subject::Legend);
     assert!(legend.contains(&"has the message") && !legend.contains(&"lacks it"), "{legend:?}");
@@ -110,7 +109,7 @@ fn only_the_first_broadcast_has_duplicates() {
 
 #[test]
 fn a_broadcast_tree_shows_the_branch_that_a_crash_has_broken() {
-    let Some(picture) = overview_at("broadcast", "failure", 2_506_500) else { return };
+    let picture = overview_at("broadcast", "failure", 2_506_500);
     assert_in_figure(&picture, "n3 down");
     assert_in_figure(&picture, "2 hops");
 }
@@ -121,7 +120,7 @@ fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
         ("failure", 2_560_000, ["knows that it lacks it", "lazy link"]),
         ("many-fail", 2_860_700, ["wants more neighbours", "dead link"]),
     ] {
-        let Some(picture) = picture_at("broadcast", story, time_us) else { return };
+        let picture = picture_at("broadcast", story, time_us);
         let legend = texts(&picture, |it| it == Subject::Legend);
         assert!(words.iter().all(|word| legend.contains(word)), "{legend:?}");
     }
@@ -130,17 +129,17 @@ fn the_legend_names_discs_by_their_cards_and_links_by_the_focus() {
 #[test]
 fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
     let is_both = |time_us| {
-        let picture = picture_at("broadcast", "overlap", time_us)?;
+        let picture = picture_at("broadcast", "overlap", time_us);
         assert!(has_link(&picture, 1, 9));
-        Some(texts(&picture, |it| it == Subject::Legend).contains(&"both at once"))
+        texts(&picture, |it| it == Subject::Legend).contains(&"both at once")
     };
-    let Some(before) = is_both(477_000) else { return };
-    assert_eq!((before, is_both(484_400)), (false, Some(true)));
+    let before = is_both(477_000);
+    assert_eq!((before, is_both(484_400)), (false, true));
 }
 
 #[test]
 fn a_single_named_node_has_only_its_own_links() {
-    let Some(_) = picture_at("broadcast", "overlap", 0) else { return };
+    let _ = picture_at("broadcast", "overlap", 0);
     let scenario = faultline_lab::library_scenario("broadcast", "overlap").expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
@@ -151,9 +150,9 @@ fn a_single_named_node_has_only_its_own_links() {
 
 #[test]
 fn the_last_sites_cost_most_with_push_and_find_the_rumour_themselves_with_pull() {
-    let Some(push) = picture_at("rumour", "push-near-end", 1_420_000) else { return };
+    let push = picture_at("rumour", "push-near-end", 1_420_000);
     assert_eq!(["4", "7", "9", "25"].map(|text| count(&push, text)), [1; 4]);
-    let Some(pull) = picture_at("rumour", "pull-near-end", 670_000) else { return };
+    let pull = picture_at("rumour", "pull-near-end", 670_000);
     assert_eq!(link(&pull, 7, 1), ["try 5: too late"]);
     assert_eq!(link(&pull, 7, 6), ["try 3, 4: too early"]);
     assert!(!has_link(&pull, 8, 10), "n8 has heard it");
@@ -161,13 +160,13 @@ fn the_last_sites_cost_most_with_push_and_find_the_rumour_themselves_with_pull()
 
 #[test]
 fn lifeguard_shortens_the_limit_with_a_second_accuser() {
-    let Some(picture) = picture_at("swim", "slow-member-lifeguard", 980_000) else { return };
+    let picture = picture_at("swim", "slow-member-lifeguard", 980_000);
     assert_eq!(["366 ms", "3600 ms", "2100 ms"].map(|text| count(&picture, text)), [1; 3]);
 }
 
 #[test]
 fn the_news_of_a_member_is_drawn_on_the_ping_that_first_brought_it() {
-    let Some(picture) = picture_at("swim", "join-and-leave", 474_300) else { return };
+    let picture = picture_at("swim", "join-and-leave", 474_300);
     assert!(texts(&picture, |_| true).contains(&"newest"));
     let scenario = faultline_lab::library_scenario("swim", "join-and-leave").expect("it is there");
     let mut session = open(&scenario);
@@ -180,7 +179,7 @@ fn the_news_of_a_member_is_drawn_on_the_ping_that_first_brought_it() {
 
 #[test]
 fn swim_draws_the_probe_that_fails_and_not_those_of_other_members() {
-    let Some(picture) = picture_at("swim", "crash", 790_000) else { return };
+    let picture = picture_at("swim", "crash", 790_000);
     assert!(
         [(4, 3), (4, 1), (4, 2), (1, 3), (2, 3)].iter().all(|it| has_link(&picture, it.0, it.1))
     );
@@ -189,7 +188,7 @@ fn swim_draws_the_probe_that_fails_and_not_those_of_other_members() {
 
 #[test]
 fn swim_shows_a_suspicion_until_the_refutation_arrives() {
-    let Some(picture) = picture_at("swim", "refuted", 880_000) else { return };
+    let picture = picture_at("swim", "refuted", 880_000);
     assert!(
         row(&picture, 1).contains(&"suspects n3 #0") && row(&picture, 3).contains(&"refutes: #1")
     );
@@ -198,7 +197,7 @@ fn swim_shows_a_suspicion_until_the_refutation_arrives() {
 
 #[test]
 fn swim_shows_the_accusers_and_the_member_that_does_not_refute() {
-    let Some(picture) = picture_at("swim", "silent", 900_000) else { return };
+    let picture = picture_at("swim", "silent", 900_000);
     assert!(
         row(&picture, 1).contains(&"suspects n3, allows 800 ms")
             && link(&picture, 3, 1).contains(&"Ack")
@@ -208,7 +207,7 @@ fn swim_shows_the_accusers_and_the_member_that_does_not_refute() {
 
 #[test]
 fn swim_shows_who_has_heard_of_a_higher_incarnation() {
-    let Some(picture) = overview_at("swim", "refuted", 806_500) else { return };
+    let picture = overview_at("swim", "refuted", 806_500);
     let knows = [1, 2, 3, 4, 5].map(|member| row(&picture, member).contains(&"#1"));
     assert_eq!(knows, [false, false, true, true, false]);
     assert!(texts(&picture, |it| it == Subject::Legend).contains(&"suspects some"));
@@ -219,7 +218,7 @@ fn the_member_that_the_reader_crashes_becomes_the_suspect() {
     for (view, words) in [("timeline", "n5 faulty"), ("news", "has removed n5")] {
         let crash = json!({ "at_us": 900_000, "do": "crash", "node": "n5" });
         let keys = json!({ "focus": view, "inputs": [crash] });
-        let Some(picture) = changed("swim", "refuted", &keys, 3_000_000) else { return };
+        let picture = changed("swim", "refuted", &keys, 3_000_000);
         let said = texts(&picture, |_| true);
         assert!(said.contains(&words), "{said:?}");
     }
@@ -227,10 +226,10 @@ fn the_member_that_the_reader_crashes_becomes_the_suspect() {
 
 #[test]
 fn a_detector_suspects_when_phi_reaches_the_threshold() {
-    let Some(picture) = overview_at("detector", "pause", 1_312_455) else { return };
+    let picture = overview_at("detector", "pause", 1_312_455);
     assert_in_figure(&picture, "n2: 8");
     assert!(card(&picture, 1).contains(&"suspects n2"));
-    let Some(later) = overview_at("detector", "pause", 1_900_000) else { return };
+    let later = overview_at("detector", "pause", 1_900_000);
     assert_in_figure(&later, "3 suspicions so far, 3 taken back");
 }
 
@@ -244,7 +243,7 @@ fn the_node_that_the_reader_crashes_is_the_one_that_a_detector_watches() {
     ] {
         let crash = json!({ "at_us": 900_000, "do": "crash", "node": "n1" });
         let keys = json!({ "focus": view, "subject": [], "inputs": [crash] });
-        let Some(picture) = changed("detector", "crash", &keys, 1_300_000) else { return };
+        let picture = changed("detector", "crash", &keys, 1_300_000);
         let said = texts(&picture, |_| true);
         assert!(said.iter().any(|text| text.starts_with(words)), "{said:?}");
     }
@@ -252,14 +251,14 @@ fn the_node_that_the_reader_crashes_is_the_one_that_a_detector_watches() {
 
 #[test]
 fn a_heartbeat_and_its_sender_say_their_generation() {
-    let Some(picture) = picture_at("detector", "new-disk", 1_188_000) else { return };
+    let picture = picture_at("detector", "new-disk", 1_188_000);
     assert!(link(&picture, 2, 1).contains(&"♥ 12 of generation 0"));
     assert!(row(&picture, 2).contains(&"generation 0"));
 }
 
 #[test]
 fn a_timeout_runs_out_after_the_last_heartbeat() {
-    let Some(picture) = picture_at("detector", "crash", 1_550_000) else { return };
+    let picture = picture_at("detector", "crash", 1_550_000);
     assert!(link(&picture, 3, 1).contains(&"♥ 12") && link(&picture, 1, 3).is_empty());
     assert!(
         ["timeout: 156 ms", "suspects n3"].iter().all(|words| row(&picture, 1).contains(words))
@@ -276,10 +275,10 @@ fn a_learned_timeout_has_fewer_false_alarms_than_a_fixed_one() {
         _ => false,
     };
     let alarms = |story| {
-        let picture = picture_at("detector", story, 4_100_000)?;
+        let picture = picture_at("detector", story, 4_100_000);
         assert_eq!(count(&picture, "false alarm"), 1);
-        Some(picture.marks.iter().flat_map(|it| &it.shapes).filter(is_ground).count())
+        picture.marks.iter().flat_map(|it| &it.shapes).filter(is_ground).count()
     };
-    let Some(fixed) = alarms("slow-network") else { return };
-    assert_eq!((fixed, alarms("phi-adapts")), (4, Some(2)));
+    let fixed = alarms("slow-network");
+    assert_eq!((fixed, alarms("phi-adapts")), (4, 2));
 }

@@ -12,12 +12,13 @@ use serde_json::{Value, json};
 const PHONE: Point = Point::new(390.0, 340.0);
 
 /// The start of a playground without its load, in which these keys are replaced.
-pub(super) fn playground(protocol: &str, keys: &Value) -> Option<Session> {
-    let mut written = json!(library_scenario(protocol, "playground").ok()?);
+pub(super) fn playground(protocol: &str, keys: &Value) -> Session {
+    let mut written =
+        json!(library_scenario(protocol, "playground").expect("it is in the library"));
     let table = written.as_object_mut().expect("a scenario is a table");
     table.retain(|key, _| !["load", "scene"].contains(&key.as_str()));
     table.extend(keys.as_object().cloned().unwrap_or_default());
-    Some(open(&Scenario::from_value(&written).expect("it is sound")))
+    open(&Scenario::from_value(&written).expect("it is sound"))
 }
 
 pub(super) fn explained(session: &mut Session, time_ms: u64) -> Picture {
@@ -52,7 +53,7 @@ pub(super) fn lines(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec
 #[test]
 fn the_path_of_a_request_is_numbered_and_goes_with_its_answer_at_the_next_fault() {
     let keys = json!({ "inputs": [request(1, "n1"), crash(101, "n2")] });
-    let Some(mut session) = playground("dns", &keys) else { return };
+    let mut session = playground("dns", &keys);
     let picture = explained(&mut session, 100);
     for (number, (from, to)) in (1..).zip([(1, 2), (2, 1), (1, 3), (3, 1), (1, 4), (4, 1)]) {
         assert_eq!(texts(&picture, link(from, to)).first(), Some(&&*format!("{number}")));
@@ -65,7 +66,7 @@ fn the_path_of_a_request_is_numbered_and_goes_with_its_answer_at_the_next_fault(
 #[test]
 fn a_lost_message_stays_while_the_timeout_of_its_sender_runs_out() {
     let keys = json!({ "inputs": [crash(1, "n2"), request(2, "n1")] });
-    let Some(mut session) = playground("rpc", &keys) else { return };
+    let mut session = playground("rpc", &keys);
     for (time_ms, left) in [(52, "50 ms left"), (92, "10 ms left")] {
         let picture = explained(&mut session, time_ms);
         assert!(texts(&picture, link(1, 2)).iter().any(|it| it.starts_with("lost: ")));
@@ -75,18 +76,14 @@ fn a_lost_message_stays_while_the_timeout_of_its_sender_runs_out() {
 
 #[test]
 fn a_timeout_for_a_peer_is_drawn_only_while_that_peer_is_silent() {
-    let Some(mut session) = playground("chain", &json!({ "inputs": [crash(100, "n2")] })) else {
-        return;
-    };
+    let mut session = playground("chain", &json!({ "inputs": [crash(100, "n2")] }));
     let is_drawn = |picture: Picture| texts(&picture, |_| true).contains(&"Timeout for n2");
     assert_eq!([90, 150].map(|time| is_drawn(explained(&mut session, time))), [false, true]);
 }
 
 #[test]
 fn a_link_to_a_crashed_node_does_not_look_healthy() {
-    let Some(mut session) = playground("shop", &json!({ "inputs": [crash(5, "n4")] })) else {
-        return;
-    };
+    let mut session = playground("shop", &json!({ "inputs": [crash(5, "n4")] }));
     let are_dashed =
         [4, 6].map(|time| lines(&explained(&mut session, time), link(1, 4))[0].is_dashed);
     assert_eq!(are_dashed, [false, true]);
@@ -95,7 +92,7 @@ fn a_link_to_a_crashed_node_does_not_look_healthy() {
 #[test]
 fn a_broadcast_has_one_label() {
     let fire = json!({ "at_us": 1_000, "do": "fire", "node": "n1", "timer": "election" });
-    let Some(mut session) = playground("raft", &json!({ "inputs": [fire] })) else { return };
+    let mut session = playground("raft", &json!({ "inputs": [fire] }));
     let picture = explained(&mut session, 7);
     assert_eq!(session.scene().messages.len(), 4);
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))).len(), 1);
@@ -103,7 +100,7 @@ fn a_broadcast_has_one_label() {
 
 #[test]
 fn a_message_does_not_double_a_trail() {
-    let Some(mut session) = playground("locks", &Value::Null) else { return };
+    let mut session = playground("locks", &Value::Null);
     let mut seen = 0;
     for time_ms in (5..150).step_by(5) {
         let picture = explained(&mut session, time_ms);
@@ -119,18 +116,16 @@ fn a_message_does_not_double_a_trail() {
 
 #[test]
 fn a_young_playground_has_no_empty_columns_and_no_empty_axis() {
-    let Some(mut session) = playground("multipaxos", &json!({ "inputs": [] })) else { return };
+    let mut session = playground("multipaxos", &json!({ "inputs": [] }));
     let count = |picture: Picture| lines(&picture, |it| it == Subject::Figure).len();
     assert!(count(session.picture(STAGES[0])) > count(explained(&mut session, 1)));
-    let Some(mut session) = playground("rumour", &Value::Null) else { return };
+    let mut session = playground("rumour", &Value::Null);
     assert!(!texts(&explained(&mut session, 100), |_| true).contains(&"200 ms"));
 }
 
 #[test]
 fn a_path_leads_through_the_time_that_a_server_works() {
-    let Some(mut session) = playground("rpc", &json!({ "inputs": [request(1, "n1")] })) else {
-        return;
-    };
+    let mut session = playground("rpc", &json!({ "inputs": [request(1, "n1")] }));
     let picture = explained(&mut session, 60);
     assert!(
         texts(&picture, link(1, 2)).contains(&"1") && texts(&picture, link(2, 1)).contains(&"2")
@@ -139,7 +134,7 @@ fn a_path_leads_through_the_time_that_a_server_works() {
 
 #[test]
 fn on_a_phone_the_nodes_keep_their_names() {
-    let Some(session) = playground("fastpaxos", &Value::Null) else { return };
+    let session = playground("fastpaxos", &Value::Null);
     let picture = session.picture(PHONE);
     assert!(texts(&picture, |it| matches!(it, Subject::Node(_))).contains(&"Coordinator"));
 }
@@ -154,9 +149,7 @@ fn the_cross_of_a_lost_message_keeps_off_the_keys_of_a_ring() {
             input
         };
         let inputs: Vec<Value> = [crash(1, server)].into_iter().chain((1..=16).map(read)).collect();
-        let Some(mut session) = playground("partitioning", &json!({ "inputs": inputs })) else {
-            return;
-        };
+        let mut session = playground("partitioning", &json!({ "inputs": inputs }));
         explained(&mut session, 19);
         let picture = session.picture(PHONE);
         let shapes = || picture.marks.iter().flat_map(|it| &it.shapes);
@@ -176,7 +169,7 @@ fn the_cross_of_a_lost_message_keeps_off_the_keys_of_a_ring() {
 
 #[test]
 fn lanes_draw_the_message_that_is_told_and_no_idle_client() {
-    let Some(mut session) = story("paxos", "duel-led&t=226500") else { return };
+    let mut session = story("paxos", "duel-led&t=226500");
     apply(&mut session, Command::Continue);
     let picture = session.picture(STAGES[0]);
     assert!(texts(&picture, |it| matches!(it, Subject::Message(_))).contains(&"Prepare 12"));
@@ -185,13 +178,13 @@ fn lanes_draw_the_message_that_is_told_and_no_idle_client() {
 
 #[test]
 fn a_forged_answer_is_shown_with_the_true_reply_that_it_has_beaten() {
-    let Some(session) = story("dns", "short-numbers&t=97000") else { return };
+    let session = story("dns", "short-numbers&t=97000");
     assert!(!lines(&session.picture(STAGES[0]), link(2, 1)).is_empty());
 }
 
 #[test]
 fn a_board_shows_a_partition() {
-    let Some(mut session) = playground("partitioning", &json!({ "focus": "list" })) else { return };
+    let mut session = playground("partitioning", &json!({ "focus": "list" }));
     apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(2)]])));
     let picture = explained(&mut session, 5);
     assert!(!lines(&picture, |it| it == Subject::Partition).is_empty());
@@ -200,7 +193,7 @@ fn a_board_shows_a_partition() {
 
 #[test]
 fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
-    let Some(mut session) = story("raft", "stale-leader-answers") else { return };
+    let mut session = story("raft", "stale-leader-answers");
     go_to(&mut session, Time(2_000_000));
     let broken = session.properties().into_iter().find_map(|property| property.broken);
     let moment = broken.expect("a read is stale").moment;
@@ -222,7 +215,7 @@ fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
 #[test]
 fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
     for (protocol, scene) in [("raft", "duplicate-request"), ("multipaxos", "asked-twice")] {
-        let Some(mut session) = story(protocol, scene) else { continue };
+        let mut session = story(protocol, scene);
         let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
         go_to(&mut session, last);
         let arrows = lines(&session.picture(STAGES[0]), is_client);
@@ -232,14 +225,14 @@ fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
 
 #[test]
 fn a_playing_story_draws_the_loss_that_it_tells() {
-    let Some(mut session) = story("blockchain", "two-histories&t=1047000") else { return };
+    let mut session = story("blockchain", "two-histories&t=1047000");
     apply(&mut session, Command::Continue);
     assert!(texts(&session.picture(STAGES[0]), |_| true).iter().any(|it| it.starts_with("lost: ")));
 }
 
 #[test]
 fn a_story_does_not_end_its_commentary_with_a_mere_confirmation() {
-    let Some(session) = story("multicast", "fifo&t=51000") else { return };
+    let session = story("multicast", "fifo&t=51000");
     let said = session.commentary().expect("it is between two steps").sentences;
     let is_answer = |text: &String| text.contains("answers c1");
     assert!(session.events(0..session.event_count()).iter().any(|row| is_answer(&row.text)));

@@ -4,8 +4,8 @@ use super::paxos::usual_at;
 use crate::library::pictures::{go_to, outlines, picture_at};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
+use faultline_lab::Scenario;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, words};
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
     let is_of_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_) | Subject::Legend);
@@ -38,15 +38,15 @@ fn has_pole(picture: &Picture, start: &str) -> bool {
 
 #[test]
 fn a_cell_keeps_its_place_and_its_size_when_a_column_comes() {
-    let Some(before) = usual_at("multipaxos", "one-leader", 147_000) else { return };
-    let Some(after) = usual_at("multipaxos", "one-leader", 267_000) else { return };
+    let before = usual_at("multipaxos", "one-leader", 147_000);
+    let after = usual_at("multipaxos", "one-leader", 267_000);
     assert!(place(&after, "slot 2").left > place(&after, "slot 1").right);
     assert_eq!(place(&before, "slot 1"), place(&after, "slot 1"));
 }
 
 #[test]
 fn a_grid_without_columns_has_its_empty_slots_and_large_letters() {
-    let Some(picture) = picture_at("raft", "split-vote", 0) else { return };
+    let picture = picture_at("raft", "split-vote", 0);
     let is_slot = |shape: &&Shape| matches!(shape, Shape::Path(points, _) if points.len() == 5);
     assert_eq!(shapes(&picture).filter(is_slot).count(), 5 * 2);
     assert!(place(&picture, "n1").size().y > 16.0);
@@ -54,7 +54,7 @@ fn a_grid_without_columns_has_its_empty_slots_and_large_letters() {
 
 #[test]
 fn curves_are_named_at_their_ends_and_a_comparison_is_dashed() {
-    let Some(picture) = picture_at("cache", "renewed", 400_000) else { return };
+    let picture = picture_at("cache", "renewed", 400_000);
     let [renewed, by_rule] = ["each hit", "counted from"].map(|it| place(&picture, it));
     assert!(renewed.bottom < by_rule.top);
     let ends: Vec<Point> = dashed_lines(&picture).map(|line| line[line.len() - 1]).collect();
@@ -69,7 +69,7 @@ fn a_crash_a_time_and_a_share_are_marked_where_they_are() {
         ("partitioning", "unequal-shares", 50_000, "an equal share"),
     ];
     for (protocol, story, time_us, words) in marks {
-        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let picture = picture_at(protocol, story, time_us);
         assert!(has_pole(&picture, words), "{words}");
     }
 }
@@ -81,9 +81,6 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
         ("leaderless", "how-long-to-wait", "timeout|", "|200 ms"),
     ];
     for (protocol, story, start, end) in rows {
-        if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
-            continue;
-        }
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         go_to(&mut session, Time(400_000));
@@ -95,7 +92,7 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
 #[test]
 fn a_successor_is_outside_the_ring_even_if_its_arrow_passes_a_node() {
     let keys = serde_json::json!({ "focus": "positions" });
-    let Some(picture) = super::other_runs::changed("dht", "new-node", &keys, 0) else { return };
+    let picture = super::other_runs::changed("dht", "new-node", &keys, 0);
     let nodes: Vec<Point> = outlines(&picture).iter().map(|it| it.1.centre()).collect();
     // The ring turns clockwise, so its middle is at the right of the way between two nodes.
     let is_inside = |from: u32, to: u32| {
@@ -116,21 +113,19 @@ fn a_successor_is_outside_the_ring_even_if_its_arrow_passes_a_node() {
 #[test]
 fn a_crashed_node_is_named_below_a_figure_that_is_the_whole_stage() {
     let keys = serde_json::json!({ "inputs": [{ "at_us": 10_000, "do": "crash", "node": "n1" }] });
-    let Some(picture) = super::other_runs::changed("partitioning", "modulo", &keys, 20_000) else {
-        return;
-    };
+    let picture = super::other_runs::changed("partitioning", "modulo", &keys, 20_000);
     let words = place(&picture, "Crashed: Router");
     assert!(outlines(&picture).iter().all(|(_, node, _)| node.right < words.left));
 }
 
 #[test]
 fn a_block_points_at_its_parent_and_a_tree_explains_its_colours() {
-    let Some(picture) = picture_at("blockchain", "two-at-once", 185_000) else { return };
+    let picture = picture_at("blockchain", "two-at-once", 185_000);
     let tips = shapes(&picture).filter_map(|shape| match shape {
         Shape::Path(head, Paint { fill: Some(_), .. }) => Some(head[0].x < head[1].x),
         _ => None,
     });
     assert_eq!(tips.collect::<Vec<_>>(), [true; 4]);
-    let Some(picture) = picture_at("antientropy", "by-digests", 1_050_000) else { return };
+    let picture = picture_at("antientropy", "by-digests", 1_050_000);
     assert!(place(&picture, "different").right < place(&picture, "being sent").left);
 }

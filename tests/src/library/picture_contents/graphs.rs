@@ -5,14 +5,12 @@ use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::words;
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 
-/// Echo, in which n1 asks at once, at a step; `None` in a build without it.
-fn echo(faults: &[Value], time_us: u64, on: &[&str], size: Point) -> Option<Picture> {
-    words::id(&["echo", "title"])?;
+/// Echo, in which n1 asks at once, at a step.
+fn echo(faults: &[Value], time_us: u64, on: &[&str], size: Point) -> Picture {
     let inputs = [faults, &[json!({ "at_us": 0, "do": "request", "node": "n1" })]].concat();
     let scenario = json!({
         "format": 1, "protocol": "echo", "version": 1, "seed": 1, "inputs": inputs,
@@ -31,7 +29,7 @@ fn echo(faults: &[Value], time_us: u64, on: &[&str], size: Point) -> Option<Pict
         }
     };
     picture.marks.retain(|mark| mark.shapes.iter().all(is_above));
-    Some(picture)
+    picture
 }
 
 fn shapes_of(picture: &Picture, subject: Subject) -> impl Iterator<Item = &Shape> {
@@ -49,7 +47,7 @@ fn lines_of(picture: &Picture, subject: Subject) -> Vec<(&[Point], bool)> {
 #[test]
 fn a_wall_is_one_straight_line_and_a_message_ends_in_a_cross_before_it() {
     let split = json!({ "at_us": 0, "do": "cut", "groups": [["n1"], ["n2", "n3"]] });
-    let Some(picture) = echo(&[split], 40_000, &["n1>n2:Echo"], LAPTOP) else { return };
+    let picture = echo(&[split], 40_000, &["n1>n2:Echo"], LAPTOP);
     let [([top, bottom], _)] = lines_of(&picture, Subject::Partition)[..] else {
         panic!("there is one wall, and no tint");
     };
@@ -64,7 +62,7 @@ fn a_wall_is_one_straight_line_and_a_message_ends_in_a_cross_before_it() {
 
 #[test]
 fn an_arrow_is_solid_as_far_as_its_message_has_come_and_its_words_leave_its_head_in_sight() {
-    let Some(picture) = echo(&[], 1_000, &["n1>n2"], LAPTOP) else { return };
+    let picture = echo(&[], 1_000, &["n1>n2"], LAPTOP);
     let lines = lines_of(&picture, Subject::Link(NodeId(0), NodeId(1)));
     let [(ahead, true), (come, false), (head, false)] = lines[..] else { panic!("{lines:?}") };
     assert!(come[0].x < head[0].x && head[0].x < ahead[1].x - 10.0);
@@ -78,7 +76,7 @@ fn an_arrow_is_solid_as_far_as_its_message_has_come_and_its_words_leave_its_head
 
 #[test]
 fn a_message_that_a_step_points_at_has_no_halo() {
-    let Some(picture) = echo(&[], 1_000, &["n1>n2"], LAPTOP) else { return };
+    let picture = echo(&[], 1_000, &["n1>n2"], LAPTOP);
     let strokes = shapes_of(&picture, Subject::Pointer).filter_map(|shape| match shape {
         Shape::Box(.., paint) | Shape::Path(_, paint) => paint.stroke,
         _ => None,
@@ -88,27 +86,26 @@ fn a_message_that_a_step_points_at_has_no_halo() {
     assert!(strokes.iter().all(|it| it.0 != Colour::Glow && it.1 < 4.6), "{strokes:?}");
 }
 
-/// A story of the library at its first step; `None` in a build without its protocol.
-fn first_step(protocol: &str, story: &str, size: Point) -> Option<Picture> {
-    words::id(&[protocol, "title"])?;
+/// A story of the library at its first step.
+fn first_step(protocol: &str, story: &str, size: Point) -> Picture {
     let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps[0].at_us);
-    Some(session.picture(size))
+    session.picture(size)
 }
 
 #[test]
 fn a_few_nodes_above_a_grid_keep_their_cards_on_a_phone() {
     for (protocol, story) in [("raft", "two-changes-at-once"), ("byzantine", "seven-generals")] {
-        let Some(picture) = first_step(protocol, story, Point::new(390.0, 476.0)) else { continue };
+        let picture = first_step(protocol, story, Point::new(390.0, 476.0));
         assert!(outlines(&picture).iter().all(|it| it.1.size().x > it.1.size().y), "{story}");
     }
 }
 
 #[test]
 fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
-    let Some(picture) = echo(&[], 1_000, &["n1"], Point::new(390.0, 480.0)) else { return };
+    let picture = echo(&[], 1_000, &["n1"], Point::new(390.0, 480.0));
     let cards = outlines(&picture);
     assert_eq!(cards.len(), 3);
     for (place, card) in cards.iter().enumerate() {
@@ -120,7 +117,7 @@ fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
 fn the_line_of_a_step_ends_at_the_row_that_it_means() {
     let point = json!({ "on": ["n1:timeout"], "words": "Look at this row" });
     let keys = json!({ "steps": [{ "at_us": 1_000, "text": "Look.", "point": point }] });
-    let Some(picture) = changed("raft", "first-leader", &keys, 1_000) else { return };
+    let picture = changed("raft", "first-leader", &keys, 1_000);
     let row = shapes_of(&picture, Subject::Pointer).find_map(|shape| match shape {
         Shape::Box(outline, _, paint) if paint.fill.is_none() => Some(outline.grown(1.0)),
         _ => None,
@@ -132,7 +129,7 @@ fn the_line_of_a_step_ends_at_the_row_that_it_means() {
 #[test]
 fn the_arrow_of_a_client_crosses_no_name_beside_a_node() {
     let keys = json!({});
-    let Some(picture) = changed("partitioning", "unequal-shares", &keys, 200_000) else { return };
+    let picture = changed("partitioning", "unequal-shares", &keys, 200_000);
     let client = picture.marks.iter().find(|it| matches!(it.subject, Subject::Client(_)));
     let arrows = lines_of(&picture, client.expect("it has just been answered").subject);
     for shape in shapes_of(&picture, Subject::Node(NodeId(0))) {

@@ -8,8 +8,7 @@ use faultline_lab::picture::{Mark, Paint, Picture, Point, Rect, Shape, Subject};
 use serde_json::json;
 
 /// Posts of n1 at 20 ms and of n3 at 120 ms, at a step at this time; an earlier step lies between.
-fn two_posts(time_us: u64) -> Option<Picture> {
-    faultline_lab::words::id(&["clocks", "title"])?;
+fn two_posts(time_us: u64) -> Picture {
     let post = |at_us: u64, node: &str, post: &str| {
         let request = json!({ "post": post });
         json!({ "at_us": at_us, "do": "request", "node": node, "request": request })
@@ -23,7 +22,7 @@ fn two_posts(time_us: u64) -> Option<Picture> {
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    Some(session.picture(Point::new(900.0, 520.0)))
+    session.picture(Point::new(900.0, 520.0))
 }
 
 /// The tip of the head of an arrow.
@@ -44,7 +43,7 @@ fn words(mark: &Mark) -> impl Iterator<Item = Rect> {
 
 #[test]
 fn arrows_are_straight_and_under_labels_and_no_words_lie_on_a_head() {
-    let Some(picture) = two_posts(200_000) else { return };
+    let picture = two_posts(200_000);
     let is_label = |it: &Mark| matches!(it.subject, Subject::InFigure(_)) && words(it).count() > 0;
     let first_label = picture.marks.iter().position(is_label).expect("posts have labels");
     assert!(picture.marks[first_label..].iter().all(|it| tip(it).is_none()));
@@ -60,7 +59,7 @@ fn arrows_are_straight_and_under_labels_and_no_words_lie_on_a_head() {
 
 #[test]
 fn the_arrows_of_an_earlier_step_recede() {
-    let Some(picture) = two_posts(200_000) else { return };
+    let picture = two_posts(200_000);
     let arrows: Vec<&Mark> = picture.marks.iter().filter(|it| tip(it).is_some()).collect();
     assert!(arrows.iter().any(|it| it.is_dimmed) && arrows.iter().any(|it| !it.is_dimmed));
     for arrow in arrows {
@@ -70,7 +69,7 @@ fn the_arrows_of_an_earlier_step_recede() {
 
 #[test]
 fn a_fan_in_flight_is_solid_and_then_dashed_and_has_at_most_one_pill() {
-    let Some(picture) = two_posts(121_000) else { return };
+    let picture = two_posts(121_000);
     let is_message = |it: Subject| matches!(it, Subject::Message(_));
     let arrows = picture.marks.iter().filter(|it| is_message(it.subject) && tip(it).is_some());
     let is_dashed = |it: &Shape| matches!(it, Shape::Path(_, Paint { is_dashed: true, .. }));
@@ -81,9 +80,6 @@ fn a_fan_in_flight_is_solid_and_then_dashed_and_has_at_most_one_pill() {
 
 #[test]
 fn the_words_of_a_short_arrow_stand_beside_it() {
-    if faultline_lab::words::id(&["queue", "title"]).is_none() {
-        return;
-    }
     let story = faultline_lab::library_scenario("queue", "slow-consumer").expect("it is there");
     let mut session = open(&story);
     session.tell_story();

@@ -33,9 +33,7 @@ fn played(protocol: &str, inputs: &Value) -> Session {
 #[test]
 fn each_event_has_its_vector() {
     let all = json!({ "focus": "" });
-    let Some(picture) = super::other_runs::changed("clocks", "two-plans", &all, 320_000) else {
-        return;
-    };
+    let picture = super::other_runs::changed("clocks", "two-plans", &all, 320_000);
     assert_eq!(on_lane(&picture, 1), ["1", "2", "0", "0", "1", "0", "“8 pm”"]);
 }
 
@@ -43,10 +41,7 @@ fn each_event_has_its_vector() {
 fn the_arrows_of_messages_in_flight_end_in_the_order_of_their_arrival() {
     // The message from n1 has come further on its way, but arrives 150 ms after that from n2.
     let lanes = json!({ "focus": "" });
-    let Some(picture) = super::other_runs::changed("clocks", "half-a-vector", &lanes, 341_000)
-    else {
-        return;
-    };
+    let picture = super::other_runs::changed("clocks", "half-a-vector", &lanes, 341_000);
     let tip = |from| {
         let link = (NodeId(from), NodeId(2));
         let is_sent = |it| matches!(it, Subject::Message(name) if (name.from, name.to) == link);
@@ -62,7 +57,7 @@ fn the_arrows_of_messages_in_flight_end_in_the_order_of_their_arrival() {
 
 #[test]
 fn a_paused_worker_holds_its_lease_beside_the_next_one_and_is_refused() {
-    let Some(picture) = picture_at("locks", "two-holders", 448_500) else { return };
+    let picture = picture_at("locks", "two-holders", 448_500);
     assert!(["holds token 1", "paused"].iter().all(|it| on_lane(&picture, 2).contains(it)));
     assert!(on_lane(&picture, 3).contains(&"holds token 2"));
     assert!(on_lane(&picture, 1).contains(&"refuses: 1 < 2"));
@@ -71,7 +66,7 @@ fn a_paused_worker_holds_its_lease_beside_the_next_one_and_is_refused() {
 
 #[test]
 fn an_answer_is_held_back_while_its_question_is_in_flight() {
-    let Some(picture) = picture_at("multicast", "question-first", 90_000) else { return };
+    let picture = picture_at("multicast", "question-first", 90_000);
     assert!(
         ["held back", "Yes", "waits for Tea?"].iter().all(|it| on_lane(&picture, 2).contains(it))
     );
@@ -80,9 +75,6 @@ fn an_answer_is_held_back_while_its_question_is_in_flight() {
 
 #[test]
 fn a_server_that_is_down_sends_nothing() {
-    if picture_at("multicast", "fifo", 0).is_none() {
-        return;
-    }
     let inputs = json!([{ "at_us": 10_000, "do": "crash", "node": "n1" }, post(20_000, "n1")]);
     let words = on_lane(&played("multicast", &inputs).picture(LAPTOP), 0).join(" ");
     assert_eq!(words.replace('\u{a0}', " "), "down for 90 ms crashed");
@@ -90,7 +82,7 @@ fn a_server_that_is_down_sends_nothing() {
 
 #[test]
 fn a_snapshot_has_a_cut_and_counts_the_money_that_crosses_it() {
-    let Some(picture) = picture_at("globalsnapshot", "on-the-way", 340_000) else { return };
+    let picture = picture_at("globalsnapshot", "on-the-way", 340_000);
     let sum = "Counted: $100 + $100 + $80 + $20 in transit = $300";
     assert!([sum, "cut"].iter().all(|it| in_figure(&picture).contains(it)));
     assert!(on_lane(&picture, 1).contains(&"$20 in transit"));
@@ -98,7 +90,7 @@ fn a_snapshot_has_a_cut_and_counts_the_money_that_crosses_it() {
 
 #[test]
 fn a_deadlock_is_a_circle_of_arrows() {
-    let Some(picture) = picture_at("mutex", "circle", 140_000) else { return };
+    let picture = picture_at("mutex", "circle", 140_000);
     for (from, to) in [(0, 1), (1, 2), (2, 0)] {
         let link = Subject::Link(NodeId(from), NodeId(to));
         assert_eq!(texts(&picture, |it| it == link), ["waits for"], "{link:?}");
@@ -108,7 +100,7 @@ fn a_deadlock_is_a_circle_of_arrows() {
 #[test]
 fn a_ring_counts_the_messages_of_an_election() {
     for (story, time_us, count) in [("best-order", 134_000, 11), ("worst-order", 187_500, 21)] {
-        let Some(picture) = picture_at("election", story, time_us) else { return };
+        let picture = picture_at("election", story, time_us);
         let title = format!("{count} messages with a number");
         assert!(in_figure(&picture).contains(&title.as_str()), "{story}");
     }
@@ -116,9 +108,6 @@ fn a_ring_counts_the_messages_of_an_election() {
 
 #[test]
 fn lanes_show_faults_and_tell_them_as_text() {
-    if picture_at("clocks", "two-plans", 0).is_none() {
-        return;
-    }
     let inputs = json!([
         { "at_us": 10_000, "do": "cut", "groups": [["n1"], ["n2", "n3"]] },
         post(20_000, "n1"),
@@ -162,7 +151,7 @@ fn operation(picture: &Picture, words: &str) -> (Rect, bool) {
 
 #[test]
 fn a_stale_read_follows_a_fresh_one_while_the_write_is_open() {
-    let Some(picture) = picture_at("primarybackup", "reads-at-backups", 164_100) else { return };
+    let picture = picture_at("primarybackup", "reads-at-backups", 164_100);
     let [open, fresh, stale] =
         ["write x=2 …", "read x → 2", "read x → 1"].map(|words| operation(&picture, words));
     assert!(open.0.left < fresh.0.left);
@@ -174,9 +163,6 @@ fn a_stale_read_follows_a_fresh_one_while_the_write_is_open() {
 
 #[test]
 fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
-    if picture_at("primarybackup", "takeover", 0).is_none() {
-        return;
-    }
     let scenario = json!({
         "format": 1, "protocol": "primarybackup", "version": 2, "seed": 1,
         "config": { "local_reads": 1 }, "focus": "history",
@@ -194,13 +180,13 @@ fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
 
 #[test]
 fn a_past_broadcast_says_once_what_it_carried() {
-    let Some(picture) = picture_at("primarybackup", "reads-at-backups", 140_000) else { return };
+    let picture = picture_at("primarybackup", "reads-at-backups", 140_000);
     assert_eq!(on_arrows(&picture).iter().filter(|it| **it == "x=1, view 1").count(), 1);
 }
 
 #[test]
 fn lanes_have_only_the_kinds_of_message_that_they_name() {
-    let Some(picture) = picture_at("locks", "two-holders", 448_500) else { return };
+    let picture = picture_at("locks", "two-holders", 448_500);
     let words = on_arrows(&picture);
     assert!(words.contains(&"token 2") && words.contains(&"write 11, token 1"), "{words:?}");
     let asks = shapes_of(&picture, Subject::Link(NodeId(3), NodeId(0)));
@@ -210,9 +196,6 @@ fn lanes_have_only_the_kinds_of_message_that_they_name() {
 
 #[test]
 fn a_partition_keeps_its_wall_when_it_has_healed() {
-    if picture_at("clocks", "two-plans", 0).is_none() {
-        return;
-    }
     let inputs = json!([
         { "at_us": 10_000, "do": "cut", "groups": [["n1"], ["n2", "n3"]] },
         post(20_000, "n1"),
@@ -227,9 +210,6 @@ fn a_partition_keeps_its_wall_when_it_has_healed() {
 
 #[test]
 fn a_step_points_at_a_past_arrow_by_its_words_and_never_against_its_direction() {
-    if picture_at("primarybackup", "takeover", 0).is_none() {
-        return;
-    }
     let missing = |target: &str| {
         let request = json!({ "put": "x", "value": 1 });
         let scenario = json!({

@@ -4,12 +4,11 @@ use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario, words};
+use faultline_lab::{Scenario, library_scenario};
 use serde_json::json;
 
 /// The usual picture of a story at the last of some steps that all point at these targets.
-fn pointed(protocol: &str, story: &str, times_us: &[u64], on: &[&str]) -> Option<Picture> {
-    words::id(&[protocol, "title"])?;
+fn pointed(protocol: &str, story: &str, times_us: &[u64], on: &[&str]) -> Picture {
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
     let step = |at| json!({ "at_us": at, "text": "Look.", "point": { "on": on, "words": "Here" } });
@@ -19,7 +18,7 @@ fn pointed(protocol: &str, story: &str, times_us: &[u64], on: &[&str]) -> Option
     let mut session = open(&scenario);
     session.tell_story();
     times_us.iter().for_each(|time| go_to(&mut session, Time(*time)));
-    Some(session.picture(Point::new(940.0, 560.0)))
+    session.picture(Point::new(940.0, 560.0))
 }
 
 fn boxes(picture: &Picture, is_wanted: impl Fn(Paint) -> bool) -> Vec<(Subject, Rect)> {
@@ -37,7 +36,7 @@ fn outlines(picture: &Picture, colour: Colour) -> Vec<(Subject, Rect)> {
 
 #[test]
 fn a_violation_is_a_banner_at_the_top_and_red_is_only_on_what_its_step_points_at() {
-    let Some(picture) = pointed("raft", "forgotten-vote", &[84_900], &["n1"]) else { return };
+    let picture = pointed("raft", "forgotten-vote", &[84_900], &["n1"]);
     let said = texts(&picture, |it| it == Subject::Violation).join(" ");
     assert_eq!(said, "Guarantee broken “Election safety”");
     let banners = boxes(&picture, |it| it.fill == Some(Colour::Violation));
@@ -48,7 +47,7 @@ fn a_violation_is_a_banner_at_the_top_and_red_is_only_on_what_its_step_points_at
 
 #[test]
 fn the_outline_of_a_card_takes_the_place_of_its_border_and_no_node_or_row_recedes() {
-    let Some(picture) = pointed("raft", "forgotten-vote", &[50_000], &["n2"]) else { return };
+    let picture = pointed("raft", "forgotten-vote", &[50_000], &["n2"]);
     let [(_, outline)] = outlines(&picture, Colour::Pointer)[..] else { panic!("there is one") };
     let card = crate::library::pictures::outlines(&picture)[1].1;
     assert!(outline.encloses(card) && card.grown(1.0).encloses(outline), "{outline:?} {card:?}");
@@ -59,9 +58,7 @@ fn the_outline_of_a_card_takes_the_place_of_its_border_and_no_node_or_row_recede
 
 #[test]
 fn at_a_later_step_the_banner_is_hollow_and_nothing_else_is_red() {
-    let Some(picture) = pointed("raft", "forgotten-vote", &[84_900, 85_000], &["n1"]) else {
-        return;
-    };
+    let picture = pointed("raft", "forgotten-vote", &[84_900, 85_000], &["n1"]);
     assert_eq!(texts(&picture, |it| it == Subject::Violation).len(), 2);
     assert_eq!(boxes(&picture, |it| it.fill == Some(Colour::Violation)), []);
     assert_eq!(outlines(&picture, Colour::Violation), []);
@@ -71,7 +68,7 @@ fn at_a_later_step_the_banner_is_hollow_and_nothing_else_is_red() {
 #[test]
 fn neighbouring_cells_have_one_outline_and_a_name_stands_for_its_row_or_column() {
     for (target, least) in [("figure:term 1", 4), ("figure:n1", 4), ("figure:9", 1)] {
-        let Some(picture) = pointed("raft", "flow-control", &[392_000], &[target]) else { return };
+        let picture = pointed("raft", "flow-control", &[392_000], &[target]);
         let [(_, outline)] = outlines(&picture, Colour::Pointer)[..] else { panic!("{target}") };
         let mut cells = boxes(&picture, |it| it.fill.is_some());
         cells.retain(|it| matches!(it.0, Subject::InFigure(_)) && outline.encloses(it.1));

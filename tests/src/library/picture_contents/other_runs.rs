@@ -7,10 +7,8 @@ use faultline_lab::picture::{Picture, Point, Subject};
 use faultline_lab::{Scenario, ScenarioFile, library_scenario, words};
 use serde_json::{Value, json};
 
-/// A story of the library with other values for some of its keys, at a time; `None` in a build
-/// without its protocol.
-pub(super) fn changed(protocol: &str, story: &str, keys: &Value, time_us: u64) -> Option<Picture> {
-    words::id(&[protocol, "title"])?;
+/// A story of the library with other values for some of its keys, at a time.
+pub(super) fn changed(protocol: &str, story: &str, keys: &Value, time_us: u64) -> Picture {
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
     (written["steps"], written["expect"], written["scene"]) = (json!([]), json!([]), json!(""));
@@ -21,7 +19,7 @@ pub(super) fn changed(protocol: &str, story: &str, keys: &Value, time_us: u64) -
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    Some(session.picture(Point::new(1_000.0, 620.0)))
+    session.picture(Point::new(1_000.0, 620.0))
 }
 
 fn elect_n1() -> Value {
@@ -36,7 +34,7 @@ fn many_routine_messages_stay_if_a_step_points_at_them() {
         "inputs": [elect_n1(), heartbeat],
         "steps": [{ "at_us": 71_000, "text": "Look.", "point": { "on": ["n1>*"] } }],
     });
-    let Some(picture) = changed("raft", "first-leader", &keys, 71_000) else { return };
+    let picture = changed("raft", "first-leader", &keys, 71_000);
     let is_of_n1 = |it| matches!(it, Subject::Message(name) if name.from == NodeId(0));
     assert!(picture.marks.iter().filter(|it| is_of_n1(it.subject)).count() >= 49);
 }
@@ -54,7 +52,7 @@ fn a_heartbeat_of_an_old_term_renews_no_promise() {
             { "at_us": 700_001, "do": "fire", "node": "n1", "timer": "heartbeat" },
         ],
     });
-    let Some(picture) = changed("raft", "first-leader", &keys, 718_000) else { return };
+    let picture = changed("raft", "first-leader", &keys, 718_000);
     let of_n3 = texts(&picture, |it| it == Subject::InFigure(NodeId(2)));
     let heard = words::plain("raft-picture-promise");
     assert!(texts(&picture, |it| it == Subject::InFigure(NodeId(1))).contains(&heard.as_str()));
@@ -65,18 +63,16 @@ fn a_heartbeat_of_an_old_term_renews_no_promise() {
 fn two_of_three_copies_are_not_up_to_date_if_a_write_needs_one() {
     for (write_quorum, is_fresh) in [(1, false), (2, true)] {
         let keys = json!({ "config": { "write_quorum": write_quorum, "read_quorum": 3 } });
-        let Some(picture) = changed("leaderless", "one-workload", &keys, 900_000) else { return };
+        let picture = changed("leaderless", "one-workload", &keys, 900_000);
         assert_eq!(texts(&picture, |_| true).contains(&"2 copies: up to date"), is_fresh);
     }
 }
 
 #[test]
 fn a_focus_may_be_written_with_capitals() {
-    if words::id(&["raft", "title"]).is_some() {
-        let text = "format = 1\nprotocol = \"raft\"\nversion = 3\nseed = 1\nfocus = \"Votes\"";
-        let scenario = ScenarioFile::from_toml(text).and_then(|file| file.scenario());
-        assert_eq!(scenario.expect("it is sound").staging.focus(), "votes");
-    }
+    let text = "format = 1\nprotocol = \"raft\"\nversion = 3\nseed = 1\nfocus = \"Votes\"";
+    let scenario = ScenarioFile::from_toml(text).and_then(|file| file.scenario());
+    assert_eq!(scenario.expect("it is sound").staging.focus(), "votes");
 }
 
 #[test]
@@ -88,13 +84,13 @@ fn a_duel_has_one_leader_when_the_rival_gives_way_and_not_when_it_crashes() {
         };
         let cut = json!({ "at_us": 0, "do": "cut-link", "from": "n1", "to": "n2" });
         let inputs = [cut, propose(50_000, "n1", "blue"), propose(66_000, "n2", "red"), end];
-        let picture = changed("paxos", "duel-led", &json!({ "inputs": inputs }), 300_000)?;
+        let picture = changed("paxos", "duel-led", &json!({ "inputs": inputs }), 300_000);
         let one_leader = words::plain("paxos-picture-one-leader");
-        Some(texts(&picture, |_| true).iter().any(|it| it.starts_with(&one_leader)))
+        texts(&picture, |_| true).iter().any(|it| it.starts_with(&one_leader))
     };
-    assert_ne!(tells_of_one_leader(json!({ "at_us": 215_000, "do": "heal" })), Some(false));
+    assert!(tells_of_one_leader(json!({ "at_us": 215_000, "do": "heal" })));
     let crash = json!({ "at_us": 215_000, "do": "crash", "node": "n2" });
-    assert_ne!(tells_of_one_leader(crash), Some(true));
+    assert!(!tells_of_one_leader(crash));
 }
 
 #[test]
@@ -106,9 +102,9 @@ fn an_order_that_was_paid_long_ago_does_not_wait_until_its_caller_crashes() {
         inputs.extend((1..=210).map(|number| pay(number * 100_000, "n2")));
         inputs.push(json!({ "at_us": 21_100_000, "do": "crash", "node": "n1" }));
         let keys = json!({ "focus": "orders", "config": { "callers": 2 }, "inputs": inputs });
-        let picture = changed("rpc", "reliable-network", &keys, 21_150_000)?;
+        let picture = changed("rpc", "reliable-network", &keys, 21_150_000);
         let of_n1 = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
-        Some(of_n1.map(|mark| mark.shapes.len()).sum::<usize>())
+        of_n1.map(|mark| mark.shapes.len()).sum::<usize>()
     };
     assert_eq!(marks_of_n1("n1"), marks_of_n1("n2"));
 }

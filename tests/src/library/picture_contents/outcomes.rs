@@ -29,7 +29,7 @@ fn an_outcome_is_named_only_in_the_runs_that_have_it() {
         ("blockchain", "attacker", 1_160_000, "undone: shop not paid", true),
     ];
     for (protocol, story, time_us, text, is_there) in cases {
-        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let picture = picture_at(protocol, story, time_us);
         let all = texts(&picture, |_| true);
         assert_eq!(all.contains(&text), is_there, "{protocol}/{story}, {text}: {all:?}");
     }

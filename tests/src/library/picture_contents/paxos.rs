@@ -4,35 +4,29 @@ use crate::library::pictures::{go_to, outlines, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, Session, library_scenario, words};
+use faultline_lab::{Scenario, Session, library_scenario};
 use serde_json::json;
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 
-/// The run of a story without its steps, in the usual picture; `None` without its protocol.
-fn usual(protocol: &str, story: &str, change: impl Fn(&mut Scenario)) -> Option<Session> {
+/// The run of a story without its steps, in the usual picture.
+fn usual(protocol: &str, story: &str, change: impl Fn(&mut Scenario)) -> Session {
     focused(protocol, story, "", change)
 }
 
-fn focused(
-    protocol: &str,
-    story: &str,
-    focus: &str,
-    change: impl Fn(&mut Scenario),
-) -> Option<Session> {
-    words::id(&[protocol, "title"])?;
+fn focused(protocol: &str, story: &str, focus: &str, change: impl Fn(&mut Scenario)) -> Session {
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
     (written["focus"], written["steps"], written["places"]) = (json!(focus), json!([]), json!({}));
     let mut scenario: Scenario = serde_json::from_value(written).expect("it can be read");
     change(&mut scenario);
-    Some(open(&scenario))
+    open(&scenario)
 }
 
-pub(super) fn usual_at(protocol: &str, story: &str, time_us: u64) -> Option<Picture> {
-    let mut session = usual(protocol, story, |_| {})?;
+pub(super) fn usual_at(protocol: &str, story: &str, time_us: u64) -> Picture {
+    let mut session = usual(protocol, story, |_| {});
     go_to(&mut session, Time(time_us));
-    Some(session.picture(LAPTOP))
+    session.picture(LAPTOP)
 }
 
 fn counts<const N: usize>(picture: &Picture, words: [&str; N]) -> [usize; N] {
@@ -79,7 +73,7 @@ fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
 
 #[test]
 fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
-    let Some(mut session) = usual("paxos", "adopted-value", |_| {}) else { return };
+    let mut session = usual("paxos", "adopted-value", |_| {});
     go_to(&mut session, Time(167_000));
     let before = session.picture(LAPTOP);
     let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
@@ -94,22 +88,20 @@ fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen(
 #[test]
 fn a_forgotten_promise_is_marked() {
     for (focus, word) in [("timeline", "no promise"), ("votes", "forgotten")] {
-        let Some(mut session) = focused("multipaxos", "forgotten-promise", focus, |_| {}) else {
-            break;
-        };
+        let mut session = focused("multipaxos", "forgotten-promise", focus, |_| {});
         go_to(&mut session, Time(330_000));
         assert_eq!(counts(&session.picture(LAPTOP), [word]), [1]);
     }
     let words = ["will not vote", "forgotten", "promised 4"];
     for (time_us, count) in [(391_000, [1, 0, 1]), (403_500, [0, 1, 1]), (493_300, [0, 0, 1])] {
-        let Some(picture) = picture_at("fastpaxos", "forgotten-promise", time_us) else { return };
+        let picture = picture_at("fastpaxos", "forgotten-promise", time_us);
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
 }
 
 #[test]
 fn an_acceptor_that_forgets_its_promise_is_in_two_majorities() {
-    let Some(picture) = picture_at("paxos", "forgotten-promise", 310_000) else { return };
+    let picture = picture_at("paxos", "forgotten-promise", 310_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));
     assert!(["2, forgotten", "red", "blue"].iter().all(|it| card.contains(it)), "{card:?}");
     assert_eq!(areas(&picture), [[3, 4], [3, 5]]);
@@ -117,7 +109,7 @@ fn an_acceptor_that_forgets_its_promise_is_in_two_majorities() {
 
 #[test]
 fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
-    let Some(picture) = picture_at("paxos", "adopted-value", 179_000) else { return };
+    let picture = picture_at("paxos", "adopted-value", 179_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
     assert!(["red", "ballot 1", "reported blue"].iter().all(|it| card.contains(it)), "{card:?}");
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(3))).contains(&"not heard in time"));
@@ -128,20 +120,20 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
 
 #[test]
 fn the_table_keeps_the_promises_until_a_proposal_is_answered() {
-    let Some(picture) = picture_at("paxos", "shared-ballot", 83_000) else { return };
+    let picture = picture_at("paxos", "shared-ballot", 83_000);
     assert_eq!(counts(&picture, ["promised to"]), [6]);
 }
 
 #[test]
 fn two_values_of_one_ballot_are_chosen_side_by_side() {
-    let Some(picture) = picture_at("paxos", "shared-ballot", 91_000) else { return };
+    let picture = picture_at("paxos", "shared-ballot", 91_000);
     assert_eq!(counts(&picture, ["ballot 1", "blue chosen", "red chosen"]), [2, 1, 1]);
 }
 
 #[test]
 fn the_first_column_of_the_table_stays_while_others_are_added() {
     let heading = |time_us| {
-        let picture = picture_at("paxos", "ignored-report", time_us)?;
+        let picture = picture_at("paxos", "ignored-report", time_us);
         let figure = picture.marks.iter().filter(|mark| mark.subject == Subject::Figure);
         let place = figure.flat_map(|mark| &mark.shapes).find_map(|shape| match shape {
             Shape::Text(at, text, ..) if text.replace('\u{a0}', " ") == "ballot 1" => {
@@ -149,7 +141,7 @@ fn the_first_column_of_the_table_stays_while_others_are_added() {
             }
             _ => None,
         });
-        Some(place.expect("the table has ballot 1"))
+        place.expect("the table has ballot 1")
     };
     for time_us in [186_000, 198_000, 210_000, 231_000] {
         assert_eq!(heading(time_us), heading(101_000), "at {time_us}");
@@ -158,7 +150,7 @@ fn the_first_column_of_the_table_stays_while_others_are_added() {
 
 #[test]
 fn a_server_with_all_roles_has_a_row_for_each_and_ballots_of_its_own() {
-    let Some(picture) = picture_at("paxos", "shared-nodes", 61_000) else { return };
+    let picture = picture_at("paxos", "shared-nodes", 61_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));
     let wanted = ["ballots 3, 6, 9 …", "proposer", "acceptor", "learner"];
     assert!(wanted.iter().all(|it| card.contains(it)), "{card:?}");
@@ -167,7 +159,7 @@ fn a_server_with_all_roles_has_a_row_for_each_and_ballots_of_its_own() {
 #[test]
 fn a_vote_that_no_disk_has_yet_chooses_nothing() {
     let slow_disks = |scenario: &mut Scenario| scenario.network.disk_us = [40_000; 2];
-    let Some(mut session) = focused("paxos", "two-phases", "quorums", slow_disks) else { return };
+    let mut session = focused("paxos", "two-phases", "quorums", slow_disks);
     let mut seen = [false; 2];
     for millis in (0..400).step_by(5) {
         go_to(&mut session, Time(millis * 1_000));
@@ -184,35 +176,35 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
 #[test]
 fn a_value_is_chosen_with_the_vote_that_completes_a_majority() {
     for (time_us, count) in [(87_394, 0), (87_395, 1)] {
-        let Some(picture) = picture_at("paxos", "two-phases", time_us) else { return };
+        let picture = picture_at("paxos", "two-phases", time_us);
         assert_eq!(counts(&picture, ["Phase 1", "2 of 3: blue is chosen"]), [1, count]);
     }
 }
 
 #[test]
 fn a_duel_has_promises_and_refusals_and_no_vote() {
-    let Some(picture) = picture_at("paxos", "duelling-proposers", 102_000) else { return };
+    let picture = picture_at("paxos", "duelling-proposers", 102_000);
     let words = ["promised 2", "blue refused", "red refused", "accepted blue", "accepted red"];
     assert_eq!(counts(&picture, words), [1, 1, 1, 0, 0]);
 }
 
 #[test]
 fn the_random_part_of_a_wait_is_a_bar_of_its_own() {
-    let Some(picture) = picture_at("paxos", "duel-ended", 162_000) else { return };
+    let picture = picture_at("paxos", "duel-ended", 162_000);
     assert_eq!(counts(&picture, ["waits 5 ms", "waits 9 ms"]), [1, 1]);
 }
 
 #[test]
 fn a_log_says_what_a_new_leader_has_found_for_each_slot() {
     for (time_us, count) in [(256_000, [0, 0]), (276_000, [1, 1])] {
-        let Some(picture) = picture_at("multipaxos", "new-leader-holes", time_us) else { return };
+        let picture = picture_at("multipaxos", "new-leader-holes", time_us);
         assert_eq!(counts(&picture, ["nothing reported", "z=3 reported"]), count);
     }
 }
 
 #[test]
 fn a_slot_keeps_the_votes_of_each_ballot() {
-    let Some(picture) = picture_at("multipaxos", "ignored-report", 272_000) else { return };
+    let picture = picture_at("multipaxos", "ignored-report", 272_000);
     assert_eq!(counts(&picture, ["x=1 chosen", "ignored", "x=2 chosen"]), [1, 2, 1]);
 }
 
@@ -220,14 +212,14 @@ fn a_slot_keeps_the_votes_of_each_ballot() {
 fn a_read_from_memory_says_if_a_newer_value_is_chosen() {
     let words = ["read returns 1", "read returns 1, but x=2"];
     for (story, time_us, count) in [("lease", 180_000, [1, 0]), ("broken-lease", 360_000, [0, 1])] {
-        let Some(picture) = picture_at("multipaxos", story, time_us) else { return };
+        let picture = picture_at("multipaxos", story, time_us);
         assert_eq!(counts(&picture, words), count, "{story}");
     }
 }
 
 #[test]
 fn a_leader_counts_only_the_servers_that_it_still_reaches() {
-    let Some(picture) = picture_at("multipaxos", "lost-lease", 290_000) else { return };
+    let picture = picture_at("multipaxos", "lost-lease", 290_000);
     let words = ["reached by n1: 2 of 5, too few", "still bound, but running out"];
     assert_eq!(counts(&picture, words), [1, 1]);
 }
@@ -236,7 +228,7 @@ fn a_leader_counts_only_the_servers_that_it_still_reaches() {
 fn two_values_race_to_each_acceptor_in_a_shared_round() {
     let words = ["round 2", "red or blue?", "red chosen"];
     for (time_us, count) in [(340_500, [1, 5, 0]), (370_000, [1, 0, 1])] {
-        let Some(picture) = picture_at("fastpaxos", "shared-round", time_us) else { return };
+        let picture = picture_at("fastpaxos", "shared-round", time_us);
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
 }
@@ -245,28 +237,28 @@ fn two_values_race_to_each_acceptor_in_a_shared_round() {
 fn phase_1_has_one_band_however_many_slots_follow() {
     let words = ["Phase 1, once", "Phase 2: slot 1", "Phase 2: slots 2 to 3"];
     for (time_us, count) in [(52_000, [1, 0, 0]), (300_207, [1, 1, 1])] {
-        let Some(picture) = picture_at("multipaxos", "one-leader", time_us) else { return };
+        let picture = picture_at("multipaxos", "one-leader", time_us);
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
 }
 
 #[test]
 fn the_first_refusal_of_a_proposal_names_the_promise() {
-    let Some(mut session) = focused("paxos", "stale-accept", "timeline", |_| {}) else { return };
+    let mut session = focused("paxos", "stale-accept", "timeline", |_| {});
     go_to(&mut session, Time(312_000));
     assert_eq!(counts(&session.picture(LAPTOP), ["blue refused: promised 2"]), [1]);
 }
 
 #[test]
 fn different_proposals_end_in_one_decision_of_the_servers_that_run() {
-    let Some(picture) = picture_at("paxos", "one-decision", 150_000) else { return };
+    let picture = picture_at("paxos", "one-decision", 150_000);
     let words = ["proposes blue", "proposes red", "proposes green", "decides green"];
     assert_eq!(counts(&picture, words), [2, 1, 1, 4]);
 }
 
 #[test]
 fn the_arrows_of_rival_leaders_name_their_ballots() {
-    let Some(picture) = picture_at("paxos", "duel-led", 86_000) else { return };
+    let picture = picture_at("paxos", "duel-led", 86_000);
     let all = texts(&picture, |_| true);
     assert!(["Prepare 2", "Accept 1: blue"].iter().all(|it| all.contains(it)), "{all:?}");
 }
@@ -275,16 +267,13 @@ fn the_arrows_of_rival_leaders_name_their_ballots() {
 fn a_duel_of_leaders_lasts_while_one_does_not_hear_the_other() {
     let words = ["two leaders", "one leader"];
     for (time_us, count) in [(49_000, [0, 0]), (166_000, [1, 0]), (258_000, [1, 1])] {
-        let Some(picture) = picture_at("paxos", "duel-led", time_us) else { return };
+        let picture = picture_at("paxos", "duel-led", time_us);
         assert_eq!(counts(&picture, words), count, "at {time_us}");
     }
 }
 
 #[test]
 fn of_many_cut_links_a_step_shows_those_that_it_points_at() {
-    if words::id(&["fastpaxos", "title"]).is_none() {
-        return;
-    }
     let scenario = library_scenario("fastpaxos", "bare-majority").expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
@@ -308,30 +297,30 @@ fn quorums_overlap_unless_they_are_too_small() {
         ("multipaxos", "quorums-wrong", 134_000, [&[1, 2], &[3, 4]]),
     ];
     for (protocol, story, time_us, quorums) in cases {
-        let Some(picture) = picture_at(protocol, story, time_us) else { continue };
+        let picture = picture_at(protocol, story, time_us);
         assert_eq!(areas(&picture), quorums, "{protocol}/{story}");
     }
 }
 
 #[test]
 fn logs_have_gaps_until_a_new_leader_fills_them() {
-    let Some(before) = picture_at("multipaxos", "new-leader-holes", 172_670) else { return };
+    let before = picture_at("multipaxos", "new-leader-holes", 172_670);
     assert_eq!(counts(&before, ["gap", "no-op"]), [2, 0]);
-    let Some(after) = picture_at("multipaxos", "new-leader-holes", 614_031) else { return };
+    let after = picture_at("multipaxos", "new-leader-holes", 614_031);
     assert_eq!(counts(&after, ["gap", "no-op"]), [0, 5]);
 }
 
 #[test]
 fn a_log_says_what_became_of_a_repeated_request() {
     for (story, count) in [("asked-twice", [1, 0]), ("applied-twice", [0, 1])] {
-        let Some(picture) = picture_at("multipaxos", story, 340_000) else { return };
+        let picture = picture_at("multipaxos", story, 340_000);
         assert_eq!(counts(&picture, ["skipped: still x=2", "applied again: x=1"]), count);
     }
 }
 
 #[test]
 fn a_server_shows_its_values_beside_the_last_request_that_it_has_applied() {
-    let Some(picture) = picture_at("multipaxos", "asked-twice", 402_000) else { return };
+    let picture = picture_at("multipaxos", "asked-twice", 402_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
     assert!(["x=2", "last of c1"].iter().all(|it| card.contains(it)), "{card:?}");
 }
@@ -339,7 +328,7 @@ fn a_server_shows_its_values_beside_the_last_request_that_it_has_applied() {
 #[test]
 fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
     for time_us in [244_518, 371_000] {
-        let Some(picture) = picture_at("multipaxos", "stale-accept", time_us) else { return };
+        let picture = picture_at("multipaxos", "stale-accept", time_us);
         let all = texts(&picture, |_| true);
         let has = |words| all.iter().any(|it| it.replace('\u{a0}', " ") == words);
         assert!(has("Accept x=1, ballot 1") && !has("lost"), "at {time_us}: {all:?}");
@@ -348,17 +337,17 @@ fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
 
 #[test]
 fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
-    let Some(fast) = picture_at("multipaxos", "lease-fast-clocks", 310_000) else { return };
+    let fast = picture_at("multipaxos", "lease-fast-clocks", 310_000);
     assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "its “800 ms” took 70 ms")[0][1]);
     assert_eq!(counts(&fast, ["two leases"]), [1]);
-    let Some(safe) = picture_at("multipaxos", "lease", 320_000) else { return };
+    let safe = picture_at("multipaxos", "lease", 320_000);
     let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "bound to n1"));
     assert!(!held.is_empty() && held.iter().all(|bar| bar[1] < granted[0][1]));
 }
 
 #[test]
 fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
-    let Some(mut session) = usual("fastpaxos", "collision", |_| {}) else { return };
+    let mut session = usual("fastpaxos", "collision", |_| {});
     for (time_us, count) in [(92_600, [3, 2, 0]), (118_900, [6, 2, 1])] {
         go_to(&mut session, Time(time_us));
         assert_eq!(counts(&session.picture(LAPTOP), ["red", "blue", "red chosen"]), count);
@@ -368,7 +357,7 @@ fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
 #[test]
 fn a_collision_doubles_the_message_delays() {
     for (story, count) in [("fast-round", [1, 0]), ("collision", [1, 1])] {
-        let Some(picture) = picture_at("fastpaxos", story, 143_000) else { return };
+        let picture = picture_at("fastpaxos", story, 143_000);
         assert_eq!(counts(&picture, ["delay 2", "delay 4"]), count);
     }
 }
@@ -377,14 +366,14 @@ fn a_collision_doubles_the_message_delays() {
 fn a_coordinator_counts_the_unheard_acceptors_for_each_value() {
     let words = ["not heard", "red: at most 4", "blue: at most 4", "maybe chosen", "ruled out"];
     for (story, count) in [("recovery", [4, 1, 0, 1, 1]), ("bare-majority", [4, 0, 1, 2, 0])] {
-        let Some(picture) = picture_at("fastpaxos", story, 381_000) else { return };
+        let picture = picture_at("fastpaxos", story, 381_000);
         assert_eq!(counts(&picture, words), count, "{story}");
     }
 }
 
 #[test]
 fn eleven_nodes_keep_their_names_above_the_table_on_a_phone() {
-    let Some(mut session) = usual("fastpaxos", "one-vote", |_| {}) else { return };
+    let mut session = usual("fastpaxos", "one-vote", |_| {});
     go_to(&mut session, Time(950_000));
     let picture = session.picture(Point::new(390.0, 440.0));
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(2))).contains(&"Coordinator 3"));

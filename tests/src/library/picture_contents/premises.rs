@@ -4,19 +4,18 @@ use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Time;
 use faultline_lab::picture::{Picture, Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session, words};
+use faultline_lab::{Command, Input, Scenario, Session};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 
-/// Raft with these further keys; `None` in a build without it.
-fn raft(keys: &str) -> Option<Result<Scenario, String>> {
-    words::id(&["raft", "title"])?;
+/// Raft with these further keys.
+fn raft(keys: &str) -> Result<Scenario, String> {
     let json = format!(r#"{{"format": 1, "protocol": "raft", "version": 3, "seed": 1, {keys}}}"#);
-    Some(Scenario::from_json(&json).map_err(|error| error.to_string()))
+    Scenario::from_json(&json).map_err(|error| error.to_string())
 }
 
-fn session(keys: &str) -> Option<Session> {
-    Some(open(&raft(keys)?.expect("it is sound")))
+fn session(keys: &str) -> Session {
+    open(&raft(keys).expect("it is sound"))
 }
 
 fn premise(picture: &Picture) -> String {
@@ -25,7 +24,7 @@ fn premise(picture: &Picture) -> String {
 
 #[test]
 fn a_rule_that_is_broken_on_purpose_is_stated_whole_on_every_stage() {
-    let Some(session) = session(r#""config": {"forget_vote": 1}"#) else { return };
+    let session = session(r#""config": {"forget_vote": 1}"#);
     for size in [LAPTOP, Point::new(300.0, 400.0)] {
         let stated = premise(&session.picture(size));
         assert!(stated.contains("roken") && stated.contains(": servers forget"), "{stated}");
@@ -36,7 +35,7 @@ fn a_rule_that_is_broken_on_purpose_is_stated_whole_on_every_stage() {
 #[test]
 fn named_settings_are_stated_with_their_values_and_kept_in_json() {
     let keys = r#""config": {"heartbeat_ms": 1234}, "premise": ["heartbeat_ms", "latency"]"#;
-    let Some(Ok(scenario)) = raft(keys) else { return assert!(raft(keys).is_none()) };
+    let scenario = raft(keys).expect("it is sound");
     let stated = premise(&open(&scenario).picture(LAPTOP));
     assert!(stated.contains("1234 ms") && stated.ends_with("take 10 ms to 15 ms"), "{stated}");
     let json = serde_json::to_string(&scenario).expect("it can be written");
@@ -45,18 +44,18 @@ fn named_settings_are_stated_with_their_values_and_kept_in_json() {
 
 #[test]
 fn a_premise_names_only_what_there_is() {
-    let Some(read) = raft(r#""premise": ["hartbeat_ms"]"#) else { return };
+    let read = raft(r#""premise": ["hartbeat_ms"]"#);
     let error = read.expect_err("there is no such knob");
     assert!(error.contains("premise") && error.contains("heartbeat_ms"), "{error}");
     let many = raft(r#""premise": ["disk", "disk", "disk", "disk", "disk"]"#);
-    assert!(many.is_some_and(|read| read.is_err()));
+    assert!(many.is_err());
 }
 
 #[test]
 fn loss_is_stated_while_it_lasts_and_moves_no_node() {
     let inputs = r#""inputs": [{"at_us": 100000, "do": "loss", "ppm": 150000},
         {"at_us": 200000, "do": "loss", "ppm": 0}]"#;
-    let Some(mut session) = session(inputs) else { return };
+    let mut session = session(inputs);
     let first = outlines(&session.picture(LAPTOP));
     for (time, stated) in [(50, ""), (150, "15 % of all messages are lost"), (250, ""), (50, "")] {
         go_to(&mut session, Time(time * 1_000));
@@ -67,7 +66,7 @@ fn loss_is_stated_while_it_lasts_and_moves_no_node() {
 
 #[test]
 fn loss_that_the_user_brings_about_moves_no_node_either() {
-    let Some(mut session) = session(r#""config": {"servers": 3}"#) else { return };
+    let mut session = session(r#""config": {"servers": 3}"#);
     let before = session.picture(LAPTOP);
     apply(&mut session, Command::Intervene(Input::Loss { ppm: 200_000 }));
     let after = session.picture(LAPTOP);

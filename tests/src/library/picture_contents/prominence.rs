@@ -22,7 +22,7 @@ fn end_of_curve(picture: &Picture) -> f32 {
 
 #[test]
 fn a_playground_does_not_open_under_a_banner() {
-    let Some(mut session) = playground("leaderless", &Value::Null) else { return };
+    let mut session = playground("leaderless", &Value::Null);
     let picture = explained(&mut session, 1);
     assert_eq!(premise(&picture), "");
     assert!(texts(&picture, |_| true).iter().any(|it| it.contains("R + W > N")));
@@ -30,7 +30,7 @@ fn a_playground_does_not_open_under_a_banner() {
 
 #[test]
 fn without_a_story_a_violation_is_drawn_with_the_broken_rule_and_the_tally() {
-    let Some(picture) = picture_at("leaderless", "one-is-enough", 1_000_000) else { return };
+    let picture = picture_at("leaderless", "one-is-enough", 1_000_000);
     assert!(!texts(&picture, |it| it == Subject::Violation).is_empty());
     assert!(premise(&picture).contains("roken"));
     assert!(texts(&picture, |_| true).iter().any(|it| it.contains("R + W ≤ N")));
@@ -38,7 +38,7 @@ fn without_a_story_a_violation_is_drawn_with_the_broken_rule_and_the_tally() {
 
 #[test]
 fn a_violation_takes_the_line_of_the_premise_unless_both_have_space() {
-    let Some(mut session) = story("raft", "forgotten-vote") else { return };
+    let mut session = story("raft", "forgotten-vote");
     let [wide, _, narrow] = STAGES;
     assert!(premise(&session.picture(narrow)).contains("roken"));
     let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
@@ -50,7 +50,7 @@ fn a_violation_takes_the_line_of_the_premise_unless_both_have_space() {
 
 #[test]
 fn the_premise_of_a_story_stays_beside_its_tally() {
-    let Some(mut session) = story("pbft", "small-quorums") else { return };
+    let mut session = story("pbft", "small-quorums");
     let second = session.story().map(|it| it.moments[1]).expect("it has steps");
     go_to(&mut session, second);
     let picture = session.picture(STAGES[0]);
@@ -62,7 +62,7 @@ fn the_premise_of_a_story_stays_beside_its_tally() {
 fn a_trail_to_a_crashed_node_loses_its_words() {
     let keys =
         json!({ "inputs": [{ "at_us": 2_000, "do": "request", "node": "n1" }, crash(90, "n1")] });
-    let Some(mut session) = playground("generals", &keys) else { return };
+    let mut session = playground("generals", &keys);
     let has_words = |time| !texts(&explained(&mut session, time), link(2, 1)).is_empty();
     assert_eq!([89, 91].map(has_words), [true, false]);
 }
@@ -71,7 +71,7 @@ fn a_trail_to_a_crashed_node_loses_its_words() {
 fn a_node_has_a_lane_below_the_graph_once_it_takes_part() {
     let ask = json!({ "at_us": 2_000, "do": "request", "node": "n1" });
     let keys = json!({ "inputs": [ask, crash(60, "n3")] });
-    let Some(mut session) = playground("echo", &keys) else { return };
+    let mut session = playground("echo", &keys);
     let names = |time| {
         let picture = explained(&mut session, time);
         texts(&picture, |it| !matches!(it, Subject::Node(_))).contains(&"n3")
@@ -105,7 +105,7 @@ fn lanes_give_the_time_since_a_fault_a_fair_share_after_a_long_idle_time() {
     let ask = |at_ms: u64| json!({ "at_us": at_ms * 1_000, "do": "request", "node": "n1" });
     let runs = [json!([ask(2), crash(900, "n2")]), json!([ask(2), crash(900, "n2"), ask(930)])];
     for inputs in runs {
-        let Some(mut session) = playground("echo", &json!({ "inputs": inputs })) else { return };
+        let mut session = playground("echo", &json!({ "inputs": inputs }));
         for time_ms in [940, 1_000, 1_200] {
             let share = share_since_crash(&explained(&mut session, time_ms));
             assert!((0.3..0.75).contains(&share), "{share} at {time_ms} ms of {inputs}");
@@ -118,7 +118,7 @@ fn a_chart_magnifies_the_result_of_a_fault_unless_its_curves_have_come_to_rest()
     for (fault_ms, is_magnified) in [(200, true), (3_000, false)] {
         let ask = json!({ "at_us": 2_000, "do": "request", "node": "n1" });
         let keys = json!({ "inputs": [ask, crash(fault_ms, "n2")] });
-        let Some(mut session) = playground("rumour", &keys) else { return };
+        let mut session = playground("rumour", &keys);
         let end = |time| end_of_curve(&explained(&mut session, time));
         let [before, after] = [fault_ms - 2, fault_ms + 2].map(end);
         assert_eq!(after < before - 50.0, is_magnified, "{before} {after}");
@@ -127,7 +127,7 @@ fn a_chart_magnifies_the_result_of_a_fault_unless_its_curves_have_come_to_rest()
 
 #[test]
 fn the_status_line_of_a_step_on_a_graph_is_not_about_a_message_that_has_gone() {
-    let Some(mut session) = story("raft", "one-change-after-another") else { return };
+    let mut session = story("raft", "one-change-after-another");
     go_to(&mut session, Time(320_800));
     let arrival = session.sentence().expect("a vote has arrived");
     assert!(arrival.time > Time(311_000) && arrival.text.contains("RequestVote"), "{arrival:?}");

@@ -21,14 +21,14 @@ fn count_in_figure(picture: &Picture, text: &str) -> usize {
 #[test]
 fn a_backup_says_why_it_refuses_a_write_while_there_is_no_primary() {
     for (story, time_us, count) in [("no-view-service", 1_630_000, 1), ("takeover", 690_000, 0)] {
-        let Some(picture) = picture_at("primarybackup", story, time_us) else { return };
+        let picture = picture_at("primarybackup", story, time_us);
         assert_eq!(count_in_figure(&picture, "only a backup"), count, "{story}");
     }
 }
 
 #[test]
 fn two_small_quorums_are_drawn_with_the_votes_that_make_them() {
-    let Some(picture) = picture_at("pbft", "small-quorums", 88_000) else { return };
+    let picture = picture_at("pbft", "small-quorums", 88_000);
     assert!([3, 4].into_iter().all(|number| has(&card(&picture, number), &["agree", "2 of 4"])));
     let names = ["quorum for #1: x=1", "quorum for #1: x=2"];
     assert_eq!(names.map(|text| count_in_figure(&picture, text)), [1, 1]);

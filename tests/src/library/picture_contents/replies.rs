@@ -25,7 +25,7 @@ fn a_stale_read_keeps_its_old_replies_after_the_replicas_have_caught_up() {
             { "at_us": 210_000, "do": "heal" },
         ],
     });
-    let Some(mut session) = playground("leaderless", &keys) else { return };
+    let mut session = playground("leaderless", &keys);
     for time_ms in [200, 600] {
         assert_eq!(texts(&explained(&mut session, time_ms), link(5, 4)), ["x=1 (old)"]);
     }

@@ -5,7 +5,7 @@ use crate::library::pictures::{outlines, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Scenario, words};
+use faultline_lab::{Command, Scenario};
 use std::collections::BTreeSet;
 
 fn in_figure(picture: &Picture) -> Vec<&str> {
@@ -28,7 +28,7 @@ fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {
 
 #[test]
 fn a_ring_has_every_key_and_shows_the_few_that_moved() {
-    let Some(picture) = picture_at("partitioning", "ring", 200_000) else { return };
+    let picture = picture_at("partitioning", "ring", 200_000);
     // The bars beside the ring have numbers too.
     let ring =
         outlines(&picture).iter().skip(1).map(|it| it.1.left).fold(f32::MAX, f32::min) - 40.0;
@@ -43,7 +43,7 @@ fn a_ring_has_every_key_and_shows_the_few_that_moved() {
 
 #[test]
 fn the_hops_of_a_lookup_are_numbered_and_those_without_an_answer_lead_nowhere() {
-    let Some(picture) = picture_at("dht", "half-crash", 402_000) else { return };
+    let picture = picture_at("dht", "half-crash", 402_000);
     let hops = [(1, 6), (6, 8), (8, 11), (11, 15)];
     let numbers = hops.map(|(from, to)| on_link(&picture, from, to).concat());
     assert_eq!(numbers, ["2", "5", "7", "8"]);
@@ -58,7 +58,7 @@ fn the_hops_of_a_lookup_are_numbered_and_those_without_an_answer_lead_nowhere() 
 
 #[test]
 fn a_key_that_has_moved_is_in_the_bin_of_its_old_server_and_below_that_in_the_new_one() {
-    let Some(picture) = picture_at("partitioning", "modulo", 200_000) else { return };
+    let picture = picture_at("partitioning", "modulo", 200_000);
     let server = |key: Point| {
         let is_above = |name: &&str| (places(&picture, name)[0].x - key.x).abs() < 60.0;
         ["Server A", "Server B", "Server C", "Server D", "Server E"].into_iter().find(is_above)
@@ -74,7 +74,7 @@ fn a_handover_is_that_of_a_removed_server_too() {
         "at_us": 100_000, "do": "request", "node": "n1", "request": { "remove": "n5" },
     });
     let keys = serde_json::json!({ "config": { "rule": 1 }, "inputs": [removal] });
-    let Some(picture) = changed("partitioning", "copies-kept", &keys, 200_000) else { return };
+    let picture = changed("partitioning", "copies-kept", &keys, 200_000);
     let card = |node| texts(&picture, |it| it == Subject::Node(NodeId(node)));
     assert!(card(4).contains(&"old owner") && card(5).contains(&"new owner"));
 }
@@ -84,7 +84,7 @@ fn the_sides_of_any_partition_get_a_circle_each() {
     let groups = [["n1", "n2", "n3", "n4"], ["n5", "n6", "n7", "n8"]];
     let cut = serde_json::json!({ "at_us": 50_000, "do": "cut", "groups": groups });
     let keys = serde_json::json!({ "inputs": [cut], "subject": [] });
-    let Some(picture) = changed("dht", "two-rings", &keys, 2_450_000) else { return };
+    let picture = changed("dht", "two-rings", &keys, 2_450_000);
     let is_left = |(node, outline, _): (NodeId, Rect, f32)| {
         (outline.centre().x < picture.size.x / 2.0).then_some(node.0)
     };
@@ -94,7 +94,7 @@ fn the_sides_of_any_partition_get_a_circle_each() {
 
 #[test]
 fn a_fork_is_two_blocks_above_each_other_with_their_miners() {
-    let Some(picture) = picture_at("blockchain", "two-at-once", 185_000) else { return };
+    let picture = picture_at("blockchain", "two-at-once", 185_000);
     let [upper, lower] = places(&picture, "Block 3")[..] else { panic!("there are two") };
     assert!((upper.x - lower.x).abs() < 1.0 && places(&picture, "Block 2")[0].x < upper.x);
     let is_at_lower = |miner| places(&picture, miner)[0].y > lower.y;
@@ -106,7 +106,7 @@ fn a_fork_is_two_blocks_above_each_other_with_their_miners() {
 
 #[test]
 fn two_merkle_trees_differ_only_on_the_way_to_the_key_that_was_written() {
-    let Some(picture) = picture_at("antientropy", "by-digests", 1_050_000) else { return };
+    let picture = picture_at("antientropy", "by-digests", 1_050_000);
     let all = in_figure(&picture);
     let digests = |keys: &str| -> Vec<&str> {
         all.windows(2).filter(|pair| pair[1] == keys).map(|pair| pair[0]).collect()
@@ -118,21 +118,21 @@ fn two_merkle_trees_differ_only_on_the_way_to_the_key_that_was_written() {
 #[test]
 fn the_counts_of_a_crashed_worker_are_missing_from_the_sums() {
     let keys = serde_json::json!({ "focus": "" });
-    let Some(picture) = changed("mapreduce", "lost-output", &keys, 250_000) else { return };
+    let picture = changed("mapreduce", "lost-output", &keys, 250_000);
     let count = |text| places(&picture, text).len();
     assert_eq!(["lost with Worker C", "still listed as done", "wood 4"].map(count), [2, 2, 0]);
-    let Some(one_word) = picture_at("mapreduce", "lost-output", 351_000) else { return };
+    let one_word = picture_at("mapreduce", "lost-output", 351_000);
     assert_eq!(places(&one_word, "1 + ? + 1 + 1").len(), 1);
 }
 
 #[test]
 fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
-    let Some(turns) = picture_at("supervision", "mailbox", 225_000) else { return };
+    let turns = picture_at("supervision", "mailbox", 225_000);
     let count = |text| places(&turns, text).len();
     assert_eq!(["0 → 1", "1 → 2", "2 → 3", "3 → 4"].map(count), [1, 1, 1, 0]);
     assert_eq!(["Counter: 2", "2 orders wait", "answered", "waits"].map(count), [1, 1, 2, 3]);
     let keys = serde_json::json!({ "focus": "" });
-    let picture = changed("supervision", "mailbox", &keys, 225_000).expect("it has the protocol");
+    let picture = changed("supervision", "mailbox", &keys, 225_000);
     let worker = texts(&picture, |it| it == Subject::Node(NodeId(2))).join(" ");
     assert!(worker.contains("does order 3 mailbox #3 #4 #5 orders done 2"), "{worker}");
 }
@@ -145,9 +145,6 @@ fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which(
         ("blockchain", "two-at-once", "Block 3, by Cem|Block 2, by Eli|", "|Bo, Cem, Dee"),
     ];
     for (protocol, story, start, end) in rows {
-        if cfg!(feature = "selection") && words::id(&[protocol, "title"]).is_none() {
-            continue;
-        }
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         apply(&mut session, Command::RunTo(Time(200_000)));

@@ -11,7 +11,7 @@ use serde_json::json;
 fn a_node_that_misses_a_request_no_longer_shows_its_earlier_outcome() {
     let outcomes = [("commit", "booked"), ("byzantine", "attack"), ("generals", "attacks")];
     for (protocol, outcome) in outcomes {
-        let Ok(mut scenario) = library_scenario(protocol, "playground") else { continue };
+        let mut scenario = library_scenario(protocol, "playground").expect("it is in the library");
         for input in [
             json!({ "at_us": 100_000, "do": "cut", "groups": [["n2"]] }),
             json!({ "at_us": 110_000, "do": "request", "node": "n1" }),

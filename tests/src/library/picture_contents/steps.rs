@@ -4,13 +4,11 @@ use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario, words};
+use faultline_lab::{Scenario, library_scenario};
 use serde_json::json;
 
-/// The usual picture of a story at a step that points at these targets; `None` in a build without
-/// its protocol.
-fn pointed(protocol: &str, story: &str, time_us: u64, on: &[&str]) -> Option<Picture> {
-    words::id(&[protocol, "title"])?;
+/// The usual picture of a story at a step that points at these targets.
+fn pointed(protocol: &str, story: &str, time_us: u64, on: &[&str]) -> Picture {
     let scenario = library_scenario(protocol, story).expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
     written["focus"] = json!("");
@@ -19,7 +17,7 @@ fn pointed(protocol: &str, story: &str, time_us: u64, on: &[&str]) -> Option<Pic
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    Some(session.picture(Point::new(1_000.0, 620.0)))
+    session.picture(Point::new(1_000.0, 620.0))
 }
 
 fn on_links(picture: &Picture) -> Vec<&str> {
@@ -29,14 +27,14 @@ fn on_links(picture: &Picture) -> Vec<&str> {
 #[test]
 fn past_messages_are_drawn_again_and_numbered_in_the_order_of_their_sending() {
     let on = ["n3>n1:Promise", "n1>n3:Prepare"];
-    let Some(picture) = pointed("paxos", "adopted-value", 91_000, &on) else { return };
+    let picture = pointed("paxos", "adopted-value", 91_000, &on);
     assert_eq!(on_links(&picture), ["2", "Promise 1", "1", "Prepare 1"]);
 }
 
 #[test]
 fn a_question_that_is_asked_again_after_an_answer_has_a_number_of_its_own() {
     let on = ["n1>n2:www", "n2>n1:Ask", "n1>n3:www"];
-    let Some(picture) = pointed("dns", "where-is-it", 140_000, &on) else { return };
+    let picture = pointed("dns", "where-is-it", 140_000, &on);
     let numbers = on_links(&picture).into_iter().filter(|it| it.len() == 1);
     assert_eq!(numbers.collect::<Vec<_>>(), ["1", "2", "3"]);
 }
@@ -44,14 +42,14 @@ fn a_question_that_is_asked_again_after_an_answer_has_a_number_of_its_own() {
 #[test]
 fn a_lost_message_says_what_it_carried_and_one_that_was_never_sent_is_not_drawn() {
     let on = ["n1>n4:Accept", "n2>n3:Prepare"];
-    let Some(picture) = pointed("paxos", "adopted-value", 91_000, &on) else { return };
+    let picture = pointed("paxos", "adopted-value", 91_000, &on);
     assert_eq!(on_links(&picture), ["lost: Accept 1: blue"]);
     assert!(picture.left_out.contains(&"→ n2>n3:Prepare".to_owned()), "{:?}", picture.left_out);
 }
 
 #[test]
 fn the_words_on_one_way_account_for_all_its_messages() {
-    let Some(picture) = pointed("dns", "short-numbers", 86_000, &["n5>n1"]) else { return };
+    let picture = pointed("dns", "short-numbers", 86_000, &["n5>n1"]);
     let labels = texts(&picture, |it| matches!(it, Subject::Message(name) if name.from.0 == 4));
     let number = |word: &str| word.parse::<usize>().expect("it is a number");
     let count = |label: &&str| {
@@ -66,17 +64,16 @@ fn the_words_on_one_way_account_for_all_its_messages() {
 #[test]
 fn a_client_that_a_step_names_is_shown_long_after_its_answer() {
     let clients = |on: &[&str]| {
-        let picture = pointed("dns", "short-numbers", 290_000, on)?;
-        Some(picture.marks.iter().filter(|it| matches!(it.subject, Subject::Client(_))).count())
+        let picture = pointed("dns", "short-numbers", 290_000, on);
+        picture.marks.iter().filter(|it| matches!(it.subject, Subject::Client(_))).count()
     };
-    if let Some(without) = clients(&["n1"]) {
-        assert_eq!((without, clients(&["c1"])), (0, Some(1)));
-    }
+    let without = clients(&["n1"]);
+    assert_eq!((without, clients(&["c1"])), (0, 1));
 }
 
 #[test]
 fn a_sparse_picture_is_magnified_to_fill_its_stage() {
-    let Some(picture) = pointed("byzantine", "commander-lies", 0, &["n1"]) else { return };
+    let picture = pointed("byzantine", "commander-lies", 0, &["n1"]);
     let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
     let sizes = shapes.filter_map(|shape| match shape {
         Shape::Text(_, _, font, _) => Some(font.size),
@@ -89,12 +86,11 @@ fn a_sparse_picture_is_magnified_to_fill_its_stage() {
 #[test]
 fn quiet_clients_are_shown_only_at_a_step_that_points_at_them() {
     let has_client = |on: &[&str]| {
-        let picture = pointed("supervision", "let-it-crash", 269_000, on)?;
-        Some(picture.marks.iter().any(|it| matches!(it.subject, Subject::Client(_))))
+        let picture = pointed("supervision", "let-it-crash", 269_000, on);
+        picture.marks.iter().any(|it| matches!(it.subject, Subject::Client(_)))
     };
-    if let Some(without) = has_client(&["n5"]) {
-        assert_eq!((without, has_client(&["n5", "client"])), (false, Some(true)));
-    }
+    let without = has_client(&["n5"]);
+    assert_eq!((without, has_client(&["n5", "client"])), (false, true));
 }
 
 #[test]
@@ -104,16 +100,13 @@ fn a_picture_says_what_sets_its_run_apart_from_the_usual_one() {
         ("blockchain", "gap", 1_530_000, "ignores block 7"),
     ];
     for (protocol, story, time_us, text) in cases {
-        let Some(picture) = pointed(protocol, story, time_us, &["n1"]) else { continue };
+        let picture = pointed(protocol, story, time_us, &["n1"]);
         assert!(texts(&picture, |_| true).contains(&text), "{protocol}/{story}");
     }
 }
 
 #[test]
 fn below_a_table_one_line_has_the_crashed_nodes_that_have_no_row() {
-    if words::id(&["fastpaxos", "title"]).is_none() {
-        return;
-    }
     let scenario = library_scenario("fastpaxos", "one-vote").expect("it is there");
     let mut written = serde_json::to_value(scenario).expect("it can be written");
     written["focus"] = json!("history");

@@ -7,9 +7,8 @@ use faultline_lab::Scenario;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
 use serde_json::{Value, json};
 
-/// A run of `clocks` with these inputs and steps at a time; `None` in a build without it.
-fn picture(inputs: &Value, steps: &Value, time_us: u64) -> Option<Picture> {
-    picture_at("clocks", "two-plans", 0)?;
+/// A run of `clocks` with these inputs and steps at a time.
+fn picture(inputs: &Value, steps: &Value, time_us: u64) -> Picture {
     let scenario = json!({
         "format": 1, "protocol": "clocks", "version": 2, "seed": 1,
         "inputs": inputs, "steps": steps,
@@ -17,7 +16,7 @@ fn picture(inputs: &Value, steps: &Value, time_us: u64) -> Option<Picture> {
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    Some(session.picture(Point::new(900.0, 520.0)))
+    session.picture(Point::new(900.0, 520.0))
 }
 
 fn post(at_us: u64, text: &str) -> Value {
@@ -55,7 +54,7 @@ fn dots(picture: &Picture) -> Vec<f32> {
 #[test]
 fn a_long_wait_is_wider_than_a_short_one_also_on_an_uneven_axis() {
     let inputs = json!([10, 25, 100, 900].map(|ms| post(ms * 1_000, "Hi")));
-    let Some(picture) = picture(&inputs, &json!([]), 920_000) else { return };
+    let picture = picture(&inputs, &json!([]), 920_000);
     let widths: Vec<f32> = dots(&picture).windows(2).map(|two| two[1] - two[0]).collect();
     assert!(widths.len() == 3 && widths.is_sorted() && widths[0] > 40.0, "{widths:?}");
     let said = texts(&picture, |it| it == Subject::Figure).join("|").replace('\u{a0}', " ");
@@ -67,17 +66,17 @@ fn what_happened_since_the_step_before_gets_more_of_the_axis() {
     let inputs = json!([11, 51, 91, 131, 171].map(|ms| post(ms * 1_000, "Hi")));
     let step = |at_us: u64| json!({ "at_us": at_us, "text": "Look." });
     let width = |steps: Value| {
-        let picture = picture(&inputs, &steps, 190_000)?;
-        Some(find(&picture, "now").0 - dots(&picture).last()?)
+        let picture = picture(&inputs, &steps, 190_000);
+        find(&picture, "now").0 - dots(&picture).last().expect("there is a dot")
     };
-    let Some(plain) = width(json!([])) else { return };
-    let told = width(json!([step(160_000), step(190_000)])).expect("it is there");
+    let plain = width(json!([]));
+    let told = width(json!([step(160_000), step(190_000)]));
     assert!(told > 1.4 * plain, "{told} and {plain}");
 }
 
 #[test]
 fn the_first_messages_of_a_run_take_most_of_the_axis() {
-    let Some(picture) = picture(&json!([post(10_000, "Hi")]), &json!([]), 26_000) else { return };
+    let picture = picture(&json!([post(10_000, "Hi")]), &json!([]), 26_000);
     let width = find(&picture, "now").0 - dots(&picture)[0];
     assert!(width > 350.0, "{width}");
 }
@@ -85,7 +84,7 @@ fn the_first_messages_of_a_run_take_most_of_the_axis() {
 #[test]
 fn the_label_of_a_crash_leaves_the_present_to_the_arrows_of_clients() {
     let inputs = json!([post(10_000, "Hi"), { "at_us": 60_000, "do": "crash", "node": "n1" }]);
-    let Some(picture) = picture(&inputs, &json!([]), 60_001) else { return };
+    let picture = picture(&inputs, &json!([]), 60_001);
     let marks = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(0)));
     let right = marks.flat_map(|it| &it.shapes).find_map(|shape| match shape {
         Shape::Text(rect, text, ..) if text == "crashed" => Some(rect.right),
@@ -96,9 +95,6 @@ fn the_label_of_a_crash_leaves_the_present_to_the_arrows_of_clients() {
 
 #[test]
 fn two_lines_in_a_bar_stay_apart_in_a_magnified_picture() {
-    if picture_at("locks", "service-restarts", 0).is_none() {
-        return;
-    }
     let story = faultline_lab::library_scenario("locks", "service-restarts").expect("it is there");
     let mut session = open(&story);
     session.tell_story();
@@ -115,7 +111,7 @@ fn outages_say_how_long_they_last_and_end_at_the_present() {
         { "at_us": 60_000, "do": "restart", "node": "n3" },
         { "at_us": 70_000, "do": "pause", "node": "n2" },
     ]);
-    let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
+    let picture = picture(&inputs, &json!([]), 100_000);
     let words = texts(&picture, |it| it == Subject::InFigure(NodeId(2))).join(" ");
     assert_eq!(words.replace('\u{a0}', " "), "down for 50 ms crashed restarted");
     let lane = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(1)));
@@ -132,7 +128,7 @@ fn a_cut_link_is_a_bracket_over_its_own_time_and_parts_no_lanes() {
         { "at_us": 21_000, "do": "cut-link", "from": "n2", "to": "n1", "both": false },
         { "at_us": 62_000, "do": "heal" },
     ]);
-    let Some(picture) = picture(&inputs, &json!([]), 100_000) else { return };
+    let picture = picture(&inputs, &json!([]), 100_000);
     let link = Subject::Link(NodeId(1), NodeId(0));
     assert_eq!(texts(&picture, |it| it == link), ["link cut", "n2 → n1"]);
     let wall = picture.marks.iter().find(|it| it.subject == link).map(|it| &it.shapes[0]);
@@ -147,7 +143,7 @@ fn a_cut_link_is_a_bracket_over_its_own_time_and_parts_no_lanes() {
 
 #[test]
 fn the_rest_of_a_lease_is_dashed_beyond_the_present() {
-    let Some(picture) = picture_at("multipaxos", "lease", 180_000) else { return };
+    let picture = picture_at("multipaxos", "lease", 180_000);
     let marks = picture.marks.iter().filter(|it| it.subject == Subject::Figure);
     let end = |shape: &Shape| match shape {
         Shape::Path(points, Paint { is_dashed: true, .. }) if points.len() == 4 => {

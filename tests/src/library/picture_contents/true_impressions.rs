@@ -15,7 +15,7 @@ fn boxes(picture: &Picture, is_wanted: fn(Subject) -> bool) -> Vec<Rect> {
 #[test]
 fn of_two_timed_operations_the_slower_one_is_clearly_longer() {
     // One write took 11 ms, and the next has been waiting for 40 ms.
-    let Some(picture) = picture_at("raft", "three-data-centres", 640_000) else { return };
+    let picture = picture_at("raft", "three-data-centres", 640_000);
     let place = |wanted: &str| {
         let rect = |shape: &Shape| match shape {
             Shape::Text(rect, text, ..) if text.replace('\u{a0}', " ") == wanted => Some(*rect),
@@ -45,7 +45,7 @@ fn of_two_timed_operations_the_slower_one_is_clearly_longer() {
 fn an_old_answer_does_not_leave_its_lane_at_the_present() {
     // The read is answered at 424 ms, and the lease ends soon after.
     for (time_us, is_shown) in [(425_000, true), (462_000, false)] {
-        let Some(picture) = picture_at("raft", "lease-kept", time_us) else { return };
+        let picture = picture_at("raft", "lease-kept", time_us);
         let said = texts(&picture, |it| matches!(it, Subject::Client(_)));
         assert_eq!(!said.is_empty(), is_shown, "{time_us}: {said:?}");
     }
@@ -53,7 +53,7 @@ fn an_old_answer_does_not_leave_its_lane_at_the_present() {
 
 #[test]
 fn the_box_of_a_violation_keeps_off_the_arrows_that_led_to_it() {
-    let Some(picture) = picture_at("multicast", "own-timestamp", 75_000) else { return };
+    let picture = picture_at("multicast", "own-timestamp", 75_000);
     let callout = boxes(&picture, |it| it == Subject::Violation)[0];
     let mut lines = 0;
     for shape in shapes(&picture, |it| matches!(it, Subject::Link(..) | Subject::Message(_))) {

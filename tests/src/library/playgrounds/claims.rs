@@ -172,8 +172,10 @@ fn nodes_in(claim: &Claim) -> Vec<Value> {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn false_claims_about_the_present_the_past_and_the_future_are_found() {
-    let Ok(start) = faultline_lab::library_scenario("echo", "playground") else { return };
+    let start =
+        faultline_lab::library_scenario("echo", "playground").expect("it is in the library");
     let run =
         faultline_lab::HeadlessRun::of(&start, faultline_kernel::Time(5_000)).expect("it runs");
     let (facts, sender, other) = (Facts::of(&start, run.run()), NodeId(0), NodeId(1));

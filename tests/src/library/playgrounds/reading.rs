@@ -11,21 +11,22 @@ const FRAME_MS: f64 = 50.0;
 const LEADER: NodeId = NodeId(0);
 
 /// Raft's playground, playing on after its first leader has had this fault.
-fn raft_after(fault: Input) -> Option<Session> {
+fn raft_after(fault: Input) -> Session {
     playing_after("raft", Time(100_000), fault)
 }
 
-fn playing_after(protocol: &str, time: Time, fault: Input) -> Option<Session> {
-    let mut session = open(&library_scenario(protocol, SCENE).ok()?);
+fn playing_after(protocol: &str, time: Time, fault: Input) -> Session {
+    let mut session = open(&library_scenario(protocol, SCENE).expect("it is in the library"));
     go_to(&mut session, time);
     session.apply(Command::Intervene(fault)).expect("it is possible");
     session.apply(Command::Play).expect("it can play");
-    Some(session)
+    session
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn each_new_sentence_stays_for_some_seconds() {
-    let Some(mut session) = raft_after(Input::Crash { node: LEADER }) else { return };
+    let mut session = raft_after(Input::Crash { node: LEADER });
     let (mut follower, mut frames) = (Follower::default(), Vec::new());
     for _ in 0..400 {
         frames.push(follower.follow(&mut session).expect("it has a playground").sentences[0].id);
@@ -38,8 +39,9 @@ fn each_new_sentence_stays_for_some_seconds() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_words_in_the_picture_stand_still_while_messages_pass() {
-    let Some(mut session) = raft_after(Input::Crash { node: NodeId(2) }) else { return };
+    let mut session = raft_after(Input::Crash { node: NodeId(2) });
     let mut places = Vec::new();
     for _ in 0..80 {
         session.point_at_narration();
@@ -53,8 +55,9 @@ fn the_words_in_the_picture_stand_still_while_messages_pass() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_goal_stays_reached_but_the_words_of_another_moment_are_not_drawn() {
-    let Some(mut session) = raft_after(Input::cut(&[vec![LEADER]])) else { return };
+    let mut session = raft_after(Input::cut(&[vec![LEADER]]));
     let has_words = |session: &Session| {
         !texts(&session.picture(STAGES[0]), |it| it == Subject::Pointer).is_empty()
     };
@@ -68,10 +71,11 @@ fn a_goal_stays_reached_but_the_words_of_another_moment_are_not_drawn() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_reader_soon_sees_the_nodes_notice_a_crash() {
     for protocol in ["detector", "swim", "primarybackup", "mapreduce"] {
         let crash = Input::Crash { node: NodeId(1) };
-        let Some(mut session) = playing_after(protocol, Time(40_000), crash) else { continue };
+        let mut session = playing_after(protocol, Time(40_000), crash);
         let mut follower = Follower::default();
         for _ in 0..(10_000.0 / FRAME_MS) as u32 {
             follower.follow(&mut session);
@@ -83,25 +87,28 @@ fn the_reader_soon_sees_the_nodes_notice_a_crash() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_fault_is_explained_before_the_work_that_preceded_it() {
     let crash = Input::Crash { node: NodeId(1) };
-    let Some(mut session) = playing_after("chain", Time(30_000), crash) else { return };
+    let mut session = playing_after("chain", Time(30_000), crash);
     go_to(&mut session, Time(70_000));
     let narration = session.narration().expect("it has a playground");
     assert!(narration.sentences[0].text.contains("n2"), "{}", narration.text());
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_cut_is_explained_before_the_protocol_notices_it() {
     let cut = Input::cut(&[vec![NodeId(3)]]);
-    let Some(session) = playing_after("election", Time(10_000), cut) else { return };
+    let session = playing_after("election", Time(10_000), cut);
     let narration = session.narration().expect("it has a playground");
     assert!(narration.sentences.iter().any(|it| it.id == "cut-loses-messages"), "{narration:?}");
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn an_idle_system_asks_for_a_request_and_then_names_it() {
-    let Some(mut session) = raft_after(Input::Crash { node: NodeId(2) }) else { return };
+    let mut session = raft_after(Input::Crash { node: NodeId(2) });
     let idle = session.narration().expect("it has a playground");
     assert!(idle.needs_request && idle.request.is_none());
     session.apply(Command::Intervene(idle.buttons[0].input.clone())).expect("it is offered");
@@ -110,9 +117,10 @@ fn an_idle_system_asks_for_a_request_and_then_names_it() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_request_that_a_busy_node_refused_is_still_explained_later() {
     for protocol in ["echo", "generals"] {
-        let Ok(scenario) = library_scenario(protocol, SCENE) else { continue };
+        let scenario = library_scenario(protocol, SCENE).expect("it is in the library");
         let mut session = open(&scenario);
         go_to(&mut session, Time(14_000));
         let button = session.narration().expect("it has a playground").buttons.remove(0);
@@ -124,16 +132,18 @@ fn a_request_that_a_busy_node_refused_is_still_explained_later() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_system_whose_requests_are_no_work_asks_for_none() {
     let crash = Input::Crash { node: NodeId(2) };
-    let Some(session) = playing_after("swim", Time(100_000), crash) else { return };
+    let session = playing_after("swim", Time(100_000), crash);
     let narration = session.narration().expect("it has a playground");
     assert!(narration.buttons.iter().any(|it| it.id == "leave") && !narration.needs_request);
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn of_two_crashed_nodes_the_view_follows_the_one_that_the_sentence_is_about() {
-    let Ok(scenario) = library_scenario("swim", "crash") else { return };
+    let scenario = library_scenario("swim", "crash").expect("it is in the library");
     // The story crashes n3 a moment later.
     let (mut session, node) = (open(&scenario), NodeId(3));
     go_to(&mut session, Time(468_000));

@@ -15,10 +15,8 @@ fn open(scenario: Scenario) -> Session {
     session
 }
 
-/// `None` if the build lacks the protocol.
-fn plain(protocol: &str) -> Option<Session> {
-    let is_built = faultline_lab::protocols().any(|(about, _)| about.id == protocol);
-    is_built.then(|| open(Scenario::plain(protocol, 1).expect("it exists")))
+fn plain(protocol: &str) -> Session {
+    open(Scenario::plain(protocol, 1).expect("it exists"))
 }
 
 fn knob(session: &Session, id: &'static str) -> SettingRow {
@@ -64,8 +62,9 @@ fn no_value_of_a_control_is_refused_even_with_another_control_at_one_of_its_ends
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_rule_is_broken_for_as_long_as_the_quorums_need_that() {
-    let Some(session) = plain("leaderless") else { return };
+    let session = plain("leaderless");
     let values = |session: &Session| {
         ["replicas", "read_quorum", "write_quorum", "quorums_may_miss"]
             .map(|id| knob(session, id).value)
@@ -83,8 +82,9 @@ fn a_rule_is_broken_for_as_long_as_the_quorums_need_that() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn contradicted_knobs_move_to_their_nearest_valid_values() {
-    let Some(session) = plain("leaderless") else { return };
+    let session = plain("leaderless");
     let large = set(&set(&session, "read_quorum", 7), "write_quorum", 6);
     assert_eq!(knob(&large, "replicas").value, 7);
     let small = set(&large, "replicas", 4);
@@ -93,16 +93,18 @@ fn contradicted_knobs_move_to_their_nearest_valid_values() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_scenario_with_quorums_that_may_miss_is_refused_with_the_name_of_the_switch() {
-    let Some(mut scenario) = plain("leaderless").map(|session| session.scenario()) else { return };
+    let mut scenario = plain("leaderless").scenario();
     scenario.config.insert("read_quorum".to_owned(), 1);
     let error = scenario.check().expect_err("R + W = N").to_string();
     assert!(error.contains("to try it anyway, set quorums_may_miss = 1"), "{error}");
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn a_partition_keeps_its_two_sides_when_the_cluster_grows_or_shrinks() {
-    let Some(mut session) = plain("raft") else { return };
+    let mut session = plain("raft");
     let cut = |sides: [&[u32]; 2]| {
         Input::cut(&sides.map(|side| side.iter().copied().map(NodeId).collect()))
     };
@@ -117,8 +119,9 @@ fn a_partition_keeps_its_two_sides_when_the_cluster_grows_or_shrinks() {
 }
 
 #[test]
+#[cfg(not(feature = "selection"))]
 fn the_refusal_of_a_follower_is_the_latest_event() {
-    let Some(mut session) = plain("raft") else { return };
+    let mut session = plain("raft");
     go_to(&mut session, Time(500_000));
     let follower = session.scene().nodes.into_iter().find(|it| it.role.shape != RoleShape::Crowned);
     let request = Input::request(follower.expect("only one leads").id, None);
