@@ -90,13 +90,58 @@ export async function work({ page }, site, { local, course, titles, code }) {
   await page.getByText(code).first().waitFor();
   await page.goto(`${site}#${course}`);
   return async () => {
-    const texts = await page.locator("textarea").evaluateAll((all) => all.map((it) => it.value));
-    const packed = /FAULTLINE RECEIPT 1 BEGIN([^]*)FAULTLINE END/.exec(texts.join("\n"))?.[1];
-    if (!packed) return {};
-    const { course, name, results } = JSON.parse(inflateSync(Buffer.from(packed, "base64")));
+    const receipt = await shownReceipt(page);
+    if (!receipt) return {};
+    const { course, name, results } = receipt;
     const counts = Object.entries(results).map(([key, { ended, answers, solutions }]) =>
       [key, [ended, Object.keys(answers ?? {}).length, Object.keys(solutions ?? {}).length]]);
     return { course, name, results: Object.fromEntries(counts) };
+  };
+}
+
+/** @param {User["page"]} page */
+const fieldValues = (page) =>
+  page.locator("textarea, input").evaluateAll((all) => all.map((it) => it.value).join("\n"));
+
+/**
+ * The contents of the receipt that the page offers to copy, if there is one.
+ * @param {User["page"]} page
+ */
+async function shownReceipt(page) {
+  const packed = /FAULTLINE RECEIPT 1 BEGIN([^]*)FAULTLINE END/.exec(await fieldValues(page))?.[1];
+  return packed && JSON.parse(inflateSync(Buffer.from(packed, "base64")));
+}
+
+/**
+ * Any address, in a browser that has stored `local`: the language, and which of the user's own
+ * `texts` the page shows or, if there are none, whether it warns.
+ * @type {Observation}
+ */
+export async function screen({ page }, site, given) {
+  const { query = "", fragment, local = {}, texts = [], hasReceipt } = given;
+  // An empty document of the same origin cannot write to the storage itself.
+  const empty = `${site}empty.html`;
+  await page.route(empty, (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto(empty);
+  await page.evaluate((local) => {
+    for (const storage of [localStorage, sessionStorage]) storage.clear();
+    Object.assign(localStorage, local);
+  }, local);
+  await page.goto(`${site}?autoplay=0&${query}#${fragment}`);
+  await page.getByRole("button").first().waitFor();
+  return async () => {
+    const values = await fieldValues(page);
+    /** @type {Fields} */
+    const shows = {};
+    for (const text of texts) {
+      shows[text] = values.includes(text) || await page.getByText(text).count() > 0;
+    }
+    const alerts = page.getByRole("alert").filter({ visible: true, hasText: /\S/ });
+    return {
+      language: (await page.locator("html").getAttribute("lang"))?.split("-")[0],
+      ...(texts.length ? { shows } : { warns: await alerts.count() > 0 }),
+      receipt: hasReceipt && { ...await shownReceipt(page), release: undefined },
+    };
   };
 }
 

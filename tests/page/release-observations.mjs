@@ -5,7 +5,7 @@
 
 import { openMonitoredPage, serveHost } from "./harness.mjs";
 import { LAB_PANELS, PageUser } from "./page-object.mjs";
-import { comparable, element, frame, work } from "./release-frame-observations.mjs";
+import { comparable, element, frame, screen, work } from "./release-frame-observations.mjs";
 
 const visible = async (locator) => (await locator.filter({ visible: true }).count()) > 0;
 const warns = (page) => visible(page.getByRole("alert"));
@@ -113,7 +113,7 @@ async function host({ page }, site, { fragment, requests }, hostPage) {
   };
 }
 
-const KINDS = { address, concept, file, storage, host, frame, work, element };
+const KINDS = { address, concept, file, storage, host, frame, work, element, screen };
 
 /** Opens a browser profile. `open` gives a record's input to the page. */
 export async function observer(t, browser, site) {

@@ -20,6 +20,7 @@ const TESTS = {
   frame: "a frame tells of courses, answers and programs",
   work: "the courses, the progress and the programs in the browser are used",
   element: "the element has the same attributes, methods and events",
+  screen: "problems, homework, diagrams and languages open with what the browser has kept",
 };
 
 /** Today's value without the keys that the recorded one lacks: keys may be added. */

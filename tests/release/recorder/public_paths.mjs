@@ -13,6 +13,8 @@ const NO_GENERICS = { params: [], where_predicates: [] };
 const TRAITS = new Set(["Clone", "Copy", "Debug", "Default", "Deref", "Display", "Eq", "Error",
   "From", "FromIterator", "Hash", "Iterator", "Ord", "PartialEq", "PartialOrd", "Send", "Serialize",
   "Deserialize", "Sync", "Add", "Sub", "AddAssign", "Mul", "Div", "Index", "Extend"]);
+/** Programs reach these crates through `faultline_lab`, so only those paths are recorded. */
+const BEHIND_FACADE = ["faultline_core", "faultline_teaching"];
 
 const [folder, ...earlierPrograms] = process.argv.slice(2);
 // Programs get the macros of `derive` through `kernel`.
@@ -22,19 +24,33 @@ const crates = files.map((name) => JSON.parse(readFileSync(join(folder, name), "
 const publicPaths = new Map();
 const lines = [];
 
-/** Every public path below a module, with its item if this crate defines it. */
+const rootOf = (crate) => crate.index[crate.root];
+
+/** The crate and the item that a `use` names, if it is in the same crate or behind the facade. */
+function resolve(crate, id) {
+  if (crate.index[id]?.crate_id === 0) return [crate, crate.index[id]];
+  const { path, kind } = crate.paths[id] ?? {};
+  if (!BEHIND_FACADE.includes(path?.[0])) return [crate, null];
+  const home = crates.find((other) => rootOf(other).name === path[0]);
+  if (!home) throw new Error(`${path[0]}.json is missing`);
+  const isSame = (other) => other.kind === kind && other.path.join() === path.join();
+  // A hidden item is not in the index.
+  return [home, home.index[Object.keys(home.paths).find((key) => isSame(home.paths[key]))]];
+}
+
+/** Every public path below a module, with its item unless another public crate defines it. */
 function* walk(crate, module, prefix) {
   for (const child of module.inner.module.items.map((id) => crate.index[id])) {
     const { use } = child.inner;
-    const item = use ? crate.index[use.id] : child;
+    const [home, item] = use ? resolve(crate, use.id) : [crate, child];
     if (child.visibility !== "public" || item?.inner.impl) continue;
     if (use?.is_glob) {
-      yield* walk(crate, item, prefix);
+      yield* walk(home, item, prefix);
       continue;
     }
     const path = `${prefix}::${use?.name ?? child.name}`;
-    yield { crate, path, item: item?.crate_id === 0 ? item : null };
-    if (item?.inner.module) yield* walk(crate, item, path);
+    yield { crate: home, path, item };
+    if (item?.inner.module) yield* walk(home, item, path);
   }
 }
 
@@ -203,14 +219,13 @@ function typeAlias(syntax, path, { generics, type: meant }) {
   emit(() => {
     const [params, where] = syntax.generics(generics);
     const written = path + argumentsOf(generics);
-    return `fn _${params}(it: &${written})${where} { let _: &${syntax.type(meant)} = it; }`;
+    const reference = syntax.type({ borrowed_ref: { type: meant } });
+    return `fn _${params}(it: &${written})${where} { let _: ${reference} = it; }`;
   });
 }
 
-const found = crates.flatMap((crate) => {
-  const root = crate.index[crate.root];
-  return [...walk(crate, root, root.name)];
-});
+const publicCrates = crates.filter((crate) => !BEHIND_FACADE.includes(rootOf(crate).name));
+const found = publicCrates.flatMap((crate) => [...walk(crate, rootOf(crate), rootOf(crate).name)]);
 const defined = found.filter(({ crate, path, item }) => {
   const definition = item && crate.paths[item.id]?.path.join("::");
   if (!definition || publicPaths.has(definition)) return false;
@@ -226,7 +241,8 @@ for (const { crate, path, item } of defined) {
   else if (inner.type_alias) typeAlias(syntax, path, inner.type_alias);
   else if (value) emit(() => `fn _() { let _: &${syntax.type(value.type)} = &${path}; }`);
 }
-const aliases = files.map((file) => file.replace(/^(faultline_(\w+))\.json$/, "use $1 as $2;"));
+const aliases =
+  publicCrates.map((crate) => rootOf(crate).name.replace(/^faultline_(\w+)$/, "use $& as $1;"));
 const PRELUDE = /std::\w+::(Clone|Copy|Default|Eq|Option|Ord|Partial\w+|Send|String|Sync|Vec)\b/g;
 const program = lines.filter(Boolean).join("\n").replaceAll(/faultline_(\w+::)/g, "$1")
   .replaceAll(PRELUDE, "$1");

@@ -1,6 +1,6 @@
 //! The command line: flags, exit codes, files that are read and written, keys and values of JSON.
 
-use crate::records::{Observed, Topic, text};
+use crate::records::{Observed, Topic, at_least, file_names, text};
 use faultline_lab::link;
 use serde_json::{Value, json};
 use std::io::{self, BufRead, BufReader, Write};
@@ -15,10 +15,31 @@ pub(crate) const COMMANDS: Topic = Topic { file: "commands", inputs, observe };
 /// The command line.
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_faultline-for-tests");
 
-/// Keys whose values are sentences, which may be reworded.
-const SENTENCE_KEYS: [&str; 12] = [
-    "about", "because", "name", "notes", "reason", "remarks", "says", "source", "sources",
-    "summary", "text", "title",
+/// Keys whose values are for readers, and may be reworded.
+const SENTENCE_KEYS: [&str; 23] = [
+    "about",
+    "because",
+    "concepts",
+    "expected",
+    "explanation",
+    "finding",
+    "given",
+    "hint",
+    "label",
+    "name",
+    "notes",
+    "output",
+    "question",
+    "reason",
+    "remarks",
+    "right",
+    "says",
+    "source",
+    "sources",
+    "statement",
+    "summary",
+    "text",
+    "title",
 ];
 
 /// Keys of a scenario that the library may change: how it is shown, and its program.
@@ -40,7 +61,8 @@ pub(crate) fn new_path() -> PathBuf {
 
 /// A folder that stands in for the built page, which these tests do without.
 pub(crate) fn small_site() -> &'static Path {
-    const PAGE: &str = r#"<!doctype html><title>Faultline</title>
+    const PAGE: &str = r#"<!doctype html><head><title>Faultline</title>
+        <meta name="languages" content="en,English"></head>
         <script id="faultline-opens" type="application/json">{}</script>"#;
     static SITE: OnceLock<PathBuf> = OnceLock::new();
     SITE.get_or_init(|| {
@@ -94,18 +116,27 @@ fn inputs(folder: &Path) -> Vec<(String, Value)> {
 }
 
 /// Runs a line. `|` and `;` join calls as in a shell, `<FILE` is the standard input, and `OUT` is
-/// the name of a new file. A call that ends with `&` is stopped after its first line.
+/// the name of a new file; `OUT/NAME` makes it a folder. A call that ends with `&` is stopped
+/// after its first line. `grep WORD` exits with 0 if its input has the word, and passes it on.
 fn observe(folder: &Path, given: &Value) -> Observed {
     let out = new_path();
     let (mut exits, mut piped) = (Vec::new(), String::new());
     for command in text(given, "line").split(['|', ';']) {
-        let mut arguments = Vec::new();
+        let mut words = Vec::new();
         for word in command.split_whitespace() {
-            match word.strip_prefix('<') {
-                Some(file) => piped = fs::read_to_string(folder.join(file))?,
-                None if word == "OUT" => arguments.push(out.to_str().ok_or("the path is no text")?),
-                None => arguments.push(word),
+            if word.starts_with("OUT/") {
+                fs::create_dir_all(&out)?;
             }
+            match (word.strip_prefix('<'), word.strip_prefix("OUT")) {
+                (Some(file), _) => piped = fs::read_to_string(folder.join(file))?,
+                (_, Some(rest)) => words.push(format!("{}{rest}", out.display())),
+                _ => words.push(word.to_owned()),
+            }
+        }
+        let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
+        if let ["grep", word] = arguments[..] {
+            exits.push(Some(i32::from(!piped.contains(word))));
+            continue;
         }
         if let Some(arguments) = arguments.strip_suffix(&["&"]) {
             piped = first_line(folder, arguments)?;
@@ -116,7 +147,10 @@ fn observe(folder: &Path, given: &Value) -> Observed {
         piped = said.stdout;
     }
     let mut gives = json!({ "exit": exits, "stdout": output(&piped) });
-    if out.exists() {
+    if out.is_dir() {
+        gives["files"] = at_least(file_names(&out));
+        fs::remove_dir_all(out)?;
+    } else if out.exists() {
         gives["file"] = output(&String::from_utf8_lossy(&fs::read(&out)?));
         fs::remove_file(out)?;
     }

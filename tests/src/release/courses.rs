@@ -1,7 +1,7 @@
 //! Courses, and what students have done in them: receipts, saved progress and records of SCORM.
 
 use crate::commands::without_sentences;
-use crate::records::{Observed, Topic, at_least, text};
+use crate::records::{Observed, Topic, at_least, file_names, text};
 use faultline_concepts::compile_concepts;
 use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
 use serde_json::{Value, json};
@@ -10,24 +10,18 @@ use std::path::Path;
 
 pub(crate) const COURSES: Topic = Topic { file: "courses", inputs, observe };
 
-/// Files in `files/courses/`: a course, and work that was done in it.
-const WORK: [(&str, &str); 8] = [
-    ("course.toml", "receipts/ann.txt"),
-    ("course.toml", "receipts/forged.txt"),
-    ("link.txt", "progress.txt"),
-    ("link.txt", "scorm-record.txt"),
-    ("link.txt", "scorm-record-cut.txt"),
-    ("kinds.json", "kinds-receipt.txt"),
-    ("exercises.toml", "exercises-receipt.txt"),
-    ("introduction.txt", "introduction-receipt.txt"),
-];
-
-fn inputs(_: &Path) -> Vec<(String, Value)> {
-    let input = |(course, work): (&str, &str)| {
-        (format!("work/{work}"), json!({ "course": course, "work": work }))
-    };
-    let concepts = ("concepts/ids".to_owned(), json!({ "concepts": true }));
-    WORK.into_iter().map(input).chain([concepts]).collect()
+/// Homework for each course in `files/courses/`, and the concepts.
+fn inputs(folder: &Path) -> Vec<(String, Value)> {
+    let (courses, mut inputs) = (folder.join("files/courses"), Vec::new());
+    for name in file_names(&courses).iter().filter_map(|name| name.strip_suffix(".toml")) {
+        for [course, work] in crate::homework::write(&courses, name).expect(name) {
+            inputs.push((format!("work/{work}"), json!({ "course": course, "work": work })));
+        }
+    }
+    // With the count, a release that adds concepts has a new input.
+    let count = compile_concepts::read().expect("the concepts are sound").map.concepts.len();
+    inputs.push(("concepts/ids".to_owned(), json!({ "concepts": true, "count": count })));
+    inputs
 }
 
 fn observe(folder: &Path, given: &Value) -> Observed {

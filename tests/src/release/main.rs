@@ -6,18 +6,24 @@
 mod catalogue;
 mod commands;
 mod corrections;
+mod courses;
+mod diagrams;
 mod differences;
 mod earlier_commit;
 mod event_digests;
-mod courses;
+mod homework;
 mod picture_reading;
 mod pictures;
+mod playgrounds;
+mod problems;
 mod process_tests;
 mod programs;
 mod python;
 mod recordings;
 mod records;
+mod rust_programs;
 mod scenarios;
+mod searches;
 mod sessions;
 mod shared_runs;
 
@@ -25,7 +31,7 @@ use faultline_tests::parallel;
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.
-const TOPICS: [&Topic; 15] = [
+const TOPICS: [&Topic; 20] = [
     &scenarios::WHOLE_LINKS,
     &sessions::LIBRARY_LINKS,
     &shared_runs::SHARED_RUNS,
@@ -41,6 +47,11 @@ const TOPICS: [&Topic; 15] = [
     &recordings::RECORDINGS,
     &process_tests::PROCESS_TESTS,
     &python::PYTHON,
+    &playgrounds::PLAYGROUNDS,
+    &searches::SEARCHES,
+    &diagrams::DIAGRAMS,
+    &problems::PROBLEMS,
+    &problems::EXAMS,
 ];
 
 #[test]
@@ -116,4 +127,29 @@ fn a_test_of_processes_takes_the_same_flags_and_writes_the_same_files() {
 #[test]
 fn python_has_the_same_functions_and_results() {
     python::PYTHON.hold();
+}
+
+#[test]
+fn playgrounds_start_the_same_and_reached_goals_still_count() {
+    playgrounds::PLAYGROUNDS.hold();
+}
+
+#[test]
+fn searches_give_the_same_answers() {
+    searches::SEARCHES.hold();
+}
+
+#[test]
+fn diagrams_have_the_same_events_and_timestamps() {
+    diagrams::DIAGRAMS.hold();
+}
+
+#[test]
+fn problems_have_the_same_instances_and_answers() {
+    problems::PROBLEMS.hold();
+}
+
+#[test]
+fn the_code_of_an_exam_gives_the_same_variants() {
+    problems::EXAMS.hold();
 }

@@ -48,7 +48,7 @@ impl Found {
 /// messages of its run. With `is_strict`, nothing counts that only happens to lie in an outline.
 pub(crate) fn found(session: &Session, target: &str, sent: &[Sent], is_strict: bool) -> Found {
     let picture = session.picture(STAGE);
-    let (part, text) = match target.split_once(':') {
+    let (part, text) = match target.split_once([':', '#']) {
         Some((part, text)) => (part, Some(text)),
         None => (target, None),
     };
@@ -71,7 +71,9 @@ pub(crate) fn found(session: &Session, target: &str, sent: &[Sent], is_strict: b
         }
     }
     let is_missed = picture.left_out.iter().any(|left_out| left_out.starts_with('→'));
-    found.is_part = !is_missed && text.is_some_and(|text| !is_passed_over(&picture, part, text));
+    let is_label = target[part.len()..].starts_with('#');
+    found.is_part =
+        !is_missed && text.is_some_and(|text| is_label || !is_passed_over(&picture, part, text));
     if text.is_none() {
         found.texts.clear();
     }

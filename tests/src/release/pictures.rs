@@ -5,8 +5,8 @@ use crate::event_digests::Checksum;
 use crate::picture_reading::{self, Found, Sent};
 use crate::records::{Observed, Topic, at_least, is_recording, text};
 use crate::scenarios::{WHOLE_LINKS, all};
-use crate::sessions::{execute, opened};
-use faultline_lab::{Command, Error, Exporter, NodeId, Scenario, Session, Time};
+use crate::sessions::{go_to, opened};
+use faultline_lab::{Error, Exporter, NodeId, Scenario, Session, Time};
 use faultline_lab::{link, protocols, words};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,14 +30,21 @@ fn whole_link(digest: &str) -> Option<&'static str> {
 
 fn stories(_: &Path) -> Vec<(String, Value)> {
     let stories = all().into_iter().filter(|(_, it)| !it.is_swarm() && !it.steps.is_empty());
-    let input = |(id, story)| (id, json!({ "link_digest": Checksum::of(&link::encode(&story)) }));
+    let input = |(id, story)| {
+        let link = link::encode(&story);
+        let digest = Checksum::of(&link);
+        match whole_link(&digest) {
+            Some(_) => (id, json!({ "link_digest": digest })),
+            None => (id, json!({ "link": link })),
+        }
+    };
     stories.map(input).collect()
 }
 
 /// What each target finds, under the numbers of its step and of itself, both from 1.
 fn targets(_: &Path, given: &Value) -> Observed {
-    let link = whole_link(text(given, "link_digest")).ok_or("record scenarios.jsonl first")?;
-    let story = link::decode(link)?;
+    let link = given["link"].as_str().or_else(|| whole_link(text(given, "link_digest")));
+    let story = link::decode(link.ok_or("scenarios.jsonl lacks the link")?)?;
     let sent = messages(&story, story.steps.last().ok_or("the steps are gone")?.at_us)?;
     let wording = is_recording().then(|| wording(&story.protocol));
     let target = |step: usize, place: usize| story.pointer(step)?.on.get(place);
@@ -63,11 +70,6 @@ fn targets(_: &Path, given: &Value) -> Observed {
     let names: Vec<_> = nodes().map(|node| story.staging.name(node)).collect();
     let staging = json!([places, names, story.staging.premise()]);
     Ok(json!({ "targets": found, "staging": Checksum::of(&staging.to_string()) }))
-}
-
-fn go_to(session: &mut Session, time: Time) -> Result<(), Error> {
-    let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
-    execute(session, command(time))
 }
 
 /// The same story, in which each step has only its target with this index, and no words for it.
@@ -152,7 +154,8 @@ fn view_inputs(_: &Path) -> Vec<(String, Value)> {
     inputs
 }
 
-/// Each focus of each protocol, with the knobs of a story that has it.
+/// Each focus of each protocol, with the knobs of a story that has it. The last node is the
+/// subject if only that brings it into the figure.
 fn focus_inputs() -> Result<Vec<(String, Value)>, Error> {
     let (stories, mut inputs) = (all(), Vec::new());
     for (about, _) in protocols() {
@@ -160,16 +163,19 @@ fn focus_inputs() -> Result<Vec<(String, Value)>, Error> {
         for (focus, _) in opened(plain.clone())?.focuses().into_iter().skip(1) {
             let has_focus = |it: &&Scenario| it.protocol == about.id && it.staging.focus() == focus;
             let story = stories.iter().map(|(_, story)| story).find(has_focus).unwrap_or(&plain);
-            let mut session = opened(Scenario { config: story.config.clone(), ..plain.clone() })?;
-            let usual = picture_reading::nodes_in_figure(&session);
-            session.set_focus(focus);
-            let own = picture_reading::nodes_in_figure(&session);
-            let singles_out = own != usual && (1..session.scene().nodes.len()).contains(&own.len());
-            let written = json!({
+            let usual = json!({
                 "format": 1, "protocol": about.id, "version": about.version, "seed": 1,
                 "config": story.config, "focus": focus,
             });
-            let given = json!({ "scenario": written, "singles_out": singles_out });
+            let session = opened(Scenario::from_value(&usual)?)?;
+            let last = session.scene().nodes.last().expect("a run has nodes").id;
+            let mut with_subject = usual.clone();
+            with_subject["subject"] = json!([last]);
+            let shows_last = |it: &Session| picture_reading::nodes_in_figure(it).contains(&last);
+            let follows =
+                !shows_last(&session) && shows_last(&opened(Scenario::from_value(&with_subject)?)?);
+            let written = if follows { with_subject } else { usual };
+            let given = json!({ "scenario": written, "singles_out": false });
             inputs.push((format!("{}/focus-{focus}", about.id), given));
         }
     }
@@ -204,6 +210,9 @@ fn view(_: &Path, given: &Value) -> Observed {
     if given["singles_out"] == true {
         let nodes = picture_reading::nodes_in_figure(&session);
         gives["in_figure"] = at_least(nodes.iter().map(NodeId::to_string));
+    }
+    if let Some(subject) = given["scenario"]["subject"][0].as_str().and_then(NodeId::parse) {
+        gives["has_subject"] = picture_reading::nodes_in_figure(&session).contains(&subject).into();
     }
     Ok(gives)
 }

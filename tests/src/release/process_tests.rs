@@ -2,7 +2,7 @@
 //! the figures only their keys are compared.
 
 use crate::commands::{call, new_path};
-use crate::records::{Observed, Topic, at_least, file_names, text};
+use crate::records::{Observed, Topic, at_least, file_names, keys, text};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -10,27 +10,31 @@ use std::path::Path;
 pub(crate) const PROCESS_TESTS: Topic = Topic { file: "process-tests", inputs, observe };
 
 /// The number of requests ends a test, and no result depends on the speed of the machine.
-const COMMON_FLAGS: &str = "--node-count 1 --time-limit 3000 --rate 1000 --rest 0 --timeout 60 \
+const COMMON_FLAGS: &str = "--time-limit 3000 --rate 1000 --rest 0 --timeout 60 \
     --init-timeout 60 --seed 1 --json";
-const NODE: &str = "--bin node files/code/single-node.mjs";
+const NODE: &str = "--bin node files/code/data-node.mjs";
 
 fn inputs(_: &Path) -> Vec<(String, Value)> {
     let tests = [
-        ("echo", "-w echo --request-count 5 --log-stderr --log-net-send --log-net-recv", ""),
-        ("unique-ids", "--workload unique-ids --request-count 5 --availability total", ""),
-        ("broadcast", "-w broadcast --request-count 30 --topology tree2 --latency 1", ""),
-        ("g-counter", "-w g-counter --request-count 30 --latency-dist exponential", ""),
-        ("lin-kv", "--request-count 150 --concurrency 1n --key-count 1", ""),
+        ("g-set", "-w g-set --nodes alpha"),
+        ("pn-counter", "-w pn-counter -n alpha --test-count 1 counter"),
+        ("kafka", "-w kafka --node alpha --key-count 2 --max-writes-per-key 64"),
+        ("txn-list-append", "-w txn-list-append --node-count 1 --max-txn-length 3"),
         (
-            "faults",
-            "-w echo --request-count 3 --nemesis partition,kill,pause --nemesis-interval 2000",
-            "",
+            "txn-rw-register",
+            "-w txn-rw-register --nodes-file files/code/nodes.txt \
+             --consistency-models read-committed,serializable",
         ),
-        ("wrong", "-w unique-ids --request-count 5 --concurrency 2", "-- wrong"),
+        (
+            "flags-of-jepsen",
+            "-w g-set --node-count 1 --username ann --password none --ssh-private-key none \
+             --no-ssh --strict-host-key-checking --leave-db-running --logging-json",
+        ),
+        ("forgetful", "-w g-set --node-count 1 forgetful"),
     ];
-    let input = |(name, flags, arguments)| {
-        let line = format!("test {flags} {COMMON_FLAGS} {NODE} {arguments}");
-        (format!("test/{name}"), json!({ "line": line.trim() }))
+    let input = |(name, flags)| {
+        let line = format!("test {COMMON_FLAGS} --request-count 60 {NODE} {flags}");
+        (format!("test/{name}"), json!({ "line": line }))
     };
     tests.into_iter().map(input).collect()
 }
@@ -49,7 +53,7 @@ fn observe(folder: &Path, given: &Value) -> Observed {
         "exit": said.exit,
         "results": shape(&results),
         "stored": stored["valid?"],
-        "history": at_least(first_line.as_object().into_iter().flat_map(|line| line.keys())),
+        "history": keys(&first_line),
         "files": at_least(file_names(&latest)),
         "logs": at_least(file_names(&latest.join("node-logs"))),
     });

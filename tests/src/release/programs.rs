@@ -13,6 +13,8 @@ use std::sync::Once;
 const PROTOCOL: &str = "code";
 /// What the recorded programs begin their own entries of the log with. Others are the library's.
 const OWN_LOG: &str = "LOG";
+/// The workloads whose starting code is recorded.
+const WORKLOADS: [&str; 5] = ["g-set", "pn-counter", "kafka", "txn-rw-register", "txn-list-append"];
 
 pub(crate) const PROGRAMS: Topic = Topic { file: "programs", inputs: links, observe: linked };
 pub(crate) const EXERCISES: Topic =
@@ -43,7 +45,7 @@ fn links(folder: &Path) -> Vec<(String, Value)> {
         { "at_us": 3_000_000, "do": "restart", "node": "n0" },
     ]);
     let mut scenarios = Vec::new();
-    for workload in ["echo", "unique-ids", "broadcast", "g-counter", "lin-kv"] {
+    for workload in WORKLOADS {
         let starter = link::decode(&format!("p={PROTOCOL}&scene={workload}")).expect("it is there");
         let mut written = serde_json::to_value(&starter).expect("a scenario is JSON");
         written["inputs"] = faults.clone();

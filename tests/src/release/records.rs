@@ -56,8 +56,11 @@ pub(crate) fn is_recording() -> bool {
     env::var_os(RECORD_VARIABLE).is_some()
 }
 
-/// The names of the files in a folder, in their order.
+/// The names of the files in a folder, in their order. A release need not have every folder.
 pub(crate) fn file_names(folder: &Path) -> Vec<String> {
+    if is_recording() && !folder.exists() {
+        return Vec::new();
+    }
     let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
     let paths = entries.map(|entry| entry.expect("it can be read").path());
     let name = |path: PathBuf| Some(path.file_name()?.to_str()?.to_owned());
@@ -124,12 +127,25 @@ impl Topic {
         findings
     }
 
-    /// Adds the records that the file lacks. None that it has is changed.
+    /// The inputs of all releases.
+    pub(crate) fn recorded_inputs(&self) -> Vec<Value> {
+        releases().iter().flat_map(|release| self.records(release)).map(|it| it.given).collect()
+    }
+
+    /// Adds records for the inputs that no release has yet. No record is changed.
     fn record(&self, release: &str) {
         let (folder, path) = (root().join(release), self.path(release));
         let known = self.records(release);
         let mut inputs = (self.inputs)(&folder);
         inputs.retain(|(name, _)| known.iter().all(|record| record.name != *name));
+        // Every release lists all its protocols, because corrections depend on their versions.
+        if self.file != crate::catalogue::LISTING.file {
+            let recorded = self.recorded_inputs();
+            inputs.retain(|(_, given)| !recorded.contains(given));
+        }
+        if inputs.is_empty() {
+            return;
+        }
         let lines = for_each_on_all_cores(&inputs, |(name, given)| {
             let gives = (self.observe)(&folder, given).unwrap_or_else(|it| panic!("{name}: {it}"));
             let record = Record { name: name.clone(), given: given.clone(), gives };
@@ -159,6 +175,11 @@ pub(crate) fn texts<'a>(given: &'a Value, key: &str) -> Vec<&'a str> {
 /// These texts as the keys of an object, which may gain more.
 pub(crate) fn at_least(members: impl IntoIterator<Item = impl Into<String>>) -> Value {
     Value::Object(members.into_iter().map(|member| (member.into(), 1.into())).collect())
+}
+
+/// The keys of an object, without their values.
+pub(crate) fn keys(object: &Value) -> Value {
+    at_least(object.as_object().into_iter().flat_map(|object| object.keys()))
 }
 
 /// The files in a folder and below it, by their paths from there.

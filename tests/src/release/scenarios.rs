@@ -38,11 +38,23 @@ pub(crate) fn end_of(scenario: &Scenario) -> Time {
     times.fold(scenario.default_end(), Time::max)
 }
 
+/// The scenarios whose runs no release has yet.
 fn inputs(_: &Path) -> Vec<(String, Value)> {
+    let key = |given: &Value| run_key(&link::decode(text(given, "link")).expect("it still opens"));
+    let recorded: Vec<String> = WHOLE_LINKS.recorded_inputs().iter().map(key).collect();
     let input = |(id, scenario): (String, Scenario)| {
         (id, json!({ "link": link::encode(&scenario), "until_us": end_of(&scenario) }))
     };
-    all().into_iter().map(input).collect()
+    all().into_iter().filter(|(_, it)| !recorded.contains(&run_key(it))).map(input).collect()
+}
+
+/// The events of a link that is not from the library, and the right answers to its questions.
+pub(crate) fn outcome_of_link(link: &str) -> Observed {
+    let scenario = link::decode(link)?;
+    let run = played(&scenario, end_of(&scenario))?;
+    let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
+    let answers: Vec<usize> = questions.map(|question| run.right_answer(question)).collect();
+    Ok(json!({ "events": events(&run), "answers": answers }))
 }
 
 fn observe(_: &Path, given: &Value) -> Observed {

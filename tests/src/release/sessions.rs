@@ -27,6 +27,11 @@ pub(crate) fn execute(session: &mut Session, command: Command) -> Result<(), Err
     Ok(())
 }
 
+pub(crate) fn go_to(session: &mut Session, time: Time) -> Result<(), Error> {
+    let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
+    execute(session, command(time))
+}
+
 pub(crate) fn finish(swarm: &mut SwarmSession) {
     while swarm.pending() {
         swarm.work(BUDGET.into());

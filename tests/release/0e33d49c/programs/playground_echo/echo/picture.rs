@@ -1,0 +1,87 @@
+//! The views. A phrase `ID` has its text `picture-ID` in `en.ftl`.
+
+use super::protocol_info::note;
+use super::{Disk, Echo, Node};
+use super::lane_bars::{end_at, latest, switch};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bars, Card, Cell, Content, Density, Figure, FigurePlace, Illustrated, Illustration, LaneEvent,
+    Lanes, Noted, Phrase, Row, Sign, Tint,
+};
+use faultline_kernel::{Choice, NodeId};
+
+/// How many nodes have a lane in the timeline.
+const LANES_MAX: usize = 4;
+
+/// The first is the usual view. Each other one has its name `picture-focus-ID` in `en.ftl`.
+#[derive(Choice)]
+pub(super) enum View {
+    /// A card for each node, and below them the messages along the time.
+    Overview,
+    /// Only the messages along the time, between the nodes that matter.
+    Timeline,
+    /// How many replies each node has had.
+    Replies,
+}
+
+pub(super) fn illustrate(moment: &Illustrated<'_, Echo>) -> Illustration {
+    let (figure, place) = match moment.view() {
+        View::Overview => (Figure::Lanes(lanes(moment, moment.node_ids())), FigurePlace::Below(52)),
+        View::Timeline => (Figure::Lanes(timeline(moment)), FigurePlace::Alone),
+        View::Replies => (Figure::Bars(replies(moment)), FigurePlace::Beside),
+    };
+    let mut picture = Illustration::default();
+    picture.cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
+    picture.figure = Some(figure);
+    picture.figure_place = place;
+    picture.density = Some(Density::Medium);
+    picture
+}
+
+/// The subject says which nodes matter: for instance one that the reader has crashed or selected.
+fn timeline(moment: &Illustrated<'_, Echo>) -> Lanes {
+    let mut lanes = lanes(moment, moment.subject.choose(&moment.node_ids(), LANES_MAX));
+    lanes.sets_others_aside = true;
+    lanes
+}
+
+/// The messages along the time, and a bar for each time in which a node waits for a reply.
+fn lanes(moment: &Illustrated<'_, Echo>, nodes: Vec<NodeId>) -> Lanes {
+    let mut lanes = Lanes::new(nodes);
+    // No node remembers when it has waited, but the notes of the run tell it.
+    let notes = latest(moment.notes(&[note::ASKS, note::ASKS_AGAIN, note::ECHOED]));
+    for Noted { time, node, kind, .. } in notes {
+        let waits = Cell::new(Phrase::new("waits"), Tint::Plain, false);
+        switch(&mut lanes.bars, node, time, (kind != note::ECHOED).then_some(waits));
+        if kind == note::ASKS_AGAIN {
+            let words = Some(Phrase::new("timeout"));
+            lanes.events.push(LaneEvent::new(node, time, words, Tint::Warning));
+        }
+    }
+    end_at(&mut lanes.bars, &latest(moment.past.crashes()));
+    lanes.bars.iter_mut().for_each(|bar| bar.is_timed = bar.until.is_some());
+    lanes
+}
+
+/// A node counts its replies in memory, so a crash takes its bar away.
+fn replies(moment: &Illustrated<'_, Echo>) -> Bars {
+    let bar = |id: NodeId| {
+        let count = moment.memory(id).map_or(0, |node| u64::from(node.echoes));
+        (Phrase::of(id), count, Tint::Good)
+    };
+    let all = moment.node_ids().into_iter().map(bar);
+    Bars::new(Phrase::new("replies-of-each"), all.collect())
+}
+
+/// `node` is `None` while the node is down. A card has the same rows at every moment.
+fn card(node: Option<&Node>, disk: &Disk) -> Card {
+    let asking = disk.asking.map_or(Content::Nothing, |number| Content::plain(Phrase::of(number)));
+    // Without a name of its own, a node is called by its id.
+    let mut card = Card::new(Sign::SERVER, None);
+    // Without a status it shows its role.
+    let replies = node.map(|node| node.echoes).filter(|count| *count > 0 && disk.asking.is_none());
+    card.status = replies.map(|count| Phrase::new("replies").with("count", count));
+    card.rows = vec![Row::disk("waits-for", asking), Row::memory("retry", Content::Timer)];
+    card
+}
