@@ -12,8 +12,12 @@ mod key;
 mod message_format;
 #[path = "src/po.rs"]
 mod po;
+#[path = "src/po_parser.rs"]
+mod po_parser;
 #[path = "src/prose.rs"]
 mod prose;
+#[path = "src/tag.rs"]
+mod tag;
 
 use faultline_catalogue::words;
 use std::path::PathBuf;

@@ -4,7 +4,7 @@ use crate::out::CliError;
 use crate::po_files::{Translation, flaw, replace};
 use faultline_lab::export_text::xml_text;
 use faultline_lab::words::{self, Language};
-use faultline_languages::{Pack, shipped};
+use faultline_languages::{Pack, shipped, tag};
 use std::ffi::OsString;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -35,7 +35,7 @@ pub(crate) fn take_option(mut arguments: Vec<OsString>) -> Result<Vec<OsString>,
     let text = match shipped(&name) {
         _ if Path::new(&value).is_dir() => Translation::read(value.as_ref())?.compile()?.leak(),
         Some(text) => text,
-        None if name.split('-').next() == Some("en") => return Ok(arguments),
+        None if tag::from_locale(&name).split('-').next() == Some("en") => return Ok(arguments),
         None => {
             let cause = format!("--lang takes en, es, zh or a folder of PO files, not “{name}”");
             return Err(CliError::bad_input(cause));

@@ -1,9 +1,9 @@
 //! The PO files of a translation on disk.
 
 use crate::out::CliError;
-use faultline_lab::decode_text;
 use faultline_languages::po::{self, Entry};
-use faultline_languages::{compile, english};
+use faultline_languages::progress::merge;
+use faultline_languages::{charset, compile, english};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Read;
@@ -14,9 +14,11 @@ const BYTES_MAX: u64 = 32 << 20;
 
 /// What a PO file says, or all PO files in a folder.
 pub(crate) struct Translation {
+    /// Empty if no file names a language. A story is translated without one.
     pub(crate) tag: String,
     pub(crate) entries: Vec<Entry>,
-    files: Vec<PathBuf>,
+    /// The header of each file.
+    headers: BTreeMap<PathBuf, Entry>,
 }
 
 impl Translation {
@@ -30,8 +32,8 @@ impl Translation {
     /// Where there are no files yet, an empty translation into the language `tag`.
     pub(crate) fn read_or_begin(path: &Path, tag: Option<&str>) -> Result<Self, CliError> {
         let (mut tag, mut entries) = (tag.unwrap_or_default().to_owned(), Vec::new());
-        let (files, mut bytes_left) = (files_at(path), BYTES_MAX);
-        for file in &files {
+        let (mut headers, mut bytes_left) = (BTreeMap::new(), BYTES_MAX);
+        for file in &files_at(path) {
             let mut bytes = Vec::new();
             let read =
                 fs::File::open(file).and_then(|it| it.take(bytes_left).read_to_end(&mut bytes));
@@ -42,31 +44,49 @@ impl Translation {
                     format!("a translation has at most {} MiB", BYTES_MAX >> 20),
                 ));
             }
-            let text = decode_text(&bytes).map_err(|error| flaw(file, error))?;
-            let read = po::read(&text).map_err(|error| flaw(file, error))?;
-            // Editors rewrite `zh_Hans` as `zh_CN`.
-            let language = |tag: &str| tag.split('-').next().map(str::to_ascii_lowercase);
-            if tag.is_empty() {
-                tag = read.language;
-            } else if !read.language.is_empty() && language(&read.language) != language(&tag) {
-                return Err(flaw(file, format!("its language is {}, not {tag}", read.language)));
+            let read = charset::read_po(&bytes).map_err(|error| flaw(file, error))?;
+            // Editors rewrite `zh_Hans` as `zh_CN`, and some leave a name such as `French`.
+            if compile::plurals(&read.language).is_ok() {
+                if tag.is_empty() {
+                    tag = read.language;
+                } else if read.language.split('-').next() != tag.split('-').next() {
+                    let cause = format!("its language is {}, not {tag}", read.language);
+                    return Err(flaw(file, cause));
+                }
             }
+            headers.insert(file.clone(), read.header);
             for mut entry in read.entries {
                 entry.part = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
                 entries.push(entry);
             }
         }
-        if tag.is_empty() {
-            return Err(flaw(path, "no PO file names the language; give it with update --to TAG"));
-        }
         check_repeats(&entries)?;
-        compile::plurals(&tag).map_err(CliError::bad_input)?;
-        Ok(Self { tag, entries, files })
+        Ok(Self { tag, entries, headers })
+    }
+
+    /// Refuses a translation whose language is not known.
+    pub(crate) fn check_language(&self) -> Result<(), CliError> {
+        if self.tag.is_empty() {
+            let cause = "no PO file names the language by its tag; give it with update --to TAG";
+            return Err(CliError::bad_input(cause));
+        }
+        compile::plurals(&self.tag).map(drop).map_err(CliError::bad_input)
     }
 
     /// The text of its pack.
     pub(crate) fn compile(&self) -> Result<String, CliError> {
-        compile::pack(&self.tag, &self.entries, &english::all()).map_err(CliError::bad_input)
+        self.check_language()?;
+        let english = english::all();
+        let (mut entries, _) = merge(&english, &self.entries);
+        // A site of another release may need the other entries, but a flaw in them is no error.
+        entries.extend(self.entries.iter().filter(|it| compile::translation(it).is_ok()).cloned());
+        compile::pack(&self.tag, &entries, &english).map_err(CliError::bad_input)
+    }
+
+    /// Writes one of its files in UTF-8. The file keeps its header, which names its translators.
+    pub(crate) fn write(&self, file: &Path, entries: &[Entry]) -> Result<(), CliError> {
+        let header = self.headers.get(file).cloned().unwrap_or_default();
+        replace(file, &po::write_with_header(&header, &self.tag, entries))
     }
 }
 
@@ -94,22 +114,6 @@ pub(crate) fn replace(file: &Path, text: &str) -> Result<(), CliError> {
     written.map_err(|error| flaw(file, format!("cannot be written: {error}")))
 }
 
-/// Writes a PO file. It keeps its header, which names its translators.
-pub(crate) fn write(file: &Path, tag: &str, entries: &[Entry]) -> Result<(), CliError> {
-    let (text, before) = (po::write(tag, entries), fs::read_to_string(file).unwrap_or_default());
-    let before = before.replace("\r\n", "\n");
-    let is_sound = |header: &&str| {
-        let read =
-            po::read(header).is_ok_and(|it| it.entries.is_empty() && !it.language.is_empty());
-        read && header.contains("UTF-8")
-    };
-    let header = before.split_once("\n\n").map(|it| it.0).filter(is_sound);
-    match header.zip(text.split_once("\n\n")) {
-        Some((header, (_, rest))) => replace(file, &[header, "\n\n", rest].concat()),
-        None => replace(file, &text),
-    }
-}
-
 /// Writes a file for each part that has entries or had some, and counts them.
 pub(crate) fn write_folder(
     folder: &Path,
@@ -118,30 +122,30 @@ pub(crate) fn write_folder(
 ) -> Result<usize, CliError> {
     let file_of = |name: &String| folder.join(format!("{name}.po"));
     let is_ours = |file: &&PathBuf| parts.keys().any(|name| file_of(name) == **file);
-    if let Some(other) = known.files.iter().find(|file| !is_ours(file)) {
+    if let Some(other) = known.headers.keys().find(|file| !is_ours(file)) {
         return Err(flaw(other, "this is not one of the files that update writes; move it away"));
     }
     fs::create_dir_all(folder).map_err(|error| flaw(folder, format!("is no folder: {error}")))?;
     let mut count = 0;
     for (name, entries) in parts {
         if !entries.is_empty() || file_of(name).exists() {
-            write(&file_of(name), &known.tag, entries)?;
+            known.write(&file_of(name), entries)?;
             count += 1;
         }
     }
     Ok(count)
 }
 
-/// Refuses two different translations of one text, because one of them would be lost.
+/// Refuses two different translations of one text in one context, since only one can be shown.
 fn check_repeats(entries: &[Entry]) -> Result<(), CliError> {
     let mut first: BTreeMap<(&str, &str), &Entry> = BTreeMap::new();
-    for entry in entries.iter().filter(|entry| !entry.translation.is_empty()) {
-        let id = if entry.is_message() { &*entry.context } else { "" };
-        let other = first.entry((id, &entry.english)).or_insert(entry);
+    for entry in entries.iter().filter(|entry| entry.is_translated()) {
+        let other = first.entry((&entry.context, &entry.english)).or_insert(entry);
         if other.translation != entry.translation {
+            let name = if entry.context.is_empty() { &entry.english } else { &entry.context };
             return Err(CliError::bad_input(format!(
-                "{} has two translations, in {}.po and in {}.po; remove one",
-                entry.context, other.part, entry.part
+                "{name:.80} has two translations, in {}.po and in {}.po; remove one",
+                other.part, entry.part
             )));
         }
     }

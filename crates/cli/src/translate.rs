@@ -6,7 +6,7 @@ use crate::po_files::{self, Translation};
 use crate::{language, scenario_source};
 use faultline_languages::po::Entry;
 use faultline_languages::progress::merge;
-use faultline_languages::{compile, english, story};
+use faultline_languages::{compile, english, story, tag};
 use lexopt::{Arg, Parser, ValueExt};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -45,7 +45,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
-            Arg::Long("to") => options.tag = Some(text(parser)?.replace('_', "-")),
+            Arg::Long("to") => options.tag = Some(tag::from_locale(&text(parser)?)),
             Arg::Long("story") => options.story = Some(text(parser)?),
             Arg::Long("part") => options.parts.push(text(parser)?.replace(".po", "")),
             Arg::Long("summary") => options.is_summary = true,
@@ -68,7 +68,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             if count == 0 {
                 return Err(po_files::flaw(file.as_ref(), "it translates no text of this story"));
             }
-            let translated = story::translate(&scenario, &entries)?;
+            let translated = story::translate(&scenario, &[&texts[..], &entries].concat())?;
             print_to_stderr(&format!("{count} of {} texts are translated", texts.len()));
             out.line(&crate::link::to_pretty_json(&translated))?;
         }
@@ -114,11 +114,12 @@ fn update(path: &Path, options: &Options, out: &mut Out) -> Result<(), CliError>
         return Err(po_files::flaw(path, "a single file needs --story; otherwise name a folder"));
     }
     let known = Translation::read_or_begin(path, options.tag.as_deref())?;
+    known.check_language()?;
     let (mut parts, gone) = merged(&known.entries, options)?;
     if options.story.is_some() {
         // The file is all that the author has, so it keeps what is no longer used.
         let entries: Vec<Entry> = parts.into_values().flatten().chain(gone).collect();
-        po_files::write(path, &known.tag, &entries)?;
+        known.write(path, &entries)?;
         return out.line(&format!("{} has {} texts.", path.display(), entries.len()));
     }
     // A part gets empty entries only if it is asked for or has some already.

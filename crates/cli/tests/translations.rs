@@ -81,9 +81,46 @@ fn an_own_story_is_translated_and_another_one_is_refused() {
 }
 
 #[test]
+fn a_file_in_another_charset_is_applied_and_keeps_its_words_through_an_update() {
+    let file = empty_folder("latin2").join("story.po");
+    let name = file.to_str().expect("it is text");
+    for language in ["pl", "pl_PL.ISO-8859-2", "Polish", ""] {
+        let start = format!("msgid \"\"\nmsgstr \"Language: {language}\\n");
+        let rest =
+            b"Last-Translator: Pawe\xb3\\nContent-Type: text/plain; charset=ISO-8859-2\\n\"\n\
+            msgid \"There and back\"\nmsgstr \"Wycieczka\"\n\
+            msgctxt \"story.title\"\nmsgid \"There and back\"\nmsgstr \"Podr\xf3\xbf\"\n";
+        fs::write(&file, [start.as_bytes(), rest].concat()).expect("it is writable");
+        let apply = || faultline(&["translate", "apply", name, "--story", STORY]);
+        let said = apply();
+        assert!(said.stdout.contains("\"title\": \"Podróż\""), "{}", said.stderr);
+        let update = faultline(&["translate", "update", name, "--story", STORY, "--to", "pl"]);
+        assert_eq!((update.code, apply().stdout), (0, said.stdout));
+        for kept in ["Paweł", "Wycieczka", "charset=UTF-8"] {
+            assert!(read(&file).contains(kept), "{kept}");
+        }
+    }
+}
+
+#[test]
+fn a_translation_is_installed_under_the_tag_that_it_was_last_given() {
+    let folder = empty_folder("serbian");
+    let page = folder.join("page.html");
+    fs::write(&page, r#"<meta name="languages" content="en,English"></head>"#)
+        .expect("it is writable");
+    let [name, site] = [&folder, &page].map(|path| path.to_str().expect("it is text"));
+    let update =
+        |tag: &str| faultline(&["translate", "update", name, "--to", tag, "--part", "echo"]);
+    assert_eq!(["xx", "sr", "sr@latin", "fr"].map(|tag| update(tag).code), [2, 0, 0, 2]);
+    assert_eq!(faultline(&["translate", "install", name, site]).code, 0);
+    assert!(read(&page).contains("en,English|sr-Latn,"));
+}
+
+#[test]
 fn a_language_is_named_by_its_tag() {
     let title = |tag: &str| faultline(&["story", "raft/first-leader", "--lang", tag]);
     assert!(title("es_MX").stdout.starts_with("El primer líder\n"));
     assert_eq!(title("en-GB").stdout, faultline(&["story", "raft/first-leader"]).stdout);
+    assert_eq!(title("en_US.UTF-8").stdout, title("en").stdout);
     assert!(title("xx").code == 2 && title("xx").stderr.contains("en, es, zh or a folder"));
 }

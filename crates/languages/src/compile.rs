@@ -71,9 +71,17 @@ pub fn translation(entry: &Entry) -> Result<(u64, String), String> {
 pub fn plurals(tag: &str) -> Result<String, String> {
     let unknown = || format!("“{tag}” is not the tag of a known language, such as fr or pt-BR");
     let language: LanguageIdentifier = tag.parse().map_err(|_| unknown())?;
-    let general = LanguageIdentifier::from_parts(language.language, None, None, &[]);
+    let mut general = LanguageIdentifier::from_parts(language.language, None, None, &[]);
     let rules = |language| PluralRules::create(language, PluralRuleType::CARDINAL);
-    let rules = rules(language).or_else(|_| rules(general)).map_err(|_| unknown())?;
+    // CLDR has every code of two letters, but only some of the thousands that have three.
+    let code = general.language;
+    let is_rare = code.as_str().len() == 3;
+    let rules = match rules(language).or_else(|_| rules(general.clone())) {
+        Ok(rules) => rules,
+        // Like gettext, assume the rules of English for a language that has none.
+        Err(_) if !code.is_empty() && (is_rare || general.maximize()) => return plurals("en"),
+        Err(_) => return Err(unknown()),
+    };
     let digit = |number: u64| match rules.select(number) {
         Ok(PluralCategory::ZERO) => '0',
         Ok(PluralCategory::ONE) => '1',

@@ -8,6 +8,8 @@
 #![forbid(unsafe_code)]
 
 #[cfg(not(target_family = "wasm"))]
+pub mod charset;
+#[cfg(not(target_family = "wasm"))]
 pub mod compile;
 #[cfg(not(target_family = "wasm"))]
 pub mod english;
@@ -15,9 +17,11 @@ mod key;
 pub mod message_format;
 mod pack;
 pub mod po;
+mod po_parser;
 pub mod progress;
 pub mod prose;
 pub mod story;
+pub mod tag;
 
 pub use pack::Pack;
 
@@ -29,7 +33,7 @@ pub const CHINESE: &str = include_str!(concat!(env!("OUT_DIR"), "/zh-Hans.pack")
 /// The pack that comes with Faultline for a tag such as `es-MX` or `zh`.
 #[must_use]
 pub fn shipped(tag: &str) -> Option<&'static str> {
-    match tag.split(['-', '_']).next()?.to_ascii_lowercase().as_str() {
+    match tag.split(['-', '_', '.', '@']).next()?.to_ascii_lowercase().as_str() {
         "es" => Some(SPANISH),
         "zh" => Some(CHINESE),
         _ => None,

@@ -1,6 +1,14 @@
-//! The PO files of gettext, as far as translations of Faultline need them.
+//! The PO files of gettext.
 //!
-//! Plurals are inside the texts, in ICU MessageFormat, so an entry has a single translation.
+//! Faultline's plurals are inside the texts, in ICU MessageFormat, so it shows a single translation
+//! of each entry.
+
+use crate::po_parser::Parser;
+use crate::tag;
+
+/// The header of a new file, before its language and charset are filled in.
+const NEW_HEADER: &str = "Project-Id-Version: Faultline\nLanguage:\nMIME-Version: 1.0\n\
+                          Content-Type:\nContent-Transfer-Encoding: 8bit\n";
 
 /// An English text with its translation.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -20,6 +28,15 @@ pub struct Entry {
     pub former_english: String,
     /// What translators have noted.
     pub comments: Vec<String>,
+    /// The plural forms of gettext, which are only kept to be written again.
+    pub(crate) plural: Option<Plural>,
+}
+
+/// The `msgid_plural` of an entry, and its translations from `msgstr[1]` on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Plural {
+    pub(crate) english: String,
+    pub(crate) translations: Vec<String>,
 }
 
 impl Entry {
@@ -41,6 +58,10 @@ impl Entry {
     pub fn is_translated(&self) -> bool {
         !self.is_fuzzy && !self.translation.is_empty()
     }
+
+    pub(crate) fn is_header(&self) -> bool {
+        self.english.is_empty() && self.context.is_empty()
+    }
 }
 
 /// What a PO file says.
@@ -51,126 +72,75 @@ pub struct File {
     pub language: String,
     /// Its entries, without the header.
     pub entries: Vec<Entry>,
+    /// Its header, which names its translators; empty if it has none.
+    pub header: Entry,
 }
 
-/// The string of an entry that the next line may continue.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Field {
-    None,
-    Context,
-    English,
-    Translation,
-}
-
-/// Reads a PO file.
+/// Reads a PO file that is already decoded. `charset::read_po` reads its bytes.
 ///
 /// # Errors
 /// The number of the first line that cannot be read, and why.
 pub fn read(text: &str) -> Result<File, String> {
-    let (mut file, mut entry, mut field) = (File::default(), Entry::default(), Field::None);
-    let (text, mut last) = (text.trim_start_matches('\u{feff}').replace("\r\n", "\n"), 0);
-    for (number, line) in (1_usize..).zip(text.split(['\n', '\r'])) {
-        // Tools comment out an entry whose text is gone. It is still a translator's work.
-        let line = line.trim().strip_prefix("#~ ").unwrap_or(line).trim();
-        if field == Field::Translation && !line.starts_with('"') {
-            file.add(std::mem::take(&mut entry));
-            field = Field::None;
+    read_all(Parser::new(text, &|bytes| String::from_utf8(bytes.to_vec()).ok()))
+}
+
+pub(crate) fn read_all(mut parser: Parser<'_>) -> Result<File, String> {
+    let mut file = File::default();
+    while let Some(entry) = parser.next_entry()? {
+        if !entry.is_header() {
+            file.entries.push(entry);
+        } else if file.header.translation.is_empty() {
+            file.language = language_in(&entry.translation);
+            file.header = entry;
         }
-        let read = read_line(line, &mut entry, &mut field);
-        read.map_err(|cause| format!("line {number}: {cause}"))?;
-        last = number;
-    }
-    match field {
-        Field::None => {}
-        Field::Translation => file.add(entry),
-        Field::Context | Field::English => return Err(format!("line {last}: msgstr is missing")),
     }
     Ok(file)
 }
 
-impl File {
-    fn add(&mut self, entry: Entry) {
-        if !entry.english.is_empty() || !entry.context.is_empty() {
-            return self.entries.push(entry);
+fn language_in(header: &str) -> String {
+    tag::from_locale(header.lines().find_map(|line| value_of(line, "Language")).unwrap_or_default())
+}
+
+/// The value in a line of the header, if the line has the field with this name.
+fn value_of<'a>(line: &'a str, name: &str) -> Option<&'a str> {
+    let (field, value) = line.split_once(':')?;
+    field.trim().eq_ignore_ascii_case(name).then_some(value)
+}
+
+/// The fields of a header, with this language and UTF-8 as its charset.
+fn renewed_header(header: &str, language: &str) -> String {
+    let header = if header.is_empty() { NEW_HEADER } else { header };
+    let mut lines: Vec<String> = header.lines().map(|line| format!("{line}\n")).collect();
+    let mut set = |name: &str, value: &str| {
+        let field = format!("{name}: {value}\n");
+        match lines.iter_mut().find(|line| value_of(line, name).is_some()) {
+            Some(line) => *line = field,
+            None => lines.insert(0, field),
         }
-        let language = entry.translation.lines().find_map(|line| line.strip_prefix("Language:"));
-        self.language = language.unwrap_or_default().trim().replace('_', "-");
-    }
-}
-
-fn read_line(line: &str, entry: &mut Entry, field: &mut Field) -> Result<(), &'static str> {
-    if line.is_empty() || line.starts_with('#') {
-        read_comment(line, entry);
-        return Ok(());
-    }
-    let (keyword, string) = line.split_at(line.find('"').unwrap_or(line.len()));
-    *field = match (keyword.trim(), *field) {
-        ("", field) => field,
-        ("msgctxt", Field::None) => Field::Context,
-        ("msgid", Field::None | Field::Context) => Field::English,
-        ("msgstr", Field::English) => Field::Translation,
-        ("msgctxt" | "msgid", _) => return Err("the entry before it has no msgstr"),
-        ("msgstr", _) => return Err("msgstr has no msgid"),
-        ("msgid_plural", _) => return Err("plurals belong inside the text, in ICU MessageFormat"),
-        _ => return Err("this is not a line of a PO file"),
     };
-    let text = match field {
-        Field::None => return Err("a text stands outside an entry"),
-        Field::Context => &mut entry.context,
-        Field::English => &mut entry.english,
-        Field::Translation => &mut entry.translation,
-    };
-    unquote(string, text)
-}
-
-fn read_comment(line: &str, entry: &mut Entry) {
-    let rest = line.get(2..).unwrap_or_default().trim();
-    match line.get(..2) {
-        Some("#,") => entry.is_fuzzy |= rest.split(',').any(|flag| flag.trim() == "fuzzy"),
-        Some("#:") => rest.clone_into(&mut entry.part),
-        Some("# ") => entry.comments.push(rest.to_owned()),
-        Some("#|") if !rest.starts_with("msgctxt") => {
-            // It only helps the translator, so a flaw in it is no error.
-            let _ = unquote(rest.trim_start_matches("msgid").trim(), &mut entry.former_english);
-        }
-        _ => {}
+    if language_in(header) != language {
+        set("Language", &language.replace('-', "_"));
     }
-}
-
-fn unquote(string: &str, text: &mut String) -> Result<(), &'static str> {
-    let inside = string.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-    let mut letters = inside.ok_or("the text must stand between straight double quotes")?.chars();
-    while let Some(letter) = letters.next() {
-        text.push(match letter {
-            '"' => return Err("a double quote inside a text must be written \\\""),
-            '\\' => match letters.next() {
-                Some('n') => '\n',
-                Some('t') => '\t',
-                Some('r') => continue,
-                Some(letter @ ('"' | '\\')) => letter,
-                _ => return Err("a backslash must be followed by n, t, r, \" or \\"),
-            },
-            _ if letter.is_control() && letter != '\t' => {
-                return Err("the text has a control character");
-            }
-            _ => letter,
-        });
-    }
-    Ok(())
+    set("Content-Type", "text/plain; charset=UTF-8");
+    lines.concat()
 }
 
 /// Writes a PO file for the language with this tag.
 #[must_use]
 pub fn write(language: &str, entries: &[Entry]) -> String {
-    let header = format!(
-        "Project-Id-Version: Faultline\nLanguage: {}\nMIME-Version: 1.0\n\
-         Content-Type: text/plain; charset=UTF-8\nContent-Transfer-Encoding: 8bit\n",
-        language.replace('-', "_")
-    );
-    let mut text = format!("msgid \"\"\nmsgstr {}\n", quoted(&header));
+    write_with_header(&Entry::default(), language, entries)
+}
+
+/// Writes a PO file that keeps the comments and fields of an earlier [`File::header`].
+#[must_use]
+pub fn write_with_header(header: &Entry, language: &str, entries: &[Entry]) -> String {
+    let comment = |comment: &String| format!("# {comment}").trim_end().to_owned() + "\n";
+    let mut text: String = header.comments.iter().map(comment).collect();
+    let fields = quoted(&renewed_header(&header.translation, language));
+    text += &format!("msgid \"\"\nmsgstr {fields}\n");
     for entry in entries {
         text.push('\n');
-        text.extend(entry.comments.iter().map(|comment| format!("# {comment}\n")));
+        text.extend(entry.comments.iter().map(comment));
         if !entry.part.is_empty() {
             text += &format!("#: {}\n", entry.part);
         }
@@ -186,7 +156,18 @@ pub fn write(language: &str, entries: &[Entry]) -> String {
         }
         let [context, english, translation] =
             [&entry.context, &entry.english, &entry.translation].map(|it| quoted(it));
-        text += &format!("msgctxt {context}\nmsgid {english}\nmsgstr {translation}\n");
+        if !entry.context.is_empty() {
+            text += &format!("msgctxt {context}\n");
+        }
+        text += &format!("msgid {english}\n");
+        if let Some(Plural { english, translations }) = &entry.plural {
+            text += &format!("msgid_plural {}\nmsgstr[0] {translation}\n", quoted(english));
+            for (index, form) in (1..).zip(translations) {
+                text += &format!("msgstr[{index}] {}\n", quoted(form));
+            }
+        } else {
+            text += &format!("msgstr {translation}\n");
+        }
     }
     text
 }
@@ -213,8 +194,34 @@ mod tests {
         (entry.translation, entry.is_fuzzy) = ("{node} 说".to_owned(), true);
         (entry.former_english, entry.comments) = ("one\ntwo".to_owned(), vec!["why?".to_owned()]);
         let entries = vec![entry, Entry::new("", "raft/x.title", "A title")];
-        let file = read(&write("zh-Hans", &entries));
-        assert_eq!(file, Ok(File { language: "zh-Hans".to_owned(), entries }));
+        let file = read(&write("zh-Hans", &entries)).expect("it was just written");
+        assert_eq!((&*file.language, file.entries), ("zh-Hans", entries));
+    }
+
+    #[test]
+    fn every_spelling_that_gettext_accepts_gives_the_same_entry() {
+        for text in [
+            r#"msgid"a"msgstr"S" "í" # a remark"#,
+            "domain \"x\"\nmsgid\n\"a\"\nmsgstr\n\n\"S\"\n\n\t\"í\"\x0c",
+            "msgid \\\n\"a\"\nmsgstr \"S\\\ní\"",
+            r#"msgid "\141" msgstr "\x53\303" "\xAD""#,
+            "msgid \"a\u{1}\" msgstr \"\\a\\b\\f\\v\\rSí\\0\"",
+        ] {
+            let entry = Entry { translation: "Sí".to_owned(), ..Entry::new("", "", "a") };
+            assert_eq!(read(text).map(|file| file.entries), Ok(vec![entry]), "{text}");
+        }
+    }
+
+    #[test]
+    fn plurals_and_obsolete_entries_are_kept() {
+        let text = "#~| msgctxt \"\"\n#~| \"c\"\n#~| msgid \"old\"\n\
+                    #~msgid \"b\"\n#~\tmsgstr \"B\"\n\
+                    msgid \"a\" msgid_plural \"as\" msgstr[0] \"A\" msgstr [ 1 ] \"As\"";
+        let entries = read(text).expect("it is sound").entries;
+        assert!(!entries[0].is_translated() && entries[1].is_translated());
+        assert_eq!((&*entries[0].former_english, &*entries[0].translation), ("old", "B"));
+        let end = "msgid \"a\"\nmsgid_plural \"as\"\nmsgstr[0] \"A\"\nmsgstr[1] \"As\"\n";
+        assert!(write("fr", &entries).ends_with(end));
     }
 
     #[test]
@@ -231,12 +238,15 @@ mod tests {
     #[test]
     fn a_flaw_is_named_with_its_line() {
         for (text, error) in [
-            ("msgid \"a\"\nmsgstr “b”", "line 2: this is not a line"),
+            ("msgid \"a\"\nmsgstr “b”", "line 2: the text must stand between"),
+            ("msgid \"a\"\r\nmsgtxt \"b\"", "line 2: this is not a line"),
             ("msgid \"a\"\nmsgstr \"b", "line 2: the text must stand between"),
             ("msgid \"a\"\nmsgstr \"b\"c\"", "line 2: a double quote"),
             ("msgid \"a\"\n\nmsgid \"b\"", "line 3: the entry before it"),
             ("msgid \"a\"", "line 1: msgstr is missing"),
-            ("msgid \"a\u{1}\"", "line 1: the text has a control"),
+            ("msgid \"\\q\"", "line 1: this is not an escape"),
+            ("msgid \"\\363\"\n\n", "line 1: the text is not in the charset"),
+            ("msgid \"a\" msgid_plural \"b\"\nmsgstr[1] \"c\"", "line 2: msgid_plural must"),
             ("\"", "line 1: a text stands outside"),
         ] {
             assert!(read(text).is_err_and(|it| it.starts_with(error)), "{:?}", read(text));

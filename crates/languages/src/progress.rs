@@ -12,12 +12,14 @@ pub fn merge(english: &[Entry], known: &[Entry]) -> (Vec<Entry>, Vec<Entry>) {
     fn identity(entry: &Entry) -> (&str, &str) {
         (if entry.is_message() { &entry.context } else { "" }, &entry.english)
     }
-    let known: Vec<&Entry> =
-        known.iter().filter(|it| !it.translation.is_empty() || !it.comments.is_empty()).collect();
-    let mut unused: BTreeMap<_, &Entry> = known.iter().map(|it| (identity(it), *it)).collect();
-    let same: Vec<Option<&Entry>> = english.iter().map(|it| unused.remove(&identity(it))).collect();
+    let mut unused: BTreeMap<_, Vec<&Entry>> = BTreeMap::new();
+    for entry in known.iter().filter(|it| !it.translation.is_empty() || !it.comments.is_empty()) {
+        unused.entry(identity(entry)).or_default().push(entry);
+    }
+    let same: Vec<Option<&Entry>> =
+        english.iter().map(|it| take_best(unused.get_mut(&identity(it))?, &it.context)).collect();
     let mut changed: BTreeMap<&str, Vec<&Entry>> = BTreeMap::new();
-    for entry in unused.into_values() {
+    for entry in unused.into_values().flatten() {
         changed.entry(&entry.context).or_default().push(entry);
     }
     let merged = english.iter().zip(same).map(|(today, same)| {
@@ -32,6 +34,15 @@ pub fn merge(english: &[Entry], known: &[Entry]) -> (Vec<Entry>, Vec<Entry>) {
     });
     let merged = merged.collect();
     (merged, changed.into_values().flatten().cloned().collect())
+}
+
+/// Takes the translation that best fits a context out of several for one text, with its copies.
+fn take_best<'a>(entries: &mut Vec<&'a Entry>, context: &str) -> Option<&'a Entry> {
+    let best = *entries.iter().max_by_key(|entry| {
+        (!entry.translation.is_empty(), entry.context == context, !entry.is_fuzzy)
+    })?;
+    entries.retain(|entry| !entry.translation.is_empty() && entry.translation != best.translation);
+    Some(best)
 }
 
 #[cfg(test)]

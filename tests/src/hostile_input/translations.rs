@@ -2,9 +2,13 @@
 
 use super::{READ_BYTES_MAX, check_mutations, mutate_texts};
 use faultline_lab::words::Language;
-use faultline_languages::{Pack, compile, message_format, po};
+use faultline_languages::{Pack, charset, compile, message_format, po};
 
-const TEXTS: [&str; 3] = [
+const TEXTS: [&str; 5] = [
+    "msgid \"\" msgstr \"Language: sr_RS.UTF-8@latin\\ncharset=CP852\"\n\
+     #~| msgid \"b\"\n#~ msgid \"a\" msgstr \"\\363\\xbf\" \"é\\\n\"\n",
+    "domain \"d\" msgid \"\" msgstr \"charset=BIG5\"\n\
+     msgid \"a\" msgid_plural \"b\" msgstr[0] \"³\\\" msgstr[1] \"¥\\\"\n",
     "msgid \"\"\nmsgstr \"Language: es\\n\"\n\n# why?\n#, fuzzy\n#| msgid \"Vote\"\n\
      msgctxt \"vote\"\nmsgid \"A vote\"\nmsgstr \"Voto\"\n",
     "msgctxt \"has\"\nmsgid \"{node} has {n, plural, one {a vote} other {{n} votes}}\"\n\
@@ -15,7 +19,10 @@ const TEXTS: [&str; 3] = [
 #[test]
 fn hostile_translations_are_refused_or_compiled() {
     let read = |text: &str| {
-        let Ok(file) = po::read(text) else { return false };
+        // Where Latin-1 can encode the text, it gives bytes that are not UTF-8.
+        let latin_1: Result<Vec<u8>, _> = text.chars().map(u8::try_from).collect();
+        let bytes = latin_1.as_deref().unwrap_or(text.as_bytes());
+        let Ok(file) = charset::read_po(bytes) else { return false };
         let again = po::read(&po::write("es", &file.entries)).expect("it was just written");
         assert_eq!(again.entries.len(), file.entries.len());
         let Ok(compiled) = compile::pack("es", &file.entries, &[]) else { return false };
