@@ -45,12 +45,31 @@ function language(asked, isEmbedded) {
     wanted.push(...navigator.languages);
   }
   const offered = meta("languages").split("|");
-  const find = (start) => offered.find((entry) => entry.toLowerCase().startsWith(start));
-  const entryOf = (tag) => {
-    const general = tag.split("-")[0];
-    return find(`${tag},`) ?? find(`${general},`) ?? find(`${general}-`);
-  };
-  return wanted.map((tag) => tag && entryOf(tag.toLowerCase())).find(Boolean) ?? offered[0];
+  return wanted.map((tag) => tag && closest(tag, offered)).find(Boolean) ?? offered[0];
+}
+
+/** The entry in the language of a tag. Of several, the script decides, and then the region. */
+function closest(tag, entries) {
+  const wanted = localeOf(tag);
+  const offered = entries.map((entry) => ({ entry, ...localeOf(entry.split(",")[0]) }));
+  const fit = ({ script, name, region, isGeneral }) => 8 * (script === wanted.script) +
+    4 * (name === wanted.name) + 2 * (region === wanted.region) + isGeneral;
+  return offered.filter(({ language }) => language === wanted.language)
+    .sort((one, other) => fit(other) - fit(one) || one.name.length - other.name.length)[0]?.entry;
+}
+
+/** A tag or a locale of gettext, with what it implies: zh-TW is written in the script Hant. */
+function localeOf(tag) {
+  try {
+    const named = /@.*lat/i.test(tag) ? "Latn" : /@cyr/i.test(tag) ? "Cyrl" : undefined;
+    const given = new Intl.Locale(tag.split(/[.@]/)[0], { script: named });
+    const { language, script, region } = given.maximize();
+    const [name, isGeneral] = [given.baseName, !given.region];
+    // Browsers and translators use both tags for Norwegian Bokmål.
+    return { language: language === "no" ? "nb" : language, script, region, name, isGeneral };
+  } catch {
+    return { language: tag.split("-")[0], name: tag, isGeneral: false };
+  }
 }
 
 function element(name, text, style = {}) {

@@ -8,8 +8,8 @@ import { CONTENT_TYPES, DIST, listenFarAway } from "./harness.mjs";
 const renamed = (text) =>
   text.replace(/(?<=-)[0-9a-f]{16}\b/g, (hash) => [...hash].reverse().join(""));
 
-async function fileOf(release, name) {
-  const content = await readFile(join(DIST, release === "next" ? renamed(name) : name));
+async function fileOf(folder, release, name) {
+  const content = await readFile(join(folder, release === "next" ? renamed(name) : name));
   return release === "next" && /^index\.html$|\.js$/.test(name) ? renamed(`${content}`) : content;
 }
 
@@ -23,7 +23,7 @@ async function fileOf(release, name) {
  *
  * `requests` has the paths that were asked for.
  */
-export async function serveChangingSite(t) {
+export async function serveChangingSite(t, folder = DIST) {
   const site = { release: "first", network: "up", lacks: null, requests: [] };
   site.url = await listenFarAway(t, async (request, response) => {
     if (site.network === "down") request.socket.destroy();
@@ -32,7 +32,7 @@ export async function serveChangingSite(t) {
     site.requests.push(path);
     const name = path.replace(/^next\//, "") || "index.html";
     const release = path.startsWith("next/") ? "next" : site.release;
-    const body = !site.lacks?.test(name) && await fileOf(release, name).catch(() => null);
+    const body = !site.lacks?.test(name) && await fileOf(folder, release, name).catch(() => null);
     if (!body) return void response.writeHead(404).end();
     response.writeHead(200, {
       "Content-Type": CONTENT_TYPES[extname(name)] ?? "application/octet-stream",

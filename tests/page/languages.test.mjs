@@ -15,7 +15,7 @@ import { browser } from "./shared-browser.mjs";
 
 const PROGRAM = process.env.FAULTLINE_PROGRAM
   ?? new URL("../../target/debug/faultline", import.meta.url).pathname;
-const SHARE = { en: "Share", es: "Compartir", "zh-Hans": "分享", fr: "Partager" };
+const SHARE = { en: "Share", es: "Compartir", "zh-Hans": "分享", "zh-Hant": "共用", fr: "Partager" };
 
 async function assertLanguage(frame, tag) {
   await frame.getByRole("button", { name: SHARE[tag], exact: true }).waitFor();
@@ -125,6 +125,73 @@ test("a language is added to a site and its single file without Rust", async (t)
   await page.locator("button.help").click();
   const names = await page.locator(".language-choice button").allTextContents();
   assert.deepEqual(names, ["English", "Español", "简体中文", "Français"]);
+});
+
+/** A copy of the site, and a function that adds a language with one text, that of *Share*. */
+function copyOfSite(t) {
+  const folder = mkdtempSync(join(tmpdir(), "faultline-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const [file, copy] = ["page.po", "site"].map((name) => join(folder, name));
+  cpSync(DIST, copy, { recursive: true });
+  const install = (locale, share) => {
+    writeFileSync(file, `msgid ""\nmsgstr "Language: ${locale}\\n"\n
+      msgctxt "page-share"\nmsgid "Share"\nmsgstr "${share}"\n`);
+    execFileSync(PROGRAM, ["translate", "install", folder, copy]);
+  };
+  return { copy, install };
+}
+
+test("a language is matched by its script, and then by its region", async (t) => {
+  const { copy, install } = copyOfSite(t);
+  install("zh_Hant", SHARE["zh-Hant"]);
+  const site = await serveFolders(t, { "/": `${copy}/` });
+  const { page } = await openMonitoredPage(t, browser, [site], { locale: "zh-TW" });
+  await page.goto(`${site}?autoplay=0`);
+  await assertLanguage(page, "zh-Hant");
+
+  for (const [offered, asked, expected] of [
+    ["zh-Hans zh-TW", "zh-hk zh-Hant-CN zh zh-Hans-TW", "zh-TW zh-TW zh-Hans zh-Hans"],
+    ["zh-Hans zh-TW zh-HK", "zh-Hant-HK zh-Hant", "zh-HK zh-TW"],
+    ["zh-Hans", "zh-TW", "zh-Hans"],
+    ["sr-Latn sr", "sr-RS sr-Latn-RS sr-ME sr-rs.utf-8@latin", "sr sr-Latn sr-Latn sr-Latn"],
+    ["pt-PT pt-BR", "pt pt-PT", "pt-BR pt-PT"],
+    ["es-MX es en-GB", "es-AR es-MX en-US en-GB", "es es-MX en en-GB"],
+    ["ca-valencia ca", "ca-ES ca-valencia", "ca ca-valencia"],
+    ["nb-NO id fi", "no in fil xx --", "nb-NO id en en en"],
+  ]) {
+    const chosen = await page.evaluate(([entries, tags]) => {
+      document.querySelector("meta[name=languages]").content = ["en", ...entries].join("|");
+      return tags.map((tag) => globalThis.faultlineLoader.language(tag, true));
+    }, [offered.split(" "), asked.split(" ")]);
+    assert.equal(chosen.join(" "), expected, `${asked} of ${offered}`);
+  }
+});
+
+test("a language that is added or renewed after a first visit works offline", async (t) => {
+  const { copy, install } = copyOfSite(t);
+  const site = await serveChangingSite(t, copy);
+  const { page } = await openMonitoredPage(t, browser, [site.url], { serviceWorkers: "allow" });
+  const keptIndex = () =>
+    page.evaluate(async () => (await caches.match(new URL(".", location)))?.text());
+  const visit = async (tag) => {
+    site.network = "up";
+    await page.goto(`${site.url}?lang=${tag}&autoplay=0`);
+    const index = readFileSync(join(copy, "index.html"), "utf8");
+    for (let tries = 0; await keptIndex() !== index; tries += 1) {
+      assert.ok(tries < 300, "the current index.html is never kept");
+      await page.waitForTimeout(100);
+    }
+  };
+  await visit("en");
+  // The renewed language is kept although the reader's next visit is in English.
+  for (const [name, tag] of [["Partager", "fr"], ["Diffuser", "en"]]) {
+    install("fr", name);
+    await visit(tag);
+    site.network = "down";
+    await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+    await page.goto(`${site.url}?lang=fr&autoplay=0`);
+    await page.getByRole("button", { name, exact: true }).waitFor();
+  }
 });
 
 test("Spanish buttons fit a narrow phone", async (t) => {

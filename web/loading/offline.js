@@ -23,10 +23,19 @@ const [USED, BASIC, EVERYTHING] = [0, 1, 2];
 const FOLDER = new URL(".", import.meta.url).href;
 const OWN_NAME = import.meta.url.slice(FOLDER.length);
 const LEVEL_KEY = "offline-level";
-const ALL = Object.keys(MANIFEST.bytes);
-/** The files of the languages that were added to the site. Each is kept once it has been used. */
-const ADDED_LANGUAGES = document.querySelector('meta[name="languages"]')
-  ?.getAttribute("content")?.match(/language-[^|]+/g) ?? [];
+
+/** The files of added languages that a text names. @type {(text: string) => string[]} */
+const languagesIn = (text) => text.match(/language-[\w-]+-[0-9a-f]{16}\.json/g) ?? [];
+const ADDED_LANGUAGES =
+  languagesIn(document.querySelector('meta[name="languages"]')?.getAttribute("content") ?? "");
+const ALL = [...Object.keys(MANIFEST.bytes), ...ADDED_LANGUAGES];
+
+/**
+ * Whether an `index.html` is that of this page. Adding a language changes it within a release.
+ * @param {string} html
+ */
+const isThisPage = (html) =>
+  html.includes(OWN_NAME) && languagesIn(html).join() === ADDED_LANGUAGES.join();
 
 /** @type {(names: string[]) => number} */
 const bytesOf = (names) => names.reduce((sum, name) => sum + (MANIFEST.bytes[name] ?? 0), 0);
@@ -116,18 +125,26 @@ class Copy {
     await this.keepArrived();
     const start = [...MANIFEST.start, OWN_NAME];
     const further = [[], MANIFEST.basic, ALL][this.level] ?? ALL;
-    const wanted = await this.absent([...new Set(start.concat(further))]);
+    const languages = await this.usedLanguages();
+    const wanted = await this.absent([...new Set(start.concat(further, languages))]);
     await Promise.all(Array.from({ length: PARALLEL }, async () => {
       for (let name = wanted.shift(); name; name = wanted.shift()) await this.keep(name);
     }));
     if (!await this.hasIndex()) await this.keepIndex();
-    this.registration.active?.postMessage([...start, ...ALL, ...ADDED_LANGUAGES]);
+    this.registration.active?.postMessage([...start, ...ALL]);
+  }
+
+  /** The added languages of which some version is kept. The current one has to replace it. */
+  async usedLanguages() {
+    const stem = (/** @type {string} */ name) => name.slice(0, name.lastIndexOf("-"));
+    const kept = (await this.cache.keys()).map(({ url }) => stem(url));
+    return ADDED_LANGUAGES.filter((name) => kept.includes(FOLDER + stem(name)));
   }
 
   /** @param {string} name */
   async keep(name) {
     // The browser loads a script itself, and would not unpack it.
-    const isPacked = name in MANIFEST.bytes && !name.endsWith(".js");
+    const isPacked = ALL.includes(name) && !name.endsWith(".js");
     const response = await (isPacked ? this.site.request(name) : fetch(name));
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
     await this.cache.put(name, response);
@@ -136,15 +153,15 @@ class Copy {
   async keepIndex() {
     const response = await fetch(location.pathname, { cache: "no-cache" });
     const text = await response.text();
-    if (!text.includes(OWN_NAME)) throw new Error("the site has another release now");
+    if (!isThisPage(text)) throw new Error("the site has another release now");
     // With the server's headers, such as its policy; without a redirect, which a frame refuses.
     await this.cache.put(FOLDER, new Response(text, { headers: response.headers }));
   }
 
-  /** Whether a visit without a network opens this release. */
+  /** Whether a visit without a network opens this release, with these languages. */
   async hasIndex() {
     const index = await this.cache.match(FOLDER, { ignoreVary: true });
-    return Boolean((await index?.text())?.includes(OWN_NAME));
+    return isThisPage(await index?.text() ?? "");
   }
 
   /** @param {string[]} names */

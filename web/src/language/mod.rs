@@ -35,13 +35,13 @@ pub(crate) async fn load(view_options: &mut ViewOptions) {
                 Some(switch) => switch(entry.clone()).await,
                 None => false,
             });
-    if let Some(value) = asked.filter(|asked| !is_there || !is_same_language(asked, &entry)) {
+    if let Some(value) = asked.filter(|asked| !is_there || !is_offered(asked)) {
         view_options.invalid_options.push(InvalidOption { name: "lang", value });
     }
 }
 
-/// Whether two texts begin with tags of the same language, whatever their regions are.
-fn is_same_language(one: &str, other: &str) -> bool {
-    let is_letter = |byte: &u8| byte.is_ascii_alphabetic();
-    one.bytes().take_while(is_letter).eq(other.bytes().take_while(is_letter))
+/// Whether the site has a language for a tag. If it has none, the loader gives a frame English.
+fn is_offered(tag: &str) -> bool {
+    let is_english = |text: &str| text.bytes().take_while(u8::is_ascii_alphabetic).eq(*b"en");
+    is_english(tag) || !is_english(&loader::language(tag, true))
 }
