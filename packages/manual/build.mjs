@@ -1,24 +1,23 @@
-// Builds the manual from `docs/`: Eleventy writes the pages, and Pagefind indexes them.
+// Builds the manual from `docs/`: Eleventy writes the pages, and the search gets their text.
 //
 //     node packages/manual/build.mjs FOLDER
 
-import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, posix, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { minifiedStyles, source } from "../../web/pack/tools.mjs";
+import { minifiedStyles, requirePackage, source } from "../../web/pack/tools.mjs";
 import { inOrder, inRepo, pagesUnder, pathInManual, readContents, titleOf } from "./contents.mjs";
 import { layout } from "./layout.mjs";
-import { escaped, listing, listingPath, render } from "./markdown.mjs";
+import { escaped, listing, listingPath, render, sectionsOf } from "./markdown.mjs";
+import { rankingOf } from "./ranking.mjs";
 
 /** @typedef {import("./markdown.mjs").Book} Book */
 /** @typedef {import("./contents.mjs").Part} Part */
 
 /** Old entries of the changelog would hide the pages that describe the present. */
-const NOT_SEARCHED = ["docs/CHANGELOG.md"];
-/** Pagefind also writes interfaces of its own, which the manual does not use. */
-const UNUSED_BY_SEARCH = /-ui\.|-highlight\./;
+const NOT_SEARCHED = ["CHANGELOG.html"];
 
-/** These tools cannot be loaded with `require`. @param {string} file */
+/** Eleventy cannot be loaded with `require`. @param {string} file */
 const importPackage = (file) => import(inRepo(`tests/page/node_modules/${file}`).href);
 
 /**
@@ -41,11 +40,11 @@ async function writePages(folder, book, contents) {
     path: pathInManual(file),
     title: titleOf(file),
     html: render(source(file), { file, book }),
-    isSearched: !NOT_SEARCHED.includes(file),
   }));
+  await writeSearch(folder, pages.filter(({ path }) => !NOT_SEARCHED.includes(path)));
   for (const file of book.examples) {
     const html = examplePage(file);
-    pages.push({ path: listingPath(file), title: file, html, isSearched: false });
+    pages.push({ path: listingPath(file), title: file, html });
   }
   /** @param {any} eleventy */
   const config = (eleventy) => {
@@ -77,25 +76,22 @@ function writeFiles(folder, { copies, examples }) {
   writeFileSync(join(folder, "manual.css"), minifiedStyles(styles));
 }
 
-/** @param {string} folder */
-async function writeSearchIndex(folder) {
-  const pagefind = await importPackage("pagefind/lib/index.js");
-  /** @type {(answer: any) => any} */
-  const checked = (answer) => {
-    if (answer.errors.length > 0) throw new Error(`Pagefind: ${answer.errors.join(", ")}`);
-    return answer;
-  };
-  const outputPath = join(folder, "pagefind");
-  rmSync(outputPath, { recursive: true, force: true });
-  try {
-    const { index } = checked(await pagefind.createIndex({ keepIndexUrl: true }));
-    checked(await index.addDirectory({ path: folder }));
-    checked(await index.writeFiles({ outputPath }));
-  } finally {
-    await pagefind.close();
-  }
-  const unused = readdirSync(outputPath).filter((name) => UNUSED_BY_SEARCH.test(name));
-  for (const name of unused) rmSync(join(outputPath, name));
+/**
+ * @param {string} folder
+ * @param {{ path: string, title: string, html: string }[]} pages
+ */
+async function writeSearch(folder, pages) {
+  const sections = pages.flatMap(({ path, title, html }) => sectionsOf(html).map((section, index) =>
+    ({ path, title, ...section, ...rankingOf(path, section.anchor, index === 0) })));
+  writeFileSync(join(folder, "search.json"), JSON.stringify(sections));
+  await requirePackage("esbuild").build({
+    entryPoints: [fileURLToPath(inRepo("packages/manual/search.mjs"))],
+    outfile: join(folder, "search.js"),
+    bundle: true,
+    minify: true,
+    format: "esm",
+    target: "es2022",
+  });
 }
 
 const [given] = process.argv.slice(2);
@@ -109,4 +105,3 @@ const pages = new Set([...inOrder(contents).map(({ file }) => file), ...pagesUnd
 const book = { pages, copies: new Set(), examples: new Set() };
 await writePages(folder, book, contents);
 writeFiles(folder, book);
-await writeSearchIndex(folder);

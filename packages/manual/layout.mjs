@@ -6,8 +6,8 @@ import { escaped, relativeUrl } from "./markdown.mjs";
 /** @typedef {import("./contents.mjs").Entry} Entry */
 /** @typedef {import("./contents.mjs").Part} Part */
 
-/** Nothing is requested from another site. The search is WebAssembly. */
-const POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; " +
+/** Nothing is requested from another site. */
+const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; " +
   "img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
 
 /** @type {(path: string, entry: Entry, attributes?: string) => string} */
@@ -39,11 +39,11 @@ function neighbours(path, contents) {
 }
 
 /**
- * The whole page at `path`. Only a page that `isSearched` gets into the index.
- * @param {{ path: string, title: string, content: string, isSearched: boolean }} page
+ * The whole page at `path`.
+ * @param {{ path: string, title: string, content: string }} page
  * @param {Part[]} contents
  */
-export function layout({ path, title, content, isSearched }, contents) {
+export function layout({ path, title, content }, contents) {
   const url = (/** @type {string} */ to) => relativeUrl(path, to);
   const parts = contents.map((part) =>
     `<h2>${escaped(part.title)}</h2>${list(path, part.entries)}`);
@@ -68,10 +68,10 @@ export function layout({ path, title, content, isSearched }, contents) {
 <a class="to-lab" href="${url("../")}">Open Faultline</a>
 </header>
 <main>
-<section class="results" hidden data-pagefind-ignore="all">
+<section class="results" hidden>
 <h1>Search results</h1><p role="status"></p><ol></ol>
 </section>
-<article${isSearched ? " data-pagefind-body" : ""}>
+<article>
 ${content}</article>
 ${neighbours(path, contents)}
 </main>

@@ -1,8 +1,8 @@
 // The script of every page of the manual: the theme that was chosen in Faultline, and the search.
 // The index is loaded only when the reader begins to search.
 
-/** @typedef {{ title: string, url: string, excerpt: string, locations?: number[] }} Section */
-/** @typedef {{ meta: { title: string }, sub_results: Section[] }} FoundPage */
+/** @typedef {import("./search.mjs").Search} Search */
+/** @typedef {import("./search.mjs").Section} Section */
 
 const PAGES_SHOWN = 10;
 const SECTIONS_SHOWN = 2;
@@ -12,41 +12,36 @@ const ROOT = new URL(".", /** @type {HTMLScriptElement} */ (document.currentScri
 /** @type {(selector: string) => any} */
 const element = (selector) => document.querySelector(selector);
 
-/** @type {Promise<any> | undefined} */
-let pagefind;
+/** @type {Promise<Search> | undefined} */
+let loading;
 
-/** @type {(query: string) => Promise<{ count: number, pages: FoundPage[] }>} */
-async function search(query) {
-  pagefind ??= import(new URL("pagefind/pagefind.js", ROOT).href).then(async (module) => {
-    const basePath = `${ROOT.pathname}pagefind/`;
-    await module.options({ basePath, baseUrl: ROOT.pathname, excerptLength: 24 });
-    return module;
-  });
-  /** @type {{ results: { data(): Promise<FoundPage> }[] }} */
-  const { results } = await (await pagefind).search(query);
-  const pages = await Promise.all(results.slice(0, PAGES_SHOWN).map((result) => result.data()));
-  return { count: results.length, pages };
+/** @returns {Promise<Search>} */
+async function loadSearch() {
+  const [{ Search }, sections] = await Promise.all([
+    import(new URL("search.js", ROOT).href),
+    fetch(new URL("search.json", ROOT)).then((response) => response.json()),
+  ]);
+  return new Search(sections);
 }
 
-/** The sections of a page with the most matches. @param {FoundPage} page */
-function resultItems({ meta, sub_results: sections }) {
-  const matches = (/** @type {Section} */ section) => section.locations?.length ?? 0;
-  const best = [...sections].sort((one, other) => matches(other) - matches(one));
-  return best.slice(0, SECTIONS_SHOWN).map(({ title, url, excerpt }) => {
-    const textContent = title === meta.title ? title : `${meta.title} › ${title}`;
-    const item = document.createElement("li");
-    item.append(
-      Object.assign(document.createElement("a"), { href: url, textContent }),
-      // Pagefind escapes the text, and adds only `<mark>`.
-      Object.assign(document.createElement("p"), { innerHTML: excerpt }),
-    );
-    return item;
-  });
+/** @type {(name: string, ...children: (Node | string)[]) => HTMLElement} */
+function create(name, ...children) {
+  const created = document.createElement(name);
+  created.append(...children);
+  return created;
+}
+
+/** @type {(section: Section, excerpt: string[]) => HTMLElement} */
+function resultItem({ path, anchor, title, heading }, excerpt) {
+  const link = create("a", heading === title ? title : `${title} › ${heading}`);
+  link.setAttribute("href", `${ROOT}${path}#${anchor}`);
+  const pieces = excerpt.map((piece, index) => (index % 2 ? create("mark", piece) : piece));
+  return create("li", link, create("p", ...pieces));
 }
 
 /** @param {number} count */
 function summary(count) {
-  if (count === 0) return "No page matches. Try fewer words, or different ones.";
+  if (count === 0) return "No page matches. Try other words.";
   if (count > PAGES_SHOWN) return `${count} pages match. These are the best ${PAGES_SHOWN}.`;
   return count === 1 ? "One page matches." : `${count} pages match.`;
 }
@@ -57,12 +52,19 @@ async function showResults() {
   const query = field.value.trim();
   element(".results").hidden = !query;
   if (!query) return;
-  const found = await search(query).catch(() => (pagefind = undefined));
+  const search = await (loading ??= loadSearch()).catch(() => (loading = undefined));
   if (field.value.trim() !== query) return;
-  element(".results [role=status]").textContent = found
-    ? summary(found.count)
-    : "The search could not be loaded. It needs a web server and a connection to it.";
-  element(".results ol").replaceChildren(...found?.pages.flatMap(resultItems) ?? []);
+  const status = element(".results [role=status]");
+  if (!search) {
+    status.textContent =
+      "The search could not be loaded. It needs a web server and a connection to it.";
+    return;
+  }
+  const { pages, stems } = search.find(query);
+  const best = pages.slice(0, PAGES_SHOWN).flatMap((page) => page.slice(0, SECTIONS_SHOWN));
+  const items = best.map((section) => resultItem(section, search.excerpt(section, stems)));
+  status.textContent = summary(pages.length);
+  element(".results ol").replaceChildren(...items);
   scrollTo(0, 0);
 }
 
@@ -79,6 +81,8 @@ function setUp() {
     if (event.target.closest("a") && !event.ctrlKey && !event.metaKey) clear();
   });
   addEventListener("keydown", (event) => {
+    // Safari ends a composition before it reports the key, and marks that key with code 229.
+    if (event.isComposing || event.keyCode === 229) return;
     if (event.key === "Escape") clear();
     if (event.key !== "Enter" || event.target !== field) return;
     event.preventDefault();

@@ -140,3 +140,12 @@ markdown.renderer.rules.fence = (tokens, at) => {
 
 /** @type {(text: string, place: Place) => string} */
 export const render = (text, place) => markdown.render(text, place);
+
+/** @type {(html: string) => string} */
+const plainText = (html) => html.replace(/<[^>]*>/g, "").replace(/\s+/g, " ").trim()
+  .replace(/&#?\w+;/g, (entity) => markdown.utils.unescapeAll(entity));
+
+/** The text below each heading of a rendered page. @param {string} html */
+export const sectionsOf = (html) =>
+  [...html.matchAll(/<h\d id="([^"]*)">(.*?)<\/h\d>(.*?)(?=<h\d id=|$)/gs)]
+    .map(([, anchor, head, body]) => ({ anchor, heading: plainText(head), text: plainText(body) }));

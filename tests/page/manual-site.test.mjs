@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { TOPICS } from "../../packages/manual/ranking.mjs";
+import { Search } from "../../packages/manual/search.mjs";
 import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { read } from "./manual-pages.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -59,6 +61,32 @@ test("the search finds a section, with the keyboard alone", async (t) => {
   await page.keyboard.press("Enter");
   await page.waitForURL(`${site}manual/hosting.html#headers`);
   assert.deepEqual(pageErrors, []);
+});
+
+test("a whole question finds the page that answers it", () => {
+  const search = new Search(JSON.parse(readFileSync(`${DIST}manual/search.json`, "utf8")));
+  const expected = {
+    "import grades into Moodle": "grading.html",
+    "Does it work without internet?": "hosting.html",
+    "How do I install it on a Mac?": "install.html",
+    "translate the interface into German": "languages.html",
+    "How do I add a new protocol?": "writing-a-protocol.html",
+    "What is write skew?": "transactions.html",
+    "model checking": "search.html",
+    "rumor mongering": "protocols/rumour.html",
+    "keybo": "page.html",
+    "notebok": "python.html",
+    '"content security policy"': "hosting.html",
+    '"policy security content"': undefined,
+    "?!": undefined,
+  };
+  const best = Object.keys(expected).map((query) => [query, search.find(query).pages[0]?.[0].path]);
+  assert.deepEqual(Object.fromEntries(best), expected);
+
+  const { pages, stems } = search.find("LaTeX");
+  assert.match(search.excerpt(pages[0][0], stems).join(""), /SVG/);
+  assert.deepEqual([...stems].filter((stem) => /^late(?!x)/.test(stem)), []);
+  assert.deepEqual(Object.keys(TOPICS).filter((link) => !resolves(`manual/${link}`, SITE)), []);
 });
 
 test("a page fits a narrow phone, and is accessible in both themes", async (t) => {
