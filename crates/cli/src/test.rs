@@ -4,6 +4,7 @@ use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use faultline_harness::{Console, Guard, Options};
 use lexopt::{Arg, Parser};
+use std::ffi::OsStr;
 
 const HELP: &str = "\
 faultline test -w WORKLOAD --bin PROGRAM [options] [-- ARGUMENTS]
@@ -16,7 +17,7 @@ Jepsen's flags for SSH, --leave-db-running and --logging-json are accepted and h
   --workload NAME, -w NAME
                       echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka,
                       lin-kv (the default), txn-rw-register or txn-list-append
-  --bin PROGRAM       a file, or else a program on the path
+  --bin PROGRAM       a file, or else a program on the path, as in --bin java -jar node.jar
   --node-count N      how many nodes, named n0, n1, … (5)
   --nodes A,B         the names of the nodes, unless --node-count is given
   --node NAME, -n NAME
@@ -55,17 +56,27 @@ Exit code: 0 valid; 1 not valid, or unknown; 2 bad input.
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut options, mut is_json) = (Options::default(), false);
-    while let Some(argument) = parser.next()? {
+    loop {
+        let has_program = !options.program.as_os_str().is_empty();
+        if has_program
+            && let Some(flag) = parser.try_raw_args().and_then(|mut it| it.next_if(is_program_flag))
+        {
+            options.arguments.push(flag);
+            continue;
+        }
+        let Some(argument) = parser.next()? else { break };
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
             Arg::Long("bin") => options.program = parser.value()?.into(),
             Arg::Long("store") => options.store = parser.value()?.into(),
             Arg::Long("json") => is_json = true,
-            Arg::Short('w') => set(&mut options, "workload", parser)?,
+            Arg::Short('w') => {
+                set(&mut options, "workload", parser).map_err(|it| with_hint(it, &options))?;
+            }
             Arg::Short('n') => set(&mut options, "node", parser)?,
             Arg::Long(flag) => set(&mut options, &String::from(flag), parser)?,
             Arg::Value(argument) => options.arguments.push(argument),
-            other => return Err(unexpected(other, HELP)),
+            other => return Err(with_hint(unexpected(other, HELP), &options)),
         }
     }
     if options.program.as_os_str().is_empty() {
@@ -83,6 +94,29 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     Ok(ExitStatus::Success)
+}
+
+/// Whether an argument is a flag such as Java's `-jar`. An unknown flag with two dashes is more
+/// likely a typing mistake, and so is one of our own that lacks a dash.
+fn is_program_flag(argument: &OsStr) -> bool {
+    let argument = argument.to_string_lossy();
+    let Some(flag) = argument.strip_prefix('-') else { return false };
+    let name = flag.split('=').next().unwrap_or(flag);
+    !name.starts_with(['-', 'w', 'n', 'h']) && !HELP.contains(&format!("\n  --{name} "))
+}
+
+/// Adds how to pass a flag to the program, if the wrong flag follows `--bin`.
+fn with_hint(error: CliError, options: &Options) -> CliError {
+    match error {
+        CliError::BadInput(text) if !options.program.as_os_str().is_empty() => {
+            let program = options.program.display();
+            CliError::BadInput(format!(
+                "{text}\nIf the flag is meant for {program}, put its arguments last, after --: \
+                 --bin {program} -- ARGUMENTS"
+            ))
+        }
+        other => other,
+    }
 }
 
 /// Runs one test and prints its results.
@@ -107,6 +141,6 @@ fn set(options: &mut Options, flag: &str, parser: &mut Parser) -> Result<(), Cli
     let mut value = || text(parser).map_err(|_| "it needs a value".to_owned());
     match options.set(flag, &mut value).map_err(CliError::BadInput)? {
         true => Ok(()),
-        false => Err(unexpected(Arg::Long(flag), HELP)),
+        false => Err(with_hint(unexpected(Arg::Long(flag), HELP), options)),
     }
 }

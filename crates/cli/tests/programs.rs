@@ -20,7 +20,8 @@ fn test(store: &Path, flags: &str, mistake: &str) -> CommandOutput {
     let usual =
         "test --node-count 2 --request-count 60 --rate 500 --timeout 30 --seed 1 --bin node";
     let mut arguments: Vec<&str> = usual.split(' ').chain(flags.split(' ')).collect();
-    arguments.extend(["--store", store.to_str().expect("it is text"), "--", NODE, mistake]);
+    arguments.extend(["--store", store.to_str().expect("it is text"), "--", NODE]);
+    arguments.extend(mistake.split(' '));
     faultline(&arguments)
 }
 
@@ -44,6 +45,44 @@ fn a_test_that_is_not_valid_or_unknown_exits_with_1() {
     assert!(said.code == 1 && said.stdout.ends_with("valid? unknown\n"), "{}", said.stdout);
     let latest = fs::read_to_string(store.join("latest/results.edn")).expect("it is written");
     assert!(latest.ends_with(":valid? :unknown}\n"), "{latest}");
+}
+
+#[test]
+fn a_silent_node_makes_the_test_and_its_history_unknown_in_every_workload_with_final_reads() {
+    let check = |workload: &str| {
+        let store = empty_folder(&format!("silent-{workload}"));
+        let detail = if workload == "g-set" { "set" } else { "sum" };
+        let flags = format!("-w {workload} --rest 0 --timeout 3");
+        let said = test(&store, &flags, &format!("silent {detail}")).stdout;
+        assert!(said.contains("n1 has not answered its final read"), "{workload}: {said}");
+        assert!(said.ends_with("valid? unknown\n"), "{workload}: {said}");
+        for file in ["latest/history.jsonl", "latest/history.edn"] {
+            let said = faultline(&["import", &store.join(file).display().to_string()]).stdout;
+            assert!(said.ends_with("valid? unknown\n"), "{workload}, {file}: {said}");
+        }
+    };
+    std::thread::scope(|scope| {
+        for workload in ["kafka", "broadcast", "g-set", "g-counter", "pn-counter"] {
+            scope.spawn(move || check(workload));
+        }
+    });
+}
+
+#[test]
+fn a_node_must_survive_a_poll_without_keys() {
+    let said = test(&empty_folder("no-keys"), "-w kafka --rest 0", "needs-keys");
+    assert!(said.code == 1 && said.stdout.ends_with("valid? false\n"), "{}", said.stdout);
+}
+
+#[test]
+fn the_flags_of_an_interpreter_reach_it_or_the_error_points_to_two_dashes() {
+    let store = empty_folder("interpreter");
+    let said = test(&store, "-r fs -wecho", "");
+    assert_eq!(said.code, 0, "{}", said.stderr);
+    for flags in ["--no-warnings", "-w node.rb", "-rate 5"] {
+        let said = test(&store, flags, "");
+        assert!(said.code == 2 && said.stderr.contains("after --"), "{flags}: {}", said.stderr);
+    }
 }
 
 #[test]

@@ -22,6 +22,11 @@ pub trait Instance {
     fn fuel_used(&self) -> u64 {
         0
     }
+
+    /// Why the engine itself failed in the last call, whose effects then mean nothing.
+    fn engine_failure(&self) -> Option<&str> {
+        None
+    }
 }
 
 /// What happens to a node, and all that it can learn of the world meanwhile.

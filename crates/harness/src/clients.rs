@@ -2,8 +2,8 @@
 
 use crate::address::Address;
 use faultline_foreign::{ClientState, Operation, Plan};
-use serde_json::Value;
-use std::collections::{BTreeMap, VecDeque};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// About how much memory the history may take. With that the requests end early.
 const HISTORY_MEMORY_MAX: usize = 1 << 30;
@@ -17,6 +17,8 @@ pub(crate) struct Clients {
     states: Vec<(u64, Option<usize>)>,
     /// For each client, what it remembers of the workload.
     memories: Vec<ClientState>,
+    /// The clients that have polled a log.
+    pollers: BTreeSet<usize>,
     /// By their time and their client: the requests that follow from replies, and whether each is
     /// final.
     follow_ups: BTreeMap<(u64, usize), (Value, bool)>,
@@ -37,6 +39,7 @@ impl Clients {
             // Every node gets a final read, also if it has had no client.
             states: vec![(0, None); 1 + count.max(node_names.len())],
             memories: vec![ClientState::default(); 1 + count.max(node_names.len())],
+            pollers: BTreeSet::new(),
             follow_ups: BTreeMap::new(),
             idle: (1..=count).collect(),
             open: VecDeque::new(),
@@ -75,6 +78,10 @@ impl Clients {
 
     /// A planned request, as this client makes it.
     pub(crate) fn prepare(&mut self, client: usize, request: Value) -> Value {
+        // A client of Maelstrom polls before it is assigned any key, so a node must cope with that.
+        if request["type"] == "poll" && self.pollers.insert(client) {
+            return json!({ "type": "poll", "offsets": {} });
+        }
         self.memories[client].prepare(request)
     }
 

@@ -97,6 +97,8 @@ function handle(message) {
   }
   if (body.type === 'bulk' && me === '') process.exit(5);
   if (body.type === 'init') return start(message, reply);
+  if (mistake === 'silent' && me === 'n1' && body.type !== 'topology') return;
+  if (mistake === 'needs-keys' && JSON.stringify(body.offsets) === '{}') process.exit(6);
   if (src.startsWith('c') && me === 'n1' && ++count === 2 && accidents[mistake]) {
     return accidents[mistake](message);
   }

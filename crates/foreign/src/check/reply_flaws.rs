@@ -5,7 +5,7 @@ use super::summary::{Summary, summaries};
 use crate::message::{error_body, excerpt};
 use crate::operation::Operation;
 use crate::workload_kind::WorkloadKind;
-use serde_json::Value;
+use serde_json::{Map, Value};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,6 +19,7 @@ pub(super) enum Flaw {
     OtherField,
     MsgIdIsNoInteger,
     CountIsNoInteger,
+    OffsetIsNull,
     Omission,
 }
 
@@ -40,7 +41,17 @@ impl ResultField {
         // Go also writes a map without entries as `null`. That is a result only where a list or any
         // value belongs.
         let refuses_null = workload == WorkloadKind::Kafka || is_counter(workload);
-        if reply.get(field).is_some_and(|result| !(refuses_null && result.is_null())) {
+        // PHP and Lua write it as `[]`.
+        let may_be_empty_map = || {
+            kind == "list_committed_offsets"
+                || operation.request["offsets"].as_object().is_some_and(Map::is_empty)
+        };
+        let is_omitted = |result: &Value| match result {
+            Value::Null => refuses_null,
+            Value::Array(items) => items.is_empty() && may_be_empty_map(),
+            _ => false,
+        };
+        if !reply.get(field).is_none_or(is_omitted) {
             Self::Present
         } else if kind != "echo" && !(operation.is_final && kind == "read") {
             Self::Omitted
@@ -146,9 +157,16 @@ pub(super) fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<F
         Some(Flaw::OtherField)
     } else if reply.get("msg_id").is_some_and(|id| !id.is_i64() && !id.is_u64()) {
         Some(Flaw::MsgIdIsNoInteger)
+    } else if reply["offsets"].as_object().is_some_and(|it| it.values().any(Value::is_null)) {
+        Some(Flaw::OffsetIsNull)
     } else {
         (is_counter(workload) && reply["value"].is_f64()).then_some(Flaw::CountIsNoInteger)
     }
+}
+
+fn reply_has_list(workload: WorkloadKind, operation: &Operation) -> bool {
+    let field = result_field(workload, operation.kind());
+    operation.result().zip(field).is_some_and(|(reply, field)| reply[field].is_array())
 }
 
 fn remark(workload: WorkloadKind, flaw: Flaw, first: &Operation, count: usize) -> String {
@@ -164,6 +182,12 @@ fn remark(workload: WorkloadKind, flaw: Flaw, first: &Operation, count: usize) -
         }
         Flaw::CountIsNoInteger => {
             "“value” must be an integer. Write it without a fraction".to_owned()
+        }
+        Flaw::OffsetIsNull => {
+            "an offset cannot be null. Leave out a key that has no committed offset".to_owned()
+        }
+        Flaw::Omission if reply_has_list(workload, first) => {
+            "an empty map must be written as {}, not as []".to_owned()
         }
         Flaw::Omission => {
             let field = result_field(workload, kind).unwrap_or_default();

@@ -9,6 +9,7 @@ use faultline_foreign::{
     Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, WorkloadKind, check_plan,
     excerpt,
 };
+use std::collections::BTreeMap;
 
 /// After how many steps the check of registers gives up.
 const CHECKER_STEPS_MAX: u64 = 100_000_000;
@@ -84,16 +85,21 @@ impl Test<'_, '_> {
     }
 
     /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
-    /// The final polls of a log do not: any node may show a message. Each node is blamed once.
+    /// A log is polled repeatedly, and each node's last poll counts. Each node is blamed once.
     fn demand_replies(&self, verdict: &mut Verdict, is_blamed: &mut [bool]) {
         let is_echo = self.options.workload == WorkloadKind::Echo;
-        let is_missing = |it: &Operation| match is_echo {
-            true => (it.reply.is_none() || it.error_code().is_some()) && !self.is_excused(it),
-            false => it.is_final && it.kind() == "read" && it.result().is_none(),
+        let history = self.clients.history.iter().enumerate();
+        let final_reads = history.clone().filter(|(_, operation)| operation.is_final);
+        let last_reads: BTreeMap<_, _> = final_reads.map(|(index, it)| (&it.node, index)).collect();
+        let is_missing = |(index, operation): &(usize, &Operation)| {
+            if is_echo {
+                let has_failed = operation.reply.is_none() || operation.error_code().is_some();
+                return has_failed && !self.is_excused(operation);
+            }
+            last_reads.get(&operation.node) == Some(index) && operation.result().is_none()
         };
         let mut count = 0;
-        let history = self.clients.history.iter().enumerate();
-        for (place, operation) in history.filter(|(_, operation)| is_missing(operation)) {
+        for (place, operation) in history.filter(is_missing) {
             count += 1;
             let node = self.clients.node_of(self.clients.askers[place]);
             if std::mem::replace(&mut is_blamed[node], true) {

@@ -13,7 +13,7 @@ pub(super) fn check(check: &mut Check<'_>) {
             "poll" if !is_map_of(&reply["msgs"], is_log) => {
                 "“msgs” must map each key to a list of pairs [offset, message]"
             }
-            "list_committed_offsets" if !is_map_of(&reply["offsets"], Value::is_i64) => {
+            "list_committed_offsets" if !is_map_of(&reply["offsets"], is_committed_offset) => {
                 "“offsets” must map each key to a whole number"
             }
             _ => continue,
@@ -26,6 +26,11 @@ pub(super) fn check(check: &mut Check<'_>) {
 
 fn is_map_of(value: &Value, fits: fn(&Value) -> bool) -> bool {
     value.as_object().is_some_and(|fields| fields.values().all(fits))
+}
+
+/// `null` for a key without a commit only gets a remark: such a program passes in Maelstrom.
+fn is_committed_offset(value: &Value) -> bool {
+    value.is_i64() || value.is_null()
 }
 
 /// Go writes a list without items as `null`, and Maelstrom accepts that.

@@ -127,7 +127,7 @@ fn a_reply_of_another_form_is_named() {
         poll(0, json!([1, 2])),
         poll(0, json!([[i64::MAX, 1], [u64::MAX, 2]])),
         (poll(0, json!([])).0, json!({ "type": "poll_ok", "msgs": [] })),
-        (list, json!({ "type": "list_committed_offsets_ok", "offsets": { "k": null } })),
+        (list, json!({ "type": "list_committed_offsets_ok", "offsets": { "k": "0" } })),
     ] {
         let verdict = checked(&[wrong, poll(0, json!([]))]);
         assert!(verdict.findings.iter().any(|it| it.fault == Fault::Malformed), "{verdict:?}");
@@ -142,5 +142,23 @@ fn a_rare_question_about_committed_offsets_that_fails_or_is_empty_only_gets_a_re
         assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
         let remarks = verdict.figures["workload"]["remarks"].to_string();
         assert!(remarks.contains("No list_committed_offsets has succeeded"), "{remarks}");
+    }
+}
+
+#[test]
+fn a_null_offset_or_an_empty_map_written_as_a_list_only_gets_a_remark() {
+    let list = |offsets: Value| {
+        let reply = json!({ "type": "list_committed_offsets_ok", "offsets": offsets });
+        (json!({ "type": "list_committed_offsets", "keys": ["k"] }), reply)
+    };
+    let without_keys = json!({ "type": "poll", "offsets": {} });
+    for (exchange, remark) in [
+        (list(json!({ "k": null })), "an offset cannot be null"),
+        (list(json!([])), "not as []"),
+        ((without_keys, json!({ "type": "poll_ok", "msgs": [] })), "not as []"),
+    ] {
+        let verdict = checked(&[send(1, 0), exchange, poll(0, json!([[0, 1]]))]);
+        assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
+        assert!(verdict.figures["workload"]["remarks"].to_string().contains(remark), "{verdict:?}");
     }
 }
