@@ -16,15 +16,15 @@ use std::path::Path;
 const HELP: &str = "\
 faultline import FILE [options]
 
-Reads a trace and summarises it. A trace is a ShiViz or GoVector log, a history from Jepsen,
-Maelstrom or faultline test (which is also checked), or OpenTelemetry, Jaeger or Zipkin spans.
-The format is detected automatically.
+Reads a trace and summarises it. A trace is a log with times or vector clocks (ShiViz, GoVector),
+a history from Jepsen, Maelstrom or faultline test (which is also checked), a trace of etcd's Raft,
+or OpenTelemetry, Jaeger or Zipkin spans. The format is detected automatically.
 FILE may also be a recording, the folder of a test, or - for the standard input.
 faultline open shows a trace, or its recording, in the browser.
 
   --out FILE, -o FILE write its recording; - is the standard output
   --json              print the counts as JSON
-  --expression REGEX  for a log: its ShiViz expression, with the groups host, clock and event
+  --expression REGEX  for a log: an expression with the groups host, event, and clock or time
   --delimiter REGEX   for a log: the lines between its runs
   --run N             which run of a log, or which trace among spans, from 1; without it the first
                       run, or all traces
@@ -97,6 +97,9 @@ pub(crate) fn import(
 ) -> Result<Imported, CliError> {
     let title = Path::new(name).file_name().filter(|_| name != "-");
     let title = title.map_or("Trace".into(), |title| title.to_string_lossy());
+    if let Some(message) = faultline_traces::describe_binary(bytes) {
+        return Err(CliError::bad_input(message));
+    }
     let text = decode_text(faultline_traces::without_cut_letter(bytes))?;
     faultline_traces::import_with(&text, &title, options, check_options).map_err(|error| {
         let hint = match error.starts_with(NEEDS_EXPRESSION) {

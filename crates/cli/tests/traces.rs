@@ -231,3 +231,14 @@ fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
     assert_eq!(shown, wanted);
     assert!(recording::about_operations(&session).is_some_and(|it| it.starts_with("Not valid.")));
 }
+
+#[test]
+fn a_log_with_arrows_and_colons_is_not_taken_for_a_diagram() {
+    for log in [
+        "000310 VOTE S0 -> S1 asks\n000311 VOTE S1 -> S0 agrees\n",
+        "2024/03/01 12:00:00 S0 -> S1\n2024/03/01 12:00:01 S1 -> S0\n",
+    ] {
+        let said = faultline_with(&["run", "-"], log.as_bytes());
+        assert!(said.stderr.contains("this is a log"), "{log}: {}", said.stderr);
+    }
+}

@@ -1,23 +1,29 @@
-//! Reads what other tools have written, and makes recordings of it: logs of ShiViz and GoVector,
-//! histories of Jepsen and Maelstrom, and spans of OpenTelemetry, Jaeger and Zipkin.
+//! Reads what other tools have written, and makes recordings of it: logs with times or vector
+//! clocks, traces of etcd's Raft, histories of Jepsen and Maelstrom, and spans of OpenTelemetry,
+//! Jaeger and Zipkin.
 //!
 //! It **never** knows the simulator or a file: a text is all it sees.
 
 #![forbid(unsafe_code)]
 
 pub mod history_file;
+mod etcd;
 mod histories;
+mod plain_log;
 mod recognition;
 mod recording_file;
 mod shiviz;
 mod spans;
 mod text;
+mod times;
+mod unsupported;
 
 pub use faultline_foreign::ConsistencyModel;
 pub use faultline_foreign::recording::BYTES_MAX;
 use faultline_foreign::recording::{Class, NAME_BYTES_MAX, NODES_MAX, Node, Recording, shortened};
 use recognition::{Format, format_of, head};
 use std::collections::BTreeMap;
+pub use unsupported::describe_binary;
 
 /// How the error begins if a log has vector clocks in a form that is not known.
 pub const NEEDS_EXPRESSION: &str = "this log needs its ShiViz expression";
@@ -25,7 +31,8 @@ pub const NEEDS_EXPRESSION: &str = "this log needs its ShiViz expression";
 /// What the user says about a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Options {
-    /// For a log: the regular expression with the groups `host`, `clock` and `event`.
+    /// For a log: the regular expression with the groups `host` and `event`, and with `clock` or
+    /// `time` if the log has vector clocks or times.
     pub expression: Option<String>,
     /// For a log: the regular expression of the lines between its runs.
     pub delimiter: Option<String>,
@@ -79,6 +86,8 @@ pub fn describe(text: &str) -> Option<&'static str> {
         Format::Spans => "a trace of spans",
         Format::History => "a history",
         Format::Log => "a log with vector clocks",
+        Format::PlainLog => "a log",
+        Format::Etcd => "a trace of etcd's Raft library",
     })
 }
 
@@ -88,11 +97,15 @@ pub fn is_history(text: &str) -> bool {
     format_of(&text::cleaned(head(text)), text) == Some(Format::History)
 }
 
-/// If a text is an output that nothing reads again, such as the results of a test: a message that
-/// says so, and what to do in its place.
+/// If a text is an output that nothing reads again, such as the results of a test, or a trace in
+/// a well-known format that is not supported: a message that says so, and what to do in its place.
 #[must_use]
 pub fn describe_output(text: &str) -> Option<&'static str> {
-    recognition::describe(&text::cleaned(head(text)))
+    let head = text::cleaned(head(text));
+    match format_of(&head, text) {
+        Some(_) => None,
+        None => recognition::describe(&head).or_else(|| unsupported::describe(&head)),
+    }
 }
 
 /// Reads a trace in any of the formats, or the file of a recording.
@@ -117,11 +130,14 @@ pub fn import_with(
         return Err(format!("a trace has at most {BYTES_MAX} bytes"));
     }
     let text = &*text::cleaned(text);
-    let format = options.expression.as_ref().map(|_| Format::Log);
+    let format = options.expression.as_deref().map(Format::of_expression);
     let mut has_used_models = false;
     let mut imported = match format.or_else(|| format_of(head(text), text)) {
         Some(Format::Log) => shiviz::import(text, title, options)?,
-        Some(Format::Spans) => spans::import(text, title, options.run)?,
+        Some(Format::PlainLog) => plain_log::import(text, title, options)?,
+        Some(Format::Etcd) => etcd::import(text, title)?,
+        Some(Format::Spans) => spans::import(text, title, options.run)
+            .map_err(|error| unsupported::describe(head(text)).map_or(error, str::to_owned))?,
         Some(Format::History) => {
             let imported;
             (imported, has_used_models) = histories::import(text, title, check_options)?;
@@ -137,9 +153,11 @@ pub fn import_with(
             return Err(empty.to_owned());
         }
         None => {
-            let other = "this is not a trace in a known format: a log with vector clocks (ShiViz, \
-                         GoVector), a history of Jepsen or Maelstrom, or spans of OpenTelemetry, \
-                         Jaeger or Zipkin as JSON or as a console exporter prints them";
+            let other = "this is not a trace in a known format: a log with a time and a node in \
+                         each line or with vector clocks (ShiViz, GoVector), a trace of etcd's \
+                         Raft, a history of Jepsen or Maelstrom, or spans of OpenTelemetry, Jaeger \
+                         or Zipkin. For any other log, put an expression such as \
+                         (?<time>\\S+) (?<host>\\S+) (?<event>.*) on its first line";
             return Err(describe_output(text).unwrap_or(other).to_owned());
         }
     };
@@ -171,6 +189,19 @@ struct Nodes {
 }
 
 impl Nodes {
+    /// The nodes with these names, ordered by the numbers in which they end.
+    fn sorted<'a>(names: impl Iterator<Item = (&'a str, Class)>) -> Result<Self, String> {
+        let (mut by_number, mut nodes) = (BTreeMap::new(), Self::default());
+        for (name, class) in names {
+            let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
+            by_number.insert((stem, name.len(), name), class);
+        }
+        for ((.., name), class) in by_number {
+            nodes.place(name, class)?;
+        }
+        Ok(nodes)
+    }
+
     fn has(&self, name: &str) -> bool {
         self.places.contains_key(name)
     }

@@ -1,6 +1,6 @@
 //! Tells the format of a text by its beginning.
 
-use crate::{history_file, shiviz, spans};
+use crate::{etcd, history_file, plain_log, shiviz, spans};
 
 /// How many bytes at the beginning of a text tell its format.
 const HEAD_BYTES: usize = 256 << 10;
@@ -11,6 +11,15 @@ pub(crate) enum Format {
     Spans,
     History,
     Log,
+    PlainLog,
+    Etcd,
+}
+
+impl Format {
+    /// The format of a log that this expression reads.
+    pub(crate) fn of_expression(expression: &str) -> Self {
+        if expression.contains("<clock>") { Self::Log } else { Self::PlainLog }
+    }
 }
 
 /// The part of a text that tells its format.
@@ -25,7 +34,7 @@ pub(crate) fn has_key(text: &str, key: &str) -> bool {
         .any(|(at, _)| text[at + quoted.len()..].trim_start().starts_with(':'))
 }
 
-fn is_json(head: &str) -> bool {
+pub(crate) fn is_json(head: &str) -> bool {
     let is_opening = |letter: char| letter == '[' || letter.is_whitespace();
     let first = head.trim_start_matches(is_opening).strip_prefix('{');
     first.is_some_and(|rest| rest.trim_start().starts_with('"'))
@@ -38,9 +47,16 @@ pub(crate) fn format_of(head: &str, text: &str) -> Option<Format> {
     let has_entries = match is_json {
         true => {
             let says = |kind: &str| head.to_ascii_lowercase().contains(&format!("{kind}\""));
-            has("type") && (says("invoke") || says("ok")) && (has("process") || has("f"))
+            let has_steps = has("value") && ["\"r", "\"w", "\"append"].into_iter().any(says);
+            has("type")
+                && ["invoke", "ok", "fail"].into_iter().any(says)
+                && (has("process") || has("f") || has_steps)
         }
-        false => [":invoke", "\"invoke\"", ":type :ok"].iter().any(|kind| head.contains(kind)),
+        false => {
+            let has_any = |words: [&str; 2]| words.iter().any(|word| head.contains(word));
+            has_any([":invoke", "\"invoke\""])
+                || (has_any([":type", ":txn"]) && has_any([":ok", ":fail"]))
+        }
     };
     if (is_json && has("protocol") && has("seed") && has("format")) || describe(head).is_some() {
         None
@@ -54,12 +70,18 @@ pub(crate) fn format_of(head: &str, text: &str) -> Option<Format> {
         Some(Format::Spans)
     } else if has_entries && history_file::is_history(head) && !head.contains("(?<clock>") {
         Some(Format::History)
+    } else if !is_json && let (Some(expression), ..) = shiviz::split_header(head) {
+        Some(Format::of_expression(expression))
+    } else if etcd::is_trace(head) {
+        Some(Format::Etcd)
     } else if is_json {
-        None
+        plain_log::is_log(head).then_some(Format::PlainLog)
     } else if shiviz::is_log(head) {
         Some(Format::Log)
     } else if spans::are_in(head) {
         Some(Format::Spans)
+    } else if plain_log::is_log(head) {
+        Some(Format::PlainLog)
     } else {
         shiviz::has_clock(head).then_some(Format::Log)
     }

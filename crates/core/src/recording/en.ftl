@@ -49,6 +49,8 @@ recording-event-broken = The check fails:
 recording-summary = { $source ->
     [test] A test of a program
     [shiviz] A log with vector clocks
+    [log] A log
+    [etcd] A trace of etcd's Raft library
     [jepsen] A history
     [opentelemetry] OpenTelemetry spans
     [jaeger] Jaeger spans

@@ -1,6 +1,6 @@
 //! Pairs the entries of a history into calls with their ends, and gives each a time.
 
-use crate::history_file::{Entry, HistoryFile, plain};
+use crate::history_file::{Entry, HistoryFile, is_transaction, plain};
 use faultline_check::LineKind;
 use faultline_foreign::recording::{EVENTS_MAX, TIME_US_MAX};
 use faultline_foreign::{Operation, excerpt};
@@ -48,10 +48,12 @@ impl<'a> Timeline<'a> {
         }
         // Without processes, an end belongs to the oldest open call of the same operation.
         let mut open = BTreeMap::<_, VecDeque<usize>>::new();
+        let (mut last_times, mut uninvoked) = (BTreeMap::new(), 0);
         for (entry, at_us) in entries.iter().zip(times) {
             let (process, line) = (entry.content.process, entry.line);
             let function = if file.lacks_processes { &*entry.details.function } else { "" };
             let waiting = open.entry((process, function)).or_default();
+            let previous_us = last_times.insert(process, at_us);
             let name = || format!("line {line}: process {}", file.process_name(process));
             if entry.content.kind == LineKind::Invoke {
                 if let Some(place) = waiting.front().filter(|_| !file.lacks_processes) {
@@ -67,9 +69,21 @@ impl<'a> Timeline<'a> {
                 timeline.calls[place].end = Some(End { entry, at_us });
             } else if file.lacks_processes {
                 return Err(format!("line {line}: this ends an operation, but none is open"));
+            } else if entry.content.value.as_ref().is_some_and(is_transaction) {
+                let end = Some(End { entry, at_us });
+                timeline.calls.push(Call { entry, at_us: previous_us.unwrap_or(0) + 1, end });
+                uninvoked += 1;
             } else {
                 return Err(format!("{} is answered but has no operation open", name()));
             }
+        }
+        if uninvoked > 0 {
+            timeline.calls.sort_by_key(|call| call.at_us);
+            timeline.remarks.push(format!(
+                "Transactions without an invocation, which are assumed to begin as soon as their \
+                 process is idle: {uninvoked}. If the start of the history is missing, the verdict \
+                 may be wrong."
+            ));
         }
         Ok(timeline)
     }

@@ -66,7 +66,14 @@ pub(super) fn record(
                     not checked, although the consistency model demands it.";
         verdict.add(super::registers::at_end(Fault::Undecided, text.to_owned(), recording));
     }
-    recording.remarks.extend(missing_replies(&operations));
+    let silent_nodes = final_reads::silent_nodes(&timeline);
+    if silent_nodes.is_empty() {
+        recording.remarks.extend(missing_replies(&operations));
+    }
+    for node in silent_nodes {
+        let text = format!("{} has not answered its final read.", excerpt(node));
+        verdict.add(super::registers::at_end(Fault::Undecided, text, recording));
+    }
     if workload.has_transactions() {
         let remarks = verdict.figures["workload"]["remarks"].as_array().into_iter().flatten();
         let remarks = remarks.filter_map(Value::as_str).take(CHECKER_REMARKS_MAX);
@@ -93,7 +100,7 @@ fn demand_successes(operations: &[Operation], verdict: &mut Verdict) {
 
 /// A test demands these replies unless a fault excuses them, which a history does not show.
 fn missing_replies(operations: &[Operation]) -> Option<String> {
-    let is_demanded = |it: &&Operation| it.kind() == "echo" || (it.is_final && it.kind() == "read");
+    let is_demanded = |it: &&Operation| it.kind() == "echo" || it.is_final;
     let count = operations.iter().filter(is_demanded).filter(|it| it.result().is_none()).count();
     (count > 0).then(|| {
         format!(
@@ -222,7 +229,7 @@ fn kind_of_transactions(timeline: &Timeline<'_>) -> WorkloadKind {
     for call in &timeline.calls {
         let value = timeline.value(call.result().unwrap_or(call.entry));
         for step in value.get("txn").unwrap_or(&value).as_array().into_iter().flatten() {
-            match step[0].as_str().map(|name| name.trim_start_matches(':')) {
+            match bodies::step_name(&step[0]) {
                 Some("append") => return WorkloadKind::TxnListAppend,
                 Some("w") => return WorkloadKind::TxnRwRegister,
                 _ if step[2].is_array() => kind = WorkloadKind::TxnListAppend,

@@ -2,9 +2,10 @@
 
 use super::edn_forms::Forms;
 use super::written::{Details, Written, plain_name};
-use super::{Entry, HistoryFile, LineCounter, completions, edn_value, error};
+use super::{Entry, HistoryFile, LineCounter, completions, edn_value, error, is_transaction};
 use faultline_check::{HistoryError, OpFunction};
 use faultline_foreign::excerpt;
+use serde_json::Value;
 
 /// What Jepsen logs when the clients of a test begin.
 const TEST_BEGINS: &str = "Relative time begins now";
@@ -135,18 +136,35 @@ impl<'t> Fields<'t> {
     /// Takes the value and the error from the rest of a line of a log.
     fn add_logged_value(&mut self, rest: &'t str) -> Result<(), String> {
         let mut forms = Forms { rest };
-        if self.process == Some(":nemesis") || self.kind == Some(":info") {
+        if self.process == Some(":nemesis") {
+            return Ok(());
+        }
+        if self.kind == Some(":info") {
+            self.value = forms.form().ok().flatten();
             return Ok(());
         }
         if self.kind == Some(":fail") {
             // Early versions of Jepsen log the error in the place of the value.
-            let has_value = rest.trim_start().starts_with(['[', '(']) && forms.form().is_ok();
-            let error = if has_value { forms.rest } else { rest };
+            if rest.trim_start().starts_with(['[', '(']) {
+                self.value = forms.form().ok().flatten();
+            }
+            let error = if self.value.is_some() { forms.rest } else { rest };
             self.error = Some(error.trim()).filter(|error| !error.is_empty());
             return Ok(());
         }
         self.value = forms.form()?;
         Ok(())
+    }
+
+    /// The value of an operation that has not succeeded. If its invocation is missing, nothing else
+    /// says what it tried to do. Tests of registers put errors here, so their values are ignored.
+    fn attempted_value(&self, function: &str) -> Option<Value> {
+        let value = || edn_value::read(self.value?).ok();
+        match function {
+            "txn" | "add" | "broadcast" | "send" | "poll" => value(),
+            "" => value().filter(is_transaction),
+            _ => None,
+        }
     }
 
     fn written(&self) -> Result<Written, String> {
@@ -162,6 +180,7 @@ impl<'t> Fields<'t> {
         let value = match (read("value", value), value) {
             // An id may be a number of any size, and is only compared.
             (Err(_), Some(id)) if function == "generate" => Some(id.into()),
+            (_, None) if is_of_client => self.attempted_value(&function),
             (value, _) => value?,
         };
         let says = |name: &str| self.reply.is_some_and(|reply| reply.starts_with(name));

@@ -101,6 +101,11 @@ fn begins_entry(line: &str) -> bool {
         || line.trim_start().starts_with(['{', '#']) && ["ok", "fail", "info"].iter().any(has)
 }
 
+/// Whether a value is a list of steps such as `[:r :x 1]`.
+pub(crate) fn is_transaction(value: &Value) -> bool {
+    plain(&value[0][0]).is_string()
+}
+
 /// Whether a text begins as a history in one of the formats does.
 pub(crate) fn is_history(text: &str) -> bool {
     HistoryFormat::of(text).is_some()

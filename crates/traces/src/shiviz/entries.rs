@@ -1,6 +1,7 @@
 //! Finds the entries of a log: each a host, its vector clock, and a text.
 
 use super::Part;
+use super::expression::for_each_match;
 use crate::Nodes;
 use crate::text::LeftOut;
 use faultline_foreign::excerpt;
@@ -9,13 +10,6 @@ use regex_lite::Regex;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// How many lines an entry may have that an expression finds. A search sees twice as many, so that
-/// it cannot read the whole log again for each entry.
-const ENTRY_LINES_MAX: usize = 16;
-/// How many times the searches together may see each byte of the log.
-const PASSES_MAX: usize = 4 * ENTRY_LINES_MAX;
-/// How many bytes a log may have that needs an expression.
-const MATCHED_BYTES_MAX: usize = 32 << 20;
 /// The text of the first entry that GoVector writes for a host.
 const GOVECTOR_FIRST_TEXT: &str = "Initialization Complete";
 
@@ -138,36 +132,12 @@ impl<'t> Entries<'t> {
 
     /// Adds the entries that an expression finds.
     pub(super) fn add_matched(&mut self, part: Part<'t>, expression: &Regex) -> Result<(), String> {
-        let Part { text, mut line, .. } = part;
-        if text.len() > MATCHED_BYTES_MAX {
-            let what = "a log with an expression of its own";
-            return Err(format!("{what} has at most {MATCHED_BYTES_MAX} bytes"));
-        }
-        let (mut at, mut seen) = (0, 0);
-        while at < text.len() {
-            let middle = after_lines(text, at);
-            let end = after_lines(text, middle);
-            seen += end - at;
-            if seen > PASSES_MAX * text.len() {
-                return Err(format!("line {line}: each entry must begin in a line of its own"));
-            }
-            let found = expression.captures_at(&text[..end], at);
-            let span = found.as_ref().and_then(|groups| Some(groups.get(0)?.range()));
-            let span = span.filter(|span| span.start < middle && !span.is_empty());
-            let skipped = &text[at..span.as_ref().map_or(middle, |span| span.start)];
-            let whole_lines = skipped.split_inclusive('\n').filter(|it| it.ends_with('\n'));
-            for (number, _) in (line..).zip(whole_lines).filter(|it| !it.1.trim().is_empty()) {
-                self.skipped_lines.add(number);
-            }
-            if let (Some(groups), Some(_)) = (&found, &span) {
-                let group = |name| groups.name(name).map_or("", |it| it.as_str());
-                let number = line + skipped.matches('\n').count();
-                self.push(group("host"), group("clock"), group("event"), number)?;
-            }
-            let next = span.map_or(middle, |span| span.end);
-            line += text[at..next].matches('\n').count();
-            at = next;
-        }
+        let mut skipped_lines = self.skipped_lines;
+        for_each_match(part, expression, &mut skipped_lines, |groups, line| {
+            let group = |name| groups.name(name).map_or("", |it| it.as_str());
+            self.push(group("host"), group("clock"), group("event"), line)
+        })?;
+        self.skipped_lines = skipped_lines;
         Ok(())
     }
 
@@ -194,10 +164,4 @@ impl<'t> Entries<'t> {
         self.list.push(Entry { host, number, clock, text: text.trim(), line });
         Ok(())
     }
-}
-
-/// Where the text goes on after [`ENTRY_LINES_MAX`] lines from a place.
-fn after_lines(text: &str, from: usize) -> usize {
-    let end = text[from..].match_indices('\n').nth(ENTRY_LINES_MAX - 1);
-    end.map_or(text.len(), |(at, _)| from + at + 1)
 }

@@ -1,8 +1,10 @@
 //! The regular expressions of ShiViz, which are JavaScript's and come from strangers. They run in
 //! an engine that never backtracks.
 
+use super::Part;
+use crate::text::LeftOut;
 use faultline_foreign::excerpt;
-use regex_lite::{Regex, RegexBuilder};
+use regex_lite::{Captures, Regex, RegexBuilder};
 
 /// How many bytes an expression may have.
 const BYTES_MAX: usize = 1_000;
@@ -10,6 +12,13 @@ const BYTES_MAX: usize = 1_000;
 const COMPILED_BYTES_MAX: usize = 50_000;
 /// The time of a search grows with that size times the length of the log, which may be this much.
 const WORK_MAX: u64 = 40_000_000_000;
+/// How many lines an entry may have that an expression finds. A search sees twice as many, so that
+/// it cannot read the whole log again for each entry.
+const ENTRY_LINES_MAX: usize = 16;
+/// How many times the searches together may see each byte of the log.
+const PASSES_MAX: usize = 4 * ENTRY_LINES_MAX;
+/// How many bytes a log may have that needs an expression.
+const MATCHED_BYTES_MAX: usize = 32 << 20;
 
 /// An expression that finds the entries of a log.
 pub(super) fn for_entries(source: &str, log_bytes: usize) -> Result<Regex, String> {
@@ -21,7 +30,7 @@ pub(super) fn for_entries(source: &str, log_bytes: usize) -> Result<Regex, Strin
     }
 }
 
-pub(super) fn compile(source: &str, log_bytes: usize) -> Result<Regex, String> {
+pub(crate) fn compile(source: &str, log_bytes: usize) -> Result<Regex, String> {
     if source.len() > BYTES_MAX {
         return Err(format!("an expression has at most {BYTES_MAX} bytes"));
     }
@@ -77,4 +86,48 @@ fn is_count(rest: &str) -> bool {
     let inside = rest.split_once('}').map_or("", |(inside, _)| inside);
     inside.starts_with(|first: char| first.is_ascii_digit())
         && inside.chars().all(|letter| letter.is_ascii_digit() || letter == ',')
+}
+
+/// Gives `take` each match and the number of its first line, and counts the lines between them.
+pub(crate) fn for_each_match<'t>(
+    part: Part<'t>,
+    expression: &Regex,
+    skipped_lines: &mut LeftOut,
+    mut take: impl FnMut(&Captures<'t>, usize) -> Result<(), String>,
+) -> Result<(), String> {
+    let Part { text, mut line, .. } = part;
+    if text.len() > MATCHED_BYTES_MAX {
+        let what = "a log with an expression of its own";
+        return Err(format!("{what} has at most {MATCHED_BYTES_MAX} bytes"));
+    }
+    let (mut at, mut seen) = (0, 0);
+    while at < text.len() {
+        let middle = after_lines(text, at);
+        let end = after_lines(text, middle);
+        seen += end - at;
+        if seen > PASSES_MAX * text.len() {
+            return Err(format!("line {line}: each entry must begin in a line of its own"));
+        }
+        let found = expression.captures_at(&text[..end], at);
+        let span = found.as_ref().and_then(|groups| Some(groups.get(0)?.range()));
+        let span = span.filter(|span| span.start < middle && !span.is_empty());
+        let skipped = &text[at..span.as_ref().map_or(middle, |span| span.start)];
+        let whole_lines = skipped.split_inclusive('\n').filter(|it| it.ends_with('\n'));
+        for (number, _) in (line..).zip(whole_lines).filter(|it| !it.1.trim().is_empty()) {
+            skipped_lines.add(number);
+        }
+        if let (Some(groups), Some(_)) = (&found, &span) {
+            take(groups, line + skipped.matches('\n').count())?;
+        }
+        let next = span.map_or(middle, |span| span.end);
+        line += text[at..next].matches('\n').count();
+        at = next;
+    }
+    Ok(())
+}
+
+/// Where the text goes on after [`ENTRY_LINES_MAX`] lines from a place.
+fn after_lines(text: &str, from: usize) -> usize {
+    let end = text[from..].match_indices('\n').nth(ENTRY_LINES_MAX - 1);
+    end.map_or(text.len(), |(at, _)| from + at + 1)
 }

@@ -1,7 +1,7 @@
 //! Logs with vector clocks, as ShiViz reads and GoVector writes them.
 
 mod entries;
-mod expression;
+pub(crate) mod expression;
 mod messages;
 mod omissions;
 mod runs;
@@ -20,10 +20,10 @@ const USUAL: [&str; 3] = [
 
 /// A part of a log.
 #[derive(Clone, Copy)]
-struct Part<'t> {
-    text: &'t str,
+pub(crate) struct Part<'t> {
+    pub(crate) text: &'t str,
     /// The number of its first line in the file.
-    line: usize,
+    pub(crate) line: usize,
     /// The line before it, which names it.
     heading: &'t str,
 }
@@ -93,7 +93,7 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
 }
 
 /// The expression in the first line, the delimiter in the second, and the log after them.
-fn split_header(text: &str) -> (Option<&str>, Option<&str>, Part<'_>) {
+pub(crate) fn split_header(text: &str) -> (Option<&str>, Option<&str>, Part<'_>) {
     let start = text.trim_start();
     let (first, rest) = start.split_once('\n').unwrap_or((start, ""));
     let from = |at: usize| Part {
@@ -101,7 +101,8 @@ fn split_header(text: &str) -> (Option<&str>, Option<&str>, Part<'_>) {
         line: text[..at].matches('\n').count() + 1,
         heading: "",
     };
-    if !first.contains("(?<clock>") {
+    let has_group = |name| ["?", "?P"].iter().any(|it| first.contains(&format!("({it}<{name}>")));
+    if !["clock", "host", "node"].into_iter().any(has_group) {
         return (None, None, from(0));
     }
     let (second, after) = rest.split_once('\n').unwrap_or((rest, ""));

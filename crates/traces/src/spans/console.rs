@@ -1,6 +1,7 @@
 //! Spans as OpenTelemetry's console exporters print them: one object for each span, with its
 //! resource inside. Each language has keys and units of its own.
 
+use super::instances::Instance;
 use super::values::{
     attribute, date_us, field, id, items, length_us, number, peer, role, service_name, span_id,
     text,
@@ -46,6 +47,7 @@ pub(super) fn span(span: &Value) -> Option<Span> {
         parent,
         links: items(field(span, &["links"])).iter().map(span_id).collect(),
         service: service(span),
+        instance: Instance::of(&resource_attributes(span)),
         peer: peer(field(span, &["attributes", "tags"]), role),
         name: text(name),
         role,
@@ -64,10 +66,16 @@ fn kind(span: &Value) -> Role {
     }
 }
 
-fn service(span: &Value) -> String {
+/// The objects in which exporters put the attributes of a span's resource.
+fn resource_attributes(span: &Value) -> [&Value; 3] {
     let resource = field(span, &["resource", "resources"]);
-    let places = [field(resource, &["attributes"]), resource, span];
-    let mut names = places.into_iter().map(|it| attribute(it, "service.name"));
+    [field(resource, &["attributes"]), resource, span]
+}
+
+fn service(span: &Value) -> String {
+    let names = resource_attributes(span).map(|it| attribute(it, "service.name"));
+    let own_name = field(span, &["service", "servicename"]).as_str().map(str::to_owned);
+    let mut names = names.into_iter().chain(own_name);
     service_name(names.find(|name| !name.is_empty()).unwrap_or_default())
 }
 

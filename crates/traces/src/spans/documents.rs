@@ -49,10 +49,7 @@ impl Rest<'_> {
 }
 
 /// Gives each document to `take`, which says whether it has found spans in it.
-pub(super) fn read<'t>(
-    text: &'t str,
-    mut take: impl FnMut(&Value) -> Result<bool, String>,
-) -> Result<Rest<'t>, String> {
+pub(super) fn read<'t>(text: &'t str, mut take: impl FnMut(&Value) -> bool) -> Rest<'t> {
     let (mut found, mut rest, mut line) = (Rest::default(), text.trim_end(), 1);
     // How far the last damaged document is indented, until another one begins.
     let mut damaged_indent = None;
@@ -63,7 +60,7 @@ pub(super) fn read<'t>(
         let (length, piece) = if begins_document(start) && !is_inside_damage {
             damaged_indent = None;
             match document(start) {
-                Ok((value, length)) if take(&value)? => (indent + length, Piece::Spans),
+                Ok((value, length)) if take(&value) => (indent + length, Piece::Spans),
                 Ok((_, length)) => (indent + length, Piece::OtherDocument),
                 Err(Damage { lines_below, what }) => {
                     let last = || rest.trim_end().matches('\n').count();
@@ -83,7 +80,7 @@ pub(super) fn read<'t>(
             (line_length(rest), Piece::Damaged)
         } else {
             let length = line_length(rest);
-            let has_spans = after_prefix(&rest[..length]).map_or(Ok(false), |it| take(&it))?;
+            let has_spans = after_prefix(&rest[..length]).is_some_and(|it| take(&it));
             (length, if has_spans { Piece::Spans } else { Piece::Loose })
         };
         let (read, after) = rest.split_at(length);
@@ -96,7 +93,7 @@ pub(super) fn read<'t>(
         }
         (rest, line) = (after, line + read.matches('\n').count());
     }
-    Ok(found)
+    found
 }
 
 fn line_length(text: &str) -> usize {

@@ -1,10 +1,11 @@
 //! Finds the spans in the JSON of OpenTelemetry, Jaeger and Zipkin, whatever is wrapped around it.
 
+use super::instances::Instance;
 use super::values::{
     attribute, attribute_value, date_us, field, id, items, length_us, number, peer, role,
     service_name, span_id, text,
 };
-use super::{Role, Span, SpanId, console};
+use super::{Role, Span, SpanId, console, zipkin_v1};
 use serde_json::Value;
 
 /// The keys under which servers, their pages and Elasticsearch put traces.
@@ -23,7 +24,7 @@ pub(super) struct Found {
 
 impl Found {
     /// Adds the spans of a document. The parser has bounded its depth.
-    pub(super) fn add(&mut self, value: &Value) -> Result<(), String> {
+    pub(super) fn add(&mut self, value: &Value) {
         if let Some(items) = value.as_array() {
             return self.add_list(items);
         }
@@ -38,31 +39,26 @@ impl Found {
             items(&value["spans"]).iter().for_each(|it| self.add_listed(it, &value["processes"]));
         } else if value.get("operationName").is_some() {
             self.push("jaeger", jaeger_span(value, &Value::Null));
+        } else if zipkin_v1::is_span(value) {
+            zipkin_v1::as_v2(value).iter().for_each(|it| self.push("zipkin", zipkin_span(it)));
         } else if is_zipkin && !console::is_of_javascript(value) {
-            if value.get("binaryAnnotations").is_some() {
-                return Err("this is version 1 of Zipkin's JSON, and only version 2 can be read; \
-                            get the trace from Zipkin's /api/v2/trace/ID"
-                    .to_owned());
-            }
             self.push("zipkin", zipkin_span(value));
         } else if let Some(span) = console::span(value) {
             self.push("opentelemetry", span);
         } else {
-            WRAPPERS.iter().filter_map(|key| value.get(key)).try_for_each(|it| self.add(it))?;
+            WRAPPERS.iter().filter_map(|key| value.get(key)).for_each(|it| self.add(it));
         }
-        Ok(())
     }
 
-    fn add_list(&mut self, items: &[Value]) -> Result<(), String> {
+    fn add_list(&mut self, items: &[Value]) {
         let mut others = 0;
         for item in items {
             let before = self.spans.len();
-            self.add(item)?;
+            self.add(item);
             others += usize::from(self.spans.len() == before && item.is_object());
         }
         // A list without any span is told of as a whole.
         self.other_items += if others < items.len() { others } else { 0 };
-        Ok(())
     }
 
     fn push(&mut self, source: &'static str, span: Span) {
@@ -79,14 +75,16 @@ impl Found {
     }
 
     fn add_resource(&mut self, resource: &Value) {
-        let service = service_name(attribute(&resource["resource"]["attributes"], "service.name"));
+        let attributes = &resource["resource"]["attributes"];
+        let service = service_name(attribute(attributes, "service.name"));
+        let instance = Instance::of(&[attributes]);
         for span in items(field(resource, &SCOPES)).iter().flat_map(|it| items(&it["spans"])) {
-            self.push("opentelemetry", otlp_span(span, &service));
+            self.push("opentelemetry", otlp_span(span, &service, &instance));
         }
     }
 }
 
-fn otlp_span(span: &Value, service: &str) -> Span {
+fn otlp_span(span: &Value, service: &str, instance: &Instance) -> Span {
     let micros = |value, key: &str| Some(number(field(value, &[key]))? / 1_000);
     let (start_us, end_us) = (micros(span, "starttimeunixnano"), micros(span, "endtimeunixnano"));
     let note = |event| Some((micros(event, "timeunixnano")?, text(&event["name"])));
@@ -96,6 +94,7 @@ fn otlp_span(span: &Value, service: &str) -> Span {
         parent: id(field(span, &["parentspanid"])),
         links: items(&span["links"]).iter().map(span_id).collect(),
         service: service.to_owned(),
+        instance: instance.clone(),
         peer: peer(&span["attributes"], role),
         name: text(&span["name"]),
         role,
@@ -108,6 +107,7 @@ fn otlp_span(span: &Value, service: &str) -> Span {
 
 fn jaeger_span(span: &Value, processes: &Value) -> Span {
     let process = field(span, &["processid"]).as_str().and_then(|id| processes.get(id));
+    let process = process.unwrap_or(&span["process"]);
     let own_id = span_id(span);
     let target = |reference: &Value| match span_id(reference) {
         SpanId { trace, span } if trace.is_empty() => SpanId { trace: own_id.trace.clone(), span },
@@ -134,7 +134,8 @@ fn jaeger_span(span: &Value, processes: &Value) -> Span {
         id: own_id,
         parent,
         links,
-        service: service_name(text(&process.unwrap_or(&span["process"])["serviceName"])),
+        service: service_name(text(&process["serviceName"])),
+        instance: Instance::of(&[&process["tags"], &process["tag"]]),
         peer: peer(tags, role),
         name: text(&span["operationName"]),
         role: if only_follows { Role::Consumer } else { role },
@@ -153,12 +154,13 @@ fn zipkin_span(span: &Value) -> Span {
         Role::Client | Role::Producer => text(field(remote, &["ipv4", "ipv6"])),
         Role::Server | Role::Consumer | Role::Other => String::new(),
     };
-    let names = [text(&remote["serviceName"]), peer(&span["tags"], role), address];
+    let names = [text(field(remote, &["servicename"])), peer(&span["tags"], role), address];
     Span {
         id: span_id(span),
         parent: id(&span["parentId"]),
         links: Vec::new(),
-        service: service_name(text(&span["localEndpoint"]["serviceName"])),
+        service: service_name(text(field(&span["localEndpoint"], &["servicename"]))),
+        instance: Instance::of(&[&span["localEndpoint"], &span["tags"]]),
         peer: names.into_iter().find(|name| !name.is_empty()).unwrap_or_default(),
         name: text(&span["name"]),
         role,

@@ -4,12 +4,14 @@
 mod console;
 mod documents;
 mod formats;
+mod instances;
 mod javascript;
 mod printed;
 mod selection;
 mod tree;
-mod values;
+pub(crate) mod values;
 mod writer;
+mod zipkin_v1;
 
 use crate::Imported;
 use crate::text::{counted, mended_json};
@@ -32,6 +34,7 @@ struct Span {
     /// Other spans that have led to it, such as those that sent the messages that it handles.
     links: Vec<SpanId>,
     service: String,
+    instance: instances::Instance,
     /// What it calls or is called by, as far as it says so itself; otherwise empty.
     peer: String,
     name: String,
@@ -61,7 +64,9 @@ enum Role {
 
 /// Whether the beginning of a text has spans.
 pub(crate) fn are_in(head: &str) -> bool {
-    KEYS.iter().any(|key| crate::recognition::has_key(head, key))
+    let has = |key: &str| crate::recognition::has_key(head, key);
+    // SkyWalking's segments look like Jaeger's traces, but have other units and references.
+    (KEYS.into_iter().any(has) && !has("traceSegmentId"))
         || head.contains("traceId: '")
         || head.contains(JAVA_EXPORTER)
         || printed::is_in(&without_container_names(head))
@@ -78,6 +83,7 @@ pub(crate) fn import(text: &str, title: &str, run: Option<usize>) -> Result<Impo
         ));
     }
     let mut recording = Recording::new(title, source);
+    selection::widen_trace_ids(&mut spans);
     let traces = selection::traces(&spans);
     let chosen = match run {
         Some(number) => Some(selection::keep_trace(&mut spans, &traces, number)?),
@@ -92,6 +98,7 @@ pub(crate) fn import(text: &str, title: &str, run: Option<usize>) -> Result<Impo
              {unnamed}. The variable OTEL_SERVICE_NAME gives a program its name."
         ));
     }
+    recording.remarks.extend(instances::separate(&mut spans));
     writer::write(&spans, &mut recording)?;
     Ok(Imported { recording, events: spans.len(), runs: traces.len() })
 }
@@ -101,12 +108,13 @@ fn find(text: &str) -> Result<(Found, Vec<String>), String> {
     let mut found = Found::default();
     let mut take = |document: &serde_json::Value| {
         let before = found.spans.len();
-        found.add(document).map(|()| found.spans.len() > before)
+        found.add(document);
+        found.spans.len() > before
     };
-    let mut rest = documents::read(text, &mut take)?;
+    let mut rest = documents::read(text, &mut take);
     let mut partial = 0;
     for object in printed::read(&rest.loose_lines, &mut rest.other_lines) {
-        partial += usize::from(!take(&object)?);
+        partial += usize::from(!take(&object));
     }
     let mut remarks: Vec<String> = rest.remarks().collect();
     partial += found.other_items;

@@ -2,8 +2,10 @@
 //! Ruby, and by the collector's exporter `debug`. Each becomes an object as other exporters print
 //! it.
 
+use super::instances;
 use super::values::is_key;
 use crate::text::LeftOut;
+use faultline_foreign::recording::{NAME_BYTES_MAX, shortened};
 use serde_json::{Map, Value, json};
 
 /// The keys of a span that are read, as [`is_key`] takes them.
@@ -68,7 +70,7 @@ fn is_first_line(line: &str) -> bool {
 /// The spans in these lines. Those that belong to none are added to `others`.
 pub(super) fn read(lines: &[(usize, &str)], others: &mut LeftOut) -> Vec<Value> {
     let has_spans = lines.iter().any(|(_, line)| is_first_line(line.trim()));
-    let (mut spans, mut open, mut service) = (Vec::new(), None::<OpenSpan>, "");
+    let (mut spans, mut open, mut resource) = (Vec::new(), None::<OpenSpan>, Map::new());
     for &(number, written) in lines {
         let line = written.trim();
         let is_other = !(has_spans && is_of_exporter(written));
@@ -77,20 +79,22 @@ pub(super) fn read(lines: &[(usize, &str)], others: &mut LeftOut) -> Vec<Value> 
             let mut span = OpenSpan::default();
             if line.starts_with("Span #") {
                 span.follows_resource = true;
-                span.fields.insert("service.name".to_owned(), service.into());
+                span.fields.clone_from(&resource);
             }
             open = Some(span);
         } else if is_other && !matches!(line, "" | ",") {
             others.add(number);
             continue;
+        } else if line.starts_with("Resource") {
+            resource.clear();
         } else if line.starts_with("LogRecord") || line.starts_with("Metric") {
             spans.extend(open.take().map(OpenSpan::finish));
         }
         match (key_and_value(line), &mut open) {
-            (Some(("service.name", name)), open) => {
-                service = name;
+            (Some((key, name)), open) if key == "service.name" || instances::is_key(key) => {
+                resource.insert(key.to_owned(), shortened(name, NAME_BYTES_MAX).into());
                 if let Some(span) = open.as_mut().filter(|span| !span.follows_resource) {
-                    span.fields.entry("service.name").or_insert(name.into());
+                    span.fields.entry(key).or_insert(name.into());
                 }
             }
             (_, Some(span)) => span.add(line),

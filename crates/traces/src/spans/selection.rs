@@ -12,6 +12,24 @@ pub(super) fn traces(spans: &[Span]) -> Vec<String> {
     spans.iter().map(|span| &span.id.trace).filter(|trace| seen.insert(*trace)).cloned().collect()
 }
 
+/// Older libraries pass on only the lower 64 bits of a 128-bit trace id. This restores the whole
+/// id, unless several ids end in those bits.
+pub(super) fn widen_trace_ids(spans: &mut [Span]) {
+    const SHORT_DIGITS: usize = 16;
+    let mut whole_ids = BTreeMap::<String, Vec<String>>::new();
+    for id in traces(spans) {
+        if (SHORT_DIGITS + 1..=2 * SHORT_DIGITS).contains(&id.len()) && id.is_ascii() {
+            let short = id[id.len() - SHORT_DIGITS..].trim_start_matches('0');
+            whole_ids.entry(short.to_owned()).or_default().push(id);
+        }
+    }
+    for id in spans.iter_mut().flat_map(|span| span.links.iter_mut().chain([&mut span.id])) {
+        if let Some([whole]) = whole_ids.get(&id.trace).map(Vec::as_slice) {
+            id.trace.clone_from(whole);
+        }
+    }
+}
+
 /// Keeps one copy of a span that was exported twice, as happens when an exporter tries again.
 pub(super) fn drop_copies(spans: &mut Vec<Span>) -> Option<String> {
     let mut seen = BTreeSet::new();

@@ -97,12 +97,13 @@ impl Tree {
 
 /// In Zipkin client and server may share one id. Then the client is the server's parent, and the
 /// children of the id belong to the one in whose service they are, or else to the server.
-fn parents(spans: &[Span]) -> Vec<Option<usize>> {
-    let (mut by_id, mut by_service, mut clients) =
-        (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+pub(super) fn parents(spans: &[Span]) -> Vec<Option<usize>> {
+    let (mut by_id, mut clients) = (BTreeMap::new(), BTreeMap::new());
+    let (mut by_service, mut by_instance) = (BTreeMap::new(), BTreeMap::new());
     for (place, span) in spans.iter().enumerate().filter(|(_, span)| !span.id.span.is_empty()) {
         let id = (&span.id.trace, &span.id.span);
         by_service.entry((id, &span.service)).or_insert(place);
+        by_instance.entry((id, &span.service, &span.instance)).or_insert(place);
         match span.role {
             Role::Server | Role::Consumer => *by_id.entry(id).or_default() = place,
             Role::Client | Role::Producer | Role::Other => {
@@ -115,7 +116,9 @@ fn parents(spans: &[Span]) -> Vec<Option<usize>> {
         let is_called = matches!(span.role, Role::Server | Role::Consumer);
         let client = clients.get(&(&span.id.trace, &span.id.span)).filter(|_| is_called);
         let id = (&span.id.trace, &span.parent);
-        client.or_else(|| by_service.get(&(id, &span.service))).or_else(|| by_id.get(&id)).copied()
+        let in_instance = || by_instance.get(&(id, &span.service, &span.instance));
+        let in_service = || by_service.get(&(id, &span.service));
+        client.or_else(in_instance).or_else(in_service).or_else(|| by_id.get(&id)).copied()
     };
     spans.iter().map(parent).collect()
 }

@@ -8,7 +8,7 @@ pub(super) const UNKNOWN_SERVICE: &str = "unknown service";
 
 /// The first of these fields that an object has, or `null`. Keys are given in small letters, and
 /// `traceid` also finds `traceId`, `TraceID` and `trace_id`.
-pub(super) fn field<'v>(object: &'v Value, keys: &[&str]) -> &'v Value {
+pub(crate) fn field<'v>(object: &'v Value, keys: &[&str]) -> &'v Value {
     let named = |key: &&str| {
         let mut fields = object.as_object()?.iter();
         fields.find(|(name, value)| is_key(name, key) && !value.is_null()).map(|it| it.1)
@@ -39,7 +39,7 @@ pub(super) fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], |items| items)
 }
 
-pub(super) fn text(value: &Value) -> String {
+pub(crate) fn text(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
@@ -90,7 +90,7 @@ pub(super) fn number(value: &Value) -> Option<u64> {
 
 /// The microseconds since 1970 of a date such as `2025-01-01T12:00:00.5+01:00`, or as Go prints it:
 /// `2025-01-01 12:00:00.5 +0100 CET`. Without an offset it is taken to be UTC.
-pub(super) fn date_us(date: &str) -> Option<u64> {
+pub(crate) fn date_us(date: &str) -> Option<u64> {
     let (day, rest) = date.split_at_checked("2025-01-01T".len())?;
     let is_of_time = |letter: char| letter.is_ascii_digit() || matches!(letter, ':' | '.');
     let (time, zone) = rest.split_at(rest.find(|it| !is_of_time(it)).unwrap_or(rest.len()));
@@ -104,7 +104,7 @@ pub(super) fn date_us(date: &str) -> Option<u64> {
 }
 
 /// The microseconds of a length of time that is written as `5000ns`, `1m0.25s` or `00:00:00.25`.
-pub(super) fn length_us(length: &str) -> Option<u64> {
+pub(crate) fn length_us(length: &str) -> Option<u64> {
     if length.contains(':') {
         let add = |seconds: f64, part: &str| Some(seconds * 60.0 + part.parse::<f64>().ok()?);
         return Some((length.split(':').try_fold(0.0, add)? * 1e6).round() as u64);

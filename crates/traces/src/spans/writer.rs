@@ -16,6 +16,7 @@ const MARGIN_US: i128 = 4;
 /// What could not be drawn as the file has it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Note {
+    CallWithinService,
     LinkOutside,
     LinkWithinService,
     LinkBackwards,
@@ -27,6 +28,10 @@ enum Note {
 impl Note {
     fn text(self) -> &'static str {
         match self {
+            Self::CallWithinService => {
+                "Calls that are not drawn, because they stay in one service and no attribute such \
+                 as service.instance.id tells the caller from the receiver"
+            }
             Self::LinkOutside => "Links that are not drawn, because their other span is not here",
             Self::LinkWithinService => "Links that are not drawn, because they stay in one service",
             Self::LinkBackwards => {
@@ -113,6 +118,10 @@ impl Writer<'_> {
             self.log(time_us.clamp(placed.start_us, placed.end_us), node, text);
         }
         let Some(parent) = placed.parent.filter(|it| is_message(&self.spans[*it], span)) else {
+            let has_caller = placed.parent.is_some_and(|it| self.spans[it].role == Role::Client);
+            if has_caller && span.role == Role::Server {
+                self.note(Note::CallWithinService);
+            }
             return Ok(());
         };
         let (caller, role) = (self.node_of(parent)?, self.spans[parent].role);

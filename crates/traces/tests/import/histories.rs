@@ -313,3 +313,25 @@ fn without_invocations_a_model_of_sessions_is_undecided() {
     let recording = import_with(text, "t", &Options::default(), &options).expect(text).recording;
     assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Unknown));
 }
+
+#[test]
+fn a_read_of_a_failed_write_is_found_without_invocations() {
+    let failed = "{:process 0, :type :fail, :f :txn, :value [[:append :x 40]]}\n";
+    let invoked = "{:process 1, :type :invoke, :f :txn, :value [[:r :x]]}\n";
+    let seen = "{:process 1, :type :ok, :f :txn, :value [[:r :x [40]]]}\n";
+    for text in [
+        [failed, seen].concat(),
+        [failed, seen].concat().replace(":f :txn, ", ""),
+        [failed, seen].concat().replace(":append", ":w").replace("[40]", "40"),
+        [failed, invoked, seen].concat(),
+        [invoked, seen, failed].concat(),
+        "0 :fail :txn [[:append :x 40]] :conflict\n1 :ok :txn [[:r :x [40]]]\n".to_owned(),
+        r#"[{"type":"fail","value":[["w","x",1]]},{"type":"ok","value":[["r","x",1]]}]"#.to_owned(),
+    ] {
+        let found = verdict(&text);
+        assert_eq!(found.figures["workload"]["anomaly-types"], json!(["G1a"]), "{text}");
+        // With registers no dependency remains, which leaves the verdict unknown.
+        let if_unsure = if text.contains("append") { Validity::Valid } else { Validity::Unknown };
+        assert_eq!(verdict(&text.replace("fail", "info")).validity, if_unsure, "{text}");
+    }
+}

@@ -1,6 +1,9 @@
 //! Small traces of our own in each format, and what they become.
 
+mod etcd;
 mod histories;
+mod plain_logs;
+mod services;
 mod logs;
 mod other_files;
 mod spans;
@@ -50,6 +53,17 @@ fn messages(recording: &Recording) -> Vec<String> {
     let all = recording.events.iter().filter_map(|event| match &event.action {
         Action::Send { node, to, kind, arrives_us: Some(arrives), .. } => {
             Some(format!("{}>{} {kind} {}..{arrives}", name(node), name(to), event.at_us))
+        }
+        _ => None,
+    });
+    all.collect()
+}
+
+/// Each entry as `time node: text`.
+fn entries(recording: &Recording) -> Vec<String> {
+    let all = recording.events.iter().filter_map(|event| match &event.action {
+        Action::Log { node, text } => {
+            Some(format!("{} {}: {text}", event.at_us, recording.nodes[*node as usize].name))
         }
         _ => None,
     });
@@ -254,6 +268,10 @@ fn other_files_are_not_taken_for_traces() {
         r#"{"format":1,"protocol":"raft","version":1,"seed":1,"config":{"servers":3}}"#,
         "format = 1\nprotocol = \"raft\"\nconfig = { servers = 3 }\ntitle = \"To :invoke\"\n",
         "https://example.org/#p=raft",
+        "1: p1 p2\n2: r1 r2\np1 -> r2\n",
+        "1. Crash n1\n2. Restart n1\n",
+        "100 1 2\n200 2 3\n",
+        "12:00:00 lunch\n13:00:00 lecture 5\n",
         "",
     ] {
         assert!(!recognise(text), "{text}");
@@ -264,7 +282,18 @@ fn other_files_are_not_taken_for_traces() {
 fn a_damaged_trace_is_refused_or_gives_a_recording_that_opens() {
     let mut read_count = 0;
     let huge = zipkin(0).to_string().replace("5000300", "18446744073709551615");
-    let samples = [LOG, HISTORY, spans::OF_NODE, spans::OF_COLLECTOR, histories::OF_KAFKA];
+    let samples = [
+        LOG,
+        HISTORY,
+        spans::OF_NODE,
+        spans::OF_COLLECTOR,
+        histories::OF_KAFKA,
+        etcd::ELECTION,
+        plain_logs::LAB,
+        plain_logs::OF_GO,
+        services::REPLICAS,
+        services::ZIPKIN_V1,
+    ];
     for text in samples.map(str::to_owned).into_iter().chain([zipkin(900).to_string(), huge]) {
         for at in (0..text.len()).step_by(1 + text.len() / 300) {
             let (before, after) = (&text[..at], &text[at + 1..]);

@@ -1,7 +1,7 @@
 //! Results, and recordings that are damaged.
 
 use super::{LOG, error, read};
-use faultline_traces::{Options, describe_output, recognise, without_cut_letter};
+use faultline_traces::{Options, describe_binary, describe_output, recognise, without_cut_letter};
 
 #[test]
 fn results_are_no_traces_and_say_where_their_run_is() {
@@ -34,4 +34,21 @@ fn a_damaged_recording_is_explained_in_our_words() {
 fn a_letter_that_is_cut_in_two_is_left_out() {
     assert_eq!(without_cut_letter(&"a€".as_bytes()[..3]), b"a");
     assert_eq!(without_cut_letter(b"\xe9 a"), b"\xe9 a");
+}
+
+#[test]
+fn a_well_known_format_that_is_not_read_is_named() {
+    for (text, name) in [
+        (r#"{"traceEvents":[]}"#, "Chrome"),
+        (r#"[{"name":"a","ph":"B","ts":1,"pid":1}]"#, "Chrome"),
+        (r#"{"log":{"creator":{},"entries":[]}}"#, "HAR"),
+        (r#"{"Traces":[{"Segments":[{"Document":"{}"}]}]}"#, "X-Ray"),
+        (r#"{"traceId":"1","traceSegmentId":"2","spans":[{"startTime":1}]}"#, "SkyWalking"),
+        (r#"{"resourceLogs":[{"traceId":"1"}]}"#, "logs or metrics"),
+        ("State 1: <Initial predicate>\n/\\ x = 1\n", "TLC"),
+    ] {
+        assert!(error(text, &Options::default()).contains(name), "{text}");
+    }
+    assert!(describe_binary(b"\xd4\xc3\xb2\xa1\x02\0").is_some_and(|it| it.contains("pcap")));
+    assert_eq!(describe_binary(LOG.as_bytes()), None);
 }

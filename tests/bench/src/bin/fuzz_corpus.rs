@@ -19,6 +19,21 @@ const HISTORY_OF_TEXTS: &str = r#"{"process":0,"type":"invoke","f":"put","key":"
 {"process":2,"type":"invoke","f":"get","key":"x"}
 {"process":2,"type":"ok","value":"ab"}
 "#;
+const TRACES: &[&str] = &[
+    "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nhears\n",
+    "(?<host>\\w+) (?<clock>{.*}) (?<event>.*)\n^=(?<trace>.*)\n=x\na {\"a\":1} asks\n",
+    r#"[{"traceId":"1","id":"2","timestamp":9,"duration":9,"kind":"CLIENT"},
+            {"traceId":"1","id":"3","parentId":"2","localEndpoint":{"serviceName":"a"}}]"#,
+    r#"{"spans":[{"traceID":"1","spanID":"2","startTime":1,"references":[{"spanID":"2"}]}]}"#,
+    r#"{"resourceSpans":[{"scopeSpans":[{"spans":[{"startTimeUnixNano":"1000"}]}]}]}"#,
+    "2024/03/01 12:00:00.5 raft.go:1: [0] asks\n2024/03/01 12:00:01 Server 1 hears\n",
+    "(?<time>\\S+) (?<host>\\w+) (?<event>.*)\n5ms a asks\n",
+    include_str!("../../../../crates/traces/tests/import/samples/etcd-trace.ndjson"),
+    include_str!("../../../../crates/traces/tests/import/samples/lab-debug.log"),
+    include_str!("../../../../crates/traces/tests/import/samples/replicas-of-one-service.json"),
+    include_str!("../../../../crates/traces/tests/import/samples/zipkin-64-128.json"),
+    include_str!("../../../../crates/traces/tests/import/samples/zipkin-v1-no-tags.json"),
+];
 const BARE_MESSAGES: [&str; 9] =
     ["hello", "play", "pause", "step", "stepBack", "seek", "setSpeed", "getState", "getLink"];
 
@@ -53,15 +68,7 @@ fn main() -> io::Result<()> {
         include_str!("../../../histories/list.json"),
     ];
     write(&folder.join("history"), histories.map(str::to_owned).iter())?;
-    let traces = [
-        "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nhears\n",
-        "(?<host>\\w+) (?<clock>{.*}) (?<event>.*)\n^=(?<trace>.*)\n=x\na {\"a\":1} asks\n",
-        r#"[{"traceId":"1","id":"2","timestamp":9,"duration":9,"kind":"CLIENT"},
-            {"traceId":"1","id":"3","parentId":"2","localEndpoint":{"serviceName":"a"}}]"#,
-        r#"{"spans":[{"traceID":"1","spanID":"2","startTime":1,"references":[{"spanID":"2"}]}]}"#,
-        r#"{"resourceSpans":[{"scopeSpans":[{"spans":[{"startTimeUnixNano":"1000"}]}]}]}"#,
-    ];
-    let traces: Vec<String> = traces.iter().chain(&histories).map(|it| (*it).to_owned()).collect();
+    let traces: Vec<String> = TRACES.iter().chain(&histories).map(|it| (*it).to_owned()).collect();
     write(&folder.join("trace"), traces.iter())?;
     let courses = [
         include_str!("../../../../examples/course.toml"),

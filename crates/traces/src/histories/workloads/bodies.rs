@@ -72,11 +72,27 @@ fn of_other(workload: WorkloadKind, function: &str, asked: Value, told: Value) -
 fn steps(mut value: Value, workload: WorkloadKind) -> Option<Value> {
     let write = if workload == WorkloadKind::TxnListAppend { "append" } else { "w" };
     for step in value.as_array_mut()? {
-        let [name, _, _] = step.as_array_mut()?.as_mut_slice() else { return None };
-        let plain = name.as_str()?.trim_start_matches(':');
-        *name = ["r", write].into_iter().find(|known| *known == plain)?.into();
+        let parts = step.as_array_mut()?;
+        let name = step_name(parts.first()?).filter(|name| ["r", write].contains(name))?;
+        parts[0] = name.into();
+        match (name, parts.len()) {
+            // Elle takes `[:r :x]` for `[:r :x nil]`.
+            ("r", 2) => parts.push(Value::Null),
+            (_, 3) => {}
+            _ => return None,
+        }
     }
     Some(value)
+}
+
+/// What Maelstrom calls this kind of step.
+pub(super) fn step_name(written: &Value) -> Option<&'static str> {
+    match written.as_str()?.trim_start_matches(':') {
+        "r" | "read" => Some("r"),
+        "w" | "write" => Some("w"),
+        "append" => Some("append"),
+        _ => None,
+    }
 }
 
 /// Jepsen writes `[[:send key message]]`, completed as `[[:send key [offset message]]]`, and
@@ -92,7 +108,9 @@ fn of_log(
     let (steps, done) = (asked.as_array(), told.map_or(&Value::Null, |told| &told[0]));
     Some(match (call.function(), steps.map(Vec::as_slice)) {
         ("send", Some([step @ Value::Array(_)])) => {
-            let request = json!({ "key": key(&step[1]), "msg": step[2] });
+            let is_completed = call.entry.content.kind == LineKind::Ok;
+            let message = if is_completed { &step[2][1] } else { &step[2] };
+            let request = json!({ "key": key(&step[1]), "msg": message });
             ("send", request, json!({ "offset": done[2][0] }))
         }
         ("poll", Some([Value::Array(_)])) => {

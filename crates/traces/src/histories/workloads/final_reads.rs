@@ -1,6 +1,7 @@
 //! Finds the final reads of a history that does not mark them. Maelstrom does not in `g-set` and
 //! `kafka`, and never in `history.txt`.
 
+use crate::histories::timeline::Timeline;
 use faultline_foreign::Operation;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,4 +41,19 @@ pub(super) fn infer(operations: &mut [Operation]) -> Option<String> {
         false => "each client's last read after the last update",
     };
     Some(format!("The history marks no read as final, so Faultline takes {which} to be final."))
+}
+
+/// The nodes whose last final read has ended without a result. Maelstrom names no nodes, so this
+/// applies the rule of `faultline test` only to its own histories.
+pub(super) fn silent_nodes<'a>(timeline: &Timeline<'a>) -> BTreeSet<&'a str> {
+    let mut silent = BTreeSet::new();
+    for call in timeline.calls.iter().filter(|it| it.entry.details.is_final && it.end.is_some()) {
+        let Some(node) = call.entry.details.node.as_deref() else { continue };
+        if call.result().is_some() {
+            silent.remove(node);
+        } else {
+            silent.insert(node);
+        }
+    }
+    silent
 }

@@ -1,0 +1,142 @@
+//! Finds the time in a line of a log. The page recognises a log before it loads the engine for
+//! regular expressions, so none are used here.
+
+use crate::spans::values::{field, text};
+use serde_json::Value;
+
+/// The keys under which structured logs name their node, as [`field`] takes them.
+const NODE_KEYS: [&str; 12] = [
+    "node",
+    "nodeid",
+    "me",
+    "server",
+    "serverid",
+    "replica",
+    "replicaid",
+    "local-member-id",
+    "instance",
+    "process",
+    "host",
+    "hostname",
+];
+const TIME_KEYS: [&str; 5] = ["time", "ts", "timestamp", "@timestamp", "t"];
+/// A time of day must begin within this many bytes of its line.
+const PREFIX_BYTES_MAX: usize = 64;
+
+/// A line that has a time.
+pub(super) struct Line {
+    pub(super) time: String,
+    /// The node, if a field or the prefix of `docker compose logs` names it.
+    pub(super) node: Option<String>,
+    /// The rest of the line.
+    pub(super) text: String,
+}
+
+impl Line {
+    pub(super) fn read(line: &str) -> Option<Self> {
+        let line = line.replace('\u{a0}', " ");
+        let line = line.trim().trim_start_matches("> ");
+        if line.starts_with("{\"") {
+            return Self::from_json(&serde_json::from_str(line).ok()?);
+        }
+        if let Some((container, rest)) = line.split_once(" | ")
+            && container.starts_with(char::is_lowercase)
+            && !container.trim_end().contains(' ')
+        {
+            return Some(Self {
+                node: Some(container.trim_end().into()),
+                ..Self::from_text(rest)?
+            });
+        }
+        Self::from_text(line)
+    }
+
+    fn from_json(record: &Value) -> Option<Self> {
+        let read = |keys: &[&str]| {
+            let value = field(record, keys);
+            (value.is_string() || value.is_number()).then(|| text(value))
+        };
+        let text = read(&["msg", "message", "event", "text"])?;
+        Some(Self { time: read(&TIME_KEYS)?, node: read(&NODE_KEYS), text })
+    }
+
+    fn from_text(line: &str) -> Option<Self> {
+        let [before, time, after] = time_of_day(line).or_else(|| counter(line))?;
+        let before = before.trim_end_matches(['[', '(', '"', ' ']);
+        let is_logfmt = before.ends_with('=');
+        let before = match before.strip_suffix('=') {
+            Some(with_key) => with_key.trim_end_matches(char::is_alphabetic),
+            None => before,
+        };
+        let after = after.trim_start_matches([']', ')', '"', ':', ',', '|', ' ', '\t']);
+        let text = format!("{before} {after}").trim().to_owned();
+        let node = if is_logfmt { node_field(&text) } else { None };
+        after.contains(char::is_alphabetic).then(|| Self { time: time.to_owned(), node, text })
+    }
+}
+
+/// The value of a field such as `node=alice`.
+pub(super) fn node_field(text: &str) -> Option<String> {
+    let mut fields = text.split_whitespace().filter_map(|word| word.split_once('='));
+    let is_node = |key: &str| NODE_KEYS.contains(&&*key.replace('_', "").to_ascii_lowercase());
+    fields.find(|(key, _)| is_node(key)).map(|(_, name)| name.trim_matches(['"', ',']).to_owned())
+}
+
+/// Splits a line around `12:00:00`, with its date, fraction and zone if it has them.
+fn time_of_day(line: &str) -> Option<[&str; 3]> {
+    let bytes = line.as_bytes();
+    let fits = |at: usize, shape: &str| {
+        let is_like = |(byte, wanted): (&u8, u8)| match wanted {
+            b'0' => byte.is_ascii_digit(),
+            b'/' => b"/-".contains(byte),
+            b'T' => b"T ".contains(byte),
+            b'.' => b".,".contains(byte),
+            b'+' => b"+-".contains(byte),
+            _ => *byte == wanted,
+        };
+        bytes.get(at..at + shape.len()).is_some_and(|it| it.iter().zip(shape.bytes()).all(is_like))
+    };
+    let clock = (0..PREFIX_BYTES_MAX.min(line.len())).find(|at| fits(*at, "00:00:00"))?;
+    let date = clock.checked_sub("0000/00/00T".len()).filter(|at| fits(*at, "0000/00/00T"));
+    let mut end = clock + "00:00:00".len();
+    if fits(end, ".0") {
+        end += 1 + bytes[end + 1..].iter().take_while(|byte| byte.is_ascii_digit()).count();
+    }
+    if date.is_some() {
+        let zones = ["Z", "+00:00", "+0000", " +0000"];
+        end += zones.into_iter().find(|zone| fits(end, zone)).map_or(0, str::len);
+    }
+    let (before, time) = line[..end].split_at(date.unwrap_or(clock));
+    // In `000310 S0 sleeps until 12:00:00` it is only a part of the text.
+    let follows_counter =
+        counter(before).is_some_and(|[prefix, number, _]| prefix.is_empty() && number.len() > 4);
+    (!follows_counter).then_some([before, time, &line[end..]])
+}
+
+/// Splits a line around a number such as `000310`, `[ 1.25]` or `t=12ms`. Only a level such as
+/// `[INFO]`, a node such as `S1`, or the `raft_test.go:12:` of Go's tests, may come before it.
+fn counter(line: &str) -> Option<[&str; 3]> {
+    let (first, others) = line.split_once([' ', '\t'])?;
+    let word = first.trim_matches(['[', ']', ':']);
+    let is_node = word.starts_with(char::is_alphabetic)
+        && word.trim_start_matches(char::is_alphabetic).parse::<u8>().is_ok()
+        && !first.ends_with(':');
+    let has_prefix = is_node || is_level(word) || first.contains(".go:");
+    let start = if has_prefix { others } else { line }.trim_start_matches(['[', '(', '+', ' ']);
+    let after_key = TIME_KEYS.iter().find_map(|key| start.strip_prefix(key)?.strip_prefix('='));
+    let start = after_key.unwrap_or(start);
+    let (time, after) = start.split_at(start.find([' ', '\t', ']', ')'])?);
+    // A short number with a colon is a label, as in the text of a diagram.
+    let time = if time.len() > 3 { time.trim_end_matches(':') } else { time };
+    let units = ["ms", "us", "µs", "ns", "s"];
+    let number = units.iter().find_map(|unit| time.strip_suffix(unit)).unwrap_or(time);
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+    let is_time = number.splitn(3, ['.', ':', 'm']).all(is_digits);
+    is_time.then_some([&line[..line.len() - start.len()], time, after])
+}
+
+pub(super) fn is_level(word: &str) -> bool {
+    const LEVELS: [&str; 8] =
+        ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal"];
+    LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level))
+}
