@@ -93,6 +93,9 @@ fn play(assignment: &Assignment, program: &str) -> Result<AssignmentCheck, CliEr
     while !check.step() {
         progress.set(check.outcomes().len() as u64);
     }
+    if let Some(reason) = check.engine_failure() {
+        return Err(CliError::bad_input(reason));
+    }
     Ok(check)
 }
 

@@ -131,7 +131,10 @@ pub fn main() -> ExitCode {
     faultline_lab::code::set_host(faultline_engine::host);
     let mut out = Out::new();
     let ended = language::take_option(std::env::args_os().skip(1).collect())
-        .and_then(|arguments| dispatch(&mut Parser::from_args(arguments), &mut out))
+        .and_then(|arguments| {
+            let command = || dispatch(&mut Parser::from_args(arguments), &mut out);
+            faultline_lab::code::watch_engine(command).map_err(CliError::BadInput)?
+        })
         .and_then(|exit| out.end(exit));
     match ended {
         Ok(exit) => exit.into(),

@@ -1,5 +1,6 @@
 //! Spreads work over the cores, with the result that one core would give.
 
+use faultline_lab::code::{note_engine_failure, watch_engine};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Mutex;
@@ -28,11 +29,18 @@ pub(crate) fn in_order<Item, Done: Send>(
         }
     };
     thread::scope(|scope| {
-        for _ in 1..threads {
+        let spawn = |_| {
+            let thread = thread::Builder::new().stack_size(STACK_BYTES);
             // If the system refuses a thread, the others do its share.
-            let _ = thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, worker);
-        }
+            thread.spawn_scoped(scope, move || watch_engine(worker)).ok()
+        };
+        let others: Vec<_> = (1..threads).filter_map(spawn).collect();
         worker();
+        for other in others {
+            if let Err(reason) = other.join().expect("no other core failed") {
+                note_engine_failure(&reason);
+            }
+        }
     });
 }
 

@@ -9,6 +9,8 @@ static MAKE: OnceLock<fn() -> Rc<dyn Host>> = OnceLock::new();
 
 thread_local! {
     static HOST: RefCell<Option<Rc<dyn Host>>> = const { RefCell::new(None) };
+    /// The first failure of the engine within the innermost [`watch_engine`].
+    static FAILURE: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// Registers the engine of this process. `make` is called once in each thread that runs a program.
@@ -33,7 +35,24 @@ pub fn has_host() -> bool {
 /// # Errors
 /// Why this thread cannot run programs.
 pub fn try_host() -> Result<(), String> {
-    host().ok_or("there is no engine here that could run a program")?.instance().map(drop)
+    let host = host().ok_or_else(|| "there is no engine here that could run a program".to_owned());
+    host.and_then(|host| host.instance()).map(drop).inspect_err(|why| note_engine_failure(why))
+}
+
+/// Does work that may run programs on this thread, and discards its result if the engine failed
+/// meanwhile, because that result would blame a program for the failure.
+///
+/// # Errors
+/// Why the engine failed. An enclosing call does not see this failure.
+pub fn watch_engine<T>(work: impl FnOnce() -> T) -> Result<T, String> {
+    let outer = FAILURE.take();
+    let result = work();
+    FAILURE.replace(outer).map_or(Ok(result), Err)
+}
+
+/// Makes the enclosing [`watch_engine`] fail.
+pub fn note_engine_failure(reason: &str) {
+    FAILURE.with_borrow_mut(|first| _ = first.get_or_insert_with(|| reason.to_owned()));
 }
 
 pub(crate) fn host() -> Option<Rc<dyn Host>> {

@@ -33,7 +33,9 @@ mod transcript;
 
 pub use config::{Config, EXERCISE_CHOICES, Faults, assignment_rules};
 pub use disk::Disk;
-pub use hosts::{has_host, set_host, set_host_of_thread, try_host};
+pub use hosts::{
+    has_host, note_engine_failure, set_host, set_host_of_thread, try_host, watch_engine,
+};
 pub use message::NoRequest;
 pub use protocol_info::is_program_text;
 pub use referee::{Judgement, Referee};

@@ -6,12 +6,12 @@
 
 use crate::limits::{DELAY_MIN, INSTANCES_MAX, TRANSCRIPT_BYTES_MAX};
 use crate::message::{Envelope, Remark, Timer};
-use crate::{Code, Config};
+use crate::{Code, Config, note_engine_failure};
 use faultline_foreign::host::{Call, Effect, Host, Instance, Stimulus};
 use faultline_foreign::{Message as Parsed, ServiceKind, excerpt};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Pace, World};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 /// Who sends `init` and `topology`. It is no member: its messages take no time, and are no events.
@@ -95,6 +95,8 @@ pub(crate) struct Transcript {
     live: RefCell<Vec<Option<Live>>>,
     bytes: Cell<usize>,
     effort: Cell<u32>,
+    /// Why the engine has failed. From then on no call reaches it, and no branch grows.
+    failure: OnceCell<String>,
 }
 
 impl Transcript {
@@ -114,6 +116,7 @@ impl Transcript {
             live: RefCell::new(servers.map(|_| None).collect()),
             bytes: Cell::new(0),
             effort: Cell::new(0),
+            failure: OnceCell::new(),
         })
     }
 
@@ -131,7 +134,11 @@ impl Transcript {
         let next = self.entries.borrow().len();
         let (acts, fuel) = match self.run(node, place, &self.call_of(now, &cause), next) {
             Ok((effects, fuel)) => (self.read(effects), fuel),
-            Err(why) => (vec![fail(&format!("The engine cannot run: {why}"), None)], 0),
+            Err(why) => {
+                note_engine_failure(self.failure.get_or_init(|| why));
+                self.live.borrow_mut().fill_with(|| None);
+                return Outcome { place, acts: Rc::new([]), bytes: 0, fuel: 0 };
+            }
         };
         if matches!(acts.last(), Some(Act::Fail(_))) {
             self.live.borrow_mut()[node.index()] = None;
@@ -175,18 +182,21 @@ impl Transcript {
         call: &Call,
         next: Place,
     ) -> Result<(Vec<Effect>, u64), String> {
+        if let Some(failure) = self.failure.get() {
+            return Err(failure.clone());
+        }
         while self.approach(node, at)? {}
         let mut live = self.live.borrow_mut();
         let live = live[node.index()].as_mut().expect("it has just reached the place");
         (live.place, live.way) = (next, Vec::new());
-        Ok((self.paced(live, call), live.instance.fuel_used()))
+        Ok((self.paced(live, call)?, live.instance.fuel_used()))
     }
 
-    fn paced(&self, live: &mut Live, call: &Call) -> Vec<Effect> {
+    fn paced(&self, live: &mut Live, call: &Call) -> Result<Vec<Effect>, String> {
         let effects = live.instance.call(call);
         let of_fuel = (live.instance.fuel_used() / FUEL_PER_EVENT).min(1 << 24) as u32;
         self.effort.set(self.effort.get().wrapping_add(CALL_EFFORT + of_fuel));
-        effects
+        live.instance.engine_failure().map_or(Ok(effects), |why| Err(why.to_owned()))
     }
 
     /// Brings the server's instance one call nearer to a place. Returns `false` if it is there.
@@ -208,9 +218,12 @@ impl Transcript {
             && let Some(next) = live.way.pop()
         {
             live.place = next;
-            let effects = self.paced(live, &self.call_of(entries[next].now, &entries[next].cause));
+            let effects =
+                self.paced(live, &self.call_of(entries[next].now, &entries[next].cause))?;
             if let Some(Effect::Fail { reason, .. }) = effects.last() {
-                return Err(format!("a call that it had answered before now fails: {reason}"));
+                return Err(format!(
+                    "the engine failed in a call that had worked before: {reason}"
+                ));
             }
         }
         self.live.borrow_mut()[node.index()] = live;
@@ -316,8 +329,12 @@ impl Pace for Transcript {
         // A call at the same time is nearly always the same call. If not, `call` catches up.
         let is_new = |place: &Place| self.find(*place, |entry| entry.now == local).is_none();
         let place = server.map(|server| server.place).filter(is_new).filter(|_| !self.is_full());
-        // An error comes again in the call itself, where it is an event.
+        // An error comes again in the call itself, where it ends the run.
         place.is_some_and(|place| self.approach(node, place) == Ok(true))
+    }
+
+    fn failure(&self) -> Option<&str> {
+        self.failure.get().map(String::as_str)
     }
 }
 

@@ -1,6 +1,6 @@
 //! The module in the browser's own WebAssembly.
 
-use crate::abi::ARGUMENTS;
+use crate::abi::{ARGUMENTS, Entry, MEMORY_BYTES_MAX, PAGE_BYTES};
 use js_sys::{Reflect, Uint8Array};
 use std::cell::OnceCell;
 use wasm_bindgen::prelude::*;
@@ -51,6 +51,19 @@ impl Machine {
         })?;
         let exports: Exports = property(&instance, "exports").unchecked_into();
         Ok(Self { view: view_of(&exports), exports })
+    }
+
+    /// Whether the browser refuses memory that the module's own limit allows. It does not report a
+    /// refusal, so this asks for all of that memory if one is suspected.
+    pub(crate) fn lacks_memory(&mut self, is_suspected: impl FnOnce() -> bool) -> bool {
+        if !is_suspected() {
+            return false;
+        }
+        let mut run = |entry: Entry, pages| self.run(entry as u32, [pages, 0, 0, 0, 0, 0]);
+        let Some(pages) = run(Entry::Pages, 0) else { return true };
+        [MEMORY_BYTES_MAX / PAGE_BYTES, pages]
+            .into_iter()
+            .any(|it| run(Entry::Reset, it) != Some(0))
     }
 
     /// `None` after a trap.

@@ -58,7 +58,14 @@ impl Host for Engine {
         };
         shared.image.copy_to(&mut js).map_err(|_| BROKEN)?;
         let (shared, accounts) = (Rc::clone(shared), Accounts::default());
-        Ok(Box::new(Node { js: Some(js), shared, accounts, diagnosis: None, fuel_used: 0 }))
+        Ok(Box::new(Node {
+            js: Some(js),
+            shared,
+            accounts,
+            diagnosis: None,
+            fuel_used: 0,
+            lacks_memory: false,
+        }))
     }
 }
 
@@ -70,6 +77,7 @@ struct Node {
     /// From its start.
     diagnosis: Option<Diagnosis>,
     fuel_used: u32,
+    lacks_memory: bool,
 }
 
 impl Instance for Node {
@@ -85,6 +93,11 @@ impl Instance for Node {
         let limit = has_ended.then(|| limit_reached(js, fuel)).flatten();
         let records = outcome.unwrap_or_else(|stop| self.shared.rescue(js, stop, call.now_us));
         let mut effects = self.accounts.effects(call, &records);
+        let is_unexplained = has_ended && limit.is_none() && records.is_empty();
+        if js.machine.lacks_memory(|| is_unexplained || effects.iter().any(is_out_of_memory)) {
+            (self.js, self.lacks_memory) = (None, true);
+            return vec![Effect::Fail { reason: crate::NO_MEMORY.to_owned(), line: None }];
+        }
         match effects.last_mut() {
             Some(Effect::Fail { reason, .. }) => {
                 if let Some(limit) = limit {
@@ -108,6 +121,10 @@ impl Instance for Node {
 
     fn fuel_used(&self) -> u64 {
         self.fuel_used.into()
+    }
+
+    fn engine_failure(&self) -> Option<&str> {
+        self.lacks_memory.then_some(crate::NO_MEMORY)
     }
 }
 
@@ -196,6 +213,14 @@ impl Shared {
         });
         js.refuel(FUEL_MAX, now_us).and_then(|()| js.text_from(library.take)).unwrap_or_default()
     }
+}
+
+/// Whether an effect quotes the error that QuickJS throws when an allocation fails.
+fn is_out_of_memory(effect: &Effect) -> bool {
+    let (Effect::Fail { reason: text, .. } | Effect::Log { text, .. }) = effect else {
+        return false;
+    };
+    text.contains("out of memory")
 }
 
 /// The limit of the module at which a call has ended, if it has.

@@ -29,6 +29,8 @@ use std::rc::Rc;
 /// In the form that `machine` loads. Empty if the build could not get QuickJS.
 static MODULE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/engine.bin"));
 
+const NO_MEMORY: &str = "the system has too little memory for the JavaScript engine";
+
 /// A host for this thread. It starts QuickJS with its first instance; the others are copies.
 ///
 /// Programs run on the stack of the thread, which must have 1 MiB to spare.

@@ -33,7 +33,7 @@ pub(crate) type Outcome<T> = Result<T, Stop>;
 
 /// QuickJS in a machine. Only what each call of a node makes is freed again.
 pub(crate) struct QuickJs {
-    machine: Machine,
+    pub(crate) machine: Machine,
     /// `this` of all calls.
     pub(crate) undefined: Value,
 }

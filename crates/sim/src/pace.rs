@@ -14,9 +14,19 @@ pub trait Pace {
     /// The next step runs a handler of this node, at this time of its clock. Does a part of the
     /// work that has to come before, and returns whether there was any.
     fn prepare(&self, world: &World, node: NodeId, local: Time) -> bool;
+    /// Why the handlers can no longer run on this machine. The run then ends as if it were full.
+    fn failure(&self) -> Option<&str> {
+        None
+    }
 }
 
 impl World {
+    /// See [`Pace::failure`].
+    #[must_use]
+    pub fn engine_failure(&self) -> Option<&str> {
+        self.pace.as_ref()?.failure()
+    }
+
     /// The events so far and the effort of the handlers. Only differences mean anything, and they
     /// are taken with `wrapping_sub`.
     #[must_use]

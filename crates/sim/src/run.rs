@@ -104,10 +104,12 @@ impl Run {
     }
 
     /// Whether the run has reached its maximum size: too many events, or too many messages and
-    /// timers in flight.
+    /// timers in flight. A run whose [engine has failed](World::engine_failure) cannot grow either.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        self.head.events() >= Self::EVENTS_MAX || self.head.is_overloaded()
+        self.head.events() >= Self::EVENTS_MAX
+            || self.head.is_overloaded()
+            || self.head.engine_failure().is_some()
     }
 
     /// Simulates on up to `until`, for about `budget` events: a step that begins within the limit

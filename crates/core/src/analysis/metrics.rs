@@ -17,7 +17,6 @@ pub use run_key::run_key;
 
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
-use crate::run::scenario_run::too_long;
 use crate::scenario::Scenario;
 use crate::{Error, HeadlessRun, Input};
 use faultline_kernel::{MetricDefinition, NodeId, Span, Time, Value};
@@ -154,7 +153,7 @@ impl MeasuredRun {
         match progress {
             Progress::More => Ok(false),
             Progress::Done => Ok(true),
-            Progress::Full => Err(too_long()),
+            Progress::Full => Err(self.recording.play.why_full()),
         }
     }
 

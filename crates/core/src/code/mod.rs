@@ -12,7 +12,9 @@ mod search;
 
 pub use exercise::{CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun};
 pub use faultline_code::limits::PROGRAM_BYTES_MAX;
-pub use faultline_code::{ENGINE, has_host, set_host, set_host_of_thread};
+pub use faultline_code::{
+    ENGINE, has_host, note_engine_failure, set_host, set_host_of_thread, watch_engine,
+};
 pub use faultline_foreign::{Evidence, Fault, Validity, Workload, WorkloadKind, evidence, host};
 pub use report::{Checker, Finding, Report, report, report_of_run};
 pub use search::Search;

@@ -4,7 +4,7 @@ use super::{entry, moment_of};
 use crate::base::scene::Moment;
 use crate::catalogue::words;
 use crate::run::event_text::EventFormatter;
-use crate::run::scenario_run::{ScenarioRun, too_long};
+use crate::run::scenario_run::ScenarioRun;
 use crate::session::TICK_EVENTS;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_code::{Code, Config, RIGHT_REPLIES};
@@ -106,12 +106,12 @@ impl Checker {
     /// Plays on for a few milliseconds. Returns the report once the test has ended.
     ///
     /// # Errors
-    /// That the run has reached its maximum length.
+    /// That the run has reached its maximum length, or why the engine has failed.
     pub fn step(&mut self) -> Result<Option<Report>, Error> {
         match self.play.run.advance(self.end, TICK_EVENTS) {
             Progress::More => Ok(None),
             Progress::Done => Ok(self.report()),
-            Progress::Full => Err(too_long()),
+            Progress::Full => Err(self.play.why_full()),
         }
     }
 
@@ -168,7 +168,7 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
         }
         (Some(first), _) => first.text.clone(),
         (None, Some(_)) => passed(config.workload(), history),
-        (None, None) => "The test has not ended yet.".to_owned(),
+        (None, None) => world.engine_failure().unwrap_or("The test has not ended yet.").to_owned(),
     };
     let remarks = judgement.and_then(|it| it.verdict.figures["workload"]["remarks"].as_array());
     let remarks = remarks.into_iter().flatten().filter_map(Value::as_str).map(str::to_owned);

@@ -3,7 +3,7 @@
 use crate::base::json_values::value_to_json;
 use crate::catalogue::protocol_catalogue;
 use crate::run::headless_run::HeadlessRun;
-use crate::run::scenario_run::{ScenarioRun, too_long};
+use crate::run::scenario_run::ScenarioRun;
 use crate::{Error, Scenario};
 use faultline_kernel::{CellState, NodeId, NodeView, Note, StoredIn, StripCell, Time, Value};
 use faultline_sim::{
@@ -90,7 +90,7 @@ impl Exporter {
         let first = self.recording.log().len();
         match self.recording.play.run.step(until) {
             Progress::More | Progress::Done => Ok(first..self.recording.log().len()),
-            Progress::Full => Err(too_long()),
+            Progress::Full => Err(self.recording.play.why_full()),
         }
     }
 

@@ -3,7 +3,6 @@
 use crate::Error;
 use crate::run::event_text::EventFormatter;
 use crate::run::headless_run::HeadlessRun;
-use crate::run::scenario_run::too_long;
 use faultline_kernel::Time;
 use faultline_sim::{EventKind, Progress};
 use std::ops::Range;
@@ -41,7 +40,7 @@ impl HeadlessRun {
             match progress {
                 Progress::More => {}
                 Progress::Done => return Ok(None),
-                Progress::Full => return Err(too_long()),
+                Progress::Full => return Err(self.play.why_full()),
             }
         }
     }

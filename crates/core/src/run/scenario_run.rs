@@ -272,6 +272,11 @@ impl ScenarioRun {
     pub(crate) fn network(&self) -> &Network {
         self.run.view().network()
     }
+
+    /// Why the run cannot grow: its engine has failed, or it has reached its maximum length.
+    pub(crate) fn why_full(&self) -> Error {
+        self.run.head().engine_failure().map_or_else(too_long, Error::new)
+    }
 }
 
 /// The error of a run that cannot be played as far as was asked.

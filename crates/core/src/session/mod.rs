@@ -347,7 +347,8 @@ impl Session {
     }
 
     fn notify_full(&mut self) {
-        self.notice = Some(words::plain("lab-run-is-full"));
+        let failure = self.branch_run().play.run.head().engine_failure();
+        self.notice = Some(failure.map_or_else(|| words::plain("lab-run-is-full"), str::to_owned));
     }
 
     /// Goes to a later time, and plays on if it was not played yet.

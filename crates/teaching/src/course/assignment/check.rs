@@ -1,7 +1,7 @@
 //! The check of a program for an assignment: that of an exercise, continued after a failure.
 
 use super::Assignment;
-use faultline_core::code::{CheckResult, ExerciseCheck};
+use faultline_core::code::{CheckResult, ExerciseCheck, note_engine_failure, watch_engine};
 use faultline_core::{Error, Scenario};
 use faultline_kernel::Time;
 
@@ -10,6 +10,7 @@ pub struct AssignmentCheck {
     check: ExerciseCheck,
     points: Vec<usize>,
     outcomes: Vec<RunOutcome>,
+    engine_failure: Option<String>,
 }
 
 /// How a run has ended.
@@ -34,12 +35,23 @@ impl AssignmentCheck {
     pub fn begin(assignment: &Assignment, program: &str) -> Result<Self, Error> {
         let check = ExerciseCheck::of_runs(assignment.runs(program)?)?;
         let points = assignment.spec.runs.iter().map(|run| run.points).collect();
-        Ok(Self { check, points, outcomes: Vec::new() })
+        Ok(Self { check, points, outcomes: Vec::new(), engine_failure: None })
     }
 
-    /// Continues for a few milliseconds, and returns whether all runs have been played.
+    /// Continues for a few milliseconds, and returns whether the check is finished.
     pub fn step(&mut self) -> bool {
-        let (finding, at) = match self.check.step() {
+        if self.is_finished() {
+            return true;
+        }
+        let result = match watch_engine(|| self.check.step()) {
+            Ok(result) => result,
+            Err(reason) => {
+                note_engine_failure(&reason);
+                self.engine_failure = Some(reason);
+                return true;
+            }
+        };
+        let (finding, at) = match result {
             Ok(None | Some(CheckResult::Passed)) => {
                 self.outcomes.resize(self.check.passed(), RunOutcome::Passed);
                 return self.is_finished();
@@ -59,10 +71,16 @@ impl AssignmentCheck {
         self
     }
 
-    /// Whether all runs have been played.
+    /// Whether all runs have been played, or the engine has failed.
     #[must_use]
     pub fn is_finished(&self) -> bool {
-        self.outcomes.len() == self.points.len()
+        self.outcomes.len() == self.points.len() || self.engine_failure.is_some()
+    }
+
+    /// Why the engine could not play all runs. The score then says nothing about the program.
+    #[must_use]
+    pub fn engine_failure(&self) -> Option<&str> {
+        self.engine_failure.as_deref()
     }
 
     /// All runs, with the program.

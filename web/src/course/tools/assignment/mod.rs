@@ -185,7 +185,10 @@ impl AssignmentForm {
         if trial.is_at_work() {
             return;
         }
-        if trial.has_wrong_solution() {
+        if let Some(reason) = trial.engine_failure() {
+            self.problem = reason.to_owned();
+            self.trial = None;
+        } else if trial.has_wrong_solution() {
             self.problem = words::plain("page-assignment-solution-fails");
         } else if self.is_saving {
             ctx.props().send.emit(FormEvent::Saved(trial.assignment.clone()));

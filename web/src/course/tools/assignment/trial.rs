@@ -33,6 +33,10 @@ impl Trial {
         self.solution.as_ref().is_some_and(|check| check.first_failed_run().is_some())
     }
 
+    pub(super) fn engine_failure(&self) -> Option<&str> {
+        self.solution.iter().chain(&self.starting_code).find_map(AssignmentCheck::engine_failure)
+    }
+
     pub(super) fn work(&mut self) {
         let began = now_ms();
         for check in self.solution.iter_mut().chain(&mut self.starting_code) {
