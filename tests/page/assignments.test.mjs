@@ -102,6 +102,14 @@ test("an assignment earns points by run, and only the teacher has its secrets", 
   await drop(other.page, { "week.toml": teachers }, ".course-grades");
   await other.page.getByRole("cell", { name: "5 of 7" }).first().waitFor();
   assert.equal(await warning.count(), 0);
+  const forged = teachers.replace("points = 4", "points = 40");
+  assert.notEqual(forged, teachers);
+  await drop(other.page, { "eve.toml": forged }, ".course-grades");
+  await other.page.getByText("This course file was not used").waitFor();
+  await other.page.getByRole("cell", { name: "5 of 7" }).first().waitFor();
+  const files = { "eve.toml": forged, "week.toml": teachers, "ann.txt": receipt };
+  await drop(other.page, files, ".course-page");
+  await other.page.getByText("There are several course files").first().waitFor();
   assertOnlyStudentsCopy(other.page.url());
   assert.doesNotMatch(await other.page.evaluate(() => JSON.stringify(localStorage)), /SECRET/);
   assert.deepEqual([...pageErrors, ...other.pageErrors], []);

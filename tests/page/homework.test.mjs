@@ -107,12 +107,17 @@ test("graded homework hides its key until the second link, and a copy is caught"
     writeFileSync(join(folder, `${student}_assignsubmission_file`, "receipt.txt"), receipt);
   }
   await teacher.page.getByLabel("Choose a folder…").setInputFiles(folder);
+  await drop(teacher.page, { "list.csv": "Name,Email\nAnn,ann@example.org" }, ".course-grades");
+  await teacher.page.getByText("Its ids were read from “Email”").waitFor();
+  assert.ok(await button(teacher.page, "Save as CSV").isDisabled());
   const roster = "Name;ID\nAnn Østby;701\nBob Lee;702\nEve Miller;703";
   await drop(teacher.page, { "roster.csv": roster }, ".course-grades");
   await teacher.page.getByText("1 student has not handed in").waitFor();
   const grades = teacher.page.getByRole("region", { name: "Grades", exact: true });
   const [ann, eve] = await grades.locator("tbody tr").allInnerTexts();
-  assert.match(eve, /^Eve Miller[^]*1 of 4[^]*belongs to Ann Østby/);
+  assert.match(eve, /^Eve Miller\s*ID 703[^]*1 of 4[^]*belongs to Ann Østby/);
+  const scores = (await download(teacher.page, "Save for your platform")).buffer.toString();
+  assert.match(scores, /^Name,ID,Week 5\r\nAnn Østby,701,\d\r\nEve Miller,703,1\r\n$/);
 
   await page.goto(solutions);
   await page.getByText(`2 of 3 done · ${/\d of 4/.exec(ann)} points`).waitFor();

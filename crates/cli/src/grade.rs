@@ -8,7 +8,7 @@ use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::{Count, Progress};
 use crate::{assignment, parallel};
-use faultline_lab::course::{FileKind, Gradebook, Receipt, Roster, is_ignored_file};
+use faultline_lab::course::{FileKind, Gradebook, Receipt, RefusedFile, Roster, is_ignored_file};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -25,8 +25,10 @@ played to find the right answers, and every solution is replayed under the rules
 A receipt may be anywhere in a text or HTML file. You can give several folders, or single files.
 
   --out FILE, -o FILE write the table to a file, which Excel opens as it is
-  --roster FILE       your list of students, as CSV from a spreadsheet, Moodle or Canvas; a receipt
+  --roster FILE       your list of students, as CSV from a spreadsheet or a platform; a receipt
                       that was made for another student's id earns nothing for its problems
+  --for-import        write the roster's own columns with each student's score, for the gradebook
+                      of the platform that exported the roster
   --json              one JSON object in place of CSV, with each question and task
   --gradescope        Gradescope's results.json in place of CSV; the folder is one submission
   --metadata FILE     for --gradescope: submission_metadata.json, with the submitter's id and email
@@ -39,7 +41,7 @@ A receipt may be anywhere in a text or HTML file. You can give several folders, 
 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
 solution fails, a receipt is flagged, or work does not match the course as it is now: the rest is
-still graded; 2 bad input, or there is no file to grade.
+still graded; 2 bad input, no file to grade, most ids are not in the roster, or too little memory.
 With --gradescope it is 0 whenever the results were written.
 ";
 
@@ -58,7 +60,7 @@ struct Found {
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
     let (mut thread_count, mut report) = (cores(), ReportOptions::default());
-    let (mut roster, mut gradescope) = (None, Gradescope::default());
+    let (mut roster, mut gradescope, mut for_import) = (None, Gradescope::default(), false);
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
@@ -66,6 +68,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             }
             Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
             Arg::Long("roster") => roster = Some(text(parser)?),
+            Arg::Long("for-import") => for_import = true,
             Arg::Long("json") => as_json = true,
             Arg::Long("gradescope") => gradescope.is_wanted = true,
             Arg::Long("metadata") => gradescope.metadata = Some(text(parser)?),
@@ -81,12 +84,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let name = name.filter(|_| !folders.is_empty());
     let name = name.ok_or_else(|| CliError::missing("a course and a folder", "grade"))?;
     let file = file.filter(|file| file != "-");
-    if let Some(file) = &file
-        && read(Path::new(file)).is_ok_and(|bytes| FileKind::of(&bytes) != FileKind::Other)
-    {
-        let message =
-            format!("{file}: it contains a receipt, saved progress or a course; name another file");
-        return Err(CliError::bad_input(message));
+    file.as_deref().map(check_overwriting).transpose()?;
+    if for_import && (roster.is_none() || as_json) {
+        return Err(CliError::bad_input("--for-import needs --roster, and does not write JSON"));
     }
     report.check(gradescope.is_wanted)?;
     let course = course::find(&name)?;
@@ -96,30 +96,43 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let mut book = Gradebook::new(course)?;
     drop(progress);
     book.set_roster(roster.as_deref().map(|it| read_roster(it, file.as_deref())).transpose()?);
-    let own_files =
-        [Some(&name), file.as_ref(), roster.as_ref()].map(|it| fs::canonicalize(it?).ok());
-    let mut found = files_in(&folders, &mut book)?;
-    found.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
+    let found = files_in(&folders, [Some(&name), file.as_ref(), roster.as_ref()], &mut book)?;
     if found.is_empty() && submitter.is_none() {
         return Err(CliError::bad_input(format!("{} has no file to grade", folders[0].display())));
     }
-    grade_all(&found, thread_count, &mut book);
-    let results = submitter.as_ref().map(|ids| book.to_gradescope(ids));
-    match (&file, results.or_else(|| as_json.then(|| to_json(&book)))) {
-        (Some(file), Some(json)) => write(file, &(json + "\n"))?,
-        (Some(file), None) => write(file, &book.to_csv_file())?,
-        (None, _) if report.is_wanted => {}
-        (None, Some(json)) => out.line(&json)?,
-        (None, None) => out.write(&book.to_csv().replace("\r\n", "\n"))?,
+    grade_all(&found, thread_count, &mut book)?;
+    book.check_roster()?;
+    let import = for_import.then(|| book.to_import()).transpose()?;
+    let text = match (&submitter, &import) {
+        (Some(ids), _) => book.to_gradescope(ids) + "\n",
+        (_, Some(import)) => import.csv.clone(),
+        _ if as_json => to_json(&book) + "\n",
+        _ if file.is_some() => book.to_csv_file(),
+        _ => book.to_csv(),
+    };
+    match &file {
+        Some(file) => write(file, &text)?,
+        None if report.is_wanted => {}
+        None => out.write(&text.replace("\r\n", "\n"))?,
     }
     report.write(&book, as_json, out)?;
     out.end(ExitStatus::Success)?;
-    if submitter.is_some() {
+    if let Some(ids) = &submitter {
+        book.gradescope_notes(ids).iter().for_each(|note| print_to_stderr(note));
         // The results say what is wrong with a submission.
         return Ok(ExitStatus::Success);
     }
     name_other_files(&found, &book);
-    Ok(summarise(&book))
+    Ok(summarise(&book, &import.map(|it| it.left_out).unwrap_or_default()))
+}
+
+fn check_overwriting(file: &str) -> Result<(), CliError> {
+    if read(Path::new(file)).is_ok_and(|bytes| FileKind::of(&bytes) != FileKind::Other) {
+        let message =
+            format!("{file}: it contains a receipt, saved progress or a course; name another file");
+        return Err(CliError::bad_input(message));
+    }
+    Ok(())
 }
 
 fn read_roster(file: &str, table: Option<&str>) -> Result<Roster, CliError> {
@@ -145,27 +158,52 @@ fn name_other_files(files: &[Found], book: &Gradebook) {
 }
 
 /// Adds the files to the book in their order, however many threads grade them.
-fn grade_all(files: &[Found], threads: usize, book: &mut Gradebook) {
-    let count = Count::new(files.len() as u64, "files");
-    for files in files.chunks(FILES_AT_ONCE) {
+fn grade_all(files: &[Found], mut threads: usize, book: &mut Gradebook) -> Result<(), CliError> {
+    let (count, mut done) = (Count::new(files.len() as u64, "files"), 0);
+    while done < files.len() {
         let grade = |Found { name, path }: &Found| {
             let graded = read(path).map(|bytes| book.grade(name, &bytes));
-            count.add_one();
+            if graded.as_ref().is_ok_and(|it| it.engine_failure().is_some()) {
+                return ControlFlow::Break(graded);
+            }
             ControlFlow::Continue(graded)
         };
-        let mut all = Vec::new();
-        parallel::in_order(files.iter(), threads, grade, |graded| all.push(graded));
-        for (Found { name, .. }, graded) in files.iter().zip(all) {
+        let (mut all, mut failure) = (Vec::new(), None);
+        parallel::in_order(files[done..].iter().take(FILES_AT_ONCE), threads, grade, |graded| {
+            failure = graded.as_ref().ok().and_then(|it| it.engine_failure().map(str::to_owned));
+            if failure.is_none() {
+                count.add_one();
+                all.push(graded);
+            }
+        });
+        for graded in all {
             match graded {
                 Ok(graded) => book.add_graded(graded),
-                Err(error) => book.refuse(name, &format!("it cannot be read: {error}")),
+                Err(error) => {
+                    book.refuse(&files[done].name, &format!("it cannot be read: {error}"))
+                }
             }
+            done += 1;
+        }
+        match failure {
+            // Each thread has its own nodes, so one alone may have enough memory.
+            Some(_) if threads > 1 => threads = 1,
+            Some(reason) => {
+                return Err(CliError::bad_input(format!("nothing was graded: {reason}")));
+            }
+            None => {}
         }
     }
+    Ok(())
 }
 
-/// The files in these folders, in the order of their names. Links to folders are not followed.
-fn files_in(folders: &[PathBuf], book: &mut Gradebook) -> Result<Vec<Found>, CliError> {
+/// The files in these folders, in the order of their names. Links to folders are not followed,
+/// and the teacher's `own_files` are left out.
+fn files_in(
+    folders: &[PathBuf],
+    own_files: [Option<&String>; 3],
+    book: &mut Gradebook,
+) -> Result<Vec<Found>, CliError> {
     let (mut files, mut waiting, mut seen) = (Vec::new(), Vec::new(), 0);
     for path in folders {
         let about = fs::metadata(path).map_err(|error| {
@@ -206,6 +244,8 @@ fn files_in(folders: &[PathBuf], book: &mut Gradebook) -> Result<Vec<Found>, Cli
             }
         }
     }
+    let own_files = own_files.map(|it| fs::canonicalize(it?).ok());
+    files.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
     files.sort_by(|one, other| one.name.cmp(&other.name));
     Ok(files)
 }
@@ -234,10 +274,13 @@ fn to_json(book: &Gradebook) -> String {
         .to_string()
 }
 
-fn summarise(book: &Gradebook) -> ExitStatus {
+fn summarise(book: &Gradebook, left_out: &[RefusedFile]) -> ExitStatus {
     let (grades, refused) = (book.grades(), book.refused());
     for file in refused {
         print_to_stderr(&format!("{}: not graded: {}", file.file, file.reason));
+    }
+    for RefusedFile { file, reason, .. } in left_out {
+        print_to_stderr(&format!("{file}: left out of the import: {reason}"));
     }
     let failing: Vec<_> = grades.iter().filter(|grade| grade.failed > 0).collect();
     for grade in &failing {
@@ -269,5 +312,5 @@ fn summarise(book: &Gradebook) -> ExitStatus {
         counted(refused.len(), "file"),
     ));
     let is_sound = refused.is_empty() && failing.is_empty() && flagged.is_empty() && unmatched == 0;
-    if is_sound { ExitStatus::Success } else { ExitStatus::Broken }
+    if is_sound && left_out.is_empty() { ExitStatus::Success } else { ExitStatus::Broken }
 }

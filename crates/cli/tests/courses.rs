@@ -246,4 +246,10 @@ fn homework_is_graded_against_a_roster_and_its_solutions_are_released() {
     assert!(graded.code == 1 && graded.stdout.contains("\"Eve\",\"703\",1,"), "{}", graded.stdout);
     assert!(graded.stderr.contains("no receipt from: Ann"), "{}", graded.stderr);
     assert_eq!(faultline(&["grade", file, &folder, "--roster", &roster, "-o", &roster]).code, 2);
+    let import = faultline(&["grade", file, &folder, "--roster", &roster, "--for-import"]);
+    assert_eq!(import.stdout, "name,id,Week 5: agreement\nEve,703,0\n");
+    fs::write(&roster, "name,email\nAnn,ann@example.org").expect("it is writable");
+    let stopped = faultline(&["grade", file, &folder, "--roster", &roster]);
+    assert_eq!((stopped.code, stopped.stdout.as_str()), (2, ""));
+    assert!(stopped.stderr.contains("read from “email”"), "{}", stopped.stderr);
 }

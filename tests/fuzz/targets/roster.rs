@@ -14,4 +14,6 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     book.set_roster(Roster::from_bytes(bytes).ok());
     book.add(String::from_utf8_lossy(bytes).lines().next().unwrap_or(""), receipt.as_bytes());
     assert_eq!(book.to_csv().lines().count(), 2);
+    assert!(book.to_import().map_or(0, |it| it.csv.lines().count()) <= 3);
+    book.add("a_ann_attempt_2026-12-01-09-00-00.txt", bytes);
 });

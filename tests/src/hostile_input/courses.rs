@@ -111,6 +111,9 @@ fn a_damaged_roster_or_file_name_is_read_or_refused() {
     let corpus = [
         "ostbyann_LATE_11_9001_a.txt\nStudent,ID,SIS Login ID\n\"Østby, Ann\",11,ann@example.edu",
         "Ann Østby_11_assignsubmission_file/a.txt\r\nName;Vorname;Id\r\nØstby;Ann;=\"0701\"\r\n",
+        "Week 5_ann_attempt_2026-12-01-09-00-00.txt\nEtunimi;Tunnus;Numero\nAnn;ann;701",
+        "4711-98765 - Ann - Dec 1/a.txt\nOrgDefinedId,姓名,End-of-Line Indicator\n#701,Ann,#",
+        "Lee, Ann(ann)/a.txt\nID,ID-Nummer,Bewertung\nTeilnehmer/in11,701,",
     ];
     let corpus = corpus.map(str::to_owned);
     check_mutations("rosters", 39, PLAY_BYTES_MAX, mutate_texts(&corpus), |text| {
@@ -119,6 +122,8 @@ fn a_damaged_roster_or_file_name_is_read_or_refused() {
         // Grading takes much longer than reading, so only a sample is graded.
         if text.len() % 8 == 0 {
             book.add(text.lines().next().unwrap_or(""), receipt.as_bytes());
+            book.add("a_ann_attempt_2026-12-01-09-00-00.txt", text.as_bytes());
+            assert!(book.to_import().map_or(0, |it| it.csv.lines().count()) <= 3);
             assert_eq!(book.to_csv().lines().count(), 2);
         }
         book.roster().is_some()

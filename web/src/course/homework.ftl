@@ -55,8 +55,17 @@ page-id-in-table = ID { $id }
 
 page-roster = Roster
 page-roster-about =
-    Add your list of students to check that every receipt was made for the ID of the student who handed
-    it in. A CSV file from a spreadsheet, Moodle or Canvas will do.
+    Add your list of students as a CSV file, to check who handed in each receipt and to save the scores
+    for your learning platform.
+page-roster-import = Save for your platform
+page-roster-left-out =
+    The file for your platform leaves out these receipts. Enter their scores yourself.
+page-roster-mismatch = This roster cannot be used: { $reason }.
+page-grades-other-course =
+    This course file was not used, because a student may have handed it in. If it is yours, drop it on
+    the course’s overview, and then add the receipts.
+page-grades-several-courses =
+    There are several course files among the receipts. Drop your own file first, and then the receipts.
 page-roster-choose = Choose a roster…
 page-roster-remove = Remove the roster
 page-roster-refused = “{ $file }” cannot be used as the roster: { $reason }

@@ -21,6 +21,7 @@ use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
 use faultline_lab::course::{CourseFile, FileKind, Item, Receipt, is_submitted_file};
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Once;
 
@@ -278,7 +279,8 @@ async fn of_file(bytes: &[u8], is_by_host: bool) -> Result<Target, Problem> {
         _ if is_by_host => Err(Problem::Invalid(words::plain("page-course-only-courses"))),
         FileKind::Receipt => {
             let receipt = Receipt::from_bytes(bytes)?;
-            let open = with_secrets(course_of(&receipt).await?.ok_or_else(unknown_course)?).await?;
+            let known = course_of(receipt.course_id()).await?;
+            let open = with_secrets(known.ok_or_else(unknown_course)?).await?;
             let files = NamedFile::new(receipt.file_name(), bytes).into_iter().collect();
             Ok(Screen::Grades(open, Rc::new(Cell::new(files))).into())
         }
@@ -303,9 +305,8 @@ fn unknown_course() -> Problem {
     Problem::Invalid(words::plain("page-course-unknown"))
 }
 
-/// The course of a receipt, if this browser knows it.
-async fn course_of(receipt: &Receipt) -> Result<Option<OpenCourse>, Problem> {
-    let id = receipt.course_id();
+/// The course with this id, if this browser knows it.
+async fn course_of(id: &str) -> Result<Option<OpenCourse>, Problem> {
     let ready = || faultline_lab::course::ready_courses().into_iter().find(|it| it.id() == id);
     if let Some(open) = latest_course().filter(|open| open.id() == id) {
         return Ok(Some(open));
@@ -317,34 +318,57 @@ async fn course_of(receipt: &Receipt) -> Result<Option<OpenCourse>, Problem> {
     }
 }
 
-/// Receipts are graded by the course among them, or else by the first one that is known. Of other
-/// files the first one opens.
+/// The course for receipts with these course ids. A student may have handed in any of the course
+/// files, so one is used only if there is no other and this browser lacks the teacher's copy.
+async fn course_for(
+    mut ids: Vec<String>,
+    files: &BTreeSet<Vec<u8>>,
+) -> Result<OpenCourse, Problem> {
+    ids.sort();
+    let mut groups: Vec<&[String]> = ids.chunk_by(String::eq).collect();
+    groups.sort_by_key(|group| std::cmp::Reverse(group.len()));
+    // A stray receipt for last week's course must not outweigh this week's file.
+    groups.truncate(if files.is_empty() { groups.len() } else { 1 });
+    let mut known = None;
+    for group in groups {
+        known = course_of(&group[0]).await?;
+        if known.is_some() {
+            break;
+        }
+    }
+    if let Some(known) = known {
+        let open = with_secrets(known).await?;
+        if files.is_empty() || (open.withheld_points() == 0 && teacher::has_tools(&open)) {
+            return Ok(open);
+        }
+    }
+    if files.len() > 1 {
+        return Err(Problem::Invalid(words::plain("page-grades-several-courses")));
+    }
+    let file = CourseFile::from_bytes(files.first().ok_or_else(unknown_course)?)?;
+    with_secrets(read(file, false).await?).await
+}
+
+/// Receipts are graded. Of other files the first one opens.
 async fn of_dropped_files() -> Result<Target, Problem> {
     let dropped = course_place::DROPPED.take();
     course_place::DROPPED.set(dropped.clone());
     let files = dropped.as_ref().map(named).unwrap_or_default();
-    let (mut others, mut given, mut known, mut has_receipts) = (Vec::new(), None, None, false);
+    let (mut receipts, mut courses, mut has_receipts) = (Vec::new(), BTreeSet::new(), false);
     for file in &files {
         let bytes = file.read().await.unwrap_or_default();
         match FileKind::of(&bytes) {
-            FileKind::Course if given.is_none() && !is_submitted_file(&file.name) => {
-                given = Some(read(CourseFile::from_bytes(&bytes)?, false).await?);
-                continue;
-            }
+            FileKind::Course if !is_submitted_file(&file.name) => _ = courses.insert(bytes),
             FileKind::Receipt => {
                 has_receipts = true;
-                if let Some(receipt) = Receipt::from_bytes(&bytes).ok().filter(|_| known.is_none())
-                {
-                    known = course_of(&receipt).await?;
-                }
+                receipts.extend(Receipt::from_bytes(&bytes).map(|it| it.course_id().to_owned()));
             }
             _ => {}
         }
-        others.push(file.clone());
     }
     if has_receipts {
-        let open = with_secrets(given.or(known).ok_or_else(unknown_course)?).await?;
-        return Ok(Screen::Grades(open, Rc::new(Cell::new(others))).into());
+        let open = course_for(receipts, &courses).await?;
+        return Ok(Screen::Grades(open, Rc::new(Cell::new(files))).into());
     }
     match files.first() {
         Some(first) => of_file(&first.read().await.map_err(Problem::Invalid)?, false).await,

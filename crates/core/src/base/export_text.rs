@@ -41,12 +41,19 @@ pub fn shortened(text: &str, chars_max: usize) -> String {
 }
 
 /// A text as a quoted cell of CSV (RFC 4180). Spreadsheets compute a cell that begins like a
-/// formula even if it is quoted, so such a text gets an apostrophe before it.
+/// formula even if it is quoted, so such a text gets an apostrophe before it. So does a formula
+/// after a semicolon, where a spreadsheet in much of Europe begins a new cell.
 #[must_use]
 pub fn csv_cell(text: &str) -> String {
-    let text = plain_line(text);
-    let is_formula = text.trim_start().starts_with(['=', '+', '-', '@']);
-    ["\"", if is_formula { "'" } else { "" }, &text.replace('"', "\"\""), "\""].concat()
+    let mut cell = String::from('"');
+    for part in plain_line(text).split_inclusive(';') {
+        let start = part.trim_start_matches(|it: char| it.is_whitespace() || it == '"');
+        if start.starts_with(['=', '+', '-', '@']) {
+            cell.push('\'');
+        }
+        cell += &part.replace('"', "\"\"");
+    }
+    cell + "\""
 }
 
 /// A name for a file: the words of a title in any script, joined by hyphens, and an ending.
@@ -105,6 +112,7 @@ mod tests {
         for formula in ["=1+1", "+1", "-1", "@A1", " =1", "\t=1"] {
             assert!(csv_cell(formula).starts_with("\"'"), "{formula}");
         }
+        assert_eq!(csv_cell("a;=3+3; b;\"@c"), "\"a;'=3+3; b;'\"\"@c\"");
         assert_eq!(csv_cell("x = 1"), "\"x = 1\"");
     }
 

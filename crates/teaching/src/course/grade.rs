@@ -92,6 +92,12 @@ pub(super) struct SolvedTask {
 }
 
 impl Grade {
+    /// The id of the student who gets the grade. Unlike [`Self::id`], it is never a copied one.
+    #[must_use]
+    pub fn student_id(&self) -> Option<&str> {
+        self.own_id.as_deref()
+    }
+
     pub(super) fn new(
         course: &Course,
         keys: &[Option<AnswerKey>],

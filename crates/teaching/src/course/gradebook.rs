@@ -1,8 +1,9 @@
 //! The grades of all receipts of a course, what the receipts have in common, and their table.
 
 use super::answer_key::{AnswerKey, Budget};
-use super::students::check_owners;
-use super::{Course, Grade, Receipt, Roster, outline};
+use super::students::{AccountNames, check_owners, is_companion_file, name_in_companion};
+use super::{Course, FileKind, Grade, Receipt, Roster, outline};
+use faultline_code::watch_engine;
 use faultline_core::Error;
 use faultline_core::export_text::csv_cell;
 use faultline_core::internal::quoted;
@@ -21,6 +22,8 @@ pub struct Gradebook {
     grades: Vec<Grade>,
     refused: Vec<RefusedFile>,
     roster: Option<Roster>,
+    account_names: AccountNames,
+    engine_failure: Option<String>,
 }
 
 /// A file that could not be graded.
@@ -37,8 +40,25 @@ pub struct RefusedFile {
 #[derive(Debug)]
 pub struct GradedFile {
     file: String,
-    /// Or why the file is refused.
-    grade: Result<Grade, String>,
+    outcome: Outcome,
+    account_name: Option<(Vec<String>, String)>,
+}
+
+#[derive(Debug)]
+enum Outcome {
+    Graded(Box<Grade>),
+    Refused(String),
+    /// The platform has added the file, and it contains no receipt.
+    Skipped,
+    EngineFailed(String),
+}
+
+impl GradedFile {
+    /// Why the JavaScript engine could not grade the file. It may succeed with more free memory.
+    #[must_use]
+    pub fn engine_failure(&self) -> Option<&str> {
+        if let Outcome::EngineFailed(reason) = &self.outcome { Some(reason) } else { None }
+    }
 }
 
 /// Whether a file with this path is one that systems put into folders and archives by themselves.
@@ -62,8 +82,16 @@ impl Gradebook {
     pub fn new(course: Course) -> Result<Self, Error> {
         let mut budget = Budget::default();
         let keys = course.items().iter().map(|item| AnswerKey::of(item, &mut budget));
-        let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Self { course, keys, grades: Vec::new(), refused: Vec::new(), roster: None })
+        let keys = watch_engine(|| keys.collect::<Result<_, _>>()).map_err(Error::new)??;
+        Ok(Self {
+            course,
+            keys,
+            grades: Vec::new(),
+            refused: Vec::new(),
+            roster: None,
+            account_names: AccountNames::new(),
+            engine_failure: None,
+        })
     }
 
     /// Checks the ids of all receipts against a roster, including those that are graded already.
@@ -75,6 +103,24 @@ impl Gradebook {
     #[must_use]
     pub fn roster(&self) -> Option<&Roster> {
         self.roster.as_ref()
+    }
+
+    /// Checks that the roster fits the receipts. If it does not, the grades ignore it.
+    ///
+    /// # Errors
+    /// If most ids are not in the roster. The error names the columns that were used.
+    pub fn check_roster(&self) -> Result<(), Error> {
+        self.fitted_roster().map(drop)
+    }
+
+    pub(super) fn fitted_roster(&self) -> Result<Option<Roster>, Error> {
+        self.roster().map(|roster| roster.fitted_to(&self.grades)).transpose()
+    }
+
+    /// Why the JavaScript engine failed, if a file was [refused](Self::refused) for that reason.
+    #[must_use]
+    pub fn engine_failure(&self) -> Option<&str> {
+        self.engine_failure.as_deref()
     }
 
     /// Whether the grades say who handed in each receipt.
@@ -97,15 +143,29 @@ impl Gradebook {
     /// The slow half of [`Self::add`]. It changes nothing, so several threads can grade at once.
     #[must_use]
     pub fn grade(&self, file: &str, bytes: &[u8]) -> GradedFile {
-        let grade = self.check_limit().and_then(|()| self.grade_of(file, bytes));
-        GradedFile { file: file.to_owned(), grade }
+        let grade = || self.check_limit().and_then(|()| self.grade_of(file, bytes));
+        let outcome = match watch_engine(grade) {
+            Ok(Ok(grade)) => Outcome::Graded(Box::new(grade)),
+            Ok(Err(_)) if is_companion_file(file) && FileKind::of(bytes) == FileKind::Other => {
+                Outcome::Skipped
+            }
+            Ok(Err(reason)) => Outcome::Refused(reason),
+            Err(reason) => Outcome::EngineFailed(reason),
+        };
+        GradedFile { file: file.to_owned(), outcome, account_name: name_in_companion(file, bytes) }
     }
 
     /// The quick half of [`Self::add`], for a file that this gradebook has [graded](Self::grade).
     pub fn add_graded(&mut self, graded: GradedFile) {
-        match self.check_limit().and(graded.grade) {
-            Ok(grade) => self.grades.push(grade),
-            Err(reason) => self.refuse(&graded.file, &reason),
+        self.account_names.extend(graded.account_name);
+        match (graded.outcome, self.check_limit()) {
+            (Outcome::Skipped, _) => {}
+            (_, Err(reason)) | (Outcome::Refused(reason), _) => self.refuse(&graded.file, &reason),
+            (Outcome::Graded(grade), _) => self.grades.push(*grade),
+            (Outcome::EngineFailed(reason), _) => {
+                self.refuse(&graded.file, &reason);
+                self.engine_failure = Some(reason);
+            }
         }
     }
 
@@ -149,7 +209,8 @@ impl Gradebook {
     pub fn grades(&self) -> Vec<Grade> {
         let mut sorted = self.grades.clone();
         if self.names_students() {
-            check_owners(&mut sorted, self.roster());
+            let roster = self.fitted_roster().ok().flatten();
+            check_owners(&mut sorted, roster.as_ref(), &self.account_names);
         }
         sorted.sort_by_cached_key(|grade| {
             (grade.student.as_ref().unwrap_or(&grade.name).to_lowercase(), grade.file.clone())
@@ -181,7 +242,7 @@ impl Gradebook {
             let counts = [score, max, done, grade.items.len(), failed, unmatched];
             if self.names_students() {
                 let student = csv_cell(grade.student.as_ref().unwrap_or(&grade.name));
-                let id = csv_cell(grade.own_id.as_deref().unwrap_or_default());
+                let id = csv_cell(grade.student_id().unwrap_or_default());
                 csv += &format!("{student},{id},{},", u8::from(grade.is_flagged));
             }
             csv += &csv_cell(&grade.name);

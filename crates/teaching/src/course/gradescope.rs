@@ -4,6 +4,7 @@
 //! Students can submit as often as they like, so nothing that they see at once may tell them more
 //! than the page does.
 
+use super::students::accepted_ids;
 use super::{Grade, Gradebook, Item, ItemGrade, Mode, RunGrade, StudentId};
 use faultline_core::internal::parse;
 use faultline_core::{Error, decode_text};
@@ -35,9 +36,12 @@ pub fn gradescope_ids(metadata: &[u8]) -> Result<Vec<StudentId>, Error> {
 
 impl Gradebook {
     /// Gradescope's results for the files of one submission. Problems earn points only if the
-    /// receipt was made for one of the submitter's `ids`.
+    /// receipt was made for one of the submitter's `ids`. An engine failure gives no score.
     #[must_use]
     pub fn to_gradescope(&self, ids: &[StudentId]) -> String {
+        if let Some(reason) = self.engine_failure() {
+            return json!({ "output": format!("Nothing was graded: {reason}.") }).to_string();
+        }
         let mut grades = self.grades();
         let (score, output, tests) = match grades.as_mut_slice() {
             [grade] => {
@@ -56,6 +60,23 @@ impl Gradebook {
         results.to_string()
     }
 
+    /// What only the teacher may read, for the autograder's log: the notes, and what went wrong in
+    /// hidden runs. As a hidden test they could hide the total from the student.
+    #[must_use]
+    pub fn gradescope_notes(&self, ids: &[StudentId]) -> Vec<String> {
+        let mut notes = Vec::new();
+        for mut grade in self.grades() {
+            check_id(&mut grade, ids);
+            notes.append(&mut grade.notes);
+            for (number, item) in (1..).zip(&grade.items) {
+                let runs = item.program.iter().flat_map(|program| &program.runs);
+                let hidden = runs.filter(|run| run.is_hidden && run.finding.is_some());
+                notes.extend(hidden.map(|it| format!("{number}.{}: {}", it.number, describe(it))));
+            }
+        }
+        notes
+    }
+
     fn why_nothing_is_graded(&self) -> String {
         let advice = "No receipt was found. Save it from the course's overview, and submit it.";
         let refused = self.refused().iter().take(REFUSED_NAMED_MAX);
@@ -64,19 +85,13 @@ impl Gradebook {
 
     fn gradescope_tests(&self, grade: &Grade) -> Vec<Value> {
         let visibility = if self.course().mode() == Mode::Graded { WITH_GRADES } else { AT_ONCE };
-        let (mut tests, mut notes) = (Vec::new(), grade.notes.clone());
+        let mut tests = Vec::new();
         for (number, (item, graded)) in (1..).zip(self.course().items().iter().zip(&grade.items)) {
             let Some(program) = item.assignment().and(graded.program.as_ref()) else {
                 tests.extend((graded.max > 0).then(|| item_test(number, item, graded, visibility)));
                 continue;
             };
             tests.extend(program.runs.iter().map(|run| run_test(number, item, run)));
-            let hidden = program.runs.iter().filter(|it| it.is_hidden && it.finding.is_some());
-            notes.extend(hidden.map(|it| format!("{number}.{}: {}", it.number, describe(it))));
-        }
-        if !notes.is_empty() {
-            let (name, output) = ("Notes for the teacher", notes.join("\n"));
-            tests.push(json!({ "name": name, "output": output, "visibility": NEVER }));
         }
         tests
     }
@@ -84,7 +99,8 @@ impl Gradebook {
 
 /// Takes away the points for another student's problems, and returns what the student is told.
 fn check_id(grade: &mut Grade, ids: &[StudentId]) -> String {
-    let is_foreign = |id: &StudentId| ids.iter().all(|own| own.canonical() != id.canonical());
+    let own: Vec<String> = ids.iter().flat_map(|id| accepted_ids(id.as_str())).collect();
+    let is_foreign = |id: &StudentId| !own.contains(&id.canonical());
     let Some(id) = grade.id.clone().filter(is_foreign) else {
         return format!("The receipt of {} has been graded.", grade.name);
     };

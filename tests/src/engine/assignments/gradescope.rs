@@ -13,7 +13,9 @@ fn results(book: &Gradebook, users: &Value) -> Value {
 
 #[test]
 fn each_run_is_a_test_and_only_the_teacher_learns_what_a_hidden_one_does() {
-    let results = results(&graded(&example(), &[&after_checking(&[&without_disk()])]), &json!([]));
+    let book = graded(&example(), &[&after_checking(&[&without_disk()])]);
+    let (results, notes) = (results(&book, &json!([])), book.gradescope_notes(&[]).concat());
+    assert!(notes.starts_with("1.4: ") && notes.contains("n1"), "{notes}");
     let row = |it: &Value| {
         let tells = it.to_string().contains("n1");
         json!([it["number"], it["score"], it["max_score"], it["status"], it["visibility"], tells])
@@ -23,7 +25,6 @@ fn each_run_is_a_test_and_only_the_teacher_learns_what_a_hidden_one_does() {
         ["1.2", 3, 3, "passed", "visible", false],
         ["1.3", 1, 1, "passed", "after_published", false],
         ["1.4", 0, 4, "failed", "after_published", false],
-        [null, null, null, null, "hidden", true],
     ]);
     assert_eq!(
         results["tests"].as_array().into_iter().flatten().map(row).collect::<Value>(),
@@ -46,6 +47,8 @@ fn problems_count_only_in_a_single_receipt_with_an_id_of_the_submitter() {
         (owner.clone(), 1),
         (json!([{ "sid": null }, { "sid": 42 }]), 1),
         (json!([{ "sid": "43", "id": 42, "name": "42" }]), 0),
+        (json!([{ "email": "42@example.com" }]), 1),
+        (json!([{ "sid": "42.0" }]), 1),
         (json!([]), 0),
     ] {
         let results = results(&book, &users);

@@ -1,5 +1,6 @@
 //! A teacher's own assignments, in the real engine.
 
+mod engine_failure;
 mod files;
 mod gradescope;
 mod grading;

@@ -1,5 +1,7 @@
 //! Grading finds out whose id a receipt was made for, from a roster or from the names of files.
 
+mod platforms;
+
 use super::homework::{homework, solved};
 use crate::library::receipts::{grade, receipt};
 use faultline_lab::course::{Gradebook, Receipt, Roster, is_submitted_file};
@@ -132,7 +134,7 @@ fn a_receipt_whose_id_was_replaced_earns_nothing() {
 fn a_roster_that_cannot_be_used_says_why() {
     for (roster, expected) in [
         ("", "no student"),
-        ("Ann Østby,701\nBob Lee,702", "put the heading “id”"),
+        ("Ann Østby,A\nBob Lee,B", "put the heading “id”"),
         ("name;id\r\nAnn;701\r\nBob;2,02611E+11\r\n", "line 3: the id “2,02611E+11” was rounded"),
         ("name,id\nAnn,\"701\nBob,702\n", "quotation marks"),
         ("PK\u{3}\u{4}", "save the roster as CSV"),

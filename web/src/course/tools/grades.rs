@@ -9,7 +9,8 @@ use crate::course::parts::{button, file_button, folder_button, item_title, save}
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
 use faultline_lab::course::{
-    Course, Grade, Gradebook, ItemGrade, RefusedFile, Roster, is_ignored_file, is_submitted_file,
+    Course, CourseFile, FileKind, Grade, Gradebook, ItemGrade, RefusedFile, Roster,
+    is_ignored_file, is_submitted_file,
 };
 use js_sys::Array;
 use std::cell::{Cell, RefCell};
@@ -28,18 +29,30 @@ struct Grading {
     waiting: VecDeque<NamedFile>,
     /// They are graded again if the teacher's file replaces the students' copy of the course.
     graded: Vec<NamedFile>,
+    /// The last file that was added by itself. One that comes with receipts may be a student's.
+    added_alone: Option<NamedFile>,
 }
 
 impl Grading {
     fn take(&mut self, file: &NamedFile, bytes: &[u8]) {
-        if !is_submitted_file(&file.name)
-            && let Some(book) = teachers_copy::gradebook_in(bytes, &self.book)
+        if FileKind::of(bytes) != FileKind::Course {
+            self.book.add(&file.name, bytes);
+            return self.graded.push(file.clone());
+        }
+        let course = CourseFile::from_bytes(bytes).and_then(|it| it.course()).ok();
+        let (is_submitted, in_use) = (is_submitted_file(&file.name), self.book.course());
+        let is_in_use = |course: &Course| course.to_teachers_toml() == in_use.to_teachers_toml();
+        if !is_submitted && course.as_ref().is_some_and(is_in_use) {
+            return;
+        }
+        if !is_submitted
+            && self.added_alone.as_ref() == Some(file)
+            && let Some(book) = course.and_then(|it| teachers_copy::gradebook_of(it, &self.book))
         {
             self.book = book;
             self.waiting.extend(self.graded.drain(..));
         } else {
-            self.book.add(&file.name, bytes);
-            self.graded.push(file.clone());
+            self.book.refuse(&file.name, &words::plain("page-grades-other-course"));
         }
     }
 }
@@ -64,6 +77,7 @@ fn begin(open: &OpenCourse) -> Result<(), String> {
         book,
         waiting: VecDeque::new(),
         graded: Vec::new(),
+        added_alone: None,
     }));
     Ok(())
 }
@@ -119,6 +133,7 @@ pub(super) enum Msg {
     ChooseRoster(Option<NamedFile>),
     UseRoster(Result<Roster, String>),
     Save,
+    SaveImport,
     Clear,
     Redraw,
 }
@@ -157,6 +172,11 @@ impl Component for Grades {
                 let csv = with_grading(|grading| grading.book.to_csv_file()).unwrap_or_default();
                 save(&file_name(open.title(), ".grades.csv"), &csv, send);
             }
+            Msg::SaveImport => {
+                if let Some(Ok(import)) = with_grading(|grading| grading.book.to_import()) {
+                    save(&file_name(open.title(), ".import.grades.csv"), &import.csv, send);
+                }
+            }
             Msg::Clear => self.problem = begin(open).err(),
             Msg::Redraw => {}
         }
@@ -184,6 +204,8 @@ impl Component for Grades {
         let clear = button("page-grades-clear", "", link.callback(|()| Msg::Clear));
         let report = |it: &mut Grading| report::view(&it.book, &ctx.props().send);
         let report = if waiting == 0 { with_grading(report).flatten() } else { None };
+        let is_roster_wrong =
+            waiting == 0 && with_grading(|it| it.book.check_roster().is_err()) == Some(true);
         let is_empty = grades.is_empty() && refused.is_empty();
         html! {
             <div class="course-grades" {ondrop}>
@@ -191,7 +213,7 @@ impl Component for Grades {
                     <h1 tabindex="-1">{ words::plain("page-course-grade") }</h1>
                     <p>{ open.title() }</p>
                     <button type="button" class="primary-button"
-                        disabled={grades.is_empty() || waiting > 0}
+                        disabled={grades.is_empty() || waiting > 0 || is_roster_wrong}
                         onclick={link.callback(|_| Msg::Save)}>
                         { words::plain("page-grades-save") }
                     </button>
@@ -219,18 +241,28 @@ impl Component for Grades {
     }
 }
 
-/// Grades files, one of which may be the roster.
+/// Grades files, one of which may be the roster. Only a file that comes alone replaces a roster.
 fn add_with_roster(ctx: &Context<Grades>, mut files: Vec<NamedFile>) {
-    let is_wanted = ctx.props().open.has_problems();
-    if let Some(place) = files.iter().position(roster::is_roster).filter(|_| is_wanted) {
-        ctx.link().send_message(Msg::ChooseRoster(Some(files.remove(place))));
+    if let [file] = &files[..] {
+        with_grading(|grading| grading.added_alone = Some(file.clone()));
+    }
+    let lacks_roster = with_grading(|it| it.book.roster().is_none()) == Some(true);
+    let is_wanted = files.len() == 1 || (lacks_roster && ctx.props().open.has_problems());
+    let rosters: Vec<usize> =
+        (0..files.len()).filter(|it| roster::is_roster(&files[*it])).collect();
+    if is_wanted && let [index] = rosters[..] {
+        ctx.link().send_message(Msg::ChooseRoster(Some(files.remove(index))));
     }
     add(files);
 }
 
 fn view_roster(ctx: &Context<Grades>, grades: &[Grade]) -> Option<Html> {
-    let choose = ctx.props().open.has_problems().then(|| ctx.link().callback(Msg::ChooseRoster))?;
-    with_grading(|grading| roster::view(grading.book.roster(), grades, &choose))
+    let choose = ctx.link().callback(Msg::ChooseRoster);
+    let save = ctx.link().callback(|()| Msg::SaveImport);
+    with_grading(|Grading { book, waiting, .. }| {
+        let is_ready = waiting.is_empty() && !grades.is_empty() && book.roster().is_some();
+        roster::view(book.roster(), grades, is_ready.then(|| book.to_import()), &choose, save)
+    })
 }
 
 fn view_refused(refused: &[RefusedFile]) -> Html {
@@ -263,9 +295,9 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
             <tr class={classes!((grade.failed > 0 || grade.is_flagged).then_some("failed"))}>
                 <th scope="row">
                     { grade.student.as_ref().unwrap_or(&grade.name) }
-                    if let Some(id) = &grade.id {
+                    if let Some(id) = grade.student_id() {
                         <small>
-                            { words::say("page-id-in-table", &[("id", id.as_str().into())]) }
+                            { words::say("page-id-in-table", &[("id", id.into())]) }
                         </small>
                     }
                     <small>{ &grade.file }</small>

@@ -1,9 +1,10 @@
-//! The roster in the page of grades: what it is for, and which students have not handed in.
+//! The roster in the page of grades: who has not handed in, and the scores for the platform.
 
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button};
-use faultline_lab::course::{Grade, Roster, is_submitted_file};
+use faultline_lab::Error;
+use faultline_lab::course::{Grade, ImportTable, RefusedFile, Roster, is_submitted_file};
 use yew::prelude::*;
 
 /// Whether a file that came with the receipts is meant as the roster.
@@ -21,11 +22,14 @@ pub(super) async fn read(file: NamedFile) -> Result<Roster, String> {
     })
 }
 
-/// The card. `choose` gets the file of a new roster, or `None` to remove it.
+/// The card. `choose` gets the file of a new roster, or `None` to remove it. `import` is there
+/// once all receipts are graded.
 pub(super) fn view(
     roster: Option<&Roster>,
     grades: &[Grade],
+    import: Option<Result<ImportTable, Error>>,
     choose: &Callback<Option<NamedFile>>,
+    save: Callback<()>,
 ) -> Html {
     let about = match roster {
         Some(roster) => {
@@ -34,17 +38,27 @@ pub(super) fn view(
         None => words::plain("page-roster-about"),
     };
     let missing = roster.map(|roster| roster.without_receipt(grades)).unwrap_or_default();
+    let (left_out, mismatch) = match import {
+        Some(Ok(import)) => (Some(import.left_out), None),
+        Some(Err(error)) => (None, Some(error.to_string())),
+        None => (None, None),
+    };
     let flagged = grades.iter().filter(|grade| grade.is_flagged).count();
     let first_file = choose.reform(|files: Vec<NamedFile>| files.into_iter().next());
     let content = html! {
         <>
             <p aria-live="polite">{ about }</p>
+            if let Some(reason) = mismatch {
+                <p class="warning" role="alert">
+                    { words::say("page-roster-mismatch", &[("reason", reason.into())]) }
+                </p>
+            }
             if flagged > 0 {
                 <p class="warning">
                     { words::say("page-roster-flagged", &[("count", flagged.into())]) }
                 </p>
             }
-            if !missing.is_empty() && !grades.is_empty() {
+            if !missing.is_empty() && left_out.is_some() {
                 <details class="course-missing">
                     <summary>
                         { words::say("page-roster-missing", &[("count", missing.len().into())]) }
@@ -52,13 +66,29 @@ pub(super) fn view(
                     <ul>{ for missing.iter().map(|name| html! { <li>{ *name }</li> }) }</ul>
                 </details>
             }
+            { left_out.as_deref().and_then(view_left_out) }
             <div class="course-buttons">
                 { file_button("page-roster-choose", false, first_file) }
                 if roster.is_some() {
                     { button("page-roster-remove", "", choose.reform(|()| None)) }
                 }
+                if left_out.is_some() {
+                    { button("page-roster-import", "", save) }
+                }
             </div>
         </>
     };
     card("page-roster", content)
+}
+
+fn view_left_out(files: &[RefusedFile]) -> Option<Html> {
+    let row = |it: &RefusedFile| html! { <li><b>{ &it.file }</b>{ ": " }{ &it.reason }</li> };
+    (!files.is_empty()).then(|| {
+        html! {
+            <>
+                <p class="warning">{ words::plain("page-roster-left-out") }</p>
+                <ul>{ for files.iter().map(row) }</ul>
+            </>
+        }
+    })
 }

@@ -5,7 +5,7 @@ use crate::base::words;
 use crate::course::parts::{button, card, save};
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
-use faultline_lab::course::{Course, CourseFile, Gradebook};
+use faultline_lab::course::{Course, Gradebook};
 use yew::prelude::*;
 
 /// The card that saves the teacher's file, if that differs from the students'.
@@ -30,10 +30,10 @@ pub(super) fn view_warning(course: &Course) -> Option<Html> {
     Some(html! { <p class="course-notice" role="alert">{ text }</p> })
 }
 
-/// An empty gradebook with the same roster, if a file is the teacher's copy of this one's course.
-pub(super) fn gradebook_in(bytes: &[u8], current: &Gradebook) -> Option<Gradebook> {
-    let course = CourseFile::from_bytes(bytes).ok()?.course().ok()?;
-    let fits = course.has_secrets() && course.id() == current.course().id();
+/// An empty gradebook with the same roster, if a course has the hidden runs that this one lacks.
+pub(super) fn gradebook_of(course: Course, current: &Gradebook) -> Option<Gradebook> {
+    let is_needed = current.course().withheld_points() > 0;
+    let fits = is_needed && course.has_secrets() && course.id() == current.course().id();
     let mut book = Gradebook::new(fits.then_some(course)?).ok()?;
     book.set_roster(current.roster().cloned());
     Some(book)

@@ -5,7 +5,7 @@
 
 use super::name::Name;
 use super::roster::{Roster, Students};
-use super::submitter::Submitter;
+use super::submitter::{AccountNames, Submitter};
 use crate::course::gradebook::first_few;
 use crate::course::{Grade, StudentId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,8 +43,12 @@ struct Class<'a> {
 
 /// Names the student of each grade, flags doubtful ones, and takes the points for problems from
 /// those that were made for another id.
-pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Roster>) {
-    let claims: Vec<Claim> = grades.iter().map(|grade| Claim::of(grade, roster)).collect();
+pub(in crate::course) fn check_owners(
+    grades: &mut [Grade],
+    roster: Option<&Roster>,
+    names: &AccountNames,
+) {
+    let claims: Vec<Claim> = grades.iter().map(|grade| Claim::of(grade, roster, names)).collect();
     let class = Class::of(&claims, roster);
     let mut by_id: BTreeMap<&str, (Vec<usize>, Vec<usize>)> = BTreeMap::new();
     for (place, (grade, claim)) in grades.iter_mut().zip(&claims).enumerate() {
@@ -53,9 +57,8 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
         let names = roster.filter(|roster| roster.has_names());
         let listed = names.zip(grade.place_in_roster).map(|(all, it)| all.students()[it].clone());
         grade.student = listed.or_else(|| claim.account.as_ref().map(Submitter::label));
-        let listed_id =
-            roster.zip(grade.place_in_roster).map(|(all, it)| all.first_ids[it].clone());
-        grade.own_id = listed_id.or_else(|| Some(grade.id.as_ref()?.as_str().to_owned()));
+        let listed_id = roster.zip(grade.place_in_roster).and_then(|(all, it)| all.id_of(it));
+        grade.own_id = listed_id.clone().or_else(|| Some(grade.id.as_ref()?.as_str().to_owned()));
         if claim.id.is_empty() {
             continue;
         }
@@ -68,8 +71,11 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
             }
             Verdict::Foreign(reason) => {
                 grade.void_problems(&reason);
-                if grade.place_in_roster.is_none_or(|it| claim.holders.contains(&it)) {
-                    grade.own_id = None;
+                grade.own_id = listed_id;
+                // A copy must not appear as a second receipt of its author.
+                if grade.place_in_roster.is_some_and(|it| claim.holders.contains(&it)) {
+                    (grade.own_id, grade.place_in_roster) = (None, None);
+                    grade.student = claim.account.as_ref().map(Submitter::label);
                 }
                 copies.push(place);
             }
@@ -91,9 +97,14 @@ pub(in crate::course) fn check_owners(grades: &mut [Grade], roster: Option<&Rost
 }
 
 impl Claim {
-    fn of(grade: &Grade, roster: Option<&Roster>) -> Self {
+    fn of(grade: &Grade, roster: Option<&Roster>, names: &AccountNames) -> Self {
         let id = grade.id.as_ref().map(StudentId::canonical).unwrap_or_default();
-        let account = Submitter::of_file(&grade.file);
+        let mut account = Submitter::of_file(&grade.file);
+        if let Some(account) = &mut account
+            && let Some(name) = names.get(&account.logins)
+        {
+            account.name.clone_from(name);
+        }
         let senders = match (roster, &account) {
             (Some(roster), Some(account)) => roster.with_account(account, &id),
             (Some(roster), None) => roster.in_path(&grade.file),
@@ -107,11 +118,25 @@ impl Claim {
     fn student_in(&self, roster: &Roster) -> Option<usize> {
         let candidates = match &self.account {
             _ if !self.senders.is_empty() => self.senders.clone(),
-            Some(_) if roster.has_names() => return None,
+            Some(account) if roster.has_names() && !account.name.is_empty() => return None,
             _ => roster.with_name(&self.typed_name),
         };
         let holder = candidates.intersection(&self.holders).next();
-        holder.or(candidates.first()).or(self.holders.first()).copied()
+        match candidates.len() {
+            0 => self.holders.first().copied(),
+            1 => candidates.first().copied(),
+            // Only the id can tell namesakes apart.
+            _ => holder.copied(),
+        }
+    }
+
+    /// Whether the roster lists the student, but has a gap where the id belongs.
+    fn is_in_gap_of(&self, roster: &Roster) -> bool {
+        let name = self.account.as_ref().map(|account| Name::new(&account.name));
+        match self.student_in(roster) {
+            Some(student) => roster.id_of(student).is_none(),
+            None => roster.lists_without_id(name.as_ref().unwrap_or(&self.typed_name)),
+        }
     }
 
     /// Whether the same account handed in both files.
@@ -149,6 +174,9 @@ impl<'a> Class<'a> {
     fn verdict(&self, claim: &Claim) -> Verdict {
         let Some(roster) = self.roster else { return self.by_file_name(claim) };
         let Some(holder) = claim.holders.first() else {
+            if claim.is_in_gap_of(roster) {
+                return Verdict::Doubtful("The roster has no id for this student.".to_owned());
+            }
             return Verdict::Foreign("which is not in the roster".to_owned());
         };
         let is_sender_known = !claim.senders.is_empty();
@@ -161,10 +189,12 @@ impl<'a> Class<'a> {
         }
         match (self.by_file_name(claim), &claim.account) {
             _ if is_sender_known => Verdict::Accepted,
-            (Verdict::Accepted, Some(account)) if roster.has_names() => Verdict::Doubtful(format!(
-                "{} handed it in, but was not found in the roster.",
-                account.label()
-            )),
+            (Verdict::Accepted, Some(account)) if claim.student_in(roster).is_none() => {
+                Verdict::Doubtful(format!(
+                    "{} handed it in, but was not found in the roster.",
+                    account.label()
+                ))
+            }
             (verdict, _) => verdict,
         }
     }

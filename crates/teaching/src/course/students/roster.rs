@@ -1,13 +1,14 @@
 //! The teacher's list of students, which says which ids belong to whom.
 
-use super::id::canonical;
+use super::headings::Column;
+use super::id::{accepted_ids, canonical, is_number, unformatted};
 use super::name::Name;
-use super::roster_table::{self, Column, Row};
+use super::roster_table::{Row, Table};
 use super::submitter::Submitter;
 use crate::course::{Grade, NAME_CHARS_MAX};
+use faultline_core::Error;
 use faultline_core::export_text::{plain_line, shortened};
 use faultline_core::internal::quoted;
-use faultline_core::{Error, decode_text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many rows a roster may have below its headings.
@@ -23,15 +24,19 @@ pub(super) type Students = BTreeSet<usize>;
 pub struct Roster {
     /// The name of each student, or else an id.
     labels: Vec<String>,
-    /// The id in the first column of ids, for each student.
-    pub(super) first_ids: Vec<String>,
+    /// It has a row for each student.
+    pub(super) table: Table,
+    /// The column of the ids that the table of grades shows.
+    pub(super) id_column: usize,
+    /// The spellings of the names in rows that have no id.
+    names_without_id: BTreeSet<String>,
     by_id: BTreeMap<String, Students>,
     by_name: BTreeMap<String, Students>,
     by_platform_number: BTreeMap<String, Students>,
 }
 
 impl Roster {
-    /// Reads a CSV file as a spreadsheet, Moodle or Canvas saves it, or a plain list of ids.
+    /// Reads a CSV file as a spreadsheet or a learning platform saves it, or a plain list of ids.
     ///
     /// # Errors
     /// If it has no ids, has one that a spreadsheet has rounded, or is beyond a limit.
@@ -42,12 +47,21 @@ impl Roster {
         if bytes.len() > ROSTER_BYTES_MAX {
             return Err(Error::new("a roster has at most 1 MiB; keep only the names and ids"));
         }
-        let (columns, rows) = roster_table::read(&decode_text(bytes)?, ROSTER_ROWS_MAX + 1)?;
-        if rows.len() > ROSTER_ROWS_MAX {
+        let mut table = Table::read(bytes, ROSTER_ROWS_MAX + 1)?;
+        if table.rows.len() > ROSTER_ROWS_MAX {
             return Err(Error::new(format!("a roster has at most {ROSTER_ROWS_MAX} rows")));
         }
         let mut roster = Self::default();
-        rows.iter().try_for_each(|row| roster.add(&columns, row))?;
+        for row in std::mem::take(&mut table.rows) {
+            // Canvas has rows such as “Points Possible” below the headings.
+            if ids_in(&table, &row).next().is_none() {
+                roster.names_without_id.extend(Name::new(&name_in(&table, &row)).spellings());
+                continue;
+            }
+            ids_in(&table, &row).try_for_each(|cell| check_id(cell, row.number))?;
+            table.rows.push(row);
+        }
+        let roster = roster.with_table(table);
         match roster.labels.is_empty() {
             true => Err(Error::new("the roster has no student with an id")),
             false => Ok(roster),
@@ -68,41 +82,40 @@ impl Roster {
         missing.map(|(_, label)| label.as_str()).collect()
     }
 
-    fn add(&mut self, columns: &[Column], row: &Row) -> Result<(), Error> {
-        let cells = |wanted: Column| {
-            let cells = columns.iter().zip(&row.cells).filter(move |(it, _)| **it == wanted);
-            cells.map(|(_, cell)| cell.as_str()).filter(|cell| !cell.is_empty())
-        };
-        let read = |column| -> Result<Vec<String>, Error> {
-            cells(column).map(|cell| id_in(cell, row.number)).collect()
-        };
-        let (mut ids, numbers) = (read(Column::Id)?, read(Column::PlatformNumber)?);
-        // A teacher may ask students for their number in Canvas.
-        ids.extend(numbers.iter().cloned());
-        // Canvas has rows such as “Points Possible” below the headings.
-        let Some(first_id) = ids.first() else { return Ok(()) };
-        let parts = [Column::FirstName, Column::LastName, Column::Name].map(|it| cells(it).next());
-        let name = match parts {
-            [Some(first), Some(last), _] => format!("{first} {last}"),
-            [Some(first), None, Some(last)] if !last.contains(first) => format!("{first} {last}"),
-            [first, last, whole] => whole.or(last).or(first).unwrap_or_default().to_owned(),
-        };
-        let (name, place) = (shortened(&plain_line(&name), NAME_CHARS_MAX), self.labels.len());
-        let user_names = ids.iter().filter_map(|id| Some(id.split_once('@')?.0));
-        let spellings = ids.iter().map(String::as_str).chain(cells(Column::Id)).chain(user_names);
-        for id in spellings.filter_map(canonical) {
-            self.by_id.entry(id).or_default().insert(place);
+    /// The same students, with their ids and names taken from the columns of this table.
+    pub(super) fn with_table(&self, table: Table) -> Self {
+        let names_without_id = self.names_without_id.clone();
+        let mut roster = Self { names_without_id, ..Self::default() };
+        table.rows.iter().for_each(|row| roster.add(&table, row));
+        Self { table, ..roster }
+    }
+
+    fn add(&mut self, table: &Table, row: &Row) {
+        let (name, index) = (name_in(table, row), self.labels.len());
+        for id in ids_in(table, row).flat_map(accepted_ids) {
+            self.by_id.entry(id).or_default().insert(index);
         }
         for spelling in Name::new(&name).spellings() {
-            self.by_name.entry(spelling).or_default().insert(place);
+            self.by_name.entry(spelling).or_default().insert(index);
         }
-        for number in numbers {
-            let digits = number.trim_start_matches(|it: char| !it.is_ascii_digit());
-            self.by_platform_number.entry(digits.to_owned()).or_default().insert(place);
+        for number in table.cells(row, Column::PlatformNumber).map(unformatted) {
+            if let Some(start) = number.find(|it: char| it.is_ascii_digit()) {
+                let digits = number[start..].to_owned();
+                self.by_platform_number.entry(digits).or_default().insert(index);
+            }
         }
-        self.first_ids.push(plain_line(first_id));
-        self.labels.push(if name.is_empty() { quoted(&plain_line(first_id)) } else { name });
-        Ok(())
+        let first_id = unformatted(ids_in(table, row).next().unwrap_or_default());
+        self.labels.push(if name.is_empty() { quoted(&plain_line(&first_id)) } else { name });
+    }
+
+    /// A student's id of the kind that the class uses, unless that cell is empty.
+    pub(super) fn id_of(&self, student: usize) -> Option<String> {
+        let id = unformatted(self.table.rows[student].cell(self.id_column));
+        (!id.is_empty()).then(|| plain_line(&id))
+    }
+
+    pub(super) fn lists_without_id(&self, name: &Name) -> bool {
+        name.spellings().any(|spelling| self.names_without_id.contains(&spelling))
     }
 
     pub(super) fn has_names(&self) -> bool {
@@ -129,41 +142,66 @@ impl Roster {
         let unclaimed = canonical(&account.number).filter(|number| number != claimed);
         let ids = account.ids.iter().filter(|id| Some(*id) != unclaimed.as_ref());
         let by_id: Students = ids.flat_map(|id| self.with_id(id)).collect();
-        [by_number, by_both, by_name, by_id]
+        // Of `lee` and `ann_lee`, the longer one is the user name.
+        let mut by_login = account.logins.iter().map(|login| self.with_id(login));
+        let by_login = by_login.rfind(|it| !it.is_empty()).unwrap_or_default();
+        [by_number, by_login, by_both, by_name, by_id]
             .into_iter()
             .find(|it| !it.is_empty())
             .unwrap_or_default()
     }
 
-    /// The students after whom a file or its folder is named, as in `s123/receipt.txt`.
+    /// The students after whom a file or a folder is named, as in `s123/receipt.txt`.
     pub(super) fn in_path(&self, path: &str) -> Students {
-        let mut parts = path.rsplit(['/', '\\']);
-        let stem = parts.next().map(|file| file.rsplit_once('.').map_or(file, |(stem, _)| stem));
-        let named = |part: &str| {
-            &self.with_id(&canonical(part).unwrap_or_default()) | &self.with_name(&Name::new(part))
+        let mut folders = path.rsplit(['/', '\\']);
+        let file = folders.next().unwrap_or_default();
+        let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
+        let by_id = |part: &str| self.with_id(&canonical(part).unwrap_or_default());
+        let by_name = |part: &str| self.with_name(&Name::new(part));
+        let by_either = |part: &str| &by_id(part) | &by_name(part);
+        // ILIAS writes `Smith_Ann_asmith_4711`.
+        let in_ilias = |folder: &str| match folder.rsplitn(3, '_').collect::<Vec<_>>()[..] {
+            [number, login, name] if is_number(number) && name.contains('_') => {
+                Some(by_id(login)).filter(|it| !it.is_empty()).unwrap_or_else(|| by_name(name))
+            }
+            _ => Students::new(),
         };
-        parts.take(1).chain(stem).map(named).find(|it| !it.is_empty()).unwrap_or_default()
+        // Elsewhere only names count, because a year or a week may equal an id.
+        let parent = folders.clone().take(1).map(by_either);
+        let in_folders = parent.chain(folders.flat_map(|it| [by_name(it), in_ilias(it)]));
+        let in_file = stem.rsplit(" - ").chain(stem.split('_')).map(by_name);
+        let mut found = in_folders.chain([by_either(stem)]).chain(in_file);
+        found.find(|it| !it.is_empty()).unwrap_or_default()
     }
 }
 
-/// The id in a cell, without what a spreadsheet adds to a number or to keep it a text.
-fn id_in(cell: &str, line: u64) -> Result<String, Error> {
-    let id = cell.trim_start_matches(['=', '\'']).trim_matches('"');
-    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
-    let refuse = |why: &str| Err(Error::new(format!("line {line}: the id “{}” {why}", quoted(id))));
+/// The platform's number is among them, because a teacher may ask students for it.
+fn ids_in<'a>(table: &Table, row: &'a Row) -> impl Iterator<Item = &'a str> {
+    table.cells(row, Column::Id).chain(table.cells(row, Column::PlatformNumber))
+}
+
+fn name_in(table: &Table, row: &Row) -> String {
+    let kinds = [Column::FirstName, Column::LastName, Column::Name];
+    let name = match kinds.map(|kind| table.cells(row, kind).next()) {
+        [Some(first), Some(last), _] => format!("{first} {last}"),
+        [Some(first), None, Some(last)] if !last.contains(first) => format!("{first} {last}"),
+        [None, Some(last), Some(first)] if !first.contains(last) => format!("{first} {last}"),
+        [first, last, whole] => whole.or(last).or(first).unwrap_or_default().to_owned(),
+    };
+    shortened(&plain_line(&name), NAME_CHARS_MAX)
+}
+
+/// Refuses an id that was damaged beyond repair.
+fn check_id(cell: &str, line: u64) -> Result<(), Error> {
+    let id = unformatted(cell);
     let is_rounded =
-        |(number, power): (&str, &str)| number.split(['.', ',']).all(is_digits) && is_digits(power);
-    if id.to_ascii_uppercase().split_once("E+").is_some_and(is_rounded) {
-        return refuse(
-            "was rounded by a spreadsheet; format its column as text and enter it again",
-        );
-    }
-    if id.contains(['\n', '\r']) {
-        return refuse("has a line break; check the quotation marks around it");
-    }
-    let whole = [".0", ".00", ",0", ",00"].iter().find_map(|zeros| id.strip_suffix(zeros));
-    let groups: Vec<&str> = whole.unwrap_or(id).split([',', '.', '\'', '’']).collect();
-    let is_number =
-        groups.iter().all(|it| is_digits(it)) && groups[1..].iter().all(|it| it.len() == 3);
-    Ok(if is_number { groups.concat() } else { id.to_owned() })
+        |(number, power): (&str, &str)| number.split(['.', ',']).all(is_number) && is_number(power);
+    let why = if id.to_ascii_uppercase().split_once("E+").is_some_and(is_rounded) {
+        "was rounded by a spreadsheet; format its column as text and enter it again"
+    } else if id.contains(['\n', '\r']) {
+        "has a line break; check the quotation marks around it"
+    } else {
+        return Ok(());
+    };
+    Err(Error::new(format!("line {line}: the id “{}” {why}", quoted(&id))))
 }
