@@ -100,6 +100,10 @@ pub trait Protocol: Sized + 'static {
     /// before.
     fn write(disk: &mut Self::Disk, write: Self::Write);
 
+    /// Adds to the configuration what follows from the disks with which a scenario begins, such as
+    /// the total that a checker expects. It must not change the members.
+    fn complete_config(_config: &mut Self::Config, _disks: &[Self::Disk]) {}
+
     /// The operations on shared data that explain what these disks, one for each member, hold when
     /// a run begins. The history of the clients begins with them, in this order.
     fn earlier_operations(_config: &Self::Config, _disks: &[Self::Disk]) -> Vec<EarlierOperation> {

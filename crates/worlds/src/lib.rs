@@ -32,11 +32,12 @@ pub static EXPLORERS: &[Option<Explorer>] = include!(concat!(env!("OUT_DIR"), "/
 
 fn new_world<P: Protocol>(start: WorldConfig<'_>) -> Result<NewWorld, &'static str> {
     let WorldConfig { setup, knobs, disks } = start;
-    let config = P::Config::from_values(knobs)?;
+    let mut config = P::Config::from_values(knobs)?;
     let disk = |disk: &Option<ErasedValue>| {
         disk.as_ref().and_then(|disk| disk.downcast_ref()).cloned().unwrap_or_default()
     };
     let disks: Vec<P::Disk> = disks.iter().map(disk).collect();
+    P::complete_config(&mut config, &disks);
     let earlier = P::earlier_operations(&config, &disks);
     Ok((World::new(Recipe::<P> { setup, config, disks }), earlier))
 }

@@ -4,6 +4,10 @@ use super::protocol_info::property;
 use alloc::vec::Vec;
 use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_knobs};
 
+/// The upper bounds of the knobs `nodes` and `money`.
+const NODES_MAX: usize = 8;
+pub(super) const MONEY_MAX: u32 = 1_000_000;
+
 /// The knobs.
 #[derive(Clone, Copy, Debug, KnobSet)]
 pub struct Config {
@@ -19,6 +23,9 @@ pub struct Config {
     /// The rules that are broken on purpose.
     #[knob(flatten)]
     pub sabotage: Sabotage,
+    /// For each server, what the scenario gives it at first instead of `money`.
+    #[computed([None; NODES_MAX])]
+    pub own_money: [Option<u32>; NODES_MAX],
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
@@ -48,6 +55,11 @@ impl ProtocolConfig for Config {
 impl Config {
     /// How much money there is.
     pub(super) fn all_money(&self) -> u32 {
-        self.nodes * self.money
+        (0..self.nodes).map(|server| self.first_money(NodeId(server))).sum()
+    }
+
+    /// How much money a server has at first.
+    pub(super) fn first_money(&self, server: NodeId) -> u32 {
+        self.own_money.get(server.index()).copied().flatten().unwrap_or(self.money)
     }
 }

@@ -103,6 +103,12 @@ impl faultline_kernel::Protocol for GlobalSnapshot {
         *disk = write;
     }
 
+    fn complete_config(config: &mut Config, disks: &[Disk]) {
+        for (own, disk) in config.own_money.iter_mut().zip(disks) {
+            *own = disk.money;
+        }
+    }
+
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         picture::illustrate(moment)
     }

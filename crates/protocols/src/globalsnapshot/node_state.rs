@@ -1,11 +1,13 @@
 //! What a node keeps in memory and on disk, its timer, and what clients may ask.
 
+use super::config::MONEY_MAX;
 use super::{
     CollectedParts, GlobalSnapshot, LocalSnapshot, Message, ReliableChannel, reliable_channel,
 };
 use alloc::vec::Vec;
 use faultline_kernel::{Cx, NodeId, ProtocolAnswer, ProtocolRequest, RequestId, TimerName};
-use serde::{Deserialize, Serialize};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// Memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -20,10 +22,13 @@ pub struct Node {
 
 /// Disk: survives a crash. A change is a whole new content.
 ///
-/// A scenario cannot set it: money that one server has paid must be somewhere else.
+/// A scenario can only set `money`, because what one server has paid must be somewhere else.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Disk {
+    /// The money that the server has at first, if that differs from the knob `money`.
+    #[serde(deserialize_with = "bounded_money", skip_serializing_if = "Option::is_none")]
+    pub money: Option<u32>,
     /// The money of the server.
     #[serde(skip)]
     pub balance: u32,
@@ -39,13 +44,21 @@ pub struct Disk {
     pub collected: Option<CollectedParts>,
 }
 
+/// With more money, the sum of all accounts could overflow.
+fn bounded_money<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u32>, D::Error> {
+    match u32::deserialize(deserializer)? {
+        money @ ..=MONEY_MAX => Ok(Some(money)),
+        _ => Err(D::Error::custom(format_args!("a server can start with at most {MONEY_MAX}"))),
+    }
+}
+
 /// Starts a node. If it crashed, it goes on from its disk, and sends again what the others have not
 /// acknowledged.
 pub(super) fn boot(disk: &Disk, cx: &mut impl Cx<GlobalSnapshot>) -> Node {
     let mut node = Node { durable: disk.clone(), ..Node::default() };
     if disk.channels.is_empty() {
         let config = *cx.config();
-        node.durable.balance = config.money;
+        node.durable.balance = config.first_money(cx.me());
         node.durable.channels = (0..config.nodes).map(|_| ReliableChannel::default()).collect();
         reliable_channel::save_and_send(&mut node, cx);
     }

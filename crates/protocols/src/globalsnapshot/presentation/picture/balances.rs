@@ -67,7 +67,7 @@ fn bars(moment: &Moment<'_>, count: &Count<'_>, server: NodeId) -> Vec<Bar> {
     }
     changes.sort_unstable();
     let mut bars = Vec::new();
-    let mut balance = u64::from(moment.config.money);
+    let mut balance = u64::from(moment.config.first_money(server));
     for (time, change) in [(first - LEAD, 0)].into_iter().chain(changes) {
         balance = balance.saturating_add_signed(change);
         switch(&mut bars, server, time, Some(Cell::new(dollars(balance), Tint::Plain, false)));
