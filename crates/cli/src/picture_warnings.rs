@@ -23,17 +23,28 @@ pub(crate) fn of_targets(
 ) -> Result<(), CliError> {
     let mut session = None;
     for (index, step) in scenario.steps.iter().enumerate() {
-        // Of several steps at one time, the picture is that of the last.
-        let is_last = scenario.steps.get(index + 1).is_none_or(|next| next.at_us != step.at_us);
-        if is_last && is_wanted(step.at_us) && scenario.pointer(index).is_some() {
-            let session = match &mut session {
-                Some(session) => session,
-                None => session.insert(story_at(scenario, Time::ZERO)?),
-            };
-            go_to(session, step.at_us)?;
-            for warning in session.target_warnings(size) {
-                print_to_stderr(&format!("step {}: {warning}", index + 1));
+        if !is_wanted(step.at_us) || scenario.pointer(index).is_none() {
+            continue;
+        }
+        let later = scenario.steps[index + 1..].iter().take_while(|it| it.at_us == step.at_us);
+        let warnings = match later.count() {
+            0 => {
+                let session = match &mut session {
+                    Some(session) => session,
+                    None => session.insert(story_at(scenario, Time::ZERO)?),
+                };
+                go_to(session, step.at_us)?;
+                session.target_warnings(size)
             }
+            // Of several steps at one time, a session shows the picture of the last.
+            count => {
+                let mut shorter = scenario.clone();
+                shorter.steps.drain(index + 1..=index + count);
+                story_at(&shorter, step.at_us)?.target_warnings(size)
+            }
+        };
+        for warning in warnings {
+            print_to_stderr(&format!("step {}: {warning}", index + 1));
         }
     }
     Ok(())

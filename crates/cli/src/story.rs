@@ -79,6 +79,8 @@ fn write_handout(
         print_to_stderr(&format!("{reason}; nothing is written"));
         return Ok(ExitStatus::Undecided);
     }
+    picture_warnings::of_view(scenario)?;
+    picture_warnings::of_targets(scenario, |_| true, STAGE_SIZE)?;
     if file.to_lowercase().ends_with(".pdf") {
         print_to_stderr(&format!("{file}: the handout is HTML; a browser prints it as PDF"));
     }
