@@ -75,6 +75,7 @@ fn main() {
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
+    write("aliases.txt", library.selected().map(aliases).collect());
     let swarms = library.entries().iter().filter(|entry| entry.swarm);
     let swarms: Vec<&str> = swarms.map(|entry| entry.id.as_str()).collect();
     write("swarm_protocols.rs", format!("&{swarms:?}"));
@@ -83,6 +84,15 @@ fn main() {
         "random_runs.rs",
         list("RandomRunHooks", ids.iter().map(String::as_str), |_| "()".to_owned()),
     );
+}
+
+/// A line for each alias: its name and its protocol, and for a variant its story and its knobs.
+fn aliases(Entry { id, aliases, variant_knobs, .. }: &Entry) -> String {
+    let line = |(name, story): &(String, Option<String>)| match story {
+        Some(story) => format!("{name} {id} {story} {}\n", variant_knobs.join(" ")),
+        None => format!("{name} {id}\n"),
+    };
+    aliases.iter().map(line).collect()
 }
 
 /// The source of a list with an entry for each of these protocols.

@@ -79,3 +79,14 @@ test("a diagram is drawn, kept, saved, asked as a question and embedded", async 
   assert.equal(await text.count(), 0);
   assert.deepEqual(pageErrors, []);
 });
+
+test("a sequence diagram is pasted or dropped, and what is left out is named", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=diagram");
+  await page.getByRole("textbox").fill("sequenceDiagram\nA->>B: ping\nNote over A,B: later");
+  await page.getByText("Line 3: “Note over A,B: later” cannot be drawn").waitFor();
+  await button(page, "Add an event to B").click();
+  assert.equal(await page.getByRole("textbox").inputValue(), "A: a\nB: b c\na -> b: ping\n");
+  await drop(page, { "call.puml": "@startuml\nAnn <- Bob: hello\n@enduml" }, ".own-diagram");
+  await button(page, "Event a of Bob").waitFor();
+  assert.deepEqual(pageErrors, []);
+});

@@ -18,6 +18,7 @@ pub const MODULES_FILE: &str = "src/lib.rs";
 /// The variable with the ids of the selected protocols, separated by commas.
 pub const SELECTION_VARIABLE: &str = "FAULTLINE_PROTOCOLS";
 
+const KEYS: &str = "id, problem, swarm, aliases, story_aliases, variant_knobs";
 const MODULES_START: &str = "// Written by `cargo xtask catalogue` from `catalogue.toml`.\n";
 const MODULES_END: &str = "// End of what `cargo xtask catalogue` writes.\n";
 
@@ -38,6 +39,10 @@ pub struct Entry {
     pub problem: Option<String>,
     /// Whether it runs as a swarm, by a function of its name in `swarms`.
     pub swarm: bool,
+    /// Its other names. The name of a variant comes with the id of the story that shows it.
+    pub aliases: Vec<(String, Option<String>)>,
+    /// The knobs that tell those variants apart.
+    pub variant_knobs: Vec<String>,
 }
 
 /// Why a catalogue or a selection is refused.
@@ -177,7 +182,29 @@ fn entries(text: &str) -> Result<Vec<Entry>, String> {
         }
         entries.push(entry);
     }
+    check_aliases(&entries)?;
     Ok(entries)
+}
+
+/// Every alias has one meaning. A new protocol may still take one as its id, which then wins.
+fn check_aliases(entries: &[Entry]) -> Result<(), String> {
+    let mut seen = Vec::new();
+    for (alias, _) in entries.iter().flat_map(|entry| &entry.aliases) {
+        let letters = alias.replace('-', "");
+        if !letters.chars().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit()) {
+            return Err(format!("the alias {alias:?} must be lower-case words with hyphens"));
+        } else if seen.contains(&letters) {
+            return Err(format!("{alias} is listed twice"));
+        }
+        seen.push(letters);
+    }
+    Ok(())
+}
+
+fn texts(key: &str, list: Value) -> Result<Vec<String>, String> {
+    let text = |item: &Value| item.as_str().map(str::to_owned);
+    let texts = list.as_array().and_then(|items| items.iter().map(text).collect());
+    texts.ok_or_else(|| format!("{key} must be a list of texts"))
 }
 
 /// Without serde's derive, which `xtask` would have to compile before its first command.
@@ -189,9 +216,20 @@ fn entry(table: Value) -> Result<Entry, String> {
             ("id", Value::String(id)) => entry.id = id,
             ("problem", Value::String(problem)) => entry.problem = Some(problem),
             ("swarm", Value::Boolean(swarm)) => entry.swarm = swarm,
+            ("aliases", names) => {
+                entry.aliases.extend(texts(&key, names)?.into_iter().map(|name| (name, None)));
+            }
+            ("story_aliases", Value::Table(stories)) => {
+                for (story, names) in stories {
+                    let names = texts(&story, names)?.into_iter();
+                    entry.aliases.extend(names.map(|name| (name, Some(story.clone()))));
+                }
+            }
+            ("variant_knobs", knobs) => entry.variant_knobs = texts(&key, knobs)?,
+            ("story_aliases", _) => return Err(format!("{key} must be a table")),
             ("id" | "problem", _) => return Err(format!("{key} must be a text")),
             ("swarm", _) => return Err(format!("{key} must be true or false")),
-            _ => return Err(format!("there is no key {key}; there are id, problem, swarm")),
+            _ => return Err(format!("there is no key {key}; there are {KEYS}")),
         }
     }
     if !is_id(&entry.id) {
@@ -248,6 +286,8 @@ mod tests {
             ("protocol = [{ swarm = true }]", "protocol 1: id must be lower-case"),
             ("protocol = [{ id = 'a', swarm = 1 }]", "swarm must be true or false"),
             ("protocol = [{ id = 'a', problems = 'b' }]", "there is no key problems"),
+            ("protocol = [{ id = 'a', aliases = 'b' }]", "aliases must be a list"),
+            ("protocol = [{ id = 'a', aliases = ['b-c', 'bc'] }]", "bc is listed twice"),
             ("[[protocol]\n", "line 1"),
         ] {
             let error = Catalogue::parse(text).expect_err(text).to_string();

@@ -20,7 +20,8 @@ const HELP: &str = "\
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 
 Draws a moment of a scenario as SVG. It also draws a trace that faultline import reads, a recording,
-or the folder of a test. A file with the text of a space-time diagram needs no --at.
+or the folder of a test. A file with the text of a space-time diagram, or with a sequence diagram of
+Mermaid or PlantUML, needs no --at.
 
   --at 1.2s           the moment (10s, 1.5s, 250ms, 300us); without it a recording is drawn at its
                       first finding, or else at its end
@@ -91,7 +92,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
         PictureKind::Graph if is_plain_diagram(&scenario) && !explains => {
-            Some(Diagram::read(&scenario.program).map_err(Error::from)?.svg(size, theme))
+            Some(draw_diagram(&scenario.program, size, theme)?)
         }
         PictureKind::Graph => draw_graph(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
         PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
@@ -113,6 +114,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 /// A diagram without a story has no moments, and is drawn without a caption.
 fn is_plain_diagram(scenario: &Scenario) -> bool {
     scenario.protocol == diagram::PROTOCOL && scenario.steps.is_empty()
+}
+
+fn draw_diagram(text: &str, size: Option<Point>, theme: Theme) -> Result<String, Error> {
+    let diagram = Diagram::read(text)?;
+    let (picture, _) = diagram.figure().lay_out(size.unwrap_or_else(|| diagram.slide_size()));
+    if !picture.left_out.is_empty() {
+        let texts = picture.left_out.join("”, “");
+        print_to_stderr(&format!("there is no room for “{texts}”; try a larger --size"));
+    }
+    Ok(diagram.svg(size, theme))
 }
 
 fn write_picture(picture: &str, file: &str, out: &mut Out) -> Result<ExitStatus, CliError> {

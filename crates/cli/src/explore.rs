@@ -4,6 +4,7 @@ use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use crate::progress::Progress;
 use faultline_lab::explore::{self, Answer, Bound, Network, Outcome, Question, Rule, Search};
+use faultline_lab::internal::library::with_protocol_id;
 use faultline_lab::{Scenario, link, nearest_first, protocols};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
@@ -91,7 +92,8 @@ fn find(name: Option<&str>) -> Result<Vec<Question>, CliError> {
         protocols().map(|(about, _)| about.id).flat_map(explore::questions).collect();
     let Some(name) = name else { return Ok(questions) };
     let ids: Vec<String> = questions.iter().map(full_id).collect();
-    questions.retain(|question| question.protocol == name || full_id(question) == name);
+    let wanted = with_protocol_id(name);
+    questions.retain(|question| question.protocol == wanted || full_id(question) == wanted);
     if questions.is_empty() {
         let ids = nearest_first(name, &ids.iter().map(String::as_str).collect::<Vec<_>>());
         return Err(CliError::bad_input(format!("no question matches “{name}”; there are {ids}")));

@@ -1,6 +1,7 @@
 //! `faultline list`.
 
 use crate::out::{CliError, ExitStatus, Out, unexpected};
+use faultline_lab::internal::library::aliases;
 use faultline_lab::metrics::MetricDescription;
 use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, choices, is_listed, listing};
 use lexopt::{Arg, Parser};
@@ -34,6 +35,8 @@ struct ProtocolJson<'a> {
     listing: &'a ProtocolListing,
     /// For each knob that is a choice, the names of its values from 0 up.
     choices: BTreeMap<&'static str, &'static [&'static str]>,
+    /// The other names that work wherever its id does.
+    aliases: Vec<&'static str>,
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -50,6 +53,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         let with_choices = protocols.iter().map(|listing| ProtocolJson {
             listing,
             choices: choices(listing.id).iter().copied().collect(),
+            aliases: aliases(listing.id),
         });
         let protocols: Vec<_> = with_choices.collect();
         let list = ListJson { protocols: &protocols, former_key: &protocols };
@@ -70,6 +74,10 @@ fn write_protocol(protocol: &ProtocolListing, out: &mut Out) -> Result<(), CliEr
     let ProtocolListing { id, title, about, .. } = protocol;
     out.line(&format!("{id}: {title}. {about}"))?;
     protocol.sources.iter().try_for_each(|source| out.line(&format!("  {source}")))?;
+    let aliases = aliases(id).join(", ");
+    if !aliases.is_empty() {
+        out.line(&format!("\n  other names: {aliases}"))?;
+    }
     out.line("\n  scenarios")?;
     let is_offered = |name: &str| name.split_once('/').is_none_or(|it| is_listed(it.0, it.1));
     let listed = protocol.scenarios.iter().filter(|scenario| is_offered(&scenario.id));

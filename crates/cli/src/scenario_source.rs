@@ -4,6 +4,7 @@ use crate::file_kind::{self, Kind};
 use crate::network_option::NetworkOption;
 use crate::option_values::{set, text};
 use crate::out::{CliError, print_to_stderr, shorten_lines};
+use faultline_lab::diagram::{self, Diagram};
 use faultline_lab::{Error, Scenario, ScenarioFile, link};
 use lexopt::Parser;
 use std::fs::File;
@@ -63,7 +64,10 @@ pub(crate) fn shown_branch(found: Scenario) -> Result<Scenario, CliError> {
     if let Some(difference) = found.difference_to_saved_run()? {
         print_to_stderr(&difference);
     }
-    if let Some(remark) = faultline_lab::code::remark(&found.program) {
+    if found.protocol == diagram::PROTOCOL {
+        let remarks = Diagram::read(&found.program).map_err(Error::from)?.remarks();
+        remarks.iter().for_each(|remark| print_to_stderr(remark));
+    } else if let Some(remark) = faultline_lab::code::remark(&found.program) {
         print_to_stderr(remark);
     }
     Ok(found)

@@ -2,7 +2,7 @@
 
 mod common;
 
-use common::faultline;
+use common::{faultline, faultline_with};
 
 const SCENARIO: &str = "raft/figure-8-lost";
 
@@ -92,4 +92,24 @@ fn run_and_draw_can_say_what_is_going_on() {
     assert!(drawn.stdout.contains("n1 still thinks it is the leader"), "{}", drawn.stderr);
     let refused = faultline(&["run", story, "--explain", "--log", "ndjson"]);
     assert!(refused.code == 2 && refused.stderr.contains("JSON"), "{}", refused.stderr);
+}
+
+#[test]
+fn a_bad_target_is_reported_in_each_of_the_steps_that_share_a_time() {
+    let step = |on| format!("[[steps]]\nat = '1s'\ntext = 'Look.'\npoint = {{ on = ['{on}'] }}\n");
+    let steps = ["n1#wrong", "n1", "n2#wrong", "n3#wrong"].map(step).concat();
+    let story = format!("format = 1\nprotocol = 'raft'\nversion = 3\nseed = 1\n{steps}");
+    for command in ["story -", "story - --handout -", "draw - --at 1s -o -"] {
+        let said = faultline_with(&command.split(' ').collect::<Vec<_>>(), story.as_bytes());
+        let warned = [1, 2, 3, 4].map(|step| said.stderr.contains(&format!("step {step}: ")));
+        assert_eq!((said.code, warned), (0, [true, false, true, true]), "{}", said.stderr);
+    }
+}
+
+#[test]
+fn a_sequence_diagram_is_drawn_and_what_is_left_out_is_named() {
+    let text = b"sequenceDiagram\nA->>B: ping\nNote over A,B: later\n";
+    let said = faultline_with(&["draw", "-", "-o", "-"], text);
+    assert!(said.stdout.contains(">ping</text>"), "{}", said.stderr);
+    assert!(said.stderr.contains("Line 3: “Note over A,B: later” cannot be drawn"));
 }

@@ -13,6 +13,8 @@ mod own_diagrams;
 mod own_files;
 #[cfg(feature = "full")]
 mod own_program;
+#[cfg(not(feature = "selection"))]
+mod protocol_names;
 pub(crate) mod random_sessions;
 #[cfg(not(feature = "selection"))]
 mod regressions;
@@ -20,3 +22,5 @@ mod replay_determinism;
 #[cfg(not(feature = "selection"))]
 mod rng_isolation;
 mod seek_in_long_runs;
+#[cfg(not(feature = "selection"))]
+mod unequal_balances;

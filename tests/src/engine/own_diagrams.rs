@@ -1,5 +1,8 @@
 //! Diagrams that users draw: their text, edits, figure and questions.
 
+mod cuts;
+mod sequences;
+
 use faultline_kernel::{KeyedRng, RngPurpose};
 use faultline_lab::course::CourseFile;
 use faultline_lab::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
@@ -13,6 +16,11 @@ const TEXTBOOK: &str = include_str!("../../../examples/diagram.txt");
 
 fn with(lines: &str) -> Diagram {
     Diagram::read(&[TEXTBOOK, lines].concat()).unwrap()
+}
+
+fn of_file(text: &str) -> Result<Diagram, String> {
+    let scenario = ScenarioFile::from_bytes(text.as_bytes()).and_then(|file| file.scenario());
+    Ok(Diagram::read(&scenario.map_err(|error| error.to_string())?.program).unwrap())
 }
 
 fn stamps(diagram: &Diagram, clock: Clock) -> Vec<Vec<u64>> {
@@ -65,6 +73,46 @@ fn a_mistake_is_explained_with_its_line() {
     ] {
         let error = Diagram::read(&[TEXTBOOK, line].concat()).unwrap_err().to_string();
         assert!(error.starts_with("Line 6: ") && error.contains(reason), "{line}: {error}");
+    }
+}
+
+#[test]
+fn a_file_with_a_slip_is_drawn_or_gets_the_error_of_a_diagram() {
+    let dotted = of_file("p: x1.0 x1.1\nq: x2.0\nx1.1 -> x2.0").unwrap();
+    assert_eq!(stamps(&dotted, Clock::Vector), [[1, 0], [2, 0], [2, 1]]);
+    assert_eq!(of_file("p: a b\nq: c").unwrap().events.len(), 3);
+    for (text, reason) in [
+        ("p a b\nq c\na -> c", "Line 1: Expected a process"),
+        ("p = a b\nq: c\na -> c", "Line 1: Expected a process"),
+        ("p: 1 2\nq: 3\n1 -> 3", "Line 1: “1” cannot be the name"),
+        ("p: a\nq: c\na - c", "Line 3: Expected a process"),
+        ("p: a\nq: c\nc <- a", "Line 3: Expected a process"),
+        ("p: a\nq: c\na -> c hello", "Line 3: There is no event"),
+        ("title = x\np: a\na -> c", "Line 3: There is no event"),
+        ("p: a -> b", "Line 1: Put each message"),
+    ] {
+        let error = of_file(text).unwrap_err();
+        assert!(error.contains(reason) && ScenarioFile::is_meant(text.as_bytes()), "{error}");
+    }
+    for log in ["n1: 0.5 starts\nn2: 0.7 votes", "0012 S0 -> S1 votes", "12:00:01 n1: starts"] {
+        assert!(!ScenarioFile::is_meant(log.as_bytes()), "{log}");
+    }
+}
+
+#[test]
+fn no_repeated_line_is_dropped_silently() {
+    assert!(with("note a: x = 1\nnote a: y = 2").text().contains("note a: x = 1; y = 2\n"));
+    for (lines, named) in [
+        ("title: A\ntitle: B", "title: A"),
+        ("show: none\nshow: vector", "show: none"),
+        ("show: lamport, vector", "vector"),
+        ("select: a\nselect: b", "select: a"),
+        ("ask: vector a\nask: order a b", "ask: vector a"),
+        (&"cut: a\n".repeat(7), "cut: a"),
+        ("e <- a: m3", "e <- a"),
+    ] {
+        let [remark] = &with(lines).remarks()[..] else { panic!("{lines}") };
+        assert!(remark.starts_with(&format!("Line 6: “{named}”")), "{remark}");
     }
 }
 

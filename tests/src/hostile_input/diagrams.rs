@@ -5,10 +5,15 @@ use faultline_lab::diagram::Diagram;
 use faultline_lab::drawing::Theme;
 use faultline_lab::picture::SIZE_MIN;
 
-const TEXTS: [&str; 3] = [
+const TEXTS: [&str; 5] = [
     include_str!("../../../examples/diagram.txt"),
-    "diagram 1\n# A comment\ntitle: Größe\nA: a .. b\nB: c d\na -> c -> b\ncut: b\nask: cut\n",
+    "diagram 1\n# A comment\ntitle: Größe\nA: a .. b\nB: c d\na -> c -> b\ncut: b\nask: cut\n\
+     cut: c\n",
     "A: a b\nB: c\nC:\nb → c: a long label\nnote a: x = 1\nshow: lamport\nselect: a c\n",
+    "---\ntitle: T\n---\nsequenceDiagram\nactor A as Jörg\nalt x; A->>+B: a#59;<br>\nelse\n\
+     B--xA: b\nend\nNote over A: é\nA<<->>B: c\n",
+    "@startuml\nactor \"Jörg\" as A\n/' x '/\nA -[#red]> B ++: <b>é\nnote left\nn\nend note\n\
+     loop\nreturn r\nend\n[o-> A\n@enduml\n",
 ];
 
 #[test]

@@ -128,7 +128,7 @@ impl Sheet {
             html! { <tr>{ for cells.iter().map(|cell| html! { <@{tag}>{ cell }</@> }) }</tr> }
         };
         let table = html! { <table>{ for figure.table.iter().enumerate().map(row) }</table> };
-        let (diagram, editable, columns) = (Rc::clone(diagram), *editable, figure.columns);
+        let (diagram, editable, columns) = (Rc::new(diagram.as_drawn()), *editable, figure.columns);
         Self { diagram, editable, size, frame, columns, cut: figure.cut_columns(), shapes, table }
     }
 

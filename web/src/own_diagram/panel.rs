@@ -8,13 +8,14 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 /// Examples of lines, each with the id of its explanation.
-const SYNTAX: [(&str, &str); 6] = [
+const SYNTAX: [(&str, &str); 7] = [
     ("p1: a . b", "syntax-process"),
     ("b -> c: m1", "syntax-message"),
     ("note a: x = 1", "syntax-note"),
     ("title: Figure 1", "syntax-heading"),
     ("cut: b c e", "syntax-cut"),
     ("ask: vector f", "syntax-ask"),
+    ("sequenceDiagram", "syntax-sequence"),
 ];
 
 pub(super) fn say(id: &str, arguments: &[(&str, &str)]) -> String {
@@ -69,6 +70,8 @@ impl Editor {
         let questions = questions.map(|ask| button(link, ask.text(), Msg::Ask(ask), is_sound));
         let restore =
             self.earlier.as_ref().map(|_| button(link, plain("restore"), Msg::Restore, true));
+        // After a mistake, the figure is that of another text.
+        let remarks = if is_sound { diagram.remarks() } else { Vec::new() };
         let selected = diagram.selected.first().map(|it| self.view_event(link, diagram.event(it)));
         html! {
             <section class="diagram-panel" aria-labelledby="diagram-heading">
@@ -80,6 +83,9 @@ impl Editor {
                 <p id="diagram-mistake" class="diagram-mistake" aria-live="polite">
                     { self.mistake.clone().unwrap_or_default() }
                 </p>
+                <div class="diagram-remarks" aria-live="polite" hidden={remarks.is_empty()}>
+                    { for remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
+                </div>
                 <details><summary>{ plain("syntax") }</summary><dl>{ for syntax }</dl></details>
                 { restore.unwrap_or_default() }
                 <div class="diagram-row">
@@ -128,7 +134,7 @@ impl Editor {
 
     /// What can be done with the selected event.
     fn view_event(&self, link: &Scope<Self>, event: &DiagramEvent) -> Html {
-        let (diagram, name) = (&self.diagram, &event.name);
+        let (diagram, name) = (&self.diagram.as_drawn(), &event.name);
         let others = || diagram.events.iter().filter(|other| other.name != *name);
         let compared =
             others().map(|it| (it.name.clone(), Edit::Select(vec![name.clone(), it.name.clone()])));

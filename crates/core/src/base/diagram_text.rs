@@ -5,6 +5,7 @@ pub(crate) const BYTES_MAX: usize = 64 << 10;
 pub(crate) const PROCESSES_MAX: usize = 8;
 pub(crate) const EVENTS_MAX: usize = 100;
 pub(crate) const MESSAGES_MAX: usize = 100;
+pub(crate) const CUTS_MAX: usize = 6;
 pub(crate) const COLUMNS_MAX: usize = 120;
 /// How many characters the name of a process may have, and a title, label or note.
 pub(crate) const NAME_CHARS_MAX: usize = 24;
@@ -12,6 +13,12 @@ pub(crate) const LABEL_CHARS_MAX: usize = 80;
 
 /// The words that begin a line which is not about a process.
 pub(crate) const KEYWORDS: [&str; 6] = ["title", "show", "select", "cut", "ask", "note"];
+
+/// The keyword with which a line begins, and what follows it before the colon.
+pub(crate) fn keyword(head: &str) -> Option<(&'static str, &str)> {
+    let (first, rest) = head.split_once(char::is_whitespace).unwrap_or((head, ""));
+    Some((KEYWORDS.into_iter().find(|it| it.eq_ignore_ascii_case(first))?, rest.trim()))
+}
 
 /// Whether a line is a comment.
 pub(crate) fn is_comment(line: &str) -> bool {
@@ -31,9 +38,11 @@ pub(crate) fn split_at_arrows(text: &str) -> Vec<&str> {
     parts.map(|part| part.trim_end_matches(is_shaft).trim_start()).collect()
 }
 
+/// A dot may come before a digit, as in `e1.2`. Any other dot is a gap that lacks its spaces.
 pub(crate) fn is_event_name(name: &str) -> bool {
     name.starts_with(char::is_alphabetic)
-        && name.chars().all(|letter| letter.is_alphanumeric() || "_'’′".contains(letter))
+        && name.chars().all(|letter| letter.is_alphanumeric() || "._'’′".contains(letter))
+        && name.split('.').skip(1).all(|part| part.starts_with(char::is_numeric))
 }
 
 /// The names that events get when the user gives none: a to z, then a2 to z2, and so on.
@@ -42,20 +51,27 @@ pub(crate) fn event_name(index: usize) -> String {
     if index < 26 { letter.to_string() } else { format!("{letter}{}", index / 26 + 1) }
 }
 
-/// Whether a file is meant as a diagram: it has the header, or else begins with a process or a
-/// message, and has a message.
-pub(crate) fn is_diagram(text: &str) -> bool {
-    let lines = text.split(['\n', '\r']).map(str::trim);
-    let mut lines = lines.filter(|it| !(it.is_empty() || is_comment(it) || it.starts_with("```")));
-    let is_message = |line: &str| {
-        let ends = split_at_arrows(line.split([':', ';']).next().unwrap_or(line));
-        ends.len() > 1 && ends.into_iter().all(is_event_name)
-    };
-    let Some(first) = lines.next() else { return false };
-    let begins_well =
-        first.split_once(':').is_some_and(|(name, _)| !name.contains(['=', '{', '[']));
-    // Logs have JSON in them, and mails have links.
-    let is_other = text.contains("{\"") || lines.clone().any(|line| line.contains("://"));
-    version_in(first).is_some()
-        || !is_other && (is_message(first) || begins_well && lines.any(is_message))
+/// The notation of another tool.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Notation {
+    Mermaid,
+    PlantUml,
+    /// One of their diagrams that is not a sequence diagram.
+    Other,
+}
+
+/// The notation of the diagram that begins with this line.
+pub(crate) fn notation_in(line: &str) -> Option<Notation> {
+    const OTHERS: &str = "graph flowchart classdiagram statediagram statediagram-v2 erdiagram \
+                          gantt gitgraph journey mindmap pie timeline zenuml";
+    let statement = line.split([';', '%']).next().unwrap_or(line).trim().to_ascii_lowercase();
+    match statement.split([' ', '\t', '(']).next()? {
+        // A process or an event may have any of these names.
+        _ if statement.contains([':', '>', '→', '⟶']) => None,
+        "sequencediagram" if statement == "sequencediagram" => Some(Notation::Mermaid),
+        "@startuml" | "```plantuml" | "```puml" => Some(Notation::PlantUml),
+        word if word.starts_with("@start") => Some(Notation::Other),
+        _ if statement.contains('=') => None,
+        word => OTHERS.split(' ').any(|other| other == word).then_some(Notation::Other),
+    }
 }

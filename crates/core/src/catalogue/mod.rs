@@ -5,4 +5,5 @@ pub(crate) mod choices;
 mod language;
 pub(crate) mod protocol_catalogue;
 pub(crate) mod protocol_entry;
+pub(crate) mod protocol_names;
 pub mod words;

@@ -13,7 +13,7 @@ pub enum Spot {
     Free(usize, f32),
 }
 
-/// A change to a diagram.
+/// A change to a diagram. Its columns are those of [the figure](Diagram::as_drawn).
 #[derive(Clone, PartialEq, Debug)]
 pub enum Edit {
     /// Adds a process at the bottom.
@@ -34,9 +34,9 @@ pub enum Edit {
     Select(Vec<String>),
     /// Shows other timestamps.
     Show(Option<Clock>),
-    /// Adds a cut through the middle, or removes the cut.
+    /// Adds a cut through the middle, or removes all cuts.
     ToggleCut,
-    /// Lets the cut cross a process at this column.
+    /// Lets the last cut cross a process at this column.
     MoveCut(usize, f32),
 }
 
@@ -46,7 +46,9 @@ impl Diagram {
     /// # Errors
     /// Why the change is impossible.
     pub fn edited(&self, edit: Edit) -> Result<Self, String> {
-        let mut changed = self.clone();
+        let places_event =
+            matches!(edit, Edit::AddEvent(..) | Edit::AddMessage(..) | Edit::Move(..));
+        let mut changed = if places_event { self.as_drawn() } else { self.clone() };
         changed.apply(edit)?;
         if changed.has_cycle() {
             return Err(plain("diagram-error-move"));
@@ -84,7 +86,7 @@ impl Diagram {
             Edit::Select(names) => self.selected = names,
             Edit::Show(clock) => self.clock = clock,
             Edit::ToggleCut if self.cut.is_some() => {
-                self.cut = None;
+                (self.cut, self.earlier_cuts) = (None, Vec::new());
                 self.ask.take_if(|ask| *ask == Ask::Cut);
             }
             Edit::ToggleCut => {
@@ -92,7 +94,11 @@ impl Diagram {
                 (0..self.processes.len()).for_each(|process| self.move_cut(process, middle));
                 self.selected.clear();
             }
-            Edit::MoveCut(process, column) => self.move_cut(process, column),
+            Edit::MoveCut(process, column) => {
+                let mut drawn = self.as_drawn();
+                drawn.move_cut(process, column);
+                self.cut = drawn.cut;
+            }
         }
         Ok(())
     }
@@ -120,9 +126,10 @@ impl Diagram {
     fn remove_event(&mut self, name: &str) -> Result<(), String> {
         let index = self.named(name)?;
         let previous = self.previous(&self.events[index]).map(|event| event.name.clone());
-        if let Some(cut) = self.cut.as_mut().filter(|cut| cut.iter().any(|it| it == name)) {
+        let cuts = self.earlier_cuts.iter_mut().chain(&mut self.cut);
+        for cut in cuts.filter(|cut| cut.iter().any(|it| it == name)) {
             cut.retain(|other| other != name);
-            cut.extend(previous);
+            cut.extend(previous.clone());
         }
         self.events.remove(index);
         self.messages.retain(|message| message.from != name && message.to != name);

@@ -42,6 +42,10 @@ diagram-error-select = Select one event, or two to compare them.
 diagram-error-ask = Write “ask: vector a”, “ask: lamport a”, “ask: order a b” or “ask: cut”.
 diagram-error-no-cut = The question is about a cut, so add a line such as “cut: a c”.
 diagram-error-long-vector = This vector is too long for a question. Choose an earlier event, or use fewer processes.
+diagram-error-other-kind = “{ $name }” begins another kind of diagram. Faultline only reads the sequence diagrams of Mermaid and PlantUML.
+diagram-error-sequence-line = Faultline cannot read “{ $name }” as a part of this sequence diagram. Correct or remove the line.
+diagram-error-no-end = The line that ends “{ $name }” is missing.
+diagram-error-no-participants = This sequence diagram has no participants. Add a message such as “A ->> B: hello”.
 diagram-error-limit = { $what ->
     [processes] A diagram can have at most { $max } processes.
     [events] A diagram can have at most { $max } events.
@@ -51,8 +55,24 @@ diagram-error-limit = { $what ->
    *[characters] This name or label can have at most { $max } characters.
 }
 
+## Lines that are not drawn as they were written
+
+diagram-remark-replaced = “{ $name }” is ignored, because a later line of the same kind replaces it.
+diagram-remark-backwards = “{ $name }” is read as the name of a process. Write a message from left to right, as in “a -> c”.
+diagram-remark-shortened = A long text is shortened to “{ $name }”.
+diagram-remark-left-out = “{ $name }” cannot be drawn and is left out.
+diagram-remark-once = The messages in “{ $name }” are drawn once, in their written order and without a frame.
+diagram-remark-branch = The branch “{ $name }” is left out, because a diagram shows only one run.
+diagram-remark-both-ways = “{ $name }” is drawn as a message and its reply.
+diagram-remark-one-end = “{ $name }” is drawn as a single event, because the message is lost or its other end is outside the diagram.
+diagram-remark-full = Everything from here on is left out, because a diagram can have at most { $max } events.
+diagram-remark-further = Another diagram begins here. Only the first one is drawn.
+diagram-remark-more = Further lines that are not drawn as written: { $count }.
+
 ## The figure
 
+diagram-lost = { $label } (lost)
+diagram-legend-in-transit = message in transit
 diagram-legend-before = happened before { $event }
 diagram-legend-concurrent = concurrent with { $event }
 diagram-legend-after = happened after { $event }
@@ -160,4 +180,5 @@ diagram-editor = Your own diagram
     .syntax-note = a few words at an event
     .syntax-heading = a heading
     .syntax-cut = a cut just after these events
+    .syntax-sequence = starts a sequence diagram pasted from Mermaid; PlantUML works too
     .syntax-ask = question marks instead of a timestamp

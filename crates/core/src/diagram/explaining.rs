@@ -1,6 +1,7 @@
 //! Sentences about a diagram: how a timestamp comes about, how events are ordered, and whether the
 //! cut is consistent.
 
+use super::model::{IN_TRANSIT, ORPHAN};
 use super::{Ask, Clock, Diagram, Event, Message, Relation};
 use crate::catalogue::words::{plain, say};
 use crate::run::input_sentences::list;
@@ -47,8 +48,17 @@ impl Diagram {
             }
             _ => {}
         }
-        sentences.extend(self.cut.is_some().then(|| self.explain_cut()));
+        sentences.extend(self.about_cuts(|cut| self.explain_consistency(cut)));
         sentences
+    }
+
+    /// A text about each cut, after its number if there are several.
+    pub(super) fn about_cuts(&self, text_of: impl Fn(&[String]) -> String) -> Vec<String> {
+        let texts = self.cuts().map(|cut| text_of(cut));
+        if self.earlier_cuts.is_empty() {
+            return texts.collect();
+        }
+        (1_usize..).zip(texts).map(|(number, text)| format!("({number})\u{a0}{text}")).collect()
     }
 
     pub(super) fn stamp_text(&self, event: &Event, clock: Clock) -> String {
@@ -106,14 +116,16 @@ impl Diagram {
 
     #[doc(hidden)]
     pub fn explain_cut(&self) -> String {
+        self.explain_consistency(self.cut.as_deref().unwrap_or_default())
+    }
+
+    fn explain_consistency(&self, cut: &[String]) -> String {
         let crossing = |ends_inside: [bool; 2]| -> Vec<String> {
-            let crosses = |it: &&Message| {
-                [&it.from, &it.to].map(|end| self.is_in_cut(self.event(end))) == ends_inside
-            };
+            let crosses = |message: &&Message| self.ends_inside(cut, message) == ends_inside;
             self.messages.iter().filter(crosses).map(Message::name).collect()
         };
-        let (id, messages) = match crossing([false, true]) {
-            orphans if orphans.is_empty() => ("diagram-why-consistent", crossing([true, false])),
+        let (id, messages) = match crossing(ORPHAN) {
+            orphans if orphans.is_empty() => ("diagram-why-consistent", crossing(IN_TRANSIT)),
             orphans => ("diagram-why-inconsistent", orphans),
         };
         say(id, &[("count", messages.len().into()), ("messages", list(&messages).into())])

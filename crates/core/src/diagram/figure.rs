@@ -1,5 +1,6 @@
 //! What the figure of a diagram shows, which is never the answer to an open question.
 
+use super::model::{IN_TRANSIT, ORPHAN};
 use super::{Ask, Clock, Diagram, Event, EventDiagram, Message, Relation};
 use crate::catalogue::words::{plain, say};
 use crate::drawing::{Theme, paint};
@@ -13,6 +14,17 @@ impl Diagram {
     #[must_use]
     pub fn figure(&self) -> EventDiagram {
         self.figure_at(None)
+    }
+
+    /// The diagram with the columns of its figure, where events have made room for the cuts.
+    #[must_use]
+    pub fn as_drawn(&self) -> Self {
+        let mut drawn = self.clone();
+        for (event, placed) in drawn.events.iter_mut().zip(self.figure().events) {
+            event.column = placed.column;
+        }
+        drawn.events.sort_by_key(|event| (event.column, event.process));
+        drawn
     }
 
     /// A size that suits a slide.
@@ -46,22 +58,34 @@ impl Diagram {
             is_selected: self.selected.contains(&event.name) || asked.contains(&event.name),
             is_in_cut: self.is_in_cut(event),
         };
+        let crosses = |message: &Message, ends: [bool; 2]| {
+            concludes && self.cuts().any(|cut| self.ends_inside(cut, message) == ends)
+        };
+        let has_transit = self.messages.iter().any(|message| crosses(message, IN_TRANSIT));
+        let sides = |cut: &Vec<String>| -> Vec<bool> {
+            self.events.iter().map(|event| self.is_inside(cut, event)).collect()
+        };
         let message = |message: &Message| layout::Message {
             ends: [self.index(&message.from), self.index(&message.to)],
             label: message.label.clone(),
-            breaks_cut: concludes && self.breaks_cut(message),
+            breaks_cut: crosses(message, ORPHAN),
+            is_in_transit: crosses(message, IN_TRANSIT),
         };
         let events: Vec<layout::Event> = self.events.iter().map(event).collect();
-        EventDiagram {
+        let mut figure = EventDiagram {
             title: if story_time.is_none() { self.title.clone() } else { String::new() },
             processes: self.processes.clone(),
             columns: self.events.last().map_or(1, |last| last.column + 1),
             messages: self.messages.iter().map(message).collect(),
+            earlier_cuts: self.earlier_cuts.iter().map(sides).collect(),
+            transit_legend: has_transit.then(|| plain("diagram-legend-in-transit")),
             has_cut: self.cut.is_some(),
             legend: self.legend(selected, concludes),
             table: self.table(&events),
             events,
-        }
+        };
+        figure.make_room_for_cuts();
+        figure
     }
 
     fn shown_stamp(&self, event: &Event, story_time: Option<Time>) -> Vec<String> {
@@ -90,13 +114,15 @@ impl Diagram {
             (Relation::Concurrent, "diagram-legend-concurrent"),
             (Relation::After, "diagram-legend-after"),
         ];
-        let cut = match self.messages.iter().any(|message| self.breaks_cut(message)) {
-            _ if !concludes => "diagram-legend-cut",
-            true => "diagram-legend-inconsistent",
-            false => "diagram-legend-consistent",
-        };
-        let cut = self.cut.as_ref().map(|_| (None, plain(cut)));
-        relations.into_iter().filter_map(entry).chain(cut).collect()
+        let cuts = self.about_cuts(|cut| {
+            plain(match self.messages.iter().find(|it| self.ends_inside(cut, it) == ORPHAN) {
+                _ if !concludes => "diagram-legend-cut",
+                Some(_) => "diagram-legend-inconsistent",
+                None => "diagram-legend-consistent",
+            })
+        });
+        let cuts = cuts.into_iter().map(|text| (None, text));
+        relations.into_iter().filter_map(entry).chain(cuts).collect()
     }
 
     /// A row for each event, without the columns that would be empty.
@@ -106,14 +132,17 @@ impl Diagram {
             let (senders, mut labels): (Vec<_>, Vec<_>) =
                 received.map(|message| (message.from.clone(), message.label.clone())).unzip();
             labels.retain(|label| !label.is_empty());
-            let side = if event.is_in_cut { "diagram-yes" } else { "diagram-no" };
+            let sides = self.about_cuts(|cut| {
+                let is_inside = self.is_inside(cut, self.event(&event.name));
+                plain(if is_inside { "diagram-yes" } else { "diagram-no" })
+            });
             [
                 self.processes[event.process].clone(),
                 event.name.clone(),
                 list(&senders),
                 list(&labels),
                 event.stamp.join(" ").trim().to_owned(),
-                self.cut.as_ref().map(|_| plain(side)).unwrap_or_default(),
+                sides.join(", "),
                 event.note.clone(),
             ]
         };

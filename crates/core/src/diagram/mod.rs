@@ -7,6 +7,7 @@
 mod clocks;
 mod model;
 mod reading;
+mod sequence;
 mod writing;
 mod editing;
 mod explaining;

@@ -1,11 +1,14 @@
 //! A diagram as data, and what its timestamps say about the order of its events.
 
-use super::Relation;
 use super::clocks::LogicalClocks;
+use super::{Relation, TextError};
 use faultline_kernel::{NodeId, Time};
 
 /// The virtual time from one event to the next.
 pub(super) const STEP_US: u64 = 10_000;
+/// Which ends of a message are inside a cut if it is in transit, and if it breaks the cut.
+pub(super) const IN_TRANSIT: [bool; 2] = [true, false];
+pub(super) const ORPHAN: [bool; 2] = [false, true];
 
 /// A diagram that was checked and stamped. Its parts refer to events by their names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -23,12 +26,17 @@ pub struct Diagram {
     pub clock: Option<Clock>,
     /// The event whose past and future are shown, and perhaps one to compare it with.
     pub selected: Vec<String>,
-    /// The cut has these events, and those before them in their processes.
+    /// The cut has these events, and those before them in their processes. Of several cuts this is
+    /// the last one, to which edits and questions apply.
     pub cut: Option<Vec<String>>,
+    /// The cuts before that one.
+    pub(super) earlier_cuts: Vec<Vec<String>>,
     /// What the reader should work out, and is therefore not shown.
     pub ask: Option<Ask>,
     /// The header and the comments of its text.
     pub(super) preamble: Vec<String>,
+    /// The lines of its text that are not drawn as they were written.
+    pub(super) remarks: Vec<TextError>,
 }
 
 /// An event.
@@ -165,7 +173,21 @@ impl Diagram {
     /// Whether the cut has this event.
     #[must_use]
     pub fn is_in_cut(&self, event: &Event) -> bool {
-        let mut named = self.cut.iter().flatten().map(|name| self.event(name));
+        self.cut.as_ref().is_some_and(|cut| self.is_inside(cut, event))
+    }
+
+    /// All cuts, in the order of the text.
+    pub(super) fn cuts(&self) -> impl Iterator<Item = &Vec<String>> {
+        self.earlier_cuts.iter().chain(&self.cut)
+    }
+
+    /// Whether the sending and the receipt of a message are inside a cut.
+    pub(super) fn ends_inside(&self, cut: &[String], message: &Message) -> [bool; 2] {
+        [&message.from, &message.to].map(|end| self.is_inside(cut, self.event(end)))
+    }
+
+    pub(super) fn is_inside(&self, cut: &[String], event: &Event) -> bool {
+        let mut named = cut.iter().map(|name| self.event(name));
         named.any(|last| last.process == event.process && last.column >= event.column)
     }
 

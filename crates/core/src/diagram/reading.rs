@@ -1,15 +1,19 @@
 //! Reads the text of a diagram. Its lines may come in any order.
 
-use super::{Ask, Clock, Diagram, Event, Message};
+use super::{Ask, Clock, Diagram, Event, Message, sequence};
 use crate::Error;
 use crate::base::diagram_text::{
-    BYTES_MAX, COLUMNS_MAX, EVENTS_MAX, KEYWORDS, LABEL_CHARS_MAX, MESSAGES_MAX, NAME_CHARS_MAX,
-    PROCESSES_MAX, is_comment, is_event_name, split_at_arrows, version_in,
+    BYTES_MAX, COLUMNS_MAX, CUTS_MAX, EVENTS_MAX, LABEL_CHARS_MAX, MESSAGES_MAX, NAME_CHARS_MAX,
+    PROCESSES_MAX, is_comment, is_event_name, keyword, split_at_arrows, version_in,
 };
 use crate::base::error::quoted;
+use crate::base::export_text::shortened;
 use crate::catalogue::words::{plain, say};
 use faultline_kernel::ShortText;
 use std::fmt;
+
+/// How many remarks are listed.
+const REMARKS_MAX: usize = 20;
 
 /// What is wrong with the text of a diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,29 +38,52 @@ impl From<TextError> for Error {
     }
 }
 
+/// Makes the error of a line, or of the whole text, from its reason.
+pub(super) fn at(line: Option<usize>) -> impl Fn(String) -> TextError {
+    move |reason| TextError { line, reason }
+}
+
 impl Diagram {
-    /// Reads a diagram, and stamps its events.
+    /// Reads a diagram, also a sequence diagram of Mermaid or PlantUML, and stamps its events.
     ///
     /// # Errors
     /// What is wrong, and in which line.
     pub fn read(text: &str) -> Result<Self, TextError> {
-        let at = |line: Option<usize>| move |reason| TextError { line, reason };
         at_most("bytes", text.len(), BYTES_MAX).map_err(at(None))?;
         let text = text.replace("\r\n", "\n").replace(is_invisible, "").replace('：', ":");
-        let lines = || (1..).zip(text.split(['\n', '\r']).map(str::trim));
+        let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
+        let lines: Vec<(usize, &str)> = lines.filter(|(_, line)| !line.is_empty()).collect();
+        Self::read_lines(&lines).or_else(|error| sequence::read(&lines).unwrap_or(Err(error)))
+    }
+
+    /// A sentence about each line of the text that is not drawn as it was written.
+    #[must_use]
+    pub fn remarks(&self) -> Vec<String> {
+        let listed = self.remarks.iter().take(REMARKS_MAX).map(ToString::to_string);
+        let count = self.remarks.len().saturating_sub(REMARKS_MAX);
+        let more = (count > 0).then(|| say("diagram-remark-more", &[("count", count.into())]));
+        listed.chain(more).collect()
+    }
+
+    pub(super) fn remark(&mut self, line: usize, id: &str, text: &str) {
+        self.remarks.push(TextError { line: Some(line), reason: about(id, text) });
+    }
+
+    fn read_lines(lines: &[(usize, &str)]) -> Result<Self, TextError> {
         let mut diagram = Self { clock: Some(Clock::Vector), ..Self::default() };
         let mut later = Vec::new();
-        for (number, line) in lines().filter(|(_, it)| !it.is_empty() && !it.starts_with("```")) {
-            if !diagram.declare(line).map_err(at(Some(number)))? {
+        for &(number, line) in lines.iter().filter(|(_, it)| !it.starts_with("```")) {
+            if !diagram.declare(number, line).map_err(at(Some(number)))? {
                 later.push((number, line));
             }
         }
         if diagram.processes.is_empty() {
             return Err(at(None)(plain("diagram-error-empty")));
         }
-        for (number, line) in later {
-            diagram.describe(line).map_err(at(Some(number)))?;
+        for (number, line) in later.iter().copied() {
+            diagram.describe(number, line).map_err(at(Some(number)))?;
         }
+        diagram.remark_on_replaced(&later);
         if diagram.ask == Some(Ask::Cut) && diagram.cut.is_none() {
             return Err(at(None)(plain("diagram-error-no-cut")));
         }
@@ -68,7 +95,7 @@ impl Diagram {
     }
 
     /// Reads a comment, the header or a process. Returns `false` for any other line.
-    fn declare(&mut self, line: &str) -> Result<bool, String> {
+    fn declare(&mut self, number: usize, line: &str) -> Result<bool, String> {
         if version_in(line).is_some_and(|version| version != 1) {
             return Err(plain("diagram-error-version"));
         } else if is_comment(line) || version_in(line).is_some() {
@@ -82,6 +109,9 @@ impl Diagram {
             return Err(plain("diagram-error-line"));
         }
         let name = label(head, NAME_CHARS_MAX)?;
+        if name.contains("<-") || name.contains('←') {
+            self.remark(number, "diagram-remark-backwards", &name);
+        }
         let known = self.processes.iter().position(|other| *other == name);
         let process = known.unwrap_or(self.processes.len());
         at_most("processes", process + 1, PROCESSES_MAX)?;
@@ -105,8 +135,40 @@ impl Diagram {
         Ok(true)
     }
 
+    /// Of more lines of one kind than a diagram can show, the last ones count.
+    fn remark_on_replaced(&mut self, lines: &[(usize, &str)]) {
+        let limits = [("title", 1), ("show", 1), ("select", 1), ("ask", 1), ("cut", CUTS_MAX)];
+        for (kind, max) in limits {
+            let is_of_kind = |(_, line): &&(usize, &str)| {
+                let (head, _) = parts(line);
+                split_at_arrows(head).len() == 1 && keyword(head).is_some_and(|it| it.0 == kind)
+            };
+            for (number, line) in lines.iter().rev().filter(is_of_kind).skip(max) {
+                self.remark(*number, "diagram-remark-replaced", line);
+            }
+        }
+        self.remarks.sort_by_key(|remark| remark.line);
+    }
+
+    /// Adds to the note of an event.
+    pub(super) fn add_note(&mut self, line: usize, event: usize, text: &str) {
+        let parts =
+            [self.events[event].note.as_str(), text].into_iter().filter(|part| !part.is_empty());
+        let joined = parts.collect::<Vec<_>>().join("; ");
+        self.events[event].note = self.fitted(line, &joined, LABEL_CHARS_MAX);
+    }
+
+    /// A text, shortened with a remark if it is too long.
+    pub(super) fn fitted(&mut self, line: usize, text: &str, chars_max: usize) -> String {
+        let short = shortened(text, chars_max);
+        if short != text {
+            self.remark(line, "diagram-remark-shortened", &short);
+        }
+        short
+    }
+
     /// Reads a line that refers to events.
-    fn describe(&mut self, line: &str) -> Result<(), String> {
+    fn describe(&mut self, number: usize, line: &str) -> Result<(), String> {
         let (head, rest) = parts(line);
         let ends = split_at_arrows(head);
         let Some((keyword, subject)) = keyword(head).filter(|_| ends.len() == 1) else {
@@ -117,15 +179,25 @@ impl Diagram {
         let value = [subject, rest].join(" ");
         let values: Vec<&str> = words(&value).collect();
         let first = values.first().map(|word| word.to_lowercase()).unwrap_or_default();
-        let clock =
-            [Clock::Lamport, Clock::Vector].into_iter().find(|it| first.starts_with(it.id()));
+        let clock = clock_in(&first);
         match keyword {
             "title" => self.title = label(&value, LABEL_CHARS_MAX)?,
-            "show" if clock.is_some() || first == "none" => self.clock = clock,
+            "show" if clock.is_some() || first == "none" => {
+                self.clock = clock;
+                if let Some(other) = values[1..].iter().find(|word| clock_in(word).is_some()) {
+                    self.remark(number, "diagram-remark-left-out", other);
+                }
+            }
             "show" => return Err(plain("diagram-error-show")),
             "select" if values.len() > 2 => return Err(plain("diagram-error-select")),
             "select" => self.selected = self.all_named(&values)?,
-            "cut" => self.cut = Some(self.all_named(&values)?),
+            "cut" => {
+                let cut = self.all_named(&values)?;
+                self.earlier_cuts.extend(self.cut.replace(cut));
+                if self.earlier_cuts.len() == CUTS_MAX {
+                    self.earlier_cuts.remove(0);
+                }
+            }
             "ask" => {
                 let events = self.all_named(values.get(1..).unwrap_or_default())?;
                 self.ask = Some(match (clock, first.as_str(), &events[..]) {
@@ -137,7 +209,7 @@ impl Diagram {
             }
             _ => {
                 let index = self.named(subject)?;
-                self.events[index].note = label(rest, LABEL_CHARS_MAX)?;
+                self.add_note(number, index, &label(rest, LABEL_CHARS_MAX)?);
             }
         }
         Ok(())
@@ -185,10 +257,8 @@ fn parts(line: &str) -> (&str, &str) {
     (head.trim(), rest.trim())
 }
 
-/// The keyword with which a line begins, and what follows it before the colon.
-fn keyword(head: &str) -> Option<(&'static str, &str)> {
-    let (first, rest) = head.split_once(char::is_whitespace).unwrap_or((head, ""));
-    Some((KEYWORDS.into_iter().find(|it| it.eq_ignore_ascii_case(first))?, rest.trim()))
+fn clock_in(word: &str) -> Option<Clock> {
+    [Clock::Lamport, Clock::Vector].into_iter().find(|it| word.to_lowercase().starts_with(it.id()))
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -196,7 +266,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Characters that come along when text is pasted, or that would reorder the text around them.
-fn is_invisible(letter: char) -> bool {
+pub(super) fn is_invisible(letter: char) -> bool {
     (letter.is_control() && !letter.is_whitespace())
         || matches!(letter, '\u{feff}' | '\u{200b}')
         || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}')
@@ -207,13 +277,13 @@ fn label(text: &str, chars_max: usize) -> Result<String, String> {
     at_most("characters", text.chars().count(), chars_max).map(|()| text)
 }
 
-fn at_most(what: &str, count: usize, max: usize) -> Result<(), String> {
+pub(super) fn at_most(what: &str, count: usize, max: usize) -> Result<(), String> {
     match count <= max {
         true => Ok(()),
         false => Err(say("diagram-error-limit", &[("what", what.into()), ("max", max.into())])),
     }
 }
 
-fn about(id: &str, name: &str) -> String {
+pub(super) fn about(id: &str, name: &str) -> String {
     say(id, &[("name", quoted(name).into())])
 }

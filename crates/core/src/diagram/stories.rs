@@ -42,8 +42,8 @@ impl Diagram {
         let (selected, cut) =
             (ask.events().to_vec(), self.cut.clone().filter(|_| *ask == Ask::Cut));
         // The author's comments may give the answer away.
-        let preamble = Vec::new();
-        let asked = Self { clock, selected, cut, preamble, ask: Some(ask.clone()), ..self.clone() };
+        let bare = Self { preamble: Vec::new(), earlier_cuts: Vec::new(), ..self.clone() };
+        let asked = Self { clock, selected, cut, ask: Some(ask.clone()), ..bare };
         let mut scenario = super::scenario(&asked.text())?;
         let (topic, answers, because) = match ask {
             Ask::Timestamp(clock, name) => {

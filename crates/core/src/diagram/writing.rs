@@ -23,7 +23,7 @@ impl Diagram {
         if self.clock != Some(Clock::Vector) {
             lines.push(line("show", self.clock.map_or("none", Clock::id)));
         }
-        lines.extend(self.cut.as_ref().map(|cut| line("cut", &cut.join(" "))));
+        lines.extend(self.cuts().map(|cut| line("cut", &cut.join(" "))));
         lines.extend(unless_empty("select", &self.selected.join(" ")));
         if let Some(ask) = &self.ask {
             let kind = match ask {

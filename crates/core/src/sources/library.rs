@@ -5,6 +5,7 @@ use crate::base::panels_and_rows::LibraryRow;
 use crate::base::typography::find_name;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND};
+use crate::catalogue::protocol_names::{self, ProtocolName};
 use crate::catalogue::words;
 use crate::sources::link;
 use crate::{Error, Scenario};
@@ -100,13 +101,34 @@ pub fn missing_protocol_in_json(json: &str) -> Option<&'static str> {
 
 /// The id of a protocol if it exists and has to be loaded for this scenario, or for its first one.
 pub fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'static str> {
-    let entry = protocol_catalogue::entry(protocol)?;
+    let entry = protocol_catalogue::entry(protocol_names::id_of(protocol))?;
     (!entry.has(scenario)).then_some(entry.id)
 }
 
 /// The ids of all protocols, loaded or not, and also of those that are in no list.
 pub fn protocol_ids() -> Vec<&'static str> {
     protocol_catalogue::with_guests().iter().map(|entry| entry.id).collect()
+}
+
+/// The other names that work wherever the id of this protocol does.
+pub fn aliases(protocol: &str) -> Vec<&'static str> {
+    let names = protocol_names::aliases().map(|alias| alias.name);
+    names.filter(|name| protocol_names::id_of(name) == protocol).collect()
+}
+
+/// A name such as `gossip` or `gossip/spreads`, with the id of its protocol: `rumour/spreads`.
+pub fn with_protocol_id(name: &str) -> String {
+    let (protocol, rest) = name.split_at(name.find('/').unwrap_or(name.len()));
+    [protocol_names::id_of(protocol), rest].concat()
+}
+
+/// The knobs that the name of a variant sets: `3pc` means `phases = 3`.
+pub(crate) fn variant_settings(name: Option<ProtocolName>) -> Result<Vec<(String, u64)>, Error> {
+    let Some(ProtocolName { id, story: Some(story), knobs, .. }) = name else {
+        return Ok(Vec::new());
+    };
+    let config = scenario(id, story)?.config;
+    Ok(knobs.split(' ').filter_map(|knob| Some((knob.to_owned(), *config.get(knob)?))).collect())
 }
 
 /// How many protocols there are, loaded or not.
@@ -183,16 +205,19 @@ pub(crate) fn changed_scenario(
 }
 
 /// The scenario that a user calls `raft/figure-8-lost`, or `raft` for the first one. Capitals make
-/// no difference.
+/// no difference, and a protocol also has its usual names, such as `gossip` or `2pc`.
 ///
 /// # Errors
 /// If there is no such protocol or scenario.
 pub fn find(name: &str) -> Result<Scenario, Error> {
     let (protocol, id) = name.split_once('/').map_or((name, None), |it| (it.0, Some(it.1)));
-    let protocol = find_name(protocol, &protocol_ids()).unwrap_or(protocol);
-    match id {
-        Some(id) => scenario(protocol, find_name(id, &scenario_ids(protocol)).unwrap_or(id)),
-        None => first_scenario_of(protocol),
+    let Some(known) = protocol_names::find(protocol) else { return first_scenario_of(protocol) };
+    match id.map(|id| find_name(id, &scenario_ids(known.id)).unwrap_or(id)).or(known.story) {
+        Some(PLAYGROUND) if known.story.is_some() => {
+            link::decode(&link::library_link(known.name, PLAYGROUND))
+        }
+        Some(id) => scenario(known.id, id),
+        None => first_scenario_of(known.id),
     }
 }
 

@@ -20,7 +20,7 @@ pub use short::shortest;
 use crate::base::read_json::parse;
 use crate::base::scene::Moment;
 use crate::catalogue::choices::read_choice;
-use crate::catalogue::words;
+use crate::catalogue::{protocol_names, words};
 use crate::sources::library;
 use crate::{Error, Scenario};
 use base64::Engine;
@@ -188,7 +188,7 @@ fn check_names_a_run(fragment: &str) -> Result<(), Error> {
 pub fn unknown_param(fragment: &str) -> Option<&str> {
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
     let parts = || fragment.split('&').filter(|part| !part.is_empty());
-    let protocol = parts().find_map(|part| part.strip_prefix("p="));
+    let protocol = parts().find_map(|part| part.strip_prefix("p=")).map(protocol_names::id_of);
     let (known, choices) = match fragment.starts_with(RECORD_PREFIX) {
         true => (&PARAMETERS[..3], &[][..]),
         false => {
@@ -305,14 +305,15 @@ fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
         let number = text.parse().ok();
         number.map(Some).ok_or_else(|| Error::new(format!("{name}={text} is not a number")))
     };
-    let mut scenario = match (part("p"), part("scene")) {
+    let name = part("p").map(|(_, name)| name);
+    let mut scenario = match (name.map(protocol_names::id_of), part("scene")) {
         (None, None) => library::first()?,
-        (Some((_, protocol)), Some((_, NO_SCENE))) => {
+        (Some(protocol), Some((_, NO_SCENE))) => {
             let title = words::in_english(|| words::plain("lab-no-story"));
             Scenario { title, ..Scenario::plain(protocol, 1)? }
         }
-        (Some((_, protocol)), Some((_, scene))) => library::scenario(protocol, scene)?,
-        (Some((_, protocol)), None) => library::first_scenario_of(protocol)?,
+        (Some(protocol), Some((_, scene))) => library::scenario(protocol, scene)?,
+        (Some(protocol), None) => library::first_scenario_of(protocol)?,
         (None, Some((_, scene))) => {
             return Err(Error::new(format!("scene={scene} needs p=, the protocol")));
         }
@@ -331,6 +332,7 @@ fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
     }
     let protocol = crate::catalogue::protocol_catalogue::protocol(&scenario.protocol)?;
     let before = (scenario.seed, protocol.values(&scenario)?);
+    scenario.config.extend(library::variant_settings(name.and_then(protocol_names::find))?);
     if let Some(seed) = number("seed")? {
         scenario.seed = seed;
     }

@@ -4,6 +4,7 @@
 //! [`Scenario::from_json`] reads what programs write. This reader also takes what people write,
 //! where it has only one meaning; the page loads it with the first file.
 
+mod diagrams;
 mod error_position;
 mod punctuation;
 mod spelling;
@@ -12,10 +13,9 @@ pub(crate) mod values;
 
 pub use spelling::key as plain_key;
 
-use crate::base::diagram_text;
 use crate::base::error::quoted;
 use crate::base::read_json;
-use crate::base::typography::find_name;
+use crate::catalogue::protocol_names::{self, ProtocolName};
 use crate::scenario::JSON_BYTES_MAX;
 use crate::sources::{library, link};
 use crate::{Error, Scenario, decode_text};
@@ -28,6 +28,8 @@ pub struct ScenarioFile {
     text: String,
     /// `None` if the text has a link.
     parsed: Option<(Syntax, Value)>,
+    /// Whether it counts as a diagram only if no other reader knows it.
+    may_be_log: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,21 +53,37 @@ impl ScenarioFile {
             text.ok_or_else(|| Error::new(format!("it has more than {JSON_BYTES_MAX} bytes")))?;
         let start = punctuation::start(&text);
         let is_list = start.strip_prefix('[').is_some_and(|it| it.trim_start().starts_with('{'));
+        // A diagram may have `title = …` or `p = …` by mistake, but no protocol and no lists.
+        let is_slip = |text: &str| {
+            !(has_key_of_protocol(text) || text.contains('[') || diagrams::may_be_log(text))
+                && diagrams::resembles_diagram(text)
+        };
         if start.is_empty() {
             Err(Error::new("it is empty"))
-        } else if diagram_text::is_diagram(&text) {
-            Ok(Self::of_value(json!({
-                "format": 1, "protocol": "diagram", "version": 1, "seed": 1, "program": text,
-            })))
+        } else if diagrams::is_diagram(&text) {
+            Ok(Self::of_diagram(&text))
         } else if is_list {
             Err(Error::new("this is a list; a scenario file has one scenario"))
         } else if start.starts_with('{') {
             Self::parse(text, Syntax::Json)
-        } else if !has_keys_of_toml(&text) && link::is_in(&text) {
-            Ok(Self { text, parsed: None })
+        } else if has_keys_of_toml(&text) {
+            match Self::from_toml(&text) {
+                Err(_) if is_slip(&text) => Ok(Self::of_diagram(&text)),
+                parsed => parsed,
+            }
+        } else if link::is_in(&text) && !(start.starts_with("p ") && is_slip(&text)) {
+            Ok(Self { text, parsed: None, may_be_log: false })
+        } else if diagrams::resembles_diagram(&text) {
+            Ok(Self { may_be_log: diagrams::may_be_log(&text), ..Self::of_diagram(&text) })
         } else {
             Self::parse(text, Syntax::Toml)
         }
+    }
+
+    fn of_diagram(text: &str) -> Self {
+        Self::of_value(json!({
+            "format": 1, "protocol": "diagram", "version": 1, "seed": 1, "program": text,
+        }))
     }
 
     /// Parses a text as TOML, whatever it looks like.
@@ -94,7 +112,7 @@ impl ScenarioFile {
                 keys.remove("$schema");
             }
         }
-        Ok(Self { text, parsed: Some((syntax, value)) })
+        Ok(Self { text, parsed: Some((syntax, value)), may_be_log: false })
     }
 
     /// The text, if it has a link instead of a scenario.
@@ -107,7 +125,7 @@ impl ScenarioFile {
     #[must_use]
     pub fn missing_protocol(&self) -> Option<&'static str> {
         let Some((_, value)) = &self.parsed else { return library::missing_protocol(&self.text) };
-        library::if_missing(protocol_of(value)?, None)
+        library::if_missing(protocol_of(value)?.id, None)
     }
 
     /// Reads the scenario and checks it.
@@ -134,6 +152,7 @@ impl ScenarioFile {
         let keys = file.value().and_then(Value::as_object).into_iter().flatten();
         let mut keys = keys.map(|(key, _)| plain_key(key));
         match file.parsed {
+            _ if file.may_be_log => false,
             Some((Syntax::Toml, _)) => keys.next().is_some(),
             Some((Syntax::Json, _)) => keys.any(|key| key == "protocol"),
             None => file.missing_protocol().is_some() || file.scenario().is_ok(),
@@ -143,7 +162,7 @@ impl ScenarioFile {
     /// A scenario that is a part of another file, which knows its position.
     #[doc(hidden)]
     pub fn of_value(value: Value) -> Self {
-        Self { text: String::new(), parsed: Some((Syntax::Json, value)) }
+        Self { text: String::new(), parsed: Some((Syntax::Json, value)), may_be_log: false }
     }
 
     /// The keys and values, unless the file has a link.
@@ -174,11 +193,11 @@ impl ScenarioFile {
     }
 }
 
-/// The id of the protocol that a scenario names, if it exists.
-fn protocol_of(scenario: &Value) -> Option<&'static str> {
+/// The protocol that a scenario names, if it exists.
+fn protocol_of(scenario: &Value) -> Option<ProtocolName> {
     let mut entries = scenario.as_object()?.iter();
     let (_, written) = entries.find(|(key, _)| spelling::key(key) == "protocol")?;
-    find_name(written.as_str()?, &library::protocol_ids())
+    protocol_names::find(written.as_str()?)
 }
 
 /// A scenario that has a mistake, and a link in a comment, must not be taken for that link.

@@ -1,5 +1,6 @@
 //! Where the lines and columns of a diagram are, and how large its timestamps can be.
 
+use super::labels::{MESSAGE_WIDTH, widest};
 use super::{Event, EventDiagram};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -37,9 +38,16 @@ impl EventDiagram {
     pub fn size_needed(&self) -> Point {
         let has_notes = self.events.iter().any(|event| !event.note.is_empty());
         let names = self.events.iter().map(|event| Font::TITLE.width(&event.name));
-        let label = names.fold(if has_notes { NOTE_WIDTH } else { 30.0 }, f32::max);
+        let wrapped = |font: Font, text: &str, width| widest(font, &font.wrap(text, width));
+        let notes = self.events.iter().map(|event| wrapped(Font::SMALL, &event.note, NOTE_WIDTH));
+        // The label of a message may reach into the next column.
+        let labels = self.messages.iter().map(|message| &message.label);
+        let labels = labels.map(|label| 0.75 * wrapped(Font::NAME, label, MESSAGE_WIDTH));
+        let widths = names.chain(notes).chain(labels);
+        let label = widths.fold(if has_notes { NOTE_WIDTH } else { 30.0 }, f32::max);
+        let is_tall = self.messages.iter().any(|it| Font::NAME.width(&it.label) > MESSAGE_WIDTH);
         let column = (self.entries() * (CELL_COMFORTABLE - 2.0)).max(label) + 4.0;
-        let row = if has_notes { 160.0 } else { 84.0 };
+        let row = if has_notes || is_tall { 160.0 } else { 84.0 };
         Point::new(
             self.heading_width(Font::TITLE) + column * float(self.columns) + 2.0 * TAIL,
             row * float(self.processes.len()) + 60.0,
@@ -107,16 +115,5 @@ impl Frame {
     pub(super) fn heading(&self, process: usize) -> Rect {
         let y = self.point(process, 0.0).y;
         Rect { left: self.area.left, top: y - 13.0, right: self.start - 4.0, bottom: y + 13.0 }
-    }
-
-    /// A line from top to bottom that crosses each process at its column.
-    pub(super) fn boundary(&self, columns: impl Iterator<Item = f32>) -> Vec<Point> {
-        let crossing = |(process, column): (usize, f32)| {
-            let reach = |is_outer| self.pitch.y * if is_outer { 0.42 } else { 0.22 };
-            let at = self.point(process, column);
-            [-reach(process == 0), reach(process + 1 == self.rows)]
-                .map(|down| self.area.nearest_to(at + Point::new(0.0, down)))
-        };
-        columns.enumerate().flat_map(crossing).collect()
     }
 }

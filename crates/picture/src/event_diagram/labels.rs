@@ -1,7 +1,7 @@
 //! The texts of a diagram. Each takes the place near its subject that hides the least.
 
 use super::frame::CELL_MIN;
-use super::{Event, EventDiagram, Frame, colour_of, lines, on_line_of};
+use super::{Event, EventDiagram, Frame, colour_of, cuts, lines, on_line_of};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -10,13 +10,20 @@ use crate::base::shapes::{Colour, Paint, Subject};
 const LINE_HEIGHT: f32 = 22.0;
 /// The width of the sample before an entry of the legend, with its gap.
 const SAMPLE_WIDTH: f32 = 24.0;
+/// The label of a message is wrapped at this width.
+pub(super) const MESSAGE_WIDTH: f32 = 170.0;
+
+pub(super) fn widest(font: Font, lines: &[String]) -> f32 {
+    lines.iter().map(|line| font.width(line)).fold(0.0, f32::max)
+}
 
 /// Draws the title and the legend, and returns the area between them.
 pub(super) fn title_and_legend(canvas: &mut Canvas, diagram: &EventDiagram, area: Rect) -> Rect {
     canvas.begin(Subject::Legend);
     canvas.title(&diagram.title, area);
     let (mut places, mut next) = (Vec::new(), Point::default());
-    for (_, text) in &diagram.legend {
+    let texts = || diagram.legend.iter().map(|(_, text)| text).chain(&diagram.transit_legend);
+    for text in texts() {
         let width = SAMPLE_WIDTH + Font::HEADING.width(text);
         if next.x > 0.0 && next.x + width > area.size().x {
             next = Point::new(0.0, next.y + LINE_HEIGHT);
@@ -25,15 +32,19 @@ pub(super) fn title_and_legend(canvas: &mut Canvas, diagram: &EventDiagram, area
         next.x += width + 18.0;
     }
     let first = Point::new(area.left, area.bottom - next.y - LINE_HEIGHT / 2.0);
-    for ((relation, text), place) in diagram.legend.iter().zip(places) {
+    for (index, (text, place)) in texts().zip(places).enumerate() {
         let (sample, arm) = (first + place + Point::new(10.0, 0.0), Point::new(0.0, 7.0));
-        match relation.map(lines::shade) {
-            None => canvas.path([sample - arm, sample + arm], lines::cut_paint()),
-            Some(None) => canvas.disc(sample, 5.5, Paint::outline(Colour::Ink, 2.0)),
-            Some(Some(colour)) => {
-                let paint = Paint { stroke: Some((colour, 1.0)), ..Paint::faint(colour) };
-                canvas.boxed(Rect::around(sample, Point::new(16.0, 14.0)), 2.0, paint);
-            }
+        let arrow = [-14.0, 10.0].map(|right| sample + Point::new(right, 0.0));
+        match diagram.legend.get(index) {
+            None => canvas.arrow(&arrow, lines::arrow_paint(false, true)),
+            Some((None, _)) => canvas.path([sample - arm, sample + arm], cuts::paint()),
+            Some((Some(relation), _)) => match lines::shade(*relation) {
+                None => canvas.disc(sample, 5.5, Paint::outline(Colour::Ink, 2.0)),
+                Some(colour) => {
+                    let paint = Paint { stroke: Some((colour, 1.0)), ..Paint::faint(colour) };
+                    canvas.boxed(Rect::around(sample, Point::new(16.0, 14.0)), 2.0, paint);
+                }
+            },
         }
         let start = first + place + Point::new(SAMPLE_WIDTH, 0.0);
         canvas.text(start, Align::Left, text, Font::HEADING, Colour::Ink);
@@ -47,7 +58,7 @@ pub(super) fn title_and_legend(canvas: &mut Canvas, diagram: &EventDiagram, area
 }
 
 /// Takes the best of these places for something of this size. Earlier places are preferred.
-fn take(canvas: &mut Canvas, frame: &Frame, size: Point, centres: &[Point]) -> Rect {
+pub(super) fn take(canvas: &mut Canvas, frame: &Frame, size: Point, centres: &[Point]) -> Rect {
     let with_cost = |centre: &Point| {
         let rect = Rect::around(*centre, size).moved_into(frame.area);
         let covers = if canvas.is_free(rect) { 0.0 } else { 100.0 };
@@ -99,8 +110,7 @@ pub(super) fn of_events(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Fra
 fn note(canvas: &mut Canvas, frame: &Frame, event: &Event) {
     let (font, step) = (Font::SMALL, Font::SMALL.line_height());
     let lines = font.wrap(&event.note, (frame.pitch.x - 6.0).min(130.0));
-    let width = lines.iter().map(|line| font.width(line)).fold(0.0, f32::max);
-    let size = Point::new(width, float(lines.len()) * step);
+    let size = Point::new(widest(font, &lines), float(lines.len()) * step);
     if size.x > frame.pitch.x || size.y > frame.pitch.y - 70.0 {
         canvas.picture.left_out.push(event.note.clone());
         return;
@@ -154,7 +164,8 @@ pub(super) fn of_messages(
     let font = Font { size: frame.font.size - 2.0, is_bold: false };
     let labelled = diagram.messages.iter().zip(routes).filter(|(it, _)| !it.label.is_empty());
     for (message, route) in labelled {
-        let size = font.measure(&message.label);
+        let (lines, step) = (font.wrap(&message.label, MESSAGE_WIDTH), font.line_height());
+        let size = Point::new(widest(font, &lines), float(lines.len()) * step);
         let beside = |share: f32| {
             let along = share * float(route.len() - 1);
             let (from, to) = (route[along as usize], route[along as usize + 1]);
@@ -171,6 +182,9 @@ pub(super) fn of_messages(
         places.sort_by_cached_key(near);
         let rect = take(canvas, frame, size, &places);
         canvas.begin(Subject::Figure);
-        canvas.text(rect.centre(), Align::Middle, &message.label, font, Colour::Ink);
+        for (index, line) in lines.iter().enumerate() {
+            let middle = Point::new(rect.centre().x, rect.top + (float(index) + 0.5) * step);
+            canvas.text(middle, Align::Middle, line, font, Colour::Ink);
+        }
     }
 }

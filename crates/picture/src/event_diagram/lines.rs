@@ -1,9 +1,9 @@
 //! The lines, arrows and dots of a diagram, and the shaded past and future of an event.
 
-use super::{Event, EventDiagram, Frame, Relation, colour_of, on_line_of};
+use super::{Event, EventDiagram, Frame, Relation, colour_of, cuts, on_line_of};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Role, Subject};
+use crate::base::shapes::{Colour, Paint, Subject};
 use faultline_kernel::NodeId;
 
 /// How many straight pieces a curved arrow has.
@@ -18,8 +18,9 @@ pub(super) fn shade(relation: Relation) -> Option<Colour> {
     }
 }
 
-pub(super) fn cut_paint() -> Paint {
-    Paint::line(Colour::Warning, 2.5).dashed_if(true).with_role(Role::Boundary)
+pub(super) fn arrow_paint(breaks_cut: bool, is_in_transit: bool) -> Paint {
+    let (colour, width) = if breaks_cut { (Colour::Violation, 3.2) } else { (Colour::Ink, 1.8) };
+    Paint::line(colour, width).dashed_if(is_in_transit)
 }
 
 fn events_of(diagram: &EventDiagram, process: usize) -> impl DoubleEndedIterator<Item = &Event> {
@@ -41,8 +42,9 @@ pub(super) fn regions(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame
             if relation == Relation::Before { columns.next_back() } else { columns.next() }
         };
         let processes = || 0..diagram.processes.len();
-        let mut outline = frame.boundary(processes().map(|it| reach(it).unwrap_or(edge)));
-        outline.extend(frame.boundary(processes().map(|_| edge)).into_iter().rev());
+        let mut outline =
+            cuts::boundary(diagram, frame, processes().map(|it| reach(it).unwrap_or(edge)));
+        outline.extend(cuts::boundary(diagram, frame, processes().map(|_| edge)).into_iter().rev());
         canvas.begin(Subject::Figure);
         canvas.path(outline, Paint::faint(colour));
     }
@@ -63,56 +65,32 @@ pub(super) fn processes(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Fra
     }
 }
 
-/// The cut is as straight as its events allow.
-pub(super) fn cut_columns(diagram: &EventDiagram) -> Vec<f32> {
-    if !diagram.has_cut {
-        return Vec::new();
-    }
-    let gap = |process| {
-        let inside = events_of(diagram, process).rfind(|event| event.is_in_cut);
-        let outside = events_of(diagram, process).find(|event| !event.is_in_cut);
-        [inside.map_or(0, |it| it.column + 1), outside.map_or(diagram.columns, |it| it.column)]
-    };
-    let gaps: Vec<[usize; 2]> = (0..diagram.processes.len()).map(gap).collect();
-    let latest_start = gaps.iter().map(|[start, _]| *start).max().unwrap_or(0);
-    let earliest_end = gaps.iter().map(|[_, end]| *end).min().unwrap_or(0);
-    let middle = usize::midpoint(latest_start, earliest_end);
-    gaps.iter().map(|[start, end]| float(middle.max(*start).min(*end)) - 0.5).collect()
-}
-
-pub(super) fn cut(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame) {
-    if !diagram.has_cut {
-        return;
-    }
-    let line = frame.boundary(cut_columns(diagram).into_iter());
-    canvas.keep_clear(&line);
-    canvas.begin(Subject::Figure);
-    canvas.path(line, cut_paint());
-}
-
 /// Draws the arrows, and returns the points of each.
 pub(super) fn messages(
     canvas: &mut Canvas,
     diagram: &EventDiagram,
     frame: &Frame,
+    cuts: &[Vec<Point>],
 ) -> Vec<Vec<Point>> {
     let mut routes = Vec::new();
     for message in &diagram.messages {
-        let points = route(diagram, frame, message.ends);
-        let paint = match message.breaks_cut {
-            true => Paint::line(Colour::Violation, 3.2),
-            false => Paint::line(Colour::Ink, 1.8),
-        };
+        let points = route(diagram, frame, message.ends, cuts);
         canvas.begin(Subject::Figure);
-        canvas.arrow(&points, paint);
+        canvas.arrow(&points, arrow_paint(message.breaks_cut, message.is_in_transit));
         canvas.keep_clear(&points);
         routes.push(points);
     }
     routes
 }
 
-/// A straight line, unless that would touch a third event and so look like two messages.
-fn route(diagram: &EventDiagram, frame: &Frame, ends: [usize; 2]) -> Vec<Point> {
+/// A straight line, unless that would touch a third event and so look like two messages. A curve
+/// bends away from the cuts.
+fn route(
+    diagram: &EventDiagram,
+    frame: &Frame,
+    ends: [usize; 2],
+    cuts: &[Vec<Point>],
+) -> Vec<Point> {
     let [from, to] = ends.map(|event| frame.dot(&diagram.events[event]));
     let bent = |bend: f32| -> Vec<Point> {
         let control = from.towards(to, 0.5) + (to - from).unit().turned() * bend;
@@ -128,8 +106,15 @@ fn route(diagram: &EventDiagram, frame: &Frame, ends: [usize; 2]) -> Vec<Point> 
             !points.windows(2).any(|piece| dot.is_crossed(piece[0], piece[1]))
         })
     };
-    let bends = [0.0, 44.0, -44.0, 28.0, -28.0, 70.0, -70.0];
-    bends.into_iter().map(bent).find(is_clear).unwrap_or_else(|| bent(0.0))
+    let straight = bent(0.0);
+    if is_clear(&straight) {
+        return straight;
+    }
+    let crossed = |points: &Vec<Point>| -> usize {
+        cuts.iter().map(|cut| cuts::crossings(points, cut)).sum()
+    };
+    let bends = [44.0, 28.0, 70.0, 20.0, 10.0].into_iter().flat_map(|bend| [bend, -bend]);
+    bends.map(bent).filter(is_clear).min_by_key(crossed).unwrap_or(straight)
 }
 
 pub(super) fn dots(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame) {

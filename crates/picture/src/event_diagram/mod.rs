@@ -3,6 +3,7 @@
 //!
 //! This module is not part of the compatibility promise.
 
+mod cuts;
 mod frame;
 mod labels;
 mod lines;
@@ -26,14 +27,18 @@ pub struct EventDiagram {
     pub processes: Vec<String>,
     /// How many columns the lines have.
     pub columns: usize,
-    /// The events, in the order of their columns.
+    /// The events. Those of a process are in the order of their columns.
     pub events: Vec<Event>,
     /// The messages.
     pub messages: Vec<Message>,
     /// Whether a cut is drawn.
     pub has_cut: bool,
-    /// The legend. An entry without a relation is about the cut.
+    /// The cuts that are numbered before that one. Each says for every event whether it is inside.
+    pub earlier_cuts: Vec<Vec<bool>>,
+    /// The legend. An entry without a relation is about a cut.
     pub legend: Vec<(Option<Relation>, String)>,
+    /// What the legend calls a message in transit, if there is one.
+    pub transit_legend: Option<String>,
     /// The same content for screen readers. The first row has the headings.
     pub table: Vec<Vec<String>>,
 }
@@ -79,8 +84,10 @@ pub struct Message {
     pub ends: [usize; 2],
     /// Its label, which may be empty.
     pub label: String,
-    /// Whether it is marked as making the cut inconsistent.
+    /// Whether it is marked as making a cut inconsistent.
     pub breaks_cut: bool,
+    /// Whether it is marked as sent inside a cut and received outside it.
+    pub is_in_transit: bool,
 }
 
 impl EventDiagram {
@@ -93,18 +100,12 @@ impl EventDiagram {
         (canvas.picture, frame)
     }
 
-    /// The column at which the cut crosses each line; empty without a cut.
-    #[must_use]
-    pub fn cut_columns(&self) -> Vec<f32> {
-        lines::cut_columns(self)
-    }
-
     fn draw_in(&self, canvas: &mut Canvas, area: Rect) -> Frame {
         let frame = Frame::new(self, labels::title_and_legend(canvas, self, area));
         lines::regions(canvas, self, &frame);
         lines::processes(canvas, self, &frame);
-        lines::cut(canvas, self, &frame);
-        let routes = lines::messages(canvas, self, &frame);
+        let cuts = cuts::draw(canvas, self, &frame);
+        let routes = lines::messages(canvas, self, &frame, &cuts);
         lines::dots(canvas, self, &frame);
         labels::of_events(canvas, self, &frame);
         labels::of_messages(canvas, self, &frame, &routes);

@@ -5,6 +5,7 @@ use super::index::{common_metrics, metric_table};
 use super::markdown::{Markdown, code};
 use super::{in_repo, nodes, pictures, requests};
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo};
+use faultline_lab::internal::library::aliases;
 use faultline_lab::words::{self, word};
 use faultline_lab::{KnobListing, ProtocolListing, Scenario, find_scenario, listing};
 use std::fs;
@@ -27,6 +28,13 @@ pub(super) fn of<P: Protocol>() -> String {
         about.version
     ));
     description.write(&mut page);
+    let aliases: Vec<String> = aliases(about.id).into_iter().map(code).collect();
+    if !aliases.is_empty() {
+        page.paragraph(&format!(
+            "Other names for commands, links and files: {}.",
+            aliases.join(", ")
+        ));
+    }
     page.heading("Sources");
     page.list(listed.sources);
     nodes::write(&mut page, about, &config.members(), &scenarios);

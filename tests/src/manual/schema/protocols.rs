@@ -3,6 +3,7 @@
 use super::Definitions;
 use super::values::refer;
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo, ProtocolRequest};
+use faultline_lab::internal::library::aliases;
 use faultline_lab::{KnobListing, ProtocolListing, listing, words};
 use serde_json::{Value, json};
 use std::cell::RefCell;
@@ -37,9 +38,10 @@ pub(super) fn add_all(definitions: &mut Definitions) -> Vec<Value> {
         definitions.insert(format!("{id}.inputs"), json!({ "items": input(declared) }));
         definitions.insert(format!("{id}.names"), names(&declared.about));
         definitions.insert(format!("{id}.scenario"), scenario(&listed, declared));
-        ids.push(json!({ "const": id, "description": listed.title }));
-        let is_it =
-            json!({ "properties": { "protocol": { "const": id } }, "required": ["protocol"] });
+        let spellings = [vec![id], aliases(id)].concat();
+        ids.push(json!({ "enum": spellings, "description": listed.title }));
+        let named = json!({ "protocol": { "enum": spellings } });
+        let is_it = json!({ "properties": named, "required": ["protocol"] });
         conditions.push(json!({ "if": is_it, "then": refer(&format!("{id}.scenario")) }));
     }
     definitions.insert("protocol".into(), json!({ "anyOf": ids }));

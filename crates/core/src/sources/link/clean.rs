@@ -1,9 +1,11 @@
 //! Finds the link in a text as users paste it, and gives it the spelling that we write.
 
 use super::unescape::unescape;
-use super::{NO_SCENE, PARAMETERS, READ_CHARS_MAX, unpack};
+use super::{NO_SCENE, PARAMETERS, READ_CHARS_MAX, library_link, unpack};
 use crate::Error;
 use crate::base::typography::{find_name, is_dash};
+use crate::catalogue::protocol_catalogue::PLAYGROUND;
+use crate::catalogue::protocol_names;
 use crate::sources::library;
 
 /// Stands after a value whose end a program has left out.
@@ -138,7 +140,7 @@ fn fragment(text: &str) -> String {
                 // In a query it counts milliseconds.
                 Some((name, _)) if name == "t" && is_query => parts.push(["?", part].concat()),
                 Some((name, written)) if name == "c" || PARAMETERS.contains(&&*name) => {
-                    let (value, is_last) = value(&name, written, &protocol);
+                    let (value, is_last) = value(&name, written, protocol_names::id_of(&protocol));
                     // A record comes first.
                     let has_record = parts.first().is_some_and(|it| it.starts_with("s1="));
                     let place = if name == "s1" && !has_record { 0 } else { parts.len() };
@@ -161,7 +163,33 @@ fn fragment(text: &str) -> String {
         }
         is_query = !parts.is_empty();
     }
+    replace_alias(&mut parts, &protocol);
     parts.join("&")
+}
+
+/// Writes the protocol's id for its alias. The name of a variant adds its story if the link has
+/// none, and stays in a link to a run without a story, whose knobs it sets.
+fn replace_alias(parts: &mut [String], protocol: &str) {
+    let Some(name) = protocol_names::find(protocol) else { return };
+    let value = |key: &str| parts.iter().find_map(|part| part.strip_prefix(key));
+    let replacement = match (name.story, value("scene="), value("s1=")) {
+        (Some(_), Some(NO_SCENE | PLAYGROUND), None) => return,
+        (Some(story), None, None) => library_link(name.id, story),
+        _ => ["p=", name.id].concat(),
+    };
+    if let Some(part) = parts.iter_mut().find(|part| part.starts_with("p=")) {
+        *part = replacement;
+    }
+}
+
+/// As [`known_name`]. An id comes first, because the words after it may be those of a sentence.
+fn protocol_name(words: &[&str]) -> (String, usize) {
+    let ids = library::protocol_ids();
+    let (id, count) = known_name(words, &ids);
+    if ids.contains(&&*id) {
+        return (id, count);
+    }
+    known_name(words, &protocol_names::aliases().map(|alias| alias.name).collect::<Vec<_>>())
 }
 
 /// The name of a parameter, without the punctuation before it.
@@ -191,7 +219,7 @@ fn value(name: &str, written: &str, protocol: &str) -> (String, bool) {
     }
     let words: Vec<&str> = inside.split(' ').filter(|word| !word.is_empty()).collect();
     let (mut value, count) = match name {
-        "p" => known_name(&words, &library::protocol_ids()),
+        "p" => protocol_name(&words),
         "scene" => {
             known_name(&words, &[&library::scenario_ids(protocol)[..], &[NO_SCENE]].concat())
         }

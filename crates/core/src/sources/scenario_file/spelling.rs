@@ -6,6 +6,8 @@ use crate::base::error::quoted;
 use crate::base::typography::{is_dash, is_invisible};
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::catalogue::protocol_names::ProtocolName;
+use crate::sources::library;
 use crate::{Error, NodeId};
 use serde_json::{Map, Value};
 
@@ -42,10 +44,18 @@ const NUMBERS: [&str; 17] = [
     "down",
 ];
 
-/// The scenario as a program would have written it. `protocol` is the one that it names.
-pub(super) fn respell(scenario: &Value, protocol: Option<&str>) -> Result<Value, Error> {
-    let protocol = protocol.and_then(|id| protocol_catalogue::protocol(id).ok());
-    Speller { protocol }.value("", scenario)
+/// The scenario as a program would have written it. `name` is what it calls its protocol.
+pub(super) fn respell(scenario: &Value, name: Option<ProtocolName>) -> Result<Value, Error> {
+    let protocol = name.and_then(|name| protocol_catalogue::protocol(name.id).ok());
+    let mut respelled = Speller { protocol }.value("", scenario)?;
+    for (knob, value) in library::variant_settings(name)? {
+        let keys = respelled.as_object_mut();
+        let config = keys.map(|keys| keys.entry("config").or_insert(Map::new().into()));
+        if let Some(Value::Object(config)) = config {
+            config.entry(knob).or_insert(value.into());
+        }
+    }
+    Ok(respelled)
 }
 
 /// The list of a premise, which may be a single id, spelt as keys are.

@@ -1,0 +1,16 @@
+//! The text of a diagram, in our own notation or that of Mermaid or PlantUML.
+
+#![no_main]
+
+use faultline_lab::ScenarioFile;
+use faultline_lab::diagram::Diagram;
+use faultline_lab::drawing::Theme;
+
+libfuzzer_sys::fuzz_target!(|text: &str| {
+    let _ = ScenarioFile::is_meant(text.as_bytes());
+    let Ok(diagram) = Diagram::read(text) else { return };
+    let again = Diagram::read(&diagram.text()).expect("what we write we read");
+    assert_eq!(again.processes, diagram.processes);
+    assert_eq!(again.messages.len(), diagram.messages.len());
+    drop((diagram.svg(None, Theme::Light), diagram.findings(), diagram.remarks()));
+});
