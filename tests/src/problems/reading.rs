@@ -1,6 +1,7 @@
 //! Answers are read as people type them, and what is unclear is refused instead of guessed.
 
-use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Kind, Part, Shape};
+use crate::support::in_language::in_language;
+use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Kind, Part, Shape, kinds};
 
 fn servers() -> Vec<Item> {
     [1, 2, 3, 12].map(|number| Item::new(format!("n{number}"), format!("S{number}"))).into()
@@ -50,6 +51,56 @@ fn a_set_may_be_in_any_order() {
     assert_read(&shape, &["12", "Ｓ１２"], "n12");
     // A dash might mean a range, and an id is not what the student was shown.
     assert_refused(&shape, &["S1-S3", "1 – 3", "S4", "n1", "not S1", "S1 or S2", "S1, none"]);
+}
+
+#[test]
+fn a_set_may_be_described_in_words() {
+    let shape = Shape::Set(servers());
+    let all = ["all", "All of them.", "every server", "all four", "all 4 servers", "everyone"];
+    assert_read(&shape, &all, "n1,n2,n3,n12");
+    assert_read(&shape, &["all but S3 and S12", "all servers except for S3, S12"], "n1,n2");
+    assert_read(&shape, &["only S2", "S2 only", "server 2", "just server S2"], "n2");
+    assert_read(&shape, &["no server", "none of the above", "neither"], "");
+    assert_refused(&shape, &["not all", "all 3", "all but", "all but 2", "none but S1", "but S1"]);
+    assert_refused(&shape, &["2 servers", "2 of 3", "two", "all, S1", "servers", "no S1"]);
+    assert_refused(&Shape::Order(servers()), &["all"]);
+    assert_read(&Shape::Vector(3), &["two, one and zero"], "2,1,0");
+}
+
+#[test]
+fn spanish_and_chinese_have_the_same_words() {
+    let shape = Shape::Set(servers());
+    for (tag, all, two, none, three) in [
+        (
+            "es",
+            "¡Todos los servidores!",
+            ["todos menos S3 y S12", "sólo S1 y S2"],
+            "ningun nodo",
+            "tres",
+        ),
+        ("zh-Hans", "所有服务器都可以", ["除了S3和S12以外都可以", "只有S1和S2"], "都不能", "三"),
+    ] {
+        in_language(tag, || {
+            assert_read(&shape, &[all, "all"], "n1,n2,n3,n12");
+            assert_read(&shape, &two, "n1,n2");
+            assert_read(&shape, &[none], "");
+            assert_read(&Shape::Number, &[three], "3");
+            assert_refused(&shape, &["no todos", "不是全部", "除了S1都不能", "3台服务器"]);
+            assert_refused(&Shape::Numbers, &["十二"]);
+        });
+    }
+}
+
+#[test]
+fn every_question_for_a_set_takes_all_as_an_answer() {
+    let parts = kinds().flat_map(|kind| kind.problem(17).unwrap().parts);
+    let sets: Vec<Part> = parts.filter(|part| matches!(part.shape, Shape::Set(_))).collect();
+    assert!(sets.len() >= 7);
+    for Part { shape, .. } in sets {
+        let ids: Vec<&str> = shape.items().iter().map(|item| item.id.as_str()).collect();
+        assert_read(&shape, &["all"], &ids.join(","));
+        assert_read(&shape, &[&format!("all but {}", shape.show(ids[0]))], &ids[1..].join(","));
+    }
 }
 
 #[test]

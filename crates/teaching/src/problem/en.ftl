@@ -18,9 +18,18 @@ problem-hint = { $shape ->
 
 ## Reading what was typed
 
-# Both are lists in lower case, separated by commas.
+# These are lists in lower case, separated by commas.
 problem-words-for-none = none, nothing, nobody, no one, empty, empty set, none of them, nil
 problem-joining-words = and, then
+problem-words-for-no = no, neither, not any, there are none
+problem-words-for-all = all, every, each, everyone, everything
+problem-words-for-except = except, but
+problem-words-for-only = only, just
+problem-words-for-items = server, servers, node, nodes, event, events, message, messages, key, keys, value, values, transfer, transfers, item, items, element, elements, entry, entries
+# Words that add nothing to “all” or “none”, as in “all of them”.
+problem-filler-words = of, the, them, these, above, for
+# The numbers from 0 upwards.
+problem-number-words = zero, one, two, three, four, five, six, seven, eight, nine, ten
 problem-empty = { $shape ->
     [choice] Choose an answer first.
     [set] Enter an answer first. If nothing applies, enter “none”.

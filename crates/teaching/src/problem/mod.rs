@@ -14,6 +14,7 @@ mod random;
 mod reading;
 mod script;
 mod texts;
+mod vocabulary;
 
 pub use answer::{ANSWER_CHARS_MAX, Answer, Item, Part, Shape};
 pub use exam::{Exam, Paper};

@@ -5,6 +5,7 @@
 
 use super::answer::{ANSWER_CHARS_MAX, Item, Part, Requirement, Shape, canonical};
 use super::texts::{list, text};
+use super::vocabulary::{Meaning, Vocabulary};
 use faultline_core::export_text::{plain_line, shortened};
 use faultline_core::internal::{is_dash, is_invisible};
 use std::fmt;
@@ -66,7 +67,11 @@ impl Shape {
         if let Some(item) = only(self.items(), |item| normalised(&item.label) == typed) {
             return Ok(item.id.clone());
         }
-        if matches!(self, Self::Numbers | Self::Set(_) | Self::Order(_)) && means_none(&typed) {
+        let vocabulary = &Vocabulary::of_reader();
+        // The label of a choice can be a whole sentence, whose words must stay together.
+        let typed = if let Self::Choice(_) = self { typed } else { vocabulary.spaced(&typed) };
+        let is_list = matches!(self, Self::Numbers | Self::Set(_) | Self::Order(_));
+        if is_list && means_none(&typed, vocabulary) {
             return Ok(String::new());
         }
         // At the start it opens a vector whose first number is negative.
@@ -74,13 +79,20 @@ impl Shape {
             return Err(text!("problem-backward-arrow"));
         }
         let values = match self {
-            Self::Number | Self::Vector(_) | Self::Numbers => numbers(&typed)?,
+            Self::Number | Self::Vector(_) | Self::Numbers => numbers(&typed, vocabulary)?,
             // In a set `2-4` might be a range, so a dash separates only in an order.
             Self::Order(items) => match run_of_letters(&typed, items) {
                 Some(ids) => ids,
-                None => named(&typed.replace('-', " "), items)?,
+                None => named(&typed.replace('-', " "), items, vocabulary)?,
             },
-            Self::Set(items) | Self::Choice(items) => named(&typed, items)?,
+            Self::Set(items) => match exceptions_from_all(&typed, items, vocabulary)? {
+                Some(left_out) => {
+                    let ids = items.iter().map(|item| &item.id);
+                    return Ok(canonical(ids.filter(|id| !left_out.contains(id))));
+                }
+                None => named(&typed, items, vocabulary)?,
+            },
+            Self::Choice(items) => named(&typed, items, vocabulary)?,
         };
         let found = values.len();
         let repeated = (1..found).find(|index| values[..*index].contains(&values[*index]));
@@ -102,8 +114,9 @@ impl Shape {
     }
 }
 
-/// A text in lower case, with plain digits and punctuation, and without a final full stop.
-fn normalised(text: &str) -> String {
+/// A text in lower case, with plain digits and punctuation, and without acute accents or a final
+/// full stop.
+pub(super) fn normalised(text: &str) -> String {
     let plain = |letter: char| {
         let moved = |from: char, to: char| {
             char::from_u32(u32::from(letter) - u32::from(from) + u32::from(to)).unwrap_or(letter)
@@ -114,11 +127,17 @@ fn normalised(text: &str) -> String {
             '\u{660}'..='\u{669}' => moved('\u{660}', '0'),
             '\u{6f0}'..='\u{6f9}' => moved('\u{6f0}', '0'),
             '。' => '.',
+            'á' | 'Á' => 'a',
+            'é' | 'É' => 'e',
+            'í' | 'Í' => 'i',
+            'ó' | 'Ó' => 'o',
+            'ú' | 'Ú' => 'u',
             _ if is_dash(letter) => '-',
             _ => letter,
         }
     };
-    let text: String = text.chars().filter(|it| !is_invisible(*it)).map(plain).collect();
+    let is_kept = |letter: &char| !is_invisible(*letter) && !matches!(letter, '\u{301}' | '¡');
+    let text: String = text.chars().filter(is_kept).map(plain).collect();
     let text = text.to_lowercase().replace("-->", "→").replace("->", "→").replace("=>", "→");
     text.trim().trim_end_matches(['.', '!']).replace('←', " <-")
 }
@@ -127,31 +146,61 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| it.is_whitespace() || SEPARATORS.contains(it)).filter(|it| !it.is_empty())
 }
 
-/// Whether a word is in a message that lists words, separated by commas.
-fn is_among(word: &str, list: &str) -> bool {
-    list.split(',').any(|known| known.trim() == word)
+fn means_none(typed: &str, vocabulary: &Vocabulary) -> bool {
+    let bare: String = typed.split_whitespace().collect();
+    let all: Vec<&str> = words(typed).collect();
+    ["{}", "[]", "()", "<>", "⟨⟩", "∅", "ø", "-"].contains(&bare.as_str())
+        || vocabulary.means(&all.join(" "), Meaning::Nothing)
+        || vocabulary.means(&vocabulary.essential(&all).join(" "), Meaning::Nothing)
 }
 
-fn means_none(typed: &str) -> bool {
-    let bare: String = typed.split_whitespace().collect();
-    ["{}", "[]", "()", "<>", "⟨⟩", "∅", "ø", "-"].contains(&bare.as_str())
-        || is_among(&words(typed).collect::<Vec<_>>().join(" "), &text!("problem-words-for-none"))
+/// The ids that an answer such as "all", "all five" or "all but S2" leaves out; `None` if it is not
+/// such an answer.
+fn exceptions_from_all(
+    typed: &str,
+    items: &[Item],
+    vocabulary: &Vocabulary,
+) -> Result<Option<Vec<String>>, String> {
+    let said: Vec<&str> = words(typed).collect();
+    let is_all = |word: &&str| vocabulary.means(word, Meaning::All);
+    let is_count = |word: &&str| vocabulary.number(word) == i64::try_from(items.len()).ok();
+    let means_all = |phrase: &[&str]| {
+        let phrase = vocabulary.essential(phrase);
+        phrase.iter().any(is_all) && phrase.iter().all(|word| is_all(word) || is_count(word))
+    };
+    let Some(except) = said.iter().position(|word| vocabulary.means(word, Meaning::Except)) else {
+        return Ok(means_all(&said).then(Vec::new));
+    };
+    // The exception may come first, as it does in Chinese.
+    let (whole, mut left_out) = match said.iter().position(is_all) {
+        Some(all) if except == 0 => (&said[all..], said[1..all].to_vec()),
+        _ => (&said[..except], said[except + 1..].to_vec()),
+    };
+    // "All but 2" might be a count.
+    let is_name = |word: &str| items.iter().any(|item| item.label == word);
+    let may_be_count = left_out.first().is_some_and(|word| {
+        word.parse::<usize>().is_ok_and(|count| count < items.len()) && !is_name(word)
+    });
+    if !means_all(whole) || may_be_count {
+        return Ok(None);
+    }
+    left_out.retain(|word| !vocabulary.means(word, Meaning::Filler));
+    Ok(Some(named(&left_out.join(" "), items, vocabulary)?).filter(|ids| !ids.is_empty()))
 }
 
 fn quoted(word: &str) -> String {
     shortened(&plain_line(word), QUOTED_CHARS_MAX)
 }
 
-fn numbers(typed: &str) -> Result<Vec<String>, String> {
+fn numbers(typed: &str, vocabulary: &Vocabulary) -> Result<Vec<String>, String> {
     // People repeat what was asked for: `V(e) = (2, 1, 0)`.
     let named = typed.split_once('=').filter(|(name, _)| name.starts_with(char::is_alphabetic));
     let typed = named.map_or(typed, |(_, value)| value);
-    let joining = text!("problem-joining-words");
-    let number = |word: &str| match word.trim_matches('$').parse::<i64>() {
-        Ok(number) => Ok(number.to_string()),
-        Err(_) => Err(text!("problem-not-a-number", word = quoted(word))),
+    let number = |word: &str| match vocabulary.number(word) {
+        Some(number) => Ok(number.to_string()),
+        None => Err(text!("problem-not-a-number", word = quoted(word))),
     };
-    words(typed).filter(|word| !is_among(word, &joining)).map(number).collect()
+    words(typed).filter(|word| !vocabulary.means(word, Meaning::Joining)).map(number).collect()
 }
 
 /// The ids of items whose labels are single letters, written without separators: `cab`.
@@ -164,9 +213,12 @@ fn run_of_letters(typed: &str, items: &[Item]) -> Option<Vec<String>> {
 }
 
 /// The ids of the items that a text names, in its order.
-fn named(typed: &str, items: &[Item]) -> Result<Vec<String>, String> {
+fn named(typed: &str, items: &[Item], vocabulary: &Vocabulary) -> Result<Vec<String>, String> {
     let all: Vec<&str> = words(typed).collect();
     let longest = items.iter().map(|item| item.label.len().max(item.id.len())).max().unwrap_or(0);
+    // "Servers 2 and 3" names them, but "2 servers" counts them.
+    let first = all.iter().find(|word| !vocabulary.means(word, Meaning::Joining));
+    let has_nouns = first.is_some_and(|word| vocabulary.means(word, Meaning::Noun));
     let (mut rest, mut ids) = (&all[..], Vec::new());
     while let Some(word) = rest.first() {
         // A name may have several words, so the longest match wins.
@@ -174,7 +226,8 @@ fn named(typed: &str, items: &[Item]) -> Result<Vec<String>, String> {
         let found = counts.find_map(|it| Some((it, find(&rest[..it].join(" "), items)?)));
         match found {
             Some((_, item)) => ids.push(item.id.clone()),
-            None if is_among(word, &text!("problem-joining-words")) => {}
+            None if vocabulary.means(word, Meaning::Joining) => {}
+            None if has_nouns && vocabulary.means(word, Meaning::Noun) => {}
             None => {
                 let known: Vec<&str> = items.iter().map(|item| item.label.as_str()).collect();
                 let known = known.join(", ");
