@@ -59,13 +59,38 @@ fn role_count(facts: &[Fact], role: &str, nodes: u32) -> Option<Expectation> {
 }
 
 fn is_yes_right(story: &Scenario) -> bool {
-    let mut reader = told_until(story, ASKED);
+    let mut reader = told_until(story, story.steps[0].at_us);
     apply(&mut reader, Command::Answer(0));
     while reader.playing() {
         reader.tick(1_000.0);
     }
     let question = reader.story().expect("it is told").steps[0].question.clone();
     question.and_then(|it| it.outcome).expect("the run has answered").0 == 0
+}
+
+#[test]
+fn a_draft_replaces_the_story_that_it_was_made_from() {
+    let saved = library_scenario("raft", "figure-7").expect("it exists").to_json();
+    let mut author = told_until(&Scenario::from_json(&saved).expect("it is sound"), Time::ZERO);
+    let mut draft = author.written_story();
+    preview(&mut author, Some(&draft));
+    assert!(author.has_story(), "looking at the editor changes nothing");
+    (0..draft.steps.len()).for_each(|_| draft.remove_step(0));
+    draft.add_step(Time::ZERO);
+    draft.steps[0].text = "Look.".into();
+    let answers = ["Yes", "No"].map(|text| PossibleOutcome { text: text.into(), condition: None });
+    let (text, because) = ("Will there be a leader?".into(), String::new());
+    draft.steps[0].question = Some(Question { text, answers: answers.into(), because });
+    preview(&mut author, Some(&draft));
+    // The author may switch to another panel to run on.
+    preview(&mut author, None);
+    for _ in 0..4 {
+        apply(&mut author, Command::NextMark);
+    }
+    let leads = role_count(&condition_choices(&author, Time::ZERO).became_true, "leader", 1);
+    assert!(leads.is_some(), "the run is at {}", author.moment().time);
+    assert!(choose_condition(&author, &mut draft, (0, 0), leads));
+    assert!(is_yes_right(&shared(&author, &draft)));
 }
 
 #[test]

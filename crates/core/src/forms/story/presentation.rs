@@ -84,6 +84,9 @@ pub fn premise_choices(session: &Session) -> Vec<(&'static str, Option<String>)>
 
 /// Makes the picture follow the steps of a draft, or with `None` those of the scenario again. The
 /// run, its links and its files stay as they are. Returns whether the picture may have changed.
+///
+/// A draft with other steps replaces the story, also after the preview. Otherwise a question that
+/// the author has deleted would still stop the run.
 pub fn preview(session: &mut Session, draft: Option<&StoryDraft>) -> bool {
     let story = draft.and_then(|draft| {
         let mut story = Scenario::plain(session.protocol(), 0).ok()?;
@@ -96,7 +99,8 @@ pub fn preview(session: &mut Session, draft: Option<&StoryDraft>) -> bool {
         story.stage_steps(stagings);
         Some(story)
     });
-    session.set_preview(story)
+    let is_replaced = draft.is_some_and(|draft| session.give_way_to_draft(&draft.steps));
+    session.set_preview(story) || is_replaced
 }
 
 /// If the author has switched the view at a previewed step that has its own, the step takes the

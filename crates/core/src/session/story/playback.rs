@@ -51,6 +51,16 @@ impl Session {
         }
     }
 
+    /// Stops telling the story if its author has changed the steps, and returns whether it did.
+    pub(crate) fn give_way_to_draft(&mut self, steps: &[Step]) -> bool {
+        let is_replaced = self.has_story() && self.story.steps != steps;
+        if is_replaced {
+            self.story.stop_telling();
+            self.revision += 1;
+        }
+        is_replaced
+    }
+
     /// The command with which a run that is playing goes on after a pause.
     #[must_use]
     pub fn playing_command(&self) -> Option<Command> {

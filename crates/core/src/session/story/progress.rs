@@ -81,6 +81,11 @@ impl StoryProgress {
         self.told = true;
     }
 
+    /// From now on no step, question or task stops the run.
+    pub(crate) fn stop_telling(&mut self) {
+        self.told = false;
+    }
+
     /// Whether there is a story, and it is told.
     pub(crate) fn is_told(&self) -> bool {
         self.told && !self.steps.is_empty()
