@@ -30,7 +30,7 @@ pub(crate) fn node(
     // In a very long run this takes a few calls. Until then no field is shown as changed.
     let before = step.and_then(|begin| play.node_view_at(begin, node, BEFORE_EVENTS));
     let role = word(&[about.id, "role", about.roles[usize::from(facts.node_view.role)].id]);
-    let title = match facts.condition {
+    let title = match super::scene_builder::shown_condition(play, moment, node) {
         Condition::Down => say("panel-node-down", &[("node", names.node(node))]),
         Condition::Up | Condition::Paused => {
             say("panel-node", &[("node", names.node(node)), ("role", role.into())])

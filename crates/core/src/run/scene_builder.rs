@@ -6,7 +6,7 @@ use crate::base::scene::{
 use crate::catalogue::words;
 use crate::run::scenario_run::{NodeSnapshot, ScenarioRun, is_held, mean_latency};
 use faultline_kernel::{NodeId, NodeSpec, ProtocolInfo, Span, StatusWord, Time};
-use faultline_sim::{EventKind, FlightView, MessageId, Network, Record};
+use faultline_sim::{Condition, EventKind, FlightView, MessageId, Network, Record};
 
 /// How many messages are drawn at most. More could not be told apart, and would take too long.
 const MESSAGES_MAX: usize = 5_000;
@@ -25,7 +25,7 @@ pub(crate) fn scene(
     let mut suspicions = Vec::new();
     let mut overlay_links = None;
     let node = |id| {
-        let facts = play.facts(id);
+        let facts = NodeSnapshot { condition: shown_condition(play, moment, id), ..play.facts(id) };
         if let Some(own) = &facts.node_view.overlay_links {
             let all: &mut Vec<_> = overlay_links.get_or_insert_default();
             own.iter().for_each(|link| {
@@ -65,6 +65,17 @@ pub(crate) fn scene(
         sides: play.network().sides(),
         holding: play.network().holding(),
     }
+}
+
+/// The nodes start one by one at time zero. One that is waiting for its turn has not crashed.
+pub(crate) fn shown_condition(play: &ScenarioRun, moment: Moment, node: NodeId) -> Condition {
+    let condition = play.run.view().condition(node);
+    if condition != Condition::Down || moment.time > Time::ZERO {
+        return condition;
+    }
+    let mut events = play.run.log().iter_from(0).take(moment.events as usize);
+    let has_started = events.any(|it| it.kind() == EventKind::Boot && it.node_id() == Some(node));
+    if has_started { condition } else { Condition::Up }
 }
 
 fn scene_node(
