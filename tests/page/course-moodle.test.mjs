@@ -22,7 +22,8 @@ const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" 
   const post = (message) => parent.postMessage({ app: "faultline", v: 1, ...message }, "*");
   let score = 0;
   const report = () => post({ type: "progress", course: "{id}", done: score, count: 2, score,
-    max: 2, item: null, record: "earned " + score });
+    max: 2, item: null, record: "earned " + score,
+    improvable: top.location.pathname === "/assignment" });
   load.onclick = () => post({ type: "ready" });
   earn.onclick = () => { score += 1; report(); };
   onmessage = ({ data }) => {
@@ -109,6 +110,19 @@ test("a student who leaves while the course loads can go on later", async (t) =>
   await leave(first);
   await earnAPoint(await enter());
   assert.deepEqual([server.tracks[STATUS], server.tracks[SCORE]], ["incomplete", "50"]);
+});
+
+test("an assignment can be corrected until the student hands in", async (t) => {
+  const { server, enter } = await startMoodle(t, { [STATUS]: "incomplete", [RECORD]: "earned 1" });
+  const first = await enter("assignment");
+  await earnAPoint(first);
+  await leave(first);
+  assert.deepEqual([server.tracks[STATUS], server.tracks[SCORE]], ["incomplete", "100"]);
+  const second = await enter("assignment");
+  await earnAPoint(second);
+  await launcher(second).getByRole("button", { name: "Hand in and finish" }).click();
+  await warning(second).getByText("You have handed in.").waitFor();
+  assert.deepEqual([server.tracks[STATUS], server.tracks[RECORD]], ["completed", "earned 3"]);
 });
 
 test("a preview says that it saves nothing, and does not finish the attempt", async (t) => {

@@ -183,6 +183,10 @@ pub struct CourseReport {
     /// Whether it is graded homework, whose points come from the receipt.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub graded: bool,
+    /// Whether more work can earn points even when every item is done: the course has an
+    /// assignment, or `record` lacks a solution. The host should let the student end the attempt.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub improvable: bool,
 }
 
 impl ResultMessage {
@@ -214,6 +218,8 @@ impl ResultMessage {
             item: item.map(|item| item + 1),
             record: course.compact_record(progress),
             graded: !course.mode().is_practice(),
+            improvable: course.items().iter().any(|item| item.assignment().is_some())
+                || !course.fits_compact_record(progress),
         })
     }
 }

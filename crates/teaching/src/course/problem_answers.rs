@@ -10,6 +10,7 @@ use crate::problem::{ANSWER_CHARS_MAX, Answer, Problem};
 use faultline_core::export_text::{plain_line, shortened};
 use faultline_core::internal::quoted;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The first answer to one variant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -47,6 +48,18 @@ impl Progress {
     /// Sets the id that the student has entered for a course, and returns whether it has changed.
     pub fn set_student(&mut self, course: &Course, id: StudentId) -> bool {
         self.students.insert(course.id().to_owned(), id.clone()) != Some(id)
+    }
+
+    /// An id for which `other` has answers, although the student has a different id in that course.
+    /// After a merge those answers are kept, but do not count.
+    #[must_use]
+    pub fn other_student<'a>(&self, other: &'a Self) -> Option<&'a StudentId> {
+        let answered: BTreeSet<&String> =
+            other.results.values().flat_map(|record| record.variants.keys()).collect();
+        other.students.iter().find_map(|(course, id)| {
+            let key = variant_key(course, id);
+            (self.variant_key(course)? != key && answered.contains(&key)).then_some(id)
+        })
     }
 
     /// Sets the id that a learning platform gives the student. It overrides any that was entered.

@@ -162,7 +162,8 @@ impl Progress {
     }
 
     /// Adds what was done elsewhere, and returns whether any of it was new. Of two answers to one
-    /// question, this record's stays.
+    /// question, this record's stays. Of two [programs](Self::programs), the better one is handed
+    /// in, or else the newer one.
     pub fn merge(&mut self, other: &Self) -> bool {
         let mut merged = self.clone();
         for (key, record) in &other.results {
@@ -306,6 +307,7 @@ impl Progress {
         let mut part = self.clone();
         part.results.retain(|key, _| course.position(key).is_some());
         part.students.retain(|id, _| id == course.id());
+        part.drop_other_programs();
         part
     }
 
@@ -315,6 +317,10 @@ impl Progress {
 
     /// Drops the longest solutions and programs until the record fits, or has no more.
     fn shrunk(mut self, fits: &dyn Fn(&Self) -> bool) -> Self {
+        if fits(&self) {
+            return self;
+        }
+        self.drop_other_programs();
         let mut count = 1;
         while !fits(&self) && (0..count).all(|_| self.drop_longest_solution()) {
             count += count / 2 + 1;
@@ -359,6 +365,14 @@ impl Course {
             next: unread.or_else(|| items.iter().position(|item| !item.is_done)),
             items,
         }
+    }
+
+    /// Whether a [compact record](Self::compact_record) has every solution and program that a
+    /// receipt needs.
+    #[must_use]
+    pub fn fits_compact_record(&self, progress: &Progress) -> bool {
+        Progress::from_text(&self.compact_record(progress))
+            .is_ok_and(|kept| self.items.iter().all(|item| kept.standing(item).lost == 0))
     }
 
     /// What was done in this course, in at most [`COMPACT_CHARS_MAX`] characters of ASCII. If that

@@ -28,6 +28,9 @@ pub(super) struct Record {
     pub(super) solutions: BTreeMap<String, StoredSolution>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) program: Option<StoredProgram>,
+    /// The programs that a merge has set aside, the best first. They are not handed in.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) other_programs: Vec<StoredProgram>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) goal: Option<ReachedGoal>,
     /// The first answers to a problem, by a digest of the course and the student's id.
@@ -53,6 +56,9 @@ pub(super) struct StoredProgram {
     /// What those runs were worth. It only decides which of two programs a merge keeps.
     #[serde(skip_serializing_if = "is_zero")]
     pub(super) points: usize,
+    /// When the student checked or chose it, in milliseconds since 1970; 0 if that is not known.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(super) time_ms: u64,
 }
 
 fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
@@ -202,10 +208,9 @@ impl Record {
                 self.goal = Some(other.clone());
             }
         }
-        let worth = |it: &StoredProgram| (!it.text.is_empty(), it.version, it.points);
-        let (own, other) = (self.program.as_ref(), other.program.as_ref());
-        if other.is_some() && (is_of_reader || other.map(worth) > own.map(worth)) {
-            self.program = other.cloned();
+        match origin {
+            Origin::Reader => other.program.iter().for_each(|it| self.set_program(it.clone())),
+            Origin::Elsewhere => self.merge_programs(other),
         }
     }
 

@@ -6,6 +6,7 @@ use super::{
 };
 use faultline_lab::code::{Checker, Exercise};
 use faultline_lab::course::{Course, Grade, Progress};
+use faultline_wasm::result_message::ResultMessage;
 use serde_json::json;
 
 fn grade(course: &Course, progress: &Progress) -> Grade {
@@ -57,8 +58,25 @@ fn the_best_program_is_kept_and_the_latest_among_equals() {
     let best = after_checking(&[&without_disk(), &solution(), &without_retries()]);
     assert_eq!(best.assignment_program(assignment(&example())), Some(&*solution()));
     let mut worse = after_checking(&[&without_retries()]);
-    assert!(!best.clone().merge(&worse) && worse.merge(&best));
+    let mut merged = best.clone();
+    assert!(merged.merge(&worse) && worse.merge(&best));
+    assert_eq!(merged, worse);
     assert_eq!(Progress::from_text(&example().compact_record(&worse)), Ok(best));
+}
+
+#[test]
+fn checking_the_starting_code_does_not_replace_an_equally_good_program() {
+    let start = assignment(&example()).spec().code.clone();
+    let own = format!("// Mine.\n{start}");
+    let progress = after_checking(&[&start, &own, &start]);
+    assert_eq!(progress.assignment_program(assignment(&example())), Some(&*own));
+}
+
+#[test]
+fn a_platform_is_told_that_a_program_that_passes_the_visible_runs_can_be_improved() {
+    let (course, progress) = (example().for_students(), after_checking(&[&without_disk()]));
+    let told = json!(ResultMessage::progress(&course, &progress, None));
+    assert_eq!((&told["done"], &told["improvable"]), (&told["count"], &json!(true)));
 }
 
 #[test]

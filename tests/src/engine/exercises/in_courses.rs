@@ -91,10 +91,11 @@ fn a_program_of_another_version_counts_if_it_passes_and_is_not_called_forged() {
 }
 
 #[test]
-fn the_program_that_passed_last_is_kept_and_a_file_does_not_replace_it() {
+fn the_program_that_passed_last_is_kept_and_an_older_file_does_not_replace_it() {
     let (echo, mut progress) = (exercise("echo"), claiming(["first", "ids"]));
     assert!(progress.note_passed(echo, "second") && !progress.note_passed(echo, "second"));
-    assert!(!progress.merge(&claiming(["other", "other"])));
+    progress.date_program(&echo.key(), 1);
+    assert!(progress.merge(&claiming(["other", "other"])));
     let read = Progress::from_text(&progress.to_text()).expect("it was just written");
     assert_eq!(read.program(echo), Some("second"));
 }
@@ -105,6 +106,8 @@ fn a_program_that_a_platform_cannot_hold_is_lost_but_keeps_its_point() {
     let noise: Vec<String> = (0..2_000).map(|_| rng.below(1 << 30).to_string()).collect();
     let long = format!("// {}\n{}", noise.join(" "), solution("unique-ids"));
     let whole = claiming([&solution("echo"), &long]);
+    assert!(!course().fits_compact_record(&whole));
+    assert!(course().fits_compact_record(&claiming(["short", "short"])));
     let record = course().compact_record(&whole);
     assert!(record.len() <= COMPACT_CHARS_MAX);
     let mut kept = Progress::from_text(&record).expect("it was just written");

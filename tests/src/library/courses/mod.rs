@@ -5,6 +5,7 @@ mod files;
 mod grading;
 mod homework;
 mod mail;
+mod merging;
 mod progress;
 mod report;
 mod rosters;

@@ -1,7 +1,7 @@
 //! An assignment as an item of a course, and in a student's progress.
 
 use super::{Assignment, AssignmentCheck};
-use crate::course::record::{Record, StoredProgram};
+use crate::course::record::StoredProgram;
 use crate::course::{Course, Item, ItemKind, ItemStanding, Progress};
 use std::sync::Arc;
 
@@ -65,18 +65,22 @@ impl Course {
 
 impl Progress {
     /// Keeps a checked program for the receipt, unless the one that is kept earns more points in
-    /// the visible runs. Returns whether this one is kept.
+    /// the visible runs. The starting code replaces a student's own program only if it earns more.
+    /// Returns whether this one is kept.
     pub fn note_checked(&mut self, assignment: &Assignment, check: &AssignmentCheck) -> bool {
         let visible = check.passed().filter(|place| *place < assignment.visible_runs().len());
         let runs = visible.fold(0, |runs, place| runs | (1 << place));
         let (points, first) = (assignment.points_of(runs), &check.runs()[0]);
-        if first.program.is_empty() || points < self.assignment_standing(assignment).score() {
+        let kept_points = self.assignment_standing(assignment).score();
+        let is_step_back = assignment.is_starting_code(&first.program)
+            && self.assignment_program(assignment).is_some_and(|kept| kept != first.program);
+        if first.program.is_empty() || points < kept_points + usize::from(is_step_back) {
             return false;
         }
-        let program =
-            StoredProgram { version: first.version, text: first.program.clone(), runs, points };
-        let record = Record { ended: true, program: Some(program), ..Record::default() };
-        self.results.insert(assignment.key(), record);
+        let (version, text) = (first.version, first.program.clone());
+        let record = self.results.entry(assignment.key()).or_default();
+        record.ended = true;
+        record.set_program(StoredProgram { version, text, runs, points, time_ms: 0 });
         true
     }
 
@@ -109,6 +113,12 @@ impl Progress {
 }
 
 impl Assignment {
+    /// Whether a program is the starting code, apart from spaces and line breaks.
+    #[must_use]
+    pub fn is_starting_code(&self, program: &str) -> bool {
+        self.spec.code.split_whitespace().eq(program.split_whitespace())
+    }
+
     pub(in crate::course) fn link(&self) -> String {
         format!("{LINK_PREFIX}{}", self.to_value())
     }

@@ -19,6 +19,7 @@
  * @property {number | null} item
  * @property {string} record
  * @property {boolean} [graded]
+ * @property {boolean} [improvable]
  */
 /** @typedef {Record<string, string | number>} Values values of the data model, by their names */
 
@@ -37,6 +38,7 @@ const IN_PREVIEW = "This is a preview, so nothing that you do now is saved or gr
   + "the course, close the preview and enter the activity normally.";
 const OPEN_ELSEWHERE = "You have opened this course in another tab or window, so nothing that you "
   + "do here is saved. Go on there, or leave this page and enter the activity again.";
+const HANDED_IN = "You have handed in. If your teacher has asked for a receipt, submit that too.";
 /** How long to wait before saving again what the platform has not saved. */
 const RETRY_MS = 20_000;
 /** The errors of a platform that has a record, and fails to give it: general, and not ready. */
@@ -44,6 +46,7 @@ const READ_ERRORS = ["101", "301"];
 
 const courseFrame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
 const giveUp = /** @type {HTMLButtonElement} */ (document.querySelector("button"));
+const handInOffer = /** @type {HTMLElement} */ (document.getElementById("hand-in"));
 const started = performance.now();
 /** @type {Api | undefined} */
 let platform = connect();
@@ -162,7 +165,7 @@ function takeOverFromOtherTabs() {
   const tabs = new BroadcastChannel(`faultline ${location.pathname} ${get("cmi.core.student_id")}`);
   tabs.addEventListener("message", () => {
     isGraded = false;
-    giveUp.hidden = true;
+    giveUp.hidden = handInOffer.hidden = true;
     warn(OPEN_ELSEWHERE);
   });
   tabs.postMessage("opened");
@@ -178,6 +181,13 @@ function giveUpUnreadRecord() {
   hasUnreadRecord = false;
   giveUp.hidden = true;
   warn("");
+  courseFrame.focus();
+  if (latest) report(latest);
+}
+
+function handIn() {
+  isComplete = true;
+  warn(HANDED_IN);
   courseFrame.focus();
   if (latest) report(latest);
 }
@@ -204,7 +214,9 @@ function report(progress) {
   latest = progress;
   Object.assign(kept, { record, item: String(item ?? "") });
   if (!isGraded || hasUnreadRecord) return;
-  isComplete ||= done === count;
+  // Moodle opens a completed attempt only for review, so it would not store a later correction.
+  isComplete ||= done === count && !progress.improvable;
+  handInOffer.hidden = isComplete || done < count;
   // The points of graded homework come from the receipt, so not even a retry sends a score.
   if (progress.graded) delete saved["cmi.core.score.raw"];
   save({
@@ -281,6 +293,7 @@ addEventListener("message", ({ source, data }) => {
   }
 });
 giveUp.addEventListener("click", giveUpUnreadRecord);
+handInOffer.querySelector("button")?.addEventListener("click", handIn);
 addEventListener("online", saveAgain);
 setInterval(saveAgain, RETRY_MS);
 addEventListener("pagehide", finish);
