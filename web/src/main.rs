@@ -1,7 +1,7 @@
 //! The page of Faultline. It shows what the lab returns and sends commands to it. It knows no
 //! protocol.
 
-// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+// A folder imports only those before it: see “Layers” in the README.
 mod base;
 mod browser;
 mod language;
@@ -45,5 +45,6 @@ fn main() {
         // If the error screen is missing, there is no other way to report the panic.
         let _ = show_panic(&panic.to_string());
     }));
+    browser::composition::ignore_its_keys();
     spawn_local(pages::open_from_address::open_initial_scenario());
 }

@@ -85,7 +85,7 @@ pub(crate) fn is_for_run(event: &KeyboardEvent) -> bool {
 pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<UserAction> {
     let key = event.key();
     // The browser would close the dialog too, but tell the page only after further keys.
-    if key == "Escape" && !event.is_composing() && (is_dialog_open() || early_keys::is_awaiting()) {
+    if key == "Escape" && (is_dialog_open() || early_keys::is_awaiting()) {
         return Some(UserAction::ShowDialog(None));
     }
     if is_typing(event) {

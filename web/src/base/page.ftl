@@ -29,6 +29,8 @@ page-loading-part = Loading…
 page-part = This part of the page
 page-file-on-its-way = The web page is saved when its few megabytes have arrived.
 page-file-missing = The web page could not be saved: faultline.html did not arrive from this site. You may be offline.
+page-download-copy = If “{ $name }” was not saved, this site blocks downloads. Copy its text instead:
+page-download-doubt = If “{ $name }” was not saved, this site blocks downloads. Open Faultline in its own tab.
 page-cannot-save = The browser did not allow Faultline to save a file here.
 page-address-full =
     This run has become too long for the address bar. If you reload the page, you go back to the

@@ -74,6 +74,11 @@ pub(crate) fn local_storage() -> Option<Storage> {
     web_sys::window().filter(|_| *IS_USED)?.local_storage().ok()?
 }
 
+/// The storage of this tab, which outlasts a reload, under the same conditions.
+pub(crate) fn tab_storage() -> Option<Storage> {
+    local_storage().and(web_sys::window())?.session_storage().ok()?
+}
+
 /// Stores work of the user, and asks the browser to keep it; `None` if it cannot be stored.
 pub(crate) fn save_work(key: &str, text: &str) -> Option<()> {
     let storage = local_storage()?;

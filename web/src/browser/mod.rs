@@ -5,6 +5,8 @@ pub(crate) mod address_bar;
 pub(crate) mod browser_storage;
 pub(crate) mod chunk;
 pub(crate) mod clock;
+pub(crate) mod composition;
+pub(crate) mod download_notice;
 pub(crate) mod engine;
 pub(crate) mod full_screen;
 pub(crate) mod live_region;

@@ -36,7 +36,7 @@ impl Attempt {
         let began = now_ms();
         while !self.check.is_finished() && now_ms() - began < WORK_MS {
             if self.check.step() {
-                progress::change(|progress| {
+                progress::change_program(&self.assignment.key(), |progress| {
                     self.is_kept = progress.note_checked(&self.assignment, &self.check);
                     self.is_kept
                 });

@@ -88,9 +88,13 @@ page-code-assignment-kept = { $count ->
        *[other] Your program passes { $passed } of { $count } runs, and goes into your receipt.
     }
 page-code-assignment-not-kept = { $count ->
-        [one] Your program fails the run. Your receipt keeps the best program that you have checked.
+        [one] Your program passes { $passed } of 1 run. Your receipt keeps the best program that you have checked.
        *[other] Your program passes { $passed } of { $count } runs. Your receipt keeps the best program that you have checked.
     }
+page-code-receipt-same = This program is in your receipt.
+page-code-receipt-other = Your receipt has a different program. Check this one to hand it in.
+page-code-receipt-none = Your receipt has no program yet. Check this one to hand it in.
+page-code-receipt-open = Open the one in the receipt
 page-code-assignment-passed = Passed
 page-code-assignment-failed = Failed
 page-code-assignment-show = Show run { $run }

@@ -70,7 +70,9 @@ impl Checking {
             match check.step() {
                 Ok(None) => {}
                 Ok(Some(CheckResult::Passed)) => {
-                    progress::change(|progress| progress.note_passed(*exercise, program));
+                    progress::change_program(&exercise.key(), |progress| {
+                        progress.note_passed(*exercise, program)
+                    });
                     *self = Self::Passed;
                 }
                 Ok(Some(CheckResult::Failed(run))) => {
@@ -114,7 +116,7 @@ impl Checking {
                         value={check.passed().to_string()}
                         aria-label={words::plain("page-code-check")} />
                 }
-                { for go_on }
+                <>{ for go_on }</>
             </div>
         }
     }
@@ -193,7 +195,7 @@ pub(super) fn Task(TaskProps { exercise }: &TaskProps) -> Html {
                     { paragraphs(words::translated(&text.task)) }
                     <table hidden={text.messages.is_empty()}>
                         <tr>{ for titles.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
-                        { for text.messages.iter().map(message) }
+                        <>{ for text.messages.iter().map(message) }</>
                     </table>
                     if let OpenExercise::Assignment(it) = exercise {
                         { assignment::view_grading(it) }
@@ -207,6 +209,37 @@ pub(super) fn Task(TaskProps { exercise }: &TaskProps) -> Html {
                 </div>
             </details>
         </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct ReceiptProps {
+    pub(super) exercise: OpenExercise,
+    /// What the editor has.
+    pub(super) text: Rc<str>,
+    pub(super) open: Callback<String>,
+}
+
+/// Whether the program in the editor is the one that is handed in.
+#[component]
+pub(super) fn InReceipt(ReceiptProps { exercise, text, open }: &ReceiptProps) -> Html {
+    let progress = progress::use_progress();
+    let handed_in = progress.programs(&exercise.key()).first().map(|it| it.text.to_owned());
+    let (word, other) = match handed_in {
+        Some(same) if *same == **text => ("page-code-receipt-same", None),
+        Some(other) => ("page-code-receipt-other", Some(other)),
+        None => ("page-code-receipt-none", None),
+    };
+    html! {
+        <p class={classes!("code-reminder", other.is_some().then_some("warning"))}>
+            { words::plain(word) }{ " " }
+            if let Some(other) = other {
+                <button type="button" class="text-button"
+                    onclick={open.reform(move |_| other.clone())}>
+                    { words::plain("page-code-receipt-open") }
+                </button>
+            }
+        </p>
     }
 }
 

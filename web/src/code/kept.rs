@@ -1,6 +1,6 @@
 //! The programs that this browser keeps, and which of them belongs to the run that opens.
 
-use super::store::CodeStore;
+use super::store::{CodeStore, Entry};
 use crate::browser::browser_storage::{
     StorageKey, StoredDrafts, load_setting, local_storage, remove_setting, save_setting,
 };
@@ -37,6 +37,17 @@ pub(super) fn begin_anew() {
 /// Whether the browser gives this page a storage at all.
 pub(super) fn has_storage() -> bool {
     local_storage().is_some()
+}
+
+/// The programs that were written for a subject, the latest first.
+pub(super) fn of_subject(subject: &str) -> Vec<Entry> {
+    let entries = read(Store::entries).into_iter().map(|(_, entry)| entry);
+    entries.filter(|entry| is_same_subject(&entry.subject, subject)).collect()
+}
+
+/// The title that follows the key of an assignment makes no difference.
+pub(super) fn is_same_subject(one: &str, other: &str) -> bool {
+    one.split(' ').next() == other.split(' ').next()
 }
 
 /// Opens what the user has made of a program, if anything.

@@ -17,6 +17,8 @@ mod store;
 mod verdict;
 mod view;
 
+pub(crate) use open_exercise::has_later_program;
+
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;

@@ -1,10 +1,11 @@
 //! The exercise that the panel works on: a built-in one, or an assignment of the open course.
 
+use super::kept;
+use super::store::Entry;
 use crate::actions::course_place;
 use crate::base::lab::Session;
-use crate::state::progress;
 use faultline_lab::code::{Exercise, ExerciseText};
-use faultline_lab::course::{Assignment, Item, Progress};
+use faultline_lab::course::{Assignment, CheckedProgram, Item, Progress};
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq)]
@@ -48,14 +49,24 @@ impl OpenExercise {
         }
     }
 
-    /// The program that a receipt would have.
-    pub(super) fn handed_in(&self) -> Option<String> {
-        let progress = progress::current();
-        let program = match self {
-            Self::BuiltIn(exercise) => progress.program(*exercise),
-            Self::Assignment(assignment) => progress.assignment_program(assignment),
+    /// The key of its item in a course.
+    pub(super) fn key(&self) -> String {
+        match self {
+            Self::BuiltIn(exercise) => exercise.key(),
+            Self::Assignment(assignment) => assignment.key(),
+        }
+    }
+
+    /// The program that a receipt would have, unless this browser may have later work. Progress
+    /// can come from another computer, in a file or from a learning platform.
+    pub(super) fn handed_in_if_newest(&self, progress: &Progress) -> Option<String> {
+        let program = *progress.programs(&self.key()).first()?;
+        let written = kept::of_subject(&self.subject());
+        let assignment = if let Self::Assignment(it) = self { Some(&**it) } else { None };
+        let is_older = |entry: &Entry| {
+            entry.text != program.text && !may_be_later(entry, &program, assignment)
         };
-        program.map(str::to_owned)
+        written.iter().all(is_older).then(|| program.text.to_owned())
     }
 
     pub(super) fn is_solved(&self, progress: &Progress) -> bool {
@@ -64,6 +75,22 @@ impl OpenExercise {
             Self::Assignment(assignment) => progress.assignment_standing(assignment).is_done,
         }
     }
+}
+
+/// Whether the student has written a program for an item since the one that is handed in.
+pub(crate) fn has_later_program(item: &Item, progress: &Progress) -> bool {
+    let subject = item.exercise().map_or_else(|| item.key().to_owned(), Exercise::scene);
+    let Some(latest) = kept::of_subject(&subject).into_iter().next() else { return false };
+    let checked = progress.programs(item.key());
+    checked
+        .first()
+        .is_none_or(|it| it.text != latest.text && may_be_later(&latest, it, item.assignment()))
+}
+
+/// Anything that the student has written is later than the starting code, whenever it was checked.
+fn may_be_later(entry: &Entry, checked: &CheckedProgram<'_>, of: Option<&Assignment>) -> bool {
+    checked.time_ms < Some(entry.changed_ms)
+        || of.is_some_and(|assignment| assignment.is_starting_code(checked.text))
 }
 
 /// A subject without the key of its assignment.

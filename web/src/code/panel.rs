@@ -314,7 +314,7 @@ impl CodePanel {
         if self.problem.is_none() {
             send.emit(UserAction::Do(Command::Pause));
             if is_at_start {
-                // The nodes start one by one at time zero, and look crashed until they have.
+                // The nodes start one by one at time zero, and show no state until they have.
                 send.emit(UserAction::Do(Command::RunTo(Time(1))));
             }
         }

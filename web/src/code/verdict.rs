@@ -95,7 +95,7 @@ impl Verdict {
             view_finding(link, finding, cause.as_deref())
         };
         let with_evidence = |it: &(Finding, Option<String>)| {
-            html! { <>{ view(it) }{ for view_evidence(link, &it.0, false) }</> }
+            html! { <>{ view(it) }<>{ for view_evidence(link, &it.0, false) }</></> }
         };
         let remarks = self.remark.into_iter().chain(self.reply_remarks.iter().map(String::as_str));
         let more = [("count", self.findings.len().saturating_sub(1).into())];
@@ -110,15 +110,17 @@ impl Verdict {
                         </p>
                     }
                     <p hidden={self.problem.is_empty()}>{ &self.problem }</p>
-                    { for self.findings.first().map(view) }
+                    <>{ for self.findings.first().map(view) }</>
                 </div>
                 <div>{ for self.first().and_then(|it| view_evidence(link, it, true)) }</div>
                 <p class="secondary-text code-faults" hidden={!has_faults}>{ &self.faults }</p>
-                { for remarks.map(|remark| html! { <p class="secondary-text">{ remark }</p> }) }
+                <>
+                    { for remarks.map(|remark| html! { <p class="secondary-text">{ remark }</p> }) }
+                </>
                 if self.findings.len() > 1 {
                     <details>
                         <summary>{ words::say("page-code-more-findings", &more) }</summary>
-                        { for self.findings[1..].iter().map(with_evidence) }
+                        <>{ for self.findings[1..].iter().map(with_evidence) }</>
                     </details>
                 }
             </div>
@@ -179,7 +181,7 @@ fn view_finding(link: &Scope<CodePanel>, finding: &Finding, cause: Option<&str>)
                 </p>
             }
             <p class="finding-ways">
-                { at("page-code-show", here) }{ for missed.or(earlier) }{ for line }
+                { at("page-code-show", here) }<>{ for missed.or(earlier) }</><>{ for line }</>
                 { button(words::plain("page-why"), Visit { explains: true, ..here }) }
             </p>
         </div>

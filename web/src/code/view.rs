@@ -28,6 +28,7 @@ impl CodePanel {
         );
         let files = self.shows_files.then(|| files::view(link, self.deleting.as_deref()));
         let task = words::plain(&["page-code-task-", self.workload().name()].concat());
+        let in_course = self.exercise.clone().filter(|_| course_place::is_in_item());
         // A course has its own way on.
         let next = self.exercise.as_ref().filter(|_| !course_place::is_in_item());
         let next = next.and_then(|it| Exercise::all().nth(it.built_in()?.number()));
@@ -42,13 +43,17 @@ impl CodePanel {
                     } else {
                         <p class="code-task">{ task }</p>
                     }
-                    { for files }
+                    <>{ for files }</>
                 </div>
                 { self.view_notices(ctx) }
                 { self.view_buttons(ctx) }
                 <Editor text={self.text.clone()} edition={self.edition} visits={self.visits}
                     is_read_only={!props.editable} marks={self.marks(props)}
                     on_change={link.callback(Msg::Typed)} on_run={link.callback(|()| Msg::Run)} />
+                if let Some(exercise) = in_course {
+                    <exercise::InReceipt {exercise} text={self.text.clone()}
+                        open={link.callback(|text| Msg::OpenFile(Ok(text)))} />
+                }
                 { view_reminder() }
                 <div class="code-results">
                     <div>{ log::view_message(link, props) }</div>
@@ -100,7 +105,7 @@ impl CodePanel {
                             { for WorkloadKind::ALL.iter().map(option) }
                         </select>
                     </label>
-                    { for nodes.map(|row| view_nodes(link, &row)) }
+                    <>{ for nodes.map(|row| view_nodes(link, &row)) }</>
                 }
                 { exercise::list_button(link, self.shows_exercises) }
                 <button type="button" class="at-end" aria-expanded={shown.to_string()}

@@ -62,7 +62,7 @@ impl ConceptLinks {
                 onpointerover={enter.reform(|_| ())} onpointerout={leave.reform(|_| ())}
                 onfocusin={enter.reform(|_| ())} onfocusout={leave.reform(|_| ())}>
                 { &concept.title }
-                { for home.map(|region| html! { <small>{ &region.title }</small> }) }
+                <>{ for home.map(|region| html! { <small>{ &region.title }</small> }) }</>
                 <span class="visually-hidden" hidden={!read}>
                     { words::plain("page-map-read") }
                 </span>

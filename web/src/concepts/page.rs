@@ -74,7 +74,7 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
                     <h1>{ &concept.title }</h1>
                     <p>{ &concept.sentence }</p>
                 </div>
-                { for figure }
+                <>{ for figure }</>
             </>
         },
         over_run: requests.unwrap_or_default(),
@@ -121,7 +121,8 @@ fn view_header(
                 <span class="brand-name">{ words::plain("page-brand") }</span>
             </a>
             <div class="breadcrumb">
-                <a href="#map">{ words::plain("page-map") }</a>{ for region }{ for concept }
+                <a href="#map">{ words::plain("page-map") }</a>
+                <>{ for region }</><>{ for concept }</>
             </div>
             { find_button(props.send) }
             <button type="button" class="primary-button" onclick={open_lab}>

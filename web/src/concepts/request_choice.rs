@@ -94,9 +94,9 @@ impl Component for RequestChoice {
                     <option selected={self.chosen.is_none()}>
                         { words::plain("page-request-any") }
                     </option>
-                    { for self.forms.iter().enumerate().map(option) }
+                    <>{ for self.forms.iter().enumerate().map(option) }</>
                 </select>
-                { for fields.iter().enumerate().map(field) }
+                <>{ for fields.iter().enumerate().map(field) }</>
             </div>
         }
     }

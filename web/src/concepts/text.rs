@@ -140,7 +140,9 @@ fn view_misconceptions(text: &Text) -> Html {
                 </a></>
             }
         });
-        html! { <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }{ for see }</p></li> }
+        html! {
+            <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }<>{ for see }</></p></li>
+        }
     };
     html! {
         <section>
@@ -157,7 +159,7 @@ fn view_questions(text: &Text) -> Html {
     html! {
         <section>
             <h2>{ words::plain("page-questions") }</h2>
-            { for text.questions.iter().map(item) }
+            <>{ for text.questions.iter().map(item) }</>
         </section>
     }
 }

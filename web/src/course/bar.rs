@@ -47,7 +47,7 @@ fn view_way_back(screen: &Screen, send: &Callback<UserAction>) -> Html {
             if course_place::is_graded() {
                 <small>{ words::plain("page-graded-still-open") }</small>
             }
-            { for leave }
+            <>{ for leave }</>
         </nav>
     }
 }
@@ -111,8 +111,8 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
             </span>
             { step("page-course-previous", "M11 4L6 9l5 5", index.checked_sub(1)) }
             { step("page-course-next", "M7 4l5 5-5 5", Some(index + 1)) }
-            { for note }
-            { for item.goal_name().map(|_| view_goal(item, progress.standing(item).is_done)) }
+            <>{ for note }</>
+            <>{ for item.goal_name().map(|_| view_goal(item, progress.standing(item).is_done)) }</>
         </nav>
     }
 }

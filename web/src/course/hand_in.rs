@@ -1,11 +1,12 @@
 //! Handing in a course: the student's name, what is still missing, and the receipt.
 
+use super::handed_in_programs::{self, is_outdated};
 use super::parts::{card, item_title, save, typed, work};
 use super::shelf::OpenCourse;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::dialog::share::CopyField;
-use crate::state::progress::{set_student_name, student_name, use_progress};
+use crate::state::progress::{Keeper, keeper, set_student_name, student_name, use_progress};
 use faultline_lab::course::{Item, Progress, Receipt};
 use yew::prelude::*;
 
@@ -33,11 +34,16 @@ pub(super) fn HandIn(Props { open, send }: &Props) -> Html {
     let copy = file.as_ref().map(|(_, text)| {
         html! { <CopyField label={words::plain("page-receipt-text")} text={text.clone()} rows=2 /> }
     });
+    let programs = handed_in_programs::view(open, &progress, send);
     let (disabled, send) = (file.is_none(), send.clone());
     let onclick = move |_| file.iter().for_each(|(name, text)| save(name, text, &send));
     let content = html! {
         <>
             { view_missing(open, &progress) }
+            { programs }
+            if keeper() == Keeper::Host && !open.fits_compact_record(&progress) {
+                <p class="warning">{ words::plain("page-receipt-no-space") }</p>
+            }
             <label class="course-field">
                 <span>{ words::plain("page-receipt-name") }</span>
                 <input type="text" autocomplete="name" value={name} {oninput} />
@@ -61,7 +67,8 @@ fn view_missing(open: &OpenCourse, progress: &Progress) -> Html {
     let missing = open.items().iter().filter(|item| !progress.standing(item).is_done);
     let missing: Vec<&Item> = missing.collect();
     if missing.is_empty() {
-        return html! { <p>{ words::plain("page-receipt-complete") }</p> };
+        let is_complete = !open.items().iter().any(|item| is_outdated(item, progress));
+        return html! { if is_complete { <p>{ words::plain("page-receipt-complete") }</p> } };
     }
     if !open.items().iter().any(|item| progress.standing(item).is_begun) {
         return html! { <p>{ words::plain("page-receipt-empty") }</p> };

@@ -9,6 +9,7 @@ mod bar;
 mod files;
 mod following;
 mod hand_in;
+mod handed_in_programs;
 mod list;
 mod loading;
 mod overview;

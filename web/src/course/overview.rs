@@ -51,7 +51,7 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
                 <h1 tabindex="-1">{ words::translated(open.title()) }</h1>
                 <p hidden={open.summary().is_empty()}>{ words::translated(open.summary()) }</p>
                 <p hidden={!omits_points}>{ words::plain("page-graded-without-hidden") }</p>
-                { for go_on }
+                <>{ for go_on }</>
             </div>
             <div class="course-columns">
                 <div>
@@ -73,7 +73,7 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
                 <div class="course-cards">
                     <HandIn open={open.clone()} send={send.clone()} />
                     <ProgressCard open={open.clone()} send={send.clone()} />
-                    { for has_tools.then(|| view_teaching(open, send)) }
+                    <>{ for has_tools.then(|| view_teaching(open, send)) }</>
                 </div>
             </div>
         </>
@@ -148,5 +148,5 @@ fn view_teaching(open: &OpenCourse, send: &Callback<UserAction>) -> Html {
     let remark = (open.mode() == Mode::Graded).then(|| {
         html! { <p class="secondary-text">{ words::plain("page-graded-tools-hidden") }</p> }
     });
-    card("page-course-teaching", html! { <>{ content }{ for remark }</> })
+    card("page-course-teaching", html! { <>{ content }<>{ for remark }</></> })
 }

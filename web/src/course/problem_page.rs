@@ -9,7 +9,7 @@ use crate::base::lab::link;
 use crate::base::words;
 use crate::problem::{Feedback, ProblemCard};
 use crate::state::progress::{self, use_progress};
-use faultline_lab::course::{Mode, Progress};
+use faultline_lab::course::{Mode, Progress, StudentId};
 use faultline_lab::problem::{Answer, Problem};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -71,10 +71,12 @@ fn view_problem(props: &Props, problem: &Rc<Problem>, progress: &Progress) -> Ht
     let go_on = course_place::next().map(|[link, _]| {
         link_to(&link, "button primary-button", words::plain("page-course-go-on"), send)
     });
+    let student = progress.student(open).map_or("", StudentId::as_str);
     html! {
-        <ProblemCard problem={Rc::clone(problem)} {answer} {feedback} {is_closed} {on_answer}>
+        <ProblemCard problem={Rc::clone(problem)} {answer} {feedback} {is_closed} {on_answer}
+            form={[open.id(), item.key(), student].join(" ")}>
             if is_closed {
-                <div class="course-buttons">{ for play }{ for go_on }</div>
+                <div class="course-buttons">{ for play }<>{ for go_on }</></div>
             } else {
                 <p class="secondary-text">{ words::plain("page-course-problem-once") }</p>
             }

@@ -2,6 +2,7 @@
 
 use super::files::NamedFile;
 use super::parts::{button, card, file_button, save};
+use super::screen::Visit;
 use super::shelf::OpenCourse;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
@@ -30,8 +31,15 @@ fn text() -> String {
 pub(super) fn open(bytes: &[u8]) -> Result<String, String> {
     let opened = Progress::from_bytes(bytes).map_err(|error| error.to_string())?;
     let before = progress::current();
-    progress::change(|progress| progress.merge(&opened));
-    let is_new = progress::current() != before;
+    let course = Visit::latest().and_then(|visit| visit.screen.course().cloned());
+    progress::change(|progress| {
+        progress.merge(&opened);
+        if let Some(course) = &course {
+            progress.prefer_own_programs(course);
+        }
+        *progress != before
+    });
+    let message = describe_merge(&before, &opened, course.as_ref());
     spawn_local(async move {
         // Without the map its ticks are missing, and the progress has them all the same.
         glossary::fetch().await;
@@ -40,7 +48,21 @@ pub(super) fn open(bytes: &[u8]) -> Result<String, String> {
         let read = concepts.map(|concept| concept.id.as_str()).filter(is_read);
         read.for_each(visits::remember_visit);
     });
-    Ok(words::plain(if is_new { "page-progress-added" } else { "page-progress-known" }))
+    Ok(message)
+}
+
+fn describe_merge(before: &Progress, opened: &Progress, course: Option<&OpenCourse>) -> String {
+    let now = progress::current();
+    let outcome = if now == *before { "page-progress-known" } else { "page-progress-added" };
+    let mut items = course.into_iter().flat_map(|course| course.items());
+    let has_choice = items.any(|item| now.programs(item.key()).len() > 1);
+    let other_id = now.other_student(opened);
+    let sentences = words::join_sentences([
+        Some(words::plain(outcome)),
+        has_choice.then(|| words::plain("page-progress-programs")),
+        other_id.map(|id| words::say("page-progress-other-id", &[("id", id.as_str().into())])),
+    ]);
+    sentences.unwrap_or_default()
 }
 
 #[derive(Properties, PartialEq)]
@@ -103,7 +125,7 @@ pub(super) fn ProgressCard(Props { open, send }: &Props) -> Html {
             <div class="course-buttons" ref={place}>
                 { button("page-progress-save", "", save) }
                 { file_button("page-progress-open", false, open_file) }
-                { for start_again }
+                <>{ for start_again }</>
             </div>
             <p role="status">{ &*message }</p>
         </>

@@ -200,7 +200,7 @@ fn view_header(props: &PlaceProps<'_>, screen: &Screen) -> Html {
             <a class="brand" href="#" aria-label={words::plain("page-brand")}>{ logo() }
                 <span class="brand-name">{ words::plain("page-brand") }</span>
             </a>
-            <div class="breadcrumb">{ list }{ for course }</div>
+            <div class="breadcrumb">{ list }<>{ for course }</></div>
             { find_button(send) }
             <button type="button" onclick={send.reform(|_| UserAction::OpenLab)}>
                 { words::plain("page-open-lab") }

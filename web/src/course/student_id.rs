@@ -5,6 +5,7 @@ use super::shelf::OpenCourse;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
 use crate::state::progress::{self, use_progress};
+use crate::state::typed_texts::TypedTexts;
 use faultline_lab::course::{Mode, STUDENT_ID_CHARS_MAX, StudentId};
 use yew::prelude::*;
 
@@ -56,7 +57,11 @@ struct FormProps {
 /// This is not a `form` element, because a sandboxed frame may not submit one.
 #[component]
 fn IdForm(FormProps { open, current, close }: &FormProps) -> Html {
-    let text = use_state(|| current.as_ref().map_or("", StudentId::as_str).to_owned());
+    let form = ["id ", open.id()].concat();
+    let text = use_state(|| match current {
+        Some(id) => id.as_str().to_owned(),
+        None => TypedTexts::InTab.load(&form).concat(),
+    });
     let is_refused = use_state(|| false);
     let confirm = {
         let (open, close, refuse) = (open.clone(), close.clone(), is_refused.setter());
@@ -69,7 +74,7 @@ fn IdForm(FormProps { open, current, close }: &FormProps) -> Html {
     };
     let onkeydown = confirm.filter_reform(|event: KeyboardEvent| {
         // The key must not also press the button that gets the focus.
-        (event.key() == "Enter" && !event.is_composing()).then(|| event.prevent_default())
+        (event.key() == "Enter").then(|| event.prevent_default())
     });
     let about = match (open.mode(), current) {
         (Mode::Solutions, _) => "page-id-about-solutions",
@@ -77,6 +82,10 @@ fn IdForm(FormProps { open, current, close }: &FormProps) -> Html {
         (_, None) => "page-id-about",
     };
     let set_text = text.setter();
+    let oninput = move |event: InputEvent| {
+        TypedTexts::InTab.keep(&form, &[typed(&event)]);
+        set_text.set(typed(&event));
+    };
     html! {
         <div class="course-card">
             <label class="course-field">
@@ -84,8 +93,7 @@ fn IdForm(FormProps { open, current, close }: &FormProps) -> Html {
                 <input type="text" autocomplete="off" autocapitalize="none" spellcheck="false"
                     maxlength={STUDENT_ID_CHARS_MAX.to_string()} value={(*text).clone()}
                     aria-describedby="course-id-about"
-                    onkeydown={move |event| _ = onkeydown.emit(event)}
-                    oninput={move |event| set_text.set(typed(&event))} />
+                    onkeydown={move |event| _ = onkeydown.emit(event)} {oninput} />
             </label>
             <div id="course-id-about">
                 <p hidden={open.id_hint().is_empty()}>{ open.id_hint() }</p>

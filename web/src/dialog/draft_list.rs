@@ -144,7 +144,7 @@ impl DraftList {
         };
         // A draft that can be opened is saved with Share.
         let skipped = usize::from(row.draft.is_some() && self.deleting.as_ref() != Some(&row.id));
-        html! { <li>{ name }{ for buttons.into_iter().skip(skipped) }</li> }
+        html! { <li>{ name }<>{ for buttons.into_iter().skip(skipped) }</></li> }
     }
 }
 

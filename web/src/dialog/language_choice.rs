@@ -28,7 +28,7 @@ pub(super) fn view() -> Html {
     html! {
         <>
             <p class="language-choice" role="group" aria-label={words::plain("page-language")}>
-                { words::plain("page-language") }{ for list.split('|').filter_map(button) }
+                { words::plain("page-language") }<>{ for list.split('|').filter_map(button) }</>
             </p>
             <p class="secondary-text">{ words::plain("page-language-about") }</p>
         </>

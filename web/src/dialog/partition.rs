@@ -63,14 +63,14 @@ pub(crate) fn Partition(props: &Props) -> Html {
         html! {
             <fieldset class="side-choice">
                 <legend>{ names.of(node) }</legend>
-                { for SIDES.iter().enumerate().map(choice) }
+                <>{ for SIDES.iter().enumerate().map(choice) }</>
             </fieldset>
         }
     };
     html! {
         <Modal title={words::plain("page-sides")} send={props.send.clone()}>
             <p class="secondary-text">{ words::plain("page-sides-hint") }</p>
-            { for scene.nodes.iter().enumerate().map(|(index, node)| row(index, node.id)) }
+            <>{ for scene.nodes.iter().enumerate().map(|(index, node)| row(index, node.id)) }</>
             <button type="button" class="primary-button" disabled={one_side} onclick={apply}>
                 { words::plain("page-sides-cut") }
             </button>

@@ -97,7 +97,7 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
                 <h2><button type="button" {onclick} aria-expanded={expanded.to_string()}>
                     <span>{ protocol_title(protocol) }</span><small>{ size }</small>
                 </button></h2>
-                { own_run }
+                { own_run.unwrap_or_default() }
                 <ol hidden={!expanded}>{ for scenarios(true) }</ol>
                 <details hidden={others.is_empty()}>
                     <summary>{ count }</summary>
@@ -109,9 +109,9 @@ pub(crate) fn ScenarioLibrary(props: &Props) -> Html {
     html! {
         <Modal title={words::plain("page-library")} send={props.send.clone()}>
             { view_ways_on(&rows, &progress, &props.send) }
-            { props.editable.then(|| view_new_story(&rows, props)) }
+            <>{ for props.editable.then(|| view_new_story(&rows, props)) }</>
             { view_reminder(&progress) }
-            { for props.editable.then(|| html! { <DraftList send={props.send.clone()} /> }) }
+            <>{ for props.editable.then(|| html! { <DraftList send={props.send.clone()} /> }) }</>
             <nav class="library" aria-label={words::plain("page-library")}>
                 { for rows.chunk_by(|a, b| a.protocol == b.protocol).map(group) }
             </nav>
@@ -207,7 +207,7 @@ fn view_ways_on(rows: &[LibraryRow], progress: &Progress, send: &Callback<UserAc
                 <b>{ words::plain("page-own-diagram") }</b>
                 <small>{ words::plain("page-own-diagram-about") }</small>
             </button>
-            { for go_on }
+            <>{ for go_on }</>
         </div>
     }
 }
@@ -243,7 +243,7 @@ fn scenario(props: &Props, row: &LibraryRow, is_done: bool) -> Html {
             <button type="button" {onclick} title={summary.to_owned()}
                 aria-current={open.then_some("true")}>
                 <i class={classes!("dot", is_done.then_some("done"))}></i>
-                <span>{ title }{ for done }<small>{ summary }</small></span>
+                <span>{ title }<>{ for done }</><small>{ summary }</small></span>
             </button>
         </li>
     }

@@ -52,7 +52,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     html! {
         <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
             { for doubt.map(|doubt| html! { <p class="warning">{ doubt }</p> }) }
-            { for problem.map(|problem| html! { <p class="warning">{ problem }</p> }) }
+            <>{ for problem.map(|problem| html! { <p class="warning">{ problem }</p> }) }</>
             if lab.has_program() {
                 <p class="warning">
                     { words::plain("page-share-code") }
@@ -72,7 +72,7 @@ pub(crate) fn Share(props: &Props) -> Html {
                 { picture_button(props, "page-share-svg", picture_export::save_svg) }
                 { picture_button(props, "page-share-film", picture_export::save_film) }
                 { super::web_page::button(&link::encode(&scenario), &scenario.title, send) }
-                { for ExportFormat::ALL.iter().map(|format| export_button(props, *format)) }
+                <>{ for ExportFormat::ALL.iter().map(|format| export_button(props, *format)) }</>
             </div>
             <p class="secondary-text" hidden={events <= ARROWS_MAX}>
                 { words::say("page-share-part", &limits) }

@@ -3,6 +3,7 @@
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::browser::download_notice;
 use js_sys::{Array, Uint8Array};
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
@@ -39,18 +40,29 @@ pub(crate) fn is_program(name: &str) -> bool {
 /// Offers a text for download as a file with this name; `None` if the browser refuses.
 pub(crate) fn save(name: &str, text: &str) -> Option<()> {
     let parts = Array::of1(&JsValue::from_str(text));
-    save_blob(name, &Blob::new_with_str_sequence(&parts).ok()?)
+    download_notice::show_if_in_doubt(name, Some(text));
+    download_blob(name, &Blob::new_with_str_sequence(&parts).ok()?)
 }
 
 /// Offers data for download as a file with this name; `None` if the browser refuses.
 pub(crate) fn save_blob(name: &str, blob: &Blob) -> Option<()> {
-    let address = Url::create_object_url_with_blob(blob).ok()?;
-    save_from(name, &address)?;
-    Url::revoke_object_url(&address).ok()
+    download_notice::show_if_in_doubt(name, None);
+    download_blob(name, blob)
 }
 
 /// Offers what is at an address for download.
 pub(crate) fn save_from(name: &str, address: &str) -> Option<()> {
+    download_notice::show_if_in_doubt(name, None);
+    download(name, address)
+}
+
+fn download_blob(name: &str, blob: &Blob) -> Option<()> {
+    let address = Url::create_object_url_with_blob(blob).ok()?;
+    download(name, &address)?;
+    Url::revoke_object_url(&address).ok()
+}
+
+fn download(name: &str, address: &str) -> Option<()> {
     let document = window()?.document()?;
     let anchor: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
     anchor.set_href(address);

@@ -29,7 +29,7 @@ pub(crate) fn HeldMessages(props: &Props) -> Html {
             <li key={node.0}>
                 <b>{ names.of(node) }</b>
                 { timers(props, node) }
-                { (messages.len() > 1).then(|| drop_all(props, &messages)) }
+                <>{ for (messages.len() > 1).then(|| drop_all(props, &messages)) }</>
                 <ul>{ for messages.iter().map(|message| view_message(props, message)) }</ul>
             </li>
         }
@@ -38,7 +38,7 @@ pub(crate) fn HeldMessages(props: &Props) -> Html {
         <section class="panel held-messages" aria-labelledby="held-title">
             <h2 id="held-title">{ words::plain("page-held") }</h2>
             <p class="secondary-text">{ words::plain("page-held-about") }</p>
-            { (held.len() > 1).then(|| drop_all(props, &held.iter().collect::<Vec<_>>())) }
+            <>{ for (held.len() > 1).then(|| drop_all(props, &held.iter().collect::<Vec<_>>())) }</>
             <ol>{ for scene.nodes.iter().map(|node| of_node(node.id)) }</ol>
             { words::and_more(more) }
         </section>

@@ -62,12 +62,12 @@ fn node_content(props: &Props, session: &Session, node: NodeId) -> Option<Inspec
             { log }
             <div class="message-list" hidden={messages.is_empty()}>
                 <h3>{ words::plain("page-messages") }</h3>
-                { for messages_shown }
+                <>{ for messages_shown }</>
                 { words::and_more(more_messages) }
             </div>
             <div class="link-list" hidden={scene.nodes.len() < 2}>
                 <h3>{ words::plain("page-links") }</h3>
-                { for links }
+                <>{ for links }</>
                 { words::and_more(more_others) }
             </div>
         </>
@@ -119,7 +119,7 @@ fn fields(rows: &[FieldRow]) -> Html {
                 <tr class="storage-heading">
                     <th colspan="2" scope="rowgroup">{ words::plain(heading) }</th>
                 </tr>
-                { for rows.into_iter().map(field) }
+                <>{ for rows.into_iter().map(field) }</>
             </tbody>
         }
     };

@@ -271,7 +271,7 @@ impl ManyRunsPanel {
                             { words::plain("page-many-runs-remove") }
                         </button>
                     </figcaption>
-                    { for axis.map(|axis| histogram(ctx, place, sorted, axis, unit)) }
+                    <>{ for axis.map(|axis| histogram(ctx, place, sorted, axis, unit)) }</>
                     { summary(ctx, place, runs.played(), sorted, unit) }
                 </figure>
             }

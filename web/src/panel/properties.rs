@@ -60,7 +60,7 @@ fn property(props: &Props, row: PropertyRow) -> Html {
                 <p>{ row.statement }</p>
                 <p class="source">{ row.source }</p>
             </details>
-            { violation }
+            { violation.unwrap_or_default() }
         </li>
     }
 }

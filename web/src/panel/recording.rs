@@ -45,7 +45,7 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
         html! {
             <li>
                 <button type="button" class="text-button" {onclick}>{ text }</button>
-                { for figure }
+                <>{ for figure }</>
             </li>
         }
     });
@@ -57,10 +57,10 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
                 <p class="secondary-text">
                     { &summary.text }{ " " }{ words::plain("recording-cannot-branch") }
                 </p>
-                { for verdict }
-                { for diagram.iter().map(|text| view_diagram(text, &props.send)) }
+                <>{ for verdict }</>
+                <>{ for diagram.iter().map(|text| view_diagram(text, &props.send)) }</>
                 <ul hidden={summary.findings.is_empty()}>{ for findings }</ul>
-                { for summary.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
+                <>{ for summary.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }</>
             </div>
         </section>
     }

@@ -65,7 +65,7 @@ impl Component for RequestForm {
             <details class="request-form">
                 <summary>{ summary }</summary>
                 { self.view_kinds(ctx) }
-                { for form.fields.iter().enumerate().map(|(place, field)| {
+                <>{ for form.fields.iter().enumerate().map(|(place, field)| {
                     let onwrite = ctx.link().batch_callback(move |event: InputEvent| {
                         let input: HtmlInputElement = event.target()?.dyn_into().ok()?;
                         Some(Msg::Write(place, input.value()))
@@ -76,7 +76,7 @@ impl Component for RequestForm {
                             <input value={field.text.clone()} maxlength="40" oninput={onwrite} />
                         </label>
                     }
-                }) }
+                }) }</>
                 <p role="status">{ sentence }</p>
                 <p class="refused" role="alert" hidden={problem.is_empty()}>{ problem }</p>
                 <button type="button" class="primary-button" {disabled} {onclick}>

@@ -45,7 +45,7 @@ pub(crate) fn SettingField(props: &SettingFieldProps) -> Html {
     html! {
         <div class={classes!("setting", changed)}>
             { field }
-            { for breaks.map(|text| html! { <p class="secondary-text">{ text }</p> }) }
+            <>{ for breaks.map(|text| html! { <p class="secondary-text">{ text }</p> }) }</>
             { children.clone() }
             <p class="refused" role="alert" hidden={refused.is_empty()}>{ refused }</p>
         </div>

@@ -146,12 +146,14 @@ impl Component for Settings {
                 <div role="status">{ story_drafts::doubt(&props.lab).map(warning) }</div>
                 { other_tabs(props) }
                 { view_group_links() }
-                { for selected.map(|part| self.view_part(ctx, part, !selected_own.is_empty())) }
+                <>
+                    { for selected.map(|part| self.view_part(ctx, part, !selected_own.is_empty())) }
+                </>
                 { group("page-settings-protocol", rules) }
                 { group("page-settings-network", network) }
                 <p class="secondary-text">{ words::plain("page-settings-select") }</p>
                 { self.view_group_form(ctx) }
-                { for own.into_iter().map(|part| self.view_part(ctx, part, true)) }
+                <>{ for own.into_iter().map(|part| self.view_part(ctx, part, true)) }</>
                 { group("page-settings-others", others) }
                 { group("page-settings-interventions", interventions) }
                 <p class="secondary-text">{ words::plain("page-settings-intervene") }</p>
@@ -233,7 +235,7 @@ impl Settings {
         html! {
             <fieldset>
                 <legend tabindex="-1">{ title }</legend>
-                { for rows.into_iter().map(|row| self.view_row(ctx, row)) }
+                <>{ for rows.into_iter().map(|row| self.view_row(ctx, row)) }</>
             </fieldset>
         }
     }

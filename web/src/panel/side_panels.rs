@@ -112,7 +112,7 @@ fn SidePanels(props: &Props) -> Html {
                 { tab(props, Tab::Inspector, "inspector", "page-tab-inspector") }
                 { tab(props, Tab::Properties, "properties", tab_name) }
                 { tab(props, Tab::Events, "events", "page-events") }
-                { for props.editable.then(|| tab(props, Tab::Settings, "", "page-settings")) }
+                <>{ for props.editable.then(|| tab(props, Tab::Settings, "", "page-settings")) }</>
             </nav>
         </>
     }
@@ -151,7 +151,7 @@ fn run_or_settings(props: &Props) -> Html {
             { button(None, "page-run") }
             { button(Some(Tab::Settings), "page-settings") }
             { button(Some(Tab::ManyRuns), "page-many-runs") }
-            { for (!props.lab.has_program()).then(|| button(Some(Tab::Story), "page-write")) }
+            <>{ for (!props.lab.has_program()).then(|| button(Some(Tab::Story), "page-write")) }</>
         </div>
     }
 }
@@ -188,11 +188,11 @@ fn view_buttons(props: &Props) -> Html {
     html! {
         <div class="view-buttons" role="group" aria-label={words::plain("page-views")}>
             { button(LowerView::SpaceTime, "page-space-time") }
-            { for has_logs.then(|| button(LowerView::Logs, "page-logs")) }
+            <>{ for has_logs.then(|| button(LowerView::Logs, "page-logs")) }</>
             { button(LowerView::Clients, "page-clients") }
-            { for is_simulated.then(|| button(LowerView::Chart, "page-chart")) }
-            { for is_simulated.then(|| button(LowerView::Comparison, "page-compare")) }
-            { for props.editable.then(|| run_until(props)) }
+            <>{ for is_simulated.then(|| button(LowerView::Chart, "page-chart")) }</>
+            <>{ for is_simulated.then(|| button(LowerView::Comparison, "page-compare")) }</>
+            <>{ for props.editable.then(|| run_until(props)) }</>
         </div>
     }
 }
@@ -216,7 +216,7 @@ fn run_until(props: &Props) -> Html {
     html! {
         <select aria-label={words::plain("page-run-until")} {onchange}>
             <option selected=true>{ words::plain("page-run-until") }</option>
-            { for options }
+            <>{ for options }</>
         </select>
     }
 }

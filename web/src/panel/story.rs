@@ -113,7 +113,9 @@ pub(crate) fn Story(props: &Props) -> Html {
                 value={story.steps.len().to_string()} aria-label={progress}></progress>
             <ol class="story-steps" ref={list}>
                 { for steps.map(step) }
-                { for (0..ahead).map(|_| html! { <li class="ahead" aria-hidden="true"></li> }) }
+                <>
+                    { for (0..ahead).map(|_| html! { <li class="ahead" aria-hidden="true"></li> }) }
+                </>
             </ol>
             { view_controls(props, story) }
         </section>
@@ -169,7 +171,7 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
         <li key={place} class={classes!(current.then_some("current"), question_class(step))}
             aria-current={current.then_some("step")}>
             { text }
-            { for question.map(|question| view_question(props, story, question)) }
+            <>{ for question.map(|question| view_question(props, story, question)) }</>
             { exercise }
         </li>
     }
@@ -237,7 +239,7 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
         <div class="question" role="group" aria-label={unmarked(&question.text)}>
             <p class="question-text">{ marked(&question.text) }</p>
             <div class="answers">{ for question.answers.iter().enumerate().map(answer) }</div>
-            { for verdict }
+            <>{ for verdict }</>
             if is_graded {
                 <p class="verdict" role="status">{ words::plain(remark) }</p>
             }

@@ -77,7 +77,7 @@ impl Component for Controls {
                 <div>{ for controls.iter().map(|control| self.view_control(ctx, control)) }</div>
                 <div aria-live="polite">
                     <p class="caution" hidden={caution.is_none()}>{ caution.clone() }</p>
-                    { for side_effects.map(|text| html! { <p>{ text }</p> }) }
+                    <>{ for side_effects.map(|text| html! { <p>{ text }</p> }) }</>
                 </div>
             </div>
         }

@@ -53,7 +53,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
         <>
             <section class="playground" aria-label={words::plain("page-playground")}>
                 { sentences }
-                { experiments }
+                { experiments.unwrap_or_default() }
                 { view_footer(props) }
             </section>
             <section class="playground-buttons" hidden={!options.has_tools()}

@@ -66,7 +66,7 @@ pub(super) fn Sentences(props: &Props) -> Html {
                 <div class="situation-text">
                     { for sentences.iter().map(|it| view_sentence(props, it)) }
                 </div>
-                { concept }
+                { concept.unwrap_or_default() }
             </section>
             <p class="visually-hidden" aria-live="polite">{ announced }</p>
         </div>

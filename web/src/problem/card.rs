@@ -5,6 +5,7 @@ use super::given::{FigureView, view_table};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
 use crate::glossary::marked;
+use crate::state::typed_texts::TypedTexts;
 use faultline_lab::problem::{Answer, Given, Part, Problem, Unreadable};
 use gloo::utils::document;
 use std::rc::Rc;
@@ -33,6 +34,9 @@ pub(crate) struct Props {
     pub(crate) is_closed: bool,
     /// Called with each submitted answer that can be read.
     pub(crate) on_answer: Callback<Answer>,
+    /// The name under which the fields are kept until the problem is closed.
+    #[prop_or_default]
+    pub(crate) form: String,
     /// Buttons and remarks below the feedback.
     #[prop_or_default]
     pub(crate) children: Html,
@@ -61,14 +65,19 @@ impl Component for ProblemCard {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (typed, outcome) = (submitted_texts(ctx.props()), NodeRef::default());
+        let (typed, outcome) = (first_texts(ctx.props()), NodeRef::default());
         Self { typed, active: 0, unreadable: None, was_submitted: false, outcome }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let props = ctx.props();
         let closes = props.is_closed && !old.is_closed;
-        if closes || props.answer != old.answer || props.problem != old.problem {
+        if props.form != old.form || props.problem != old.problem {
+            (self.typed, self.active, self.unreadable) = (first_texts(props), 0, None);
+        } else if closes || props.answer != old.answer {
+            if closes {
+                TypedTexts::InBrowser.forget(&props.form);
+            }
             (self.typed, self.active, self.unreadable) = (submitted_texts(props), 0, None);
             self.was_submitted |= closes;
         }
@@ -76,17 +85,19 @@ impl Component for ProblemCard {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let Props { problem, is_closed, on_answer, .. } = ctx.props();
+        let Props { problem, is_closed, on_answer, form, .. } = ctx.props();
         match msg {
             _ if *is_closed => return false,
             Msg::Focus(index) => self.active = index,
             Msg::Type(index, text) => {
                 (self.typed[index], self.active, self.unreadable) = (text, index, None);
+                TypedTexts::InBrowser.keep(form, &self.typed);
             }
             Msg::Pick(id) => {
                 let typed = &mut self.typed[self.active];
                 *typed = problem.parts[self.active].shape.toggled(typed, &id);
                 self.unreadable = None;
+                TypedTexts::InBrowser.keep(form, &self.typed);
             }
             Msg::Submit => {
                 self.was_submitted = true;
@@ -115,7 +126,7 @@ impl Component for ProblemCard {
             <div class="problem-card">
                 <div class="problem-given">
                     <p>{ marked(&problem.statement) }</p>
-                    { for problem.given.iter().map(|given| self.view_given(ctx, given)) }
+                    <>{ for problem.given.iter().map(|given| self.view_given(ctx, given)) }</>
                 </div>
                 <div class="problem-answer">
                     <h2 id="problem-question">{ marked(&problem.question) }</h2>
@@ -177,6 +188,13 @@ impl ProblemCard {
         };
         field.view()
     }
+}
+
+/// What the student has typed before, as long as it can still be submitted.
+fn first_texts(props: &Props) -> Vec<String> {
+    let typed = TypedTexts::InBrowser.load(&props.form);
+    let applies = !props.is_closed && typed.len() == props.problem.parts.len();
+    if applies { typed } else { submitted_texts(props) }
 }
 
 /// The submitted answer as it was understood, with one text for each field.

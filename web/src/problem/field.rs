@@ -54,7 +54,7 @@ impl Field<'_> {
                 if is_choice || !(self.is_closed || shape.items().is_empty()) {
                     <div class="problem-items" aria-labelledby={self.label_id()}
                         role={if is_choice { "radiogroup" } else { "group" }}>
-                        { for shape.items().iter().map(item) }{ for none }
+                        { for shape.items().iter().map(item) }<>{ for none }</>
                     </div>
                 }
                 if let Some(reason) = self.unreadable {

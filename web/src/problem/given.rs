@@ -23,7 +23,7 @@ pub(super) fn view_table(table: &Table) -> Html {
         html! {
             <tr>
                 <th scope="row">{ for cells.first().map(view_cell) }</th>
-                { for (1..table.columns.len()).map(cell) }
+                <>{ for (1..table.columns.len()).map(cell) }</>
             </tr>
         }
     };

@@ -89,7 +89,7 @@ pub(super) fn view(states: &[u64], broken_at: Option<usize>) -> Html {
                 <g>{ for bars }</g>
                 <g>{ for numbers }</g>
                 <g>{ for depths }</g>
-                { for broken_at.map(|depth| view_path(&scale, states, depth)) }
+                <>{ for broken_at.map(|depth| view_path(&scale, states, depth)) }</>
             </svg>
             <p class="secondary-text">{ words::plain(axis) }</p>
         </section>

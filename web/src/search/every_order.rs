@@ -184,8 +184,8 @@ impl Method for EveryOrder {
             <>
                 { depth_chart::view(&states, found.map(|found| found.depth)) }
                 <p class="search-progress">{ text }</p>
-                { for steps }
-                { for self.outcome().map(|it| parts::list("page-break-scope", &it.scope)) }
+                <>{ for steps }</>
+                <>{ for self.outcome().map(|it| parts::list("page-break-scope", &it.scope)) }</>
             </>
         }
     }

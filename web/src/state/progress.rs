@@ -70,7 +70,6 @@ impl Record {
         if self.unsaved.is_empty() {
             return self.stored.1.clone();
         }
-        // Of two programs that have passed, the one that could not be stored is the newer one.
         let mut all = self.unsaved.clone();
         all.merge(&self.stored.1);
         all
@@ -110,8 +109,19 @@ pub(crate) fn change(change: impl FnOnce(&mut Progress) -> bool) {
     }
 }
 
-/// The same for what a message of the host has caused, which may store nothing. It is stored with
-/// the reader's next change.
+/// Changes which program is handed in for the item with this key, and notes when that was.
+pub(crate) fn change_program(key: &str, set: impl FnOnce(&mut Progress) -> bool) {
+    change(|progress| {
+        let is_set = set(progress);
+        if is_set {
+            progress.date_program(key, js_sys::Date::now() as u64);
+        }
+        is_set
+    });
+}
+
+/// Like [`change`], for what a message of the host has caused, which may store nothing. It is
+/// stored with the reader's next change.
 pub(crate) fn change_without_storing(change: impl FnOnce(&mut Progress) -> bool) {
     if RECORD.with_borrow_mut(|record| change(&mut record.unsaved)) {
         tell_watchers();

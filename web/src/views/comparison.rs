@@ -238,7 +238,7 @@ impl ComparisonView {
         html! {
             <select aria-label={words::plain("page-compare-with")} {onchange}>
                 <option value="" selected={self.protocol.is_none()}>{ same }</option>
-                { for protocols.into_iter().map(option) }
+                <>{ for protocols.into_iter().map(option) }</>
             </select>
         }
     }
@@ -265,7 +265,7 @@ impl ComparisonView {
         html! {
             <>
                 <button type="button" class="text-button" {onclick}>{ text }</button>
-                { for entry }
+                <>{ for entry }</>
             </>
         }
     }

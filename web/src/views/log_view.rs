@@ -28,7 +28,7 @@ pub(super) fn LogView(props: &LowerViewProps) -> Html {
                     <button type="button" class="text-button" {onclick}>{ name }</button>
                     { " " }{ status }
                 </th>
-                { for cells.into_iter().map(view_cell) }
+                <>{ for cells.into_iter().map(view_cell) }</>
             </tr>
         }
     };
@@ -39,7 +39,7 @@ pub(super) fn LogView(props: &LowerViewProps) -> Html {
                     <thead>
                         <tr>
                             <td></td>
-                            { for columns.iter().map(|it| html! { <th scope="col">{ it }</th> }) }
+                            for column in &columns { <th scope="col">{ column }</th> }
                         </tr>
                     </thead>
                     <tbody>{ for rows.into_iter().map(row) }</tbody>

@@ -59,9 +59,9 @@ pub(super) fn MetricChart(props: &LowerViewProps) -> Html {
                     { for series.as_ref().as_ref().map(|series| summary(series, unit, *pointed)) }
                 </span>
             </p>
-            { for series.as_ref().as_ref().map(|series| {
+            <>{ for series.as_ref().as_ref().map(|series| {
                 view_series(props, series, now, &pointed, &drawing)
-            }) }
+            }) }</>
             <div class="zoom">
                 { close_button(props.send.reform(|_| UserAction::ShowView(None))) }
             </div>

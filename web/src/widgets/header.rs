@@ -41,7 +41,7 @@ pub(crate) fn Header(props: &Props) -> Html {
             </span>
             <nav class="breadcrumb" aria-label={words::plain("page-map")}>
                 <a href="#map">{ words::plain("page-map") }</a>
-                { for props.concept.iter().map(view_concept) }
+                <>{ for props.concept.iter().map(view_concept) }</>
             </nav>
             <h1><span class="protocol-name">{ protocol }</span><b>{ title }</b></h1>
             <a class="button code-link" href="#p=code">{ words::plain("page-own-code") }</a>

@@ -192,7 +192,7 @@ fn tempo(props: &Props) -> Html {
         let Tempo::Fixed(speed) = now else { return html! {} };
         html! { <option value="" selected=true>{ words::speed(speed) }</option> }
     });
-    html! { <select {onchange}>{ for options }{ for other }</select> }
+    html! { <select {onchange}>{ for options }<>{ for other }</></select> }
 }
 
 /// The selection of a branch, hidden as long as there is only one.

@@ -121,11 +121,11 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             <svg ref={track} aria-hidden="true" focusable="false">
                 <line class="timeline-track" x1="0" x2="100%" y1={FIRST_LANE_Y.to_string()}
                     y2={FIRST_LANE_Y.to_string()} />
-                { for all_lanes }
+                <>{ for all_lanes }</>
                 <line class="played" ref={props.playback_refs.played.clone()} x1="0" x2="0"
                     y1={FIRST_LANE_Y.to_string()} y2={FIRST_LANE_Y.to_string()} />
-                { for all_marks }
-                { for steps.iter().map(|story| draw_steps(story, horizon)) }
+                <>{ for all_marks }</>
+                <>{ for steps.iter().map(|story| draw_steps(story, horizon)) }</>
                 <svg class="playhead" ref={props.playback_refs.playhead.clone()} y="0"
                     overflow="visible">
                     <rect x="-2.5" y="2" width="5" height="32" rx="2.5" />

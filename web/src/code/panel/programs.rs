@@ -4,6 +4,7 @@ use super::CodePanel;
 use crate::code::open_exercise::OpenExercise;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
+use crate::state::progress;
 use faultline_lab::code::WorkloadKind;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,10 +27,15 @@ impl CodePanel {
         // The plain link leads to this workload, and stands for all of them.
         let is_any =
             !is_framed && self.exercise.is_none() && self.workload() == WorkloadKind::Broadcast;
-        let fits = |it: &str| it == self.subject() || is_any && WorkloadKind::named(it).is_ok();
-        // Progress may have come from another browser, with the program that has passed.
-        let passed = || Some((self.subject(), self.exercise.as_ref()?.handed_in()?));
-        match is_start.then(|| kept::open_latest(fits).or_else(passed)).flatten() {
+        let fits = |it: &str| {
+            kept::is_same_subject(it, &self.subject()) || is_any && WorkloadKind::named(it).is_ok()
+        };
+        let handed_in = || {
+            let text = self.exercise.as_ref()?.handed_in_if_newest(&progress::current())?;
+            kept::begin_anew();
+            Some((self.subject(), text))
+        };
+        match is_start.then(|| handed_in().or_else(|| kept::open_latest(fits))).flatten() {
             Some((_, text)) if is_framed => self.text = text.into(),
             Some((subject, text)) => {
                 self.replace_text(ctx, text, WorkloadKind::named(&subject).ok())

@@ -9,16 +9,15 @@ use crate::browser::page_url;
 use crate::browser::printing::print;
 use crate::course::parts::{button, card, save, typed};
 use crate::opening::local_files::file_name;
+use crate::state::typed_texts::TypedTexts;
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::problem::{Exam, Kind, Paper, kinds};
-use std::cell::RefCell;
 use std::sync::Once;
 use yew::prelude::*;
 
-thread_local! {
-    /// A teacher who leaves the form after printing the sheets must still get the matching key.
-    static LAST_ORDER: RefCell<Option<Order>> = const { RefCell::new(None) };
-}
+/// The name under which the form is kept. A teacher who leaves or reloads it after printing the
+/// sheets must still get the matching key.
+const FORM: &str = "exam";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -33,6 +32,20 @@ pub(super) struct Order {
     title: String,
     versions: String,
     code: String,
+}
+
+impl Order {
+    fn kept() -> Option<Self> {
+        let [kinds, title, versions, code]: [String; 4] =
+            TypedTexts::InTab.load(FORM).try_into().ok()?;
+        Some(Self { kinds: Kind::list(&kinds).ok()?, title, versions, code })
+    }
+
+    fn keep(&self) {
+        let Self { kinds, title, versions, code } = self.clone();
+        let names: Vec<String> = kinds.into_iter().map(Kind::name).collect();
+        TypedTexts::InTab.keep(FORM, &[names.join(","), title, versions, code]);
+    }
 }
 
 /// Stores the text of a field.
@@ -63,7 +76,7 @@ impl Component for ExamForm {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut order = LAST_ORDER.with_borrow(Clone::clone).unwrap_or_else(|| {
+        let mut order = Order::kept().unwrap_or_else(|| {
             let code = Exam::code_from((js_sys::Math::random() * 1e12) as u64);
             Order { code, versions: "2".to_owned(), ..Order::default() }
         });
@@ -89,7 +102,7 @@ impl Component for ExamForm {
             }
             Msg::Made(made) => (self.is_busy, self.error) = (false, made.err().unwrap_or_default()),
         }
-        LAST_ORDER.set(Some(self.order.clone()));
+        self.order.keep();
         true
     }
 

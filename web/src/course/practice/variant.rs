@@ -44,7 +44,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
                 }
             </div>
             <ProblemCard problem={problem.clone()} {answer} {feedback} {is_closed}
-                on_answer={note.reform(Some)}>
+                on_answer={note.reform(Some)} form={format!("{} {number}", kind.name())}>
                 <div class="course-buttons practice-buttons">
                     if is_closed {
                         { link_button(&solution, "page-practice-solution", send) }
@@ -56,7 +56,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
             </ProblemCard>
             <p class="practice-concepts">
                 { words::plain("page-practice-concepts") }
-                { for kind.concepts.iter().filter_map(concept) }
+                <>{ for kind.concepts.iter().filter_map(concept) }</>
             </p>
         </>
     }

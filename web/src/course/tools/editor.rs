@@ -298,7 +298,7 @@ impl Editor {
                     { for (0..items.len()).map(|place| self.view_item(ctx, place)) }
                 </ol>
                 <p class="secondary-text" role="status">{ &self.status }</p>
-                { for restore }
+                <>{ for restore }</>
             </div>
         }
     }

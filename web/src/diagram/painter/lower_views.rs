@@ -28,7 +28,7 @@ pub(crate) fn paint_with(drawing: &Drawing, own: impl Fn(&ViewMark<'_>) -> Optio
                 None => shapes.extend(mark.shapes),
             }
         }
-        html! { <g class={class(marks[0].role)}>{ paint_shapes(shapes) }{ for groups }</g> }
+        html! { <g class={class(marks[0].role)}>{ paint_shapes(shapes) }<>{ for groups }</></g> }
     };
     html! {
         <g fill="none" stroke-linecap="round" stroke-linejoin="round" font-family={FONT_FAMILY}>

@@ -39,7 +39,7 @@ impl SwarmPage {
                     <p class="traffic">{ self.swarm.traffic_text() }</p>
                     <p class="secondary-text">{ words::plain("page-swarm-counts-only") }</p>
                 </section>
-                { for editable.then(|| self.view_settings()) }
+                <>{ for editable.then(|| self.view_settings()) }</>
             </div>
         }
     }
@@ -54,7 +54,7 @@ impl SwarmPage {
         html! {
             <section class="panel settings" aria-labelledby="settings-title">
                 <h2 id="settings-title">{ words::plain("page-settings") }</h2>
-                { for self.swarm.settings().into_iter().map(field) }
+                <>{ for self.swarm.settings().into_iter().map(field) }</>
             </section>
         }
     }

@@ -88,7 +88,7 @@ pub(super) fn several<T: Clone + PartialEq + 'static>(
     html! {
         <fieldset class="several">
             <legend>{ words::say(label, &[("count", max.into())]) }</legend>
-            { for offered.into_iter().map(checkbox) }
+            <>{ for offered.into_iter().map(checkbox) }</>
         </fieldset>
     }
 }

@@ -44,7 +44,7 @@ impl StoryEditor {
                 if places.iter().any(Option::is_some) {
                     { text_button("page-write-put-back", put_back) }
                 }
-                { for listed.iter().filter_map(name) }
+                <>{ for listed.iter().filter_map(name) }</>
                 if listed.len() < names.len() {
                     <p class="secondary-text">{ words::plain("page-write-more-nodes") }</p>
                 }

@@ -36,7 +36,7 @@ impl StepForm<'_> {
                     { self.view_picking(&targets, &pointing.listed) }
                 } else {
                     <div>{ for on.iter().map(|target| self.view_target(&targets, target)) }</div>
-                    { words_field }
+                    { words_field.unwrap_or_default() }
                     <div class="button-row">
                         <button type="button" disabled={on.len() >= TARGETS_MAX}
                             onclick={link.callback(move |_| Msg::Pick(place))}>

@@ -40,7 +40,7 @@ impl StepForm<'_> {
                 <legend>{ words::plain("page-write-asks") }</legend>
                 { area("page-write-asked", &question.text, &self.write(|it| &mut it.text)) }
                 { self.view_way_to_outcome() }
-                { for question.answers.iter().enumerate().map(answer) }
+                <>{ for question.answers.iter().enumerate().map(answer) }</>
                 <button type="button" class="text-button"
                     hidden={question.answers.len() >= ANSWERS_MAX}
                     onclick={link.callback(move |_: MouseEvent| Msg::AddAnswer(step))}>

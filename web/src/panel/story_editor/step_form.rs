@@ -46,9 +46,9 @@ impl StepForm<'_> {
                 }
                 { area("page-write-text", &step.text, &write) }
                 { self.view_pointing(pointing.filter(|it| it.step == place)) }
-                { self.view_choice_of_view() }
-                { step.question.as_ref().map(|it| self.view_question(it)) }
-                { step.exercise.as_ref().map(|it| self.view_task(it)) }
+                { self.view_choice_of_view().unwrap_or_default() }
+                <>{ for step.question.as_ref().map(|it| self.view_question(it)) }</>
+                <>{ for step.exercise.as_ref().map(|it| self.view_task(it)) }</>
                 <footer>
                     { button(question, Msg::ToggleQuestion) }
                     { button(exercise, Msg::ToggleExercise) }

@@ -34,12 +34,12 @@ pub(super) fn view(props: &Props, frame: NodeRef) -> Html {
                 </button>
             </div>
             // The keys keep the pressed button and its focus when the list changes.
-            { for actions.into_iter().enumerate().map(|(place, action)| html! {
+            <>{ for actions.into_iter().enumerate().map(|(place, action)| html! {
                 <button type="button" key={place}
                     onclick={onclick(UserAction::Do(Command::Intervene(action.input)))}>
                     { action.label }
                 </button>
-            }) }
+            }) }</>
         </div>
     }
 }

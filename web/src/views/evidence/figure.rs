@@ -69,7 +69,7 @@ fn view_cycle(transactions: &[Call], edges: &[Edge], visit: &Callback<usize>) ->
                         { for call.text.lines().map(|step| html! { <span>{ step }</span> }) }
                     </span>
                 </button>
-                { for edges.iter().filter(|edge| edge.from == place).map(view_edge) }
+                <>{ for edges.iter().filter(|edge| edge.from == place).map(view_edge) }</>
             </li>
         }
     };
@@ -93,7 +93,7 @@ fn view_log(entries: &[LogEntry]) -> Html {
                 <span class="offset">{ entry.offset }</span>
                 <span class="visually-hidden">{ &message }</span>
                 <span class="cell">{ &entry.message }</span>
-                { for entry.problem.iter().map(|it| html! { <strong>{ it }</strong> }) }
+                <>{ for entry.problem.iter().map(|it| html! { <strong>{ it }</strong> }) }</>
             </li>
         }
     };

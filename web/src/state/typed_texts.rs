@@ -1,0 +1,63 @@
+//! What the user has typed into a form and not submitted yet. Only chunks use it.
+
+use crate::browser::browser_storage::{local_storage, tab_storage};
+use crate::state::progress::{Keeper, keeper};
+use faultline_lab::read_json;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use web_sys::Storage;
+
+const KEY: &str = "faultline-typed";
+/// How many forms a storage keeps. The one that was changed longest ago makes way.
+const FORMS_MAX: usize = 200;
+
+thread_local! {
+    /// The forms that the storage has refused. They last until the page is reloaded.
+    static UNSAVED: RefCell<BTreeMap<String, Vec<String>>> = RefCell::default();
+}
+
+/// Where the texts of a form are kept.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TypedTexts {
+    /// Also after the tab is closed, unless a host keeps the progress: that browser may be shared.
+    InBrowser,
+    InTab,
+}
+
+impl TypedTexts {
+    /// The text of each field of a form; empty if nothing was kept.
+    pub(crate) fn load(self, form: &str) -> Vec<String> {
+        let stored = || Some(self.stored().into_iter().find(|(name, _)| name == form)?.1);
+        UNSAVED.with_borrow(|forms| forms.get(form).cloned()).or_else(stored).unwrap_or_default()
+    }
+
+    pub(crate) fn keep(self, form: &str, texts: &[String]) {
+        // Another tab may have added a form.
+        let mut forms = self.stored();
+        forms.retain(|(name, _)| name != form);
+        if !texts.is_empty() {
+            forms.insert(0, (form.to_owned(), texts.to_vec()));
+        }
+        forms.truncate(FORMS_MAX);
+        let json = serde_json::to_string(&forms).expect("texts can be written");
+        let saved = self.storage().and_then(|storage| storage.set_item(KEY, &json).ok());
+        UNSAVED.with_borrow_mut(|unsaved| match saved {
+            Some(()) => unsaved.remove(form),
+            None => unsaved.insert(form.to_owned(), texts.to_vec()),
+        });
+    }
+
+    pub(crate) fn forget(self, form: &str) {
+        self.keep(form, &[]);
+    }
+
+    fn stored(self) -> Vec<(String, Vec<String>)> {
+        let json = self.storage().and_then(|storage| storage.get_item(KEY).ok()?);
+        json.and_then(|json| read_json(&json).ok()).unwrap_or_default()
+    }
+
+    fn storage(self) -> Option<Storage> {
+        let lasts = self == Self::InBrowser && keeper() != Keeper::Host;
+        if lasts { local_storage() } else { tab_storage() }
+    }
+}
