@@ -149,7 +149,12 @@ fn a_scenario_of_the_library_has_the_one_spelling() {
     for row in library::rows() {
         let scenario = library::scenario(row.protocol, row.id).expect("it is listed");
         let written = serde_json::to_value(scenario).expect("it has a form in JSON");
-        assert_eq!(spelling::respell(&written, Some(row.protocol)), Ok(written), "{}", row.id);
+        assert_eq!(
+            spelling::respell(&written, protocol_names::find(row.protocol)),
+            Ok(written),
+            "{}",
+            row.id
+        );
     }
 }
 
