@@ -34,8 +34,9 @@ function resolve(crate, id) {
   const home = crates.find((other) => rootOf(other).name === path[0]);
   if (!home) throw new Error(`${path[0]}.json is missing`);
   const isSame = (other) => other.kind === kind && other.path.join() === path.join();
-  // A hidden item is not in the index.
-  return [home, home.index[Object.keys(home.paths).find((key) => isSame(home.paths[key]))]];
+  const item = home.index[Object.keys(home.paths).find((key) => isSame(home.paths[key]))];
+  if (!item) throw new Error(`${path.join("::")} is public in the facade, but hidden in its crate`);
+  return [home, item];
 }
 
 /** Every public path below a module, with its item unless another public crate defines it. */
