@@ -26,6 +26,8 @@ const MODULES_END: &str = "// End of what `cargo xtask catalogue` writes.\n";
 #[derive(Debug)]
 pub struct Catalogue {
     entries: Vec<Entry>,
+    /// In the order of the entries.
+    aliases: Vec<Aliases>,
     /// `None` if all are selected.
     selection: Option<Vec<String>>,
 }
@@ -39,8 +41,14 @@ pub struct Entry {
     pub problem: Option<String>,
     /// Whether it runs as a swarm, by a function of its name in `swarms`.
     pub swarm: bool,
-    /// Its other names. The name of a variant comes with the id of the story that shows it.
-    pub aliases: Vec<(String, Option<String>)>,
+}
+
+/// The other names of a protocol.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Aliases {
+    /// The name of a variant comes with the id of the story that shows it.
+    pub names: Vec<(String, Option<String>)>,
     /// The knobs that tell those variants apart.
     pub variant_knobs: Vec<String>,
 }
@@ -63,8 +71,9 @@ impl Catalogue {
     /// # Errors
     /// If it is not TOML, has an unknown key or a value of the wrong type, or lists an id twice.
     pub fn parse(text: &str) -> Result<Self, Error> {
-        let entries = entries(text).map_err(|cause| Error(format!("{CATALOGUE_FILE}: {cause}")))?;
-        Ok(Self { entries, selection: None })
+        let (entries, aliases) =
+            entries(text).map_err(|cause| Error(format!("{CATALOGUE_FILE}: {cause}")))?;
+        Ok(Self { entries, aliases, selection: None })
     }
 
     /// The catalogue with the selection of this build. Tells cargo what it depends on.
@@ -112,6 +121,11 @@ impl Catalogue {
     /// The protocols that the build offers.
     pub fn selected(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter().filter(|entry| self.is_selected(entry))
+    }
+
+    /// The protocols that the build offers, each with its other names.
+    pub fn selected_aliases(&self) -> impl Iterator<Item = (&Entry, &Aliases)> {
+        self.entries.iter().zip(&self.aliases).filter(|(entry, _)| self.is_selected(entry))
     }
 
     /// The protocols that are not compiled. Those of swarms always are: `swarms` names them.
@@ -168,28 +182,30 @@ fn read_file(path: &Path) -> Result<String, Error> {
     text.map_err(|error| Error(format!("{}: {error}", path.display())))
 }
 
-fn entries(text: &str) -> Result<Vec<Entry>, String> {
+fn entries(text: &str) -> Result<(Vec<Entry>, Vec<Aliases>), String> {
     let mut file: Table = text.parse().map_err(|error| format!("{error}"))?;
     let tables = match file.remove("protocol") {
         Some(Value::Array(tables)) if file.is_empty() && !tables.is_empty() => tables,
         _ => return Err("it must consist of tables [[protocol]]".to_owned()),
     };
     let mut entries: Vec<Entry> = Vec::new();
+    let mut aliases = Vec::new();
     for (number, table) in (1..).zip(tables) {
-        let entry = entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
+        let (entry, names) = entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
         if entries.iter().any(|other| other.id == entry.id) {
             return Err(format!("{} is listed twice", entry.id));
         }
         entries.push(entry);
+        aliases.push(names);
     }
-    check_aliases(&entries)?;
-    Ok(entries)
+    check_aliases(&aliases)?;
+    Ok((entries, aliases))
 }
 
 /// Every alias has one meaning. A new protocol may still take one as its id, which then wins.
-fn check_aliases(entries: &[Entry]) -> Result<(), String> {
+fn check_aliases(all: &[Aliases]) -> Result<(), String> {
     let mut seen = Vec::new();
-    for (alias, _) in entries.iter().flat_map(|entry| &entry.aliases) {
+    for (alias, _) in all.iter().flat_map(|aliases| &aliases.names) {
         let letters = alias.replace('-', "");
         if !letters.chars().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit()) {
             return Err(format!("the alias {alias:?} must be lower-case words with hyphens"));
@@ -208,24 +224,24 @@ fn texts(key: &str, list: Value) -> Result<Vec<String>, String> {
 }
 
 /// Without serde's derive, which `xtask` would have to compile before its first command.
-fn entry(table: Value) -> Result<Entry, String> {
+fn entry(table: Value) -> Result<(Entry, Aliases), String> {
     let Value::Table(table) = table else { return Err("it is not a table".to_owned()) };
-    let mut entry = Entry::default();
+    let (mut entry, mut aliases) = (Entry::default(), Aliases::default());
     for (key, value) in table {
         match (key.as_str(), value) {
             ("id", Value::String(id)) => entry.id = id,
             ("problem", Value::String(problem)) => entry.problem = Some(problem),
             ("swarm", Value::Boolean(swarm)) => entry.swarm = swarm,
             ("aliases", names) => {
-                entry.aliases.extend(texts(&key, names)?.into_iter().map(|name| (name, None)));
+                aliases.names.extend(texts(&key, names)?.into_iter().map(|name| (name, None)));
             }
             ("story_aliases", Value::Table(stories)) => {
                 for (story, names) in stories {
                     let names = texts(&story, names)?.into_iter();
-                    entry.aliases.extend(names.map(|name| (name, Some(story.clone()))));
+                    aliases.names.extend(names.map(|name| (name, Some(story.clone()))));
                 }
             }
-            ("variant_knobs", knobs) => entry.variant_knobs = texts(&key, knobs)?,
+            ("variant_knobs", knobs) => aliases.variant_knobs = texts(&key, knobs)?,
             ("story_aliases", _) => return Err(format!("{key} must be a table")),
             ("id" | "problem", _) => return Err(format!("{key} must be a text")),
             ("swarm", _) => return Err(format!("{key} must be true or false")),
@@ -235,7 +251,7 @@ fn entry(table: Value) -> Result<Entry, String> {
     if !is_id(&entry.id) {
         return Err(format!("id must be lower-case words, such as two_phase, not {:?}", entry.id));
     }
-    Ok(entry)
+    Ok((entry, aliases))
 }
 
 impl fmt::Display for Error {
