@@ -5,7 +5,7 @@ use anyhow::{Result, bail};
 use std::process::Command;
 
 /// The parsers, as `tests/fuzz/targets` has them.
-const TARGETS: [&str; 13] = [
+const TARGETS: [&str; 14] = [
     "link",
     "scenario",
     "toml",
@@ -19,6 +19,7 @@ const TARGETS: [&str; 13] = [
     "receipt",
     "trace",
     "translation",
+    "diagram",
 ];
 const DEFAULT_SECONDS: u64 = 60;
 /// The limits for one input: seconds, and megabytes.

@@ -9,7 +9,13 @@ use std::process::Command;
 /// Runs all linters.
 pub(crate) fn check() -> Result<TestCounts> {
     let mut workspace = test::cargo_as_for_tests("clippy");
-    workspace.args(["--all-targets", "--test", "release"]);
+    workspace.args([
+        "--all-targets",
+        "--test",
+        "release",
+        "--exclude",
+        "faultline-released-programs",
+    ]);
     let mut tools = build::cargo_for_tools("clippy");
     tools.arg("--all-targets");
     // A newer Clippy brings new lints, which must not fail code that has not changed.

@@ -3,6 +3,7 @@
 mod crates;
 mod features;
 mod function_length;
+mod html_lists;
 mod imports;
 mod layers;
 mod protocols;
@@ -87,6 +88,9 @@ const RULES: &[Rule] = &[
         named_files::broken_links(workspace.maintained(), |path| paths::in_repo(path).exists())
     }),
     ("imports between folders run one way", |workspace| layers::violations(&workspace.sources)),
+    ("a list in the page does not shift its siblings", |workspace| {
+        html_lists::after_siblings(&workspace.sources)
+    }),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),
     ("the program has the standard library wherever its tests have it", |workspace| {
         features::missing_std(&workspace.metadata)

@@ -61,7 +61,9 @@ impl Checking {
     /// Works for a slice. Returns the run that has failed, and notes a pass in the progress.
     pub(super) fn work(&mut self) -> Option<Box<Scenario>> {
         if let Self::Assignment(attempt) = self {
-            return attempt.work().map(Box::new);
+            let failed_run = attempt.work().map(Box::new);
+            let Some(reason) = attempt.check.engine_failure() else { return failed_run };
+            *self = Self::Failed(reason.to_owned());
         }
         let began = now_ms();
         while let Self::Running(check, exercise, program) = self

@@ -39,7 +39,8 @@ fn scenario(bytes: &[u8]) -> Result<Scenario, String> {
 
 /// What to do instead, if the file has results or another output that nothing reads again.
 fn output_in(bytes: &[u8]) -> Option<&'static str> {
-    faultline_traces::describe_output(&decode_text(bytes).ok()?)
+    faultline_traces::describe_binary(bytes)
+        .or_else(|| faultline_traces::describe_output(&decode_text(bytes).ok()?))
 }
 
 chunk!(

@@ -93,7 +93,7 @@ pub(super) fn Board(Props { diagram, editable, edit }: &Props) -> Html {
                 <svg class="picture" aria-hidden="true" font-family={FONT_FAMILY}>
                     <g>{ sheet.shapes.clone() }</g>{ stroke.unwrap_or_default() }
                 </svg>
-                { for (0..diagram.processes.len()).map(|it| sheet.view_line(it, edit)) }
+                <>{ for (0..diagram.processes.len()).map(|it| sheet.view_line(it, edit)) }</>
                 <div class="visually-hidden">{ sheet.table.clone() }</div>
             </div>
         </div>

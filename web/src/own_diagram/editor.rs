@@ -143,7 +143,7 @@ impl Component for Editor {
                         <p>{ findings.join(" ") }</p>
                     </div>
                 </div>
-                { for editable.then(|| self.view_panel(ctx.link())) }
+                <>{ for editable.then(|| self.view_panel(ctx.link())) }</>
             </main>
         }
     }

@@ -160,7 +160,7 @@ impl Editor {
                 { choice(link, "compare", compared.collect()) }
                 { choice(link, "send", new.chain(existing).collect()) }
                 <div class="diagram-row">
-                    { button(link, say("remove-event", &about), remove, true) }{ for removals }
+                    { button(link, say("remove-event", &about), remove, true) }<>{ for removals }</>
                 </div>
             </>
         }

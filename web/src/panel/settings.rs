@@ -9,7 +9,7 @@ use super::settings_navigation::{back_button, other_tabs, view_group_links};
 use super::side_effects;
 use super::story_editor::StoryEditor;
 use crate::actions::user_actions::{Selection, Tab, UserAction};
-use crate::base::lab::{NodeId, Scenario, Session, link, load_protocol};
+use crate::base::lab::{NodeId, Scenario, Session, link};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;

@@ -85,7 +85,7 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
     let onkeydown = {
         let (first, add) = (shown().find(|it| !is_in(it)).map(|it| it.item.clone()), add.clone());
         move |event: KeyboardEvent| {
-            let is_enter = event.key() == "Enter" && !event.is_composing();
+            let is_enter = event.key() == "Enter";
             first.iter().filter(|_| is_enter).for_each(|item| add.emit(item.clone()));
         }
     };

@@ -221,16 +221,16 @@ impl Component for Grades {
                 <p class="course-notice" hidden={self.problem.is_none()}>
                     { self.problem.clone().unwrap_or_default() }
                 </p>
-                { for teachers_copy::view_warning(course) }
+                <>{ for teachers_copy::view_warning(course) }</>
                 <div class="course-drop">
                     <p>{ words::plain("page-grades-drop") }</p>
                     <div class="course-buttons">
                         { file_button("page-grades-choose", true, link.callback(Msg::Add)) }
                         { folder_button("page-grades-choose-folder", link.callback(Msg::Add)) }
-                        { for (!is_empty).then_some(clear) }
+                        <>{ for (!is_empty).then_some(clear) }</>
                     </div>
                 </div>
-                { for view_roster(ctx, &grades) }
+                <>{ for view_roster(ctx, &grades) }</>
                 <p role="status">{ status }</p>
                 { view_refused(&refused) }
                 { report }
@@ -306,7 +306,7 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
                 <td class="course-remarks warning">
                     { for grade.notes.iter().map(|note| html! { <p>{ note }</p> }) }
                 </td>
-                { for grade.items.iter().map(cell) }
+                <>{ for grade.items.iter().map(cell) }</>
             </tr>
         }
     };

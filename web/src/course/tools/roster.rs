@@ -66,7 +66,7 @@ pub(super) fn view(
                     <ul>{ for missing.iter().map(|name| html! { <li>{ *name }</li> }) }</ul>
                 </details>
             }
-            { left_out.as_deref().and_then(view_left_out) }
+            { left_out.as_deref().and_then(view_left_out).unwrap_or_default() }
             <div class="course-buttons">
                 { file_button("page-roster-choose", false, first_file) }
                 if roster.is_some() {

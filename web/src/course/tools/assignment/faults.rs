@@ -48,7 +48,7 @@ pub(super) fn view(run: &RunSpec, fields: &Fields<RunSpec>) -> Html {
         <div class="assignment-list" tabindex="-1">
             { for run.inputs.iter().enumerate().map(|(place, it)| row(it, place, fields)) }
             <div class="course-buttons" role="group" aria-label={label.clone()}>
-                <span class="secondary-text">{ label }</span>{ for kinds().map(button) }
+                <span class="secondary-text">{ label }</span><>{ for kinds().map(button) }</>
             </div>
         </div>
     }
@@ -87,7 +87,7 @@ fn row(fault: &Value, place: usize, run: &Fields<RunSpec>) -> Html {
     });
     html! {
         <div class="assignment-row" role="group" aria-label={words::plain(word)}>
-            <b>{ words::plain(word) }</b>{ for numbers.chain(node).chain(groups) }{ remove }
+            <b>{ words::plain(word) }</b><>{ for numbers.chain(node).chain(groups) }</>{ remove }
         </div>
     }
 }
