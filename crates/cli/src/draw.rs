@@ -121,7 +121,7 @@ fn draw_diagram(text: &str, size: Option<Point>, theme: Theme) -> Result<String,
     let (picture, _) = diagram.figure().lay_out(size.unwrap_or_else(|| diagram.slide_size()));
     if !picture.left_out.is_empty() {
         let texts = picture.left_out.join("”, “");
-        print_to_stderr(&format!("there is no room for “{texts}”; try a larger --size"));
+        print_to_stderr(&format!("there is no space for “{texts}”; try a larger --size"));
     }
     Ok(diagram.svg(size, theme))
 }

@@ -235,6 +235,8 @@ fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
 #[test]
 fn a_log_with_arrows_and_colons_is_not_taken_for_a_diagram() {
     for log in [
+        "Test: basic\n000310 VOTE S0 -> S1: ask\n000311 VOTE S1 -> S0: yes\n",
+        "0310: S0 starts\n0311: S1 votes\n",
         "000310 VOTE S0 -> S1 asks\n000311 VOTE S1 -> S0 agrees\n",
         "2024/03/01 12:00:00 S0 -> S1\n2024/03/01 12:00:01 S1 -> S0\n",
     ] {

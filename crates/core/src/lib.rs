@@ -6,7 +6,7 @@
 
 #![forbid(unsafe_code)]
 
-// A folder imports only those before it: see “Layers” in `docs/architecture.md`.
+// A folder imports only those before it: see “Layers” in the README.
 mod base;
 mod catalogue;
 pub mod scenario;
@@ -18,7 +18,6 @@ mod forms;
 pub mod playground;
 pub mod swarm;
 mod analysis;
-#[doc(hidden)]
 pub mod results;
 #[doc(hidden)]
 pub mod lower_views;

@@ -11,7 +11,7 @@
 use faultline_foreign::host::{Call, Effect, Host, Instance, Stimulus};
 use std::collections::BTreeMap;
 
-const CASES: &str = include_str!("../tests/cases.txt");
+const CASES: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases.txt"));
 const INIT: &str = r#"{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1","n2"]}"#;
 
 /// Of more effects of a step, and of longer ones, a hash stands for the rest.

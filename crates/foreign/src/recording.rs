@@ -30,7 +30,8 @@ pub struct Recording {
     pub format: u32,
     /// What it is called.
     pub title: String,
-    /// What it was made from: `test`, `shiviz`, `jepsen`, `opentelemetry`, `jaeger` or `zipkin`.
+    /// What it was made from: `test`, `shiviz`, `log`, `etcd`, `jepsen`, `opentelemetry`, `jaeger`
+    /// or `zipkin`.
     pub source: String,
     /// Whether its times were measured. If not, they only give an order.
     #[serde(rename = "timed")]

@@ -264,10 +264,11 @@ pub fn excerpt(value: &str) -> String {
     }
 }
 
-/// A tag such as `es-mx`. Systems also write it with an underscore.
+/// A tag such as `es-mx`. Systems also write `pt_BR.UTF-8` or `sr@latin`.
 fn parse_language(text: &str) -> Option<String> {
     let letter = |letter: char| match letter {
         '-' | '_' => Some('-'),
+        '.' | '@' => Some(letter),
         _ => letter.is_ascii_alphanumeric().then(|| letter.to_ascii_lowercase()),
     };
     (2..=EXCERPT_MAX).contains(&text.len()).then(|| text.chars().map(letter).collect())?

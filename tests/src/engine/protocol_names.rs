@@ -1,5 +1,6 @@
 //! The usual names of a protocol work wherever its id does.
 
+use faultline_lab::course::Item;
 use faultline_lab::internal::library::aliases;
 use faultline_lab::{Scenario, ScenarioFile, find_scenario, link, protocols};
 
@@ -55,4 +56,13 @@ fn the_name_of_a_variant_sets_its_knob_in_a_run_without_a_story() {
         assert_eq!(run.config["phases"], 3);
     }
     assert_eq!(file_with("3pc", 1, "config = { phases = 2 }").config["phases"], 2);
+}
+
+#[test]
+fn a_course_names_stories_and_goals_by_an_alias() {
+    assert_eq!(Item::story("2pc/blocked").unwrap().key(), "commit/blocked");
+    assert_eq!(Item::from_link("#p=gossip&scene=spreads").unwrap().key(), "rumour/spreads");
+    let goals = ["raft-consensus/two-leaders", "raft/two-leaders"].map(Item::goal);
+    let [by_alias, by_id] = goals.map(Result::unwrap);
+    assert_eq!(by_alias.key(), by_id.key());
 }

@@ -16,7 +16,7 @@ impl Diagram {
         self.figure_at(None)
     }
 
-    /// The diagram with the columns of its figure, where events have made room for the cuts.
+    /// The diagram with the columns of its figure, where events have made space for the cuts.
     #[must_use]
     pub fn as_drawn(&self) -> Self {
         let mut drawn = self.clone();
@@ -84,7 +84,7 @@ impl Diagram {
             table: self.table(&events),
             events,
         };
-        figure.make_room_for_cuts();
+        figure.make_space_for_cuts();
         figure
     }
 

@@ -50,7 +50,7 @@ recording-summary = { $source ->
     [test] A test of a program
     [shiviz] A log with vector clocks
     [log] A log
-    [etcd] A trace of etcd's Raft library
+    [etcd] An etcd Raft trace
     [jepsen] A history
     [opentelemetry] OpenTelemetry spans
     [jaeger] Jaeger spans

@@ -2,7 +2,7 @@
 //! enters the cut, so the line keeps clear of all other arrows.
 //!
 //! Between two processes a straight line always does. An arrow that passes a third process must
-//! pass it on the correct side of the cut, and events move to the right to make room for that.
+//! pass it on the correct side of the cut, and events move to the right to make space for that.
 
 use super::{EventDiagram, Frame, labels};
 use crate::base::canvas::{Align, Canvas};
@@ -46,7 +46,7 @@ impl Order {
 impl EventDiagram {
     /// Moves events to the right until every cut can pass between the arrows inside and outside it.
     /// That always succeeds for one consistent cut; otherwise causality may forbid it.
-    pub fn make_room_for_cuts(&mut self) {
+    pub fn make_space_for_cuts(&mut self) {
         let (cuts, count) = (self.cuts(), self.events.len());
         if cuts.is_empty() {
             return;
@@ -90,7 +90,7 @@ impl EventDiagram {
         order
     }
 
-    /// Orders the obstacles that leave no room for a cut. Returns whether that added anything.
+    /// Orders the obstacles that leave no space for a cut. Returns whether that added anything.
     fn order_obstacles(&self, cuts: &[Vec<bool>], order: &mut Order) -> bool {
         let mut has_grown = false;
         for cut in cuts {
@@ -126,7 +126,7 @@ impl EventDiagram {
     fn gap(&self, cut: &[bool], process: usize) -> [f32; 2] {
         let (inside, outside) = self.obstacles(cut, process);
         let mut obstacles: Vec<Obstacle> = inside.into_iter().chain(outside).collect();
-        // An arrow that leaves no room is crossed, but an event is always on its correct side.
+        // An arrow that leaves no space is crossed, but an event is always on its correct side.
         obstacles.sort_by_key(|obstacle| obstacle.ends[0] != obstacle.ends[1]);
         let (mut start, mut end) = (-1.0_f32, float(self.columns));
         for Obstacle { column, ends } in obstacles {

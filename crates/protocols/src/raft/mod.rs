@@ -25,8 +25,9 @@
 //! version)", 2014, to which plain section numbers refer; and Ongaro's dissertation, "Consensus:
 //! bridging theory and practice", 2014, which is cited as "diss.".
 //!
-//! Read [`Message`] first, then `term.rs`, `election.rs` and `voting.rs`, `replication_by_leader.rs` and
-//! `replication_at_follower.rs`, and `commit.rs`; `durable_sends.rs` says what waits for the disk.
+//! Read [`Message`] first, then `term.rs`, `election.rs` and `voting.rs`,
+//! `replication_by_leader.rs` and `replication_at_follower.rs`, and `commit.rs`; `durable_sends.rs`
+//! says what waits for the disk.
 //! The features that a scenario can turn on have files of their own: client sessions
 //! (`state_machine.rs`), reads (`reads.rs` with `heartbeat_rounds.rs`), snapshots (`snapshot.rs`
 //! with `snapshot_chunk.rs`), membership changes (`membership.rs`, and `new_server_catch_up.rs` for

@@ -76,6 +76,7 @@ impl Item {
     /// # Errors
     /// If there is no such story.
     pub fn story(name: &str) -> Result<Self, Error> {
+        let name = &*library::with_protocol_id(name);
         if let Some(exercise) = Exercise::all().find(|it| is_same_name(&it.key(), name)) {
             return Ok(exercise.into());
         }
@@ -106,6 +107,7 @@ impl Item {
     /// # Errors
     /// If there is no such goal.
     pub fn goal(name: &str) -> Result<Self, Error> {
+        let name = &*library::with_protocol_id(name);
         let goals = Self::goals();
         let names: Vec<&str> = goals.iter().filter_map(Self::goal_name).collect();
         let place = names.iter().position(|known| is_same_name(known, name));

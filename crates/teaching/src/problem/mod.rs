@@ -32,7 +32,8 @@ use serde_json::Value;
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Problem {
-    /// The situation, which comes before what is given. It may have [marks](faultline_core::markup).
+    /// The situation, which comes before what is given. It may have
+    /// [marks](faultline_core::markup).
     pub statement: String,
     /// The tables and figures. They never show the answer.
     pub given: Vec<Given>,

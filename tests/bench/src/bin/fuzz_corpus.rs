@@ -85,6 +85,12 @@ fn main() -> io::Result<()> {
     write(&folder.join("receipt"), [receipt.to_owned(), inside].iter())?;
     let rosters = ["ann_11_9001_a.txt\nname;id\nAnn;701", "Ann_11_assignsubmission_file_\nid\n701"];
     write(&folder.join("roster"), rosters.map(str::to_owned).iter())?;
+    let diagrams = [
+        "p: a b\nq: . c\nr: d\nb -> d: m\nnote a: x\ncut: a c\ncut: b d\nselect: c",
+        "sequenceDiagram\nactor A as Ann\nalt x\nA->>B: m\nelse\nB-xA: n\nend\nNote over A: y",
+        "@startuml\nactor Ann as A\nA -[#red]> B ++: m\nnote left\nx\nend note\nreturn n\n@enduml",
+    ];
+    write(&folder.join("diagram"), diagrams.map(str::to_owned).iter())?;
     let queries = ["?embed=1&controls=play&theme=dark&panels=events,captions&speed=1%2F50&t=700"];
     write(&folder.join("query"), queries.map(str::to_owned).iter())?;
     let arguments = "--seed\n7\n--until=1.5s\n--seeds\n1..=9\n--set\nservers=3\n--set=batch=on\n";

@@ -43,6 +43,7 @@ fn a_check_names_the_cause_and_blames_no_program() {
     fail_after(3);
     let check = check(&course, &program);
     assert_eq!((check.outcomes(), check.engine_failure()), (&[][..], Some(REASON)));
+    assert!(!super::Progress::default().note_checked(assignment(&course), &check));
     fail_after(2);
     let runs = assignment(&course).runs(&program).expect("it is short");
     let mut checker = Checker::of(&runs[0]).expect("the first instance starts");

@@ -41,7 +41,7 @@ fn crossed_and_dashed(diagram: &Diagram) -> Vec<(bool, bool)> {
 }
 
 #[test]
-fn every_cut_is_drawn_judged_and_kept() {
+fn every_cut_is_drawn_checked_and_kept() {
     let diagram = Diagram::read(TWO_CUTS).unwrap();
     assert_eq!(lines(&diagram, &[Colour::Warning]).len(), 2);
     let legend: Vec<String> = diagram.figure().legend.into_iter().map(|entry| entry.1).collect();

@@ -78,11 +78,11 @@ fn what_is_not_drawn_as_written_is_named() {
 
 #[test]
 fn what_cannot_be_read_is_refused_with_its_line() {
-    let crowd: String = (0..9).map(|number| format!("actor p{number}\n")).collect();
+    let too_many: String = (0..9).map(|number| format!("actor p{number}\n")).collect();
     for (text, reason) in [
         (mermaid("A->>B hello"), "Line 2: Faultline cannot read “A->>B hello”"),
         (mermaid("loop\nA->>B: m"), "Line 2: The line that ends “loop”"),
-        (mermaid(&crowd), "Line 10: A diagram can have at most 8 processes"),
+        (mermaid(&too_many), "Line 10: A diagram can have at most 8 processes"),
         (mermaid(""), "no participants"),
         (plantuml("note over A\nA->B: m"), "Line 2: The line that ends “note over A”"),
         (plantuml("class A\nA --> B"), "Line 2: Faultline cannot read “class A”"),

@@ -149,7 +149,7 @@ impl<'a> Builder<'a> {
     }
 
     fn send(&mut self, processes: [usize; 2], label: &str) {
-        if self.has_room(2) {
+        if self.has_space(2) {
             let [from, to] = processes.map(|process| self.event(process, String::new()));
             let label = self.label(label);
             self.diagram.messages.push(Message { from, to, label });
@@ -159,7 +159,7 @@ impl<'a> Builder<'a> {
     }
 
     fn local_event(&mut self, process: usize, note: &str) {
-        if self.has_room(1) {
+        if self.has_space(1) {
             let note = self.label(note);
             self.event(process, note);
         }
@@ -176,7 +176,7 @@ impl<'a> Builder<'a> {
     }
 
     /// A diagram that is too long is cut off, and its first remark says so.
-    fn has_room(&mut self, events: usize) -> bool {
+    fn has_space(&mut self, events: usize) -> bool {
         if !self.is_full && self.diagram.events.len() + events > EVENTS_MAX {
             self.is_full = true;
             let reason = say("diagram-remark-full", &[("max", EVENTS_MAX.into())]);

@@ -39,7 +39,7 @@ pub(super) fn read(lines: &[Line<'_>]) -> Result<Diagram, TextError> {
         let text = after_brackets(text, "{", "}").unwrap_or(text).trim();
         let is_hidden = |arrow: &str| arrow.contains("[hidden]");
         let statement = match reader.message(text) {
-            // A hidden arrow only makes room.
+            // A hidden arrow only makes space.
             Some(_) if text.split(':').next().is_some_and(is_hidden) => Statement::Style,
             Some((left, arrow)) => {
                 // Participants appear in the order in which they are written.

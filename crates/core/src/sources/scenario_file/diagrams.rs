@@ -37,6 +37,10 @@ pub(super) fn resembles_diagram(text: &str) -> bool {
 
 /// Whether a text that resembles a diagram could also be a log or a history: `n1: 0.5 starts`.
 pub(super) fn may_be_log(text: &str) -> bool {
+    let begins_with_time = |line: &&str| line.bytes().take_while(u8::is_ascii_digit).count() >= 4;
+    if lines(text).filter(begins_with_time).count() >= 2 {
+        return true;
+    }
     let is_plain = |word: &str| is_event_name(word) || word.chars().all(|it| ".->".contains(it));
     let mut words = lines(text).filter_map(events_in).flat_map(|events| events.split([' ', ',']));
     let has_process = lines(text).any(|line| events_in(line).is_some());

@@ -255,7 +255,7 @@ mod tests {
 
     #[test]
     fn every_id_has_its_text() {
-        let texts = include_str!("en.ftl");
+        let texts = include_str!("../en.ftl");
         let has = |kind: &str, id: &str| {
             let key = alloc::format!("raft-{kind}-{id} = ");
             assert!(texts.lines().any(|line| line.starts_with(&key)), "{key}");

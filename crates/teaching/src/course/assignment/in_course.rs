@@ -68,6 +68,9 @@ impl Progress {
     /// the visible runs. The starting code replaces a student's own program only if it earns more.
     /// Returns whether this one is kept.
     pub fn note_checked(&mut self, assignment: &Assignment, check: &AssignmentCheck) -> bool {
+        if check.engine_failure().is_some() {
+            return false;
+        }
         let visible = check.passed().filter(|place| *place < assignment.visible_runs().len());
         let runs = visible.fold(0, |runs, place| runs | (1 << place));
         let (points, first) = (assignment.points_of(runs), &check.runs()[0]);

@@ -91,7 +91,7 @@ pub(super) fn given(diagram: &Diagram) -> Given {
             let dot = frame.point(event.process, event.column as f32);
             (event.name.clone(), Rect::around(dot, Point::new(26.0, 26.0)))
         };
-        Ok(Layout { picture, spots: bare.events.iter().map(spot).collect() })
+        Ok(Layout { picture, spots: bare.as_drawn().events.iter().map(spot).collect() })
     })
 }
 

@@ -68,7 +68,7 @@ fn a_crashed_node_shows_its_role_and_its_disk() {
 
 #[test]
 fn every_id_has_a_text() {
-    let words = include_str!("../en.ftl");
+    let words = include_str!("../../en.ftl");
     let has = |kind: &str, id: &str| {
         let key = alloc::format!("fastpaxos-{kind}-{id} = ");
         assert!(words.lines().any(|line| line.starts_with(&key)), "{key}");

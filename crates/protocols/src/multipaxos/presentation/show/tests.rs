@@ -83,7 +83,7 @@ fn a_crashed_server_shows_its_disk() {
 
 #[test]
 fn every_id_has_a_text() {
-    let words = include_str!("../en.ftl");
+    let words = include_str!("../../en.ftl");
     let has = |kind: &str, id: &str| {
         let key = alloc::format!("multipaxos-{kind}-{id} = ");
         assert!(words.lines().any(|line| line.starts_with(&key)), "{key}");
