@@ -2,7 +2,7 @@
 //! line: `faultline check raft --seeds 1..1000 --chaos --set early_change=on`.
 
 use crate::parallel::first_number;
-use crate::support::iterations::{iterations, print_result};
+use crate::support::iterations::{all_iterations, print_result};
 use faultline_kernel::Time;
 use faultline_lab::chaos::random_scenario;
 use faultline_lab::{HeadlessRun, Scenario, link, protocols};
@@ -12,7 +12,7 @@ use faultline_sim::EventKind;
 const UNTIL: Time = Time(9_000_000);
 
 fn seed_count() -> u64 {
-    iterations("FAULTLINE_SEEDS", 1_000)
+    all_iterations("FAULTLINE_SEEDS", 1_000)
 }
 
 fn scenario(protocol: &str, knob: &str, seed: u64) -> Scenario {

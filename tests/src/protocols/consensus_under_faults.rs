@@ -5,7 +5,7 @@ use crate::parallel::{first_number, for_each_on_all_cores, on_all_cores};
 use crate::support::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
 use crate::support::count_raft_events::RaftCounts;
 use crate::support::count_raft_features::RaftFeatureCounts;
-use crate::support::iterations::{iterations, print_result};
+use crate::support::iterations::{all_iterations, iterations, print_result};
 use crate::support::library_scenarios::scenarios;
 use crate::support::run_outcome::{
     count_notes, failure_link, fault, has_leader_at_end, serves_after_faults, violations,
@@ -18,6 +18,11 @@ use faultline_sim::Workload;
 /// How many seeds each size of cluster is run under; `FAULTLINE_SEEDS` asks for more.
 pub(crate) fn seed_count() -> u64 {
     iterations("FAULTLINE_SEEDS", 1_000)
+}
+
+/// The seeds of a test that must find a rare event.
+fn all_seeds() -> u64 {
+    all_iterations("FAULTLINE_SEEDS", 1_000)
 }
 
 /// A run that is sound.
@@ -155,7 +160,7 @@ fn five_hundred_seeds_of_faults_break_no_property_of_fast_paxos_and_something_is
         |recording: &HeadlessRun| count_notes(recording, &["learns", "learns-fast", "is-told"]) > 0;
     assert_withstands_faults(
         "Fast Paxos",
-        seed_count() / 2,
+        all_seeds() / 2,
         chaos_scenarios::fastpaxos,
         chosen,
         &[
@@ -173,7 +178,7 @@ fn five_hundred_seeds_of_faults_break_no_property_of_fast_paxos_and_something_is
 fn five_hundred_seeds_of_faults_break_no_property_of_atomic_commit_and_it_always_serves_again() {
     assert_withstands_faults(
         "atomic commit",
-        seed_count() / 2,
+        all_seeds() / 2,
         chaos_scenarios::commit,
         serves_after_faults,
         &[
@@ -238,9 +243,9 @@ fn injected_bugs(
 fn each_rule_broken_on_purpose_breaks_its_property_under_the_same_seeds() {
     let raft = protocols().filter(|(about, _)| about.id == "raft");
     for (_, knob, property) in raft.flat_map(|(about, knobs)| injected_bugs(about, knobs)) {
-        assert_bug_is_found(knob, property, seed_count() * CLUSTER_SIZES.len() as u64, |number| {
-            let servers = CLUSTER_SIZES[usize::from(number >= seed_count())];
-            let seed = number % seed_count();
+        assert_bug_is_found(knob, property, all_seeds() * CLUSTER_SIZES.len() as u64, |number| {
+            let servers = CLUSTER_SIZES[usize::from(number >= all_seeds())];
+            let seed = number % all_seeds();
             match knob {
                 "early_change" => chaos_scenarios::raft_membership_changes(Some(knob), number),
                 _ if NEED_ALL_FEATURES.contains(&knob) => {
@@ -272,7 +277,7 @@ fn each_rule_broken_in_another_protocol_breaks_its_property_too() {
         // In a fast round values collide only if clients ask in quick succession.
         let (every, count) = if protocol == "fastpaxos" { (2, 100) } else { (35, u32::MAX) };
         plain.workload = Some(Workload::new(Span::millis(every), Time(1_000), count));
-        assert_bug_is_found(knob, property, seed_count(), |seed| {
+        assert_bug_is_found(knob, property, all_seeds(), |seed| {
             let mix = if seed % 2 == 1 { RAPID_FAULTS } else { ALL_FAULTS };
             chaos_with(&plain, &mix, seed, UNTIL).expect("the scenario is sound")
         });

@@ -2,7 +2,7 @@
 //! property breaks, and what clients of Multi-Paxos see is linearizable.
 
 use crate::parallel::on_all_cores;
-use crate::support::iterations::{iterations, print_result};
+use crate::support::iterations::{all_iterations, iterations, print_result};
 use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
 use faultline_lab::{BrokenProperty, Error, HeadlessRun, Input, NodeId, Scenario, link};
@@ -24,6 +24,11 @@ const STEPS_FOR_VIOLATION: u64 = 100_000;
 
 fn seed_count() -> u64 {
     iterations("FAULTLINE_SEEDS", 1_000)
+}
+
+/// The seeds of a test that must find a rare event.
+fn all_seeds() -> u64 {
+    all_iterations("FAULTLINE_SEEDS", 1_000)
 }
 
 type KnobSettings = &'static [(&'static str, u64)];
@@ -259,7 +264,7 @@ fn what_clients_of_multi_paxos_see_is_not_linearizable_if_a_rule_is_broken() {
         &[("servers", 3), ("apply_twice", 1)],
     ];
     for knobs in rules {
-        let found = on_all_cores(seed_count() / 5, |seed| {
+        let found = on_all_cores(all_seeds() / 5, |seed| {
             matches!(
                 check_clients(&contending_clients_with_sessions(knobs, seed), STEPS_FOR_VIOLATION),
                 Ok(Some(_))

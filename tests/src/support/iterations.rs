@@ -8,6 +8,11 @@ use std::io::{Write, stdout};
 pub(crate) fn iterations(variable: &str, usual: u64) -> u64 {
     let usual =
         if cfg!(any(feature = "full", feature = "selection")) { usual } else { usual.div_ceil(10) };
+    all_iterations(variable, usual)
+}
+
+/// Like [`iterations`], but never fewer than `usual`. It is for tests that must find a rare event.
+pub(crate) fn all_iterations(variable: &str, usual: u64) -> u64 {
     at_least(env::var(variable).ok().as_deref(), usual)
 }
 
