@@ -4,7 +4,7 @@
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{NodeId, Scenario, link, load_protocol, missing_protocol, protocol_title};
+use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::page_url;
