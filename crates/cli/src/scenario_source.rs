@@ -103,7 +103,14 @@ pub(crate) fn is_file(name: &str) -> bool {
 /// Reads the scenario in a file.
 pub(crate) fn from_bytes(bytes: &[u8]) -> Result<Scenario, CliError> {
     let file = ScenarioFile::from_bytes(bytes)?;
-    file.link().map_or_else(|| Ok(file.scenario()?), from_link)
+    let scenario = file.link().map_or_else(|| Ok(file.scenario()?), from_link)?;
+    // A short log can also be read as a diagram.
+    if scenario.protocol == diagram::PROTOCOL
+        && let Some(kind) = Kind::of(bytes).filter(|kind| kind.is_trace())
+    {
+        return Err(kind.advice());
+    }
+    Ok(scenario)
 }
 
 /// Reads a link. As on the page, an unknown parameter is reported and ignored. The page opens the
