@@ -9,13 +9,10 @@ use std::process::Command;
 /// Runs all linters.
 pub(crate) fn check() -> Result<TestCounts> {
     let mut workspace = test::cargo_as_for_tests("clippy");
-    workspace.args([
-        "--all-targets",
-        "--test",
-        "release",
-        "--exclude",
-        "faultline-released-programs",
-    ]);
+    workspace.args(["--all-targets", "--exclude", "faultline-released-programs"]);
+    // That leaves out a test which runs only when it is named.
+    let mut records = test::cargo_as_for_tests("clippy");
+    records.args(["--test", "release"]);
     let mut tools = build::cargo_for_tools("clippy");
     tools.arg("--all-targets");
     // A newer Clippy brings new lints, which must not fail code that has not changed.
@@ -25,7 +22,7 @@ pub(crate) fn check() -> Result<TestCounts> {
     }
     let level = if only_warns { "--cap-lints=warn" } else { "--deny=warnings" };
     let mut counts = script_lint::check()?;
-    for mut clippy in [workspace, tools, clippy_for_page()] {
+    for mut clippy in [workspace, records, tools, clippy_for_page()] {
         counts.add(test::run_check(clippy.args(["--quiet", "--keep-going", "--", level]))?);
     }
     Ok(counts)
