@@ -167,7 +167,7 @@ pub fn state(session: &Session) -> State {
         name: node.id.to_string(),
         role: words::in_english(|| words::plain(node.role_word)),
         badge: node.badge,
-        condition: match node.condition {
+        condition: match session.simulated_condition(node.id) {
             Condition::Up => "up",
             Condition::Down => "down",
             Condition::Paused => "paused",

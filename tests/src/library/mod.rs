@@ -23,6 +23,7 @@ mod protocol_declarations;
 mod random_questions;
 mod reader_input;
 mod receipts;
+#[cfg(not(feature = "selection"))]
 mod starting_nodes;
 mod stories;
 mod stories_in_motion;

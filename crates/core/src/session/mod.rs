@@ -215,6 +215,13 @@ impl Session {
         self.branch_run().play.run.head().members().len()
     }
 
+    /// The node's condition in the simulator. Unlike in the scene, it is down until it has started.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn simulated_condition(&self, node: NodeId) -> faultline_sim::Condition {
+        self.branch_run().play.run.view().condition(node)
+    }
+
     /// Whether no fault touches this node, as none touches the clients of a user's program.
     #[must_use]
     pub fn is_bystander(&self, node: NodeId) -> bool {
