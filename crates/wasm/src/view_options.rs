@@ -57,7 +57,7 @@ pub struct ViewOptions {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct InvalidOption {
     pub name: &'static str,
-    /// Its value, shortened to [`EXCERPT_MAX`] characters.
+    /// Its value, shortened to `EXCERPT_MAX` characters.
     pub value: String,
 }
 

@@ -95,7 +95,7 @@ fn name(key: Key) -> ShortText {
     ShortText::format(format_args!("{key}"))
 }
 
-/// The answer to a client. The numbers are the indices in [`super::protocol_info::INFO`].
+/// The answer to a client. The numbers are the indices in `super::protocol_info::INFO`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 #[repr(u8)]
 pub enum ClientAnswer {

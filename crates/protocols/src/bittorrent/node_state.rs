@@ -69,7 +69,7 @@ impl Node {
     }
 }
 
-/// The timers, in the order of [`super::protocol_info::INFO`].
+/// The timers, in the order of `super::protocol_info::INFO`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
 pub enum Timer {
     /// The first of the uploads is done.

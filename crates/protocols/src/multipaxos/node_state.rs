@@ -93,7 +93,7 @@ pub struct Leader {
     pub chosen: CatchUpSource,
     /// Its proposals in slots that it cannot apply yet, in the order of slots.
     pub proposals: VecDeque<Proposal>,
-    /// Clients whose commands wait for a slot; at most [`super::request::CLIENTS_MAX`].
+    /// Clients whose commands wait for a slot; at most `super::request::CLIENTS_MAX`.
     pub queue: VecDeque<(RequestId, Command)>,
     /// For each server when the last heartbeat was sent that it answered with a lease, by the
     /// leader's clock.

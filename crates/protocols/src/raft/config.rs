@@ -70,7 +70,7 @@ pub struct Config {
     #[knob(switch, random = [false, false, false, true], extreme = [true])]
     pub pre_vote: bool,
     /// Whether a leader steps down if it does not hear from a majority, and servers that hear from
-    /// a leader ignore candidates. [`Config::checks_quorum`] also counts leases.
+    /// a leader ignore candidates. `Config::checks_quorum` also counts leases.
     #[knob(switch, random = [false, false, true])]
     pub check_quorum: bool,
     /// The number of entries after which a server takes a snapshot; 0: never.

@@ -84,7 +84,7 @@ pub struct Leader {
     /// What it knows of each server, in the order of members, including itself.
     pub peers: Vec<FollowerProgress>,
     /// The waiting clients, each with the index of its entry, in the order of indices. There are at
-    /// most [`super::request::WAITING_MAX`].
+    /// most `super::request::WAITING_MAX`.
     pub waiting_clients: VecDeque<(u64, RequestId)>,
     /// The index of the no-op entry with which its term began.
     pub term_start_index: u64,

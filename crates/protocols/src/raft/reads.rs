@@ -34,7 +34,7 @@ const SERVED_READS_KEPT: usize = 64;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaderReads {
     /// The reads that wait, in the order in which they came. There are at most
-    /// [`super::request::WAITING_MAX`].
+    /// `super::request::WAITING_MAX`.
     pub waiting: VecDeque<Read>,
     /// The latest reads that were answered.
     pub served: VecDeque<ServedRead>,

@@ -21,7 +21,7 @@ use faultline_kernel::ProtocolMessage;
 /// ```
 ///
 /// `WasNew` and `WasKnown` are the feedback, which a blind epidemic does without.
-/// The numbers are the indices in [`super::protocol_info::INFO`].
+/// The numbers are the indices in `super::protocol_info::INFO`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
 #[repr(u8)]
 pub enum Message {

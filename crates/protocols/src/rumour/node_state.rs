@@ -181,7 +181,7 @@ pub enum Timer {
 #[request(id = "tell")]
 pub struct Request {}
 
-/// The answer to a client. The numbers are the indices in [`super::protocol_info::INFO`].
+/// The answer to a client. The numbers are the indices in `super::protocol_info::INFO`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
 #[repr(u8)]
 pub enum ClientAnswer {
