@@ -10,7 +10,7 @@ use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::shown::Shown;
 use faultline_lab::diagram::{self, Diagram};
-use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Theme, draw, draw_explained, draw_stage};
+use faultline_lab::drawing::{PictureKind, STAGE_SIZE, Still, Style, Theme};
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
 use faultline_lab::{Error, Scenario, Time, recording};
 use lexopt::{Arg, Parser, ValueExt};
@@ -19,9 +19,9 @@ use std::fs;
 const HELP: &str = "\
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 
-Draws a moment of a scenario as SVG. It also draws a trace that faultline import reads, a recording,
-or the folder of a test. A file with the text of a space-time diagram, or with a sequence diagram of
-Mermaid or PlantUML, needs no --at.
+Draws a moment of a scenario as SVG or PDF. It also draws a trace that faultline import reads, a
+recording, or the folder of a test. A file with the text of a space-time diagram, or with a sequence
+diagram of Mermaid or PlantUML, needs no --at.
 
   --at 1.2s           the moment (10s, 1.5s, 250ms, 300us); without it a recording is drawn at its
                       first finding, or else at its end
@@ -37,11 +37,14 @@ Mermaid or PlantUML, needs no --at.
   --size 1000x600     the size of the graph in pixels; a smaller one shows less of each node
   --dark              the graph in the dark theme
   --explain           the graph as the playground shows it, with the explanation below it
+  --no-caption        leave out the title and the sentence below the picture
+  --no-background     make the background transparent
   --targets           list what a step of a story can point at, instead of drawing
   --seed N            use this seed
   --set knob=value    set a knob; may be repeated
   --network SETTINGS  change the network; may be repeated
-  -o FILE             the file to write; - is the standard output
+  -o FILE             the file to write: PDF if its name ends in .pdf, and otherwise SVG; - is the
+                      standard output
 
 Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before that moment.
 ";
@@ -49,7 +52,7 @@ Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before t
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut at, mut from, mut seed) = (None, None, None, None);
     let (mut view, mut file, mut changes) = (PictureKind::Graph, None, ScenarioChanges::default());
-    let (mut size, mut theme) = (None, Theme::Light);
+    let (mut size, mut style) = (None, Style::from(Theme::Light));
     let (mut lists_targets, mut explains, mut vectors) = (false, false, false);
     while let Some(argument) = parser.next()? {
         match argument {
@@ -62,7 +65,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("targets") => lists_targets = true,
             Arg::Long("explain") => explains = true,
             Arg::Long("vectors") => vectors = true,
-            Arg::Long("dark") => theme = Theme::Dark,
+            Arg::Long("dark") => style.theme = Theme::Dark,
+            Arg::Long("no-caption") => style.has_caption = false,
+            Arg::Long("no-background") => style.has_background = false,
             Arg::Long("seed") => seed = Some(number(parser, "--seed")?),
             Arg::Long("set") => changes.add_knob(parser)?,
             Arg::Long("network") => changes.add_network(parser)?,
@@ -82,20 +87,21 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if from.is_some() && view != PictureKind::SpaceTime {
         return Err(CliError::bad_input("--from needs --view spacetime"));
     }
-    if (size.is_some() || theme != Theme::Light) && view != PictureKind::Graph {
+    if (size.is_some() || style.theme != Theme::Light) && view != PictureKind::Graph {
         return Err(CliError::bad_input("--size and --dark need --view graph"));
     }
     if explains && view != PictureKind::Graph {
         return Err(CliError::bad_input("--explain needs --view graph"));
     }
-    let draw_graph = if explains { draw_explained } else { draw_stage };
+    let draw_graph = if explains { Still::explained } else { Still::of_stage };
     let progress = Progress::new(move |_| format!("playing the run up to {at} s"));
     let picture = match view {
         PictureKind::Graph if is_plain_diagram(&scenario) && !explains => {
-            Some(draw_diagram(&scenario.program, size, theme)?)
+            style.has_caption = false;
+            Some(draw_diagram(&scenario.program, size)?)
         }
-        PictureKind::Graph => draw_graph(&scenario, at, size.unwrap_or(STAGE_SIZE), theme)?,
-        PictureKind::SpaceTime | PictureKind::Log => draw(&scenario, at, from, view)?,
+        PictureKind::Graph => draw_graph(&scenario, at, size.unwrap_or(STAGE_SIZE))?,
+        PictureKind::SpaceTime | PictureKind::Log => Still::of_view(&scenario, at, from, view)?,
     };
     drop(progress);
     let Some(picture) = picture else {
@@ -108,7 +114,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         picture_warnings::of_view(&scenario)?;
         picture_warnings::of_targets(&scenario, |time| time == at, size.unwrap_or(STAGE_SIZE))?;
     }
-    write_picture(&picture, &file, out)
+    write_picture(&picture, style, &file, out)
 }
 
 /// A diagram without a story has no moments, and is drawn without a caption.
@@ -116,27 +122,45 @@ fn is_plain_diagram(scenario: &Scenario) -> bool {
     scenario.protocol == diagram::PROTOCOL && scenario.steps.is_empty()
 }
 
-fn draw_diagram(text: &str, size: Option<Point>, theme: Theme) -> Result<String, Error> {
+fn draw_diagram(text: &str, size: Option<Point>) -> Result<Still, Error> {
     let diagram = Diagram::read(text)?;
     let (picture, _) = diagram.figure().lay_out(size.unwrap_or_else(|| diagram.slide_size()));
     if !picture.left_out.is_empty() {
         let texts = picture.left_out.join("”, “");
         print_to_stderr(&format!("there is no space for “{texts}”; try a larger --size"));
     }
-    Ok(diagram.svg(size, theme))
+    Ok(diagram.still(size))
 }
 
-fn write_picture(picture: &str, file: &str, out: &mut Out) -> Result<ExitStatus, CliError> {
-    if [".png", ".jpg", ".jpeg", ".pdf"].iter().any(|ending| file.to_lowercase().ends_with(ending))
-    {
+fn write_picture(
+    still: &Still,
+    style: Style,
+    file: &str,
+    out: &mut Out,
+) -> Result<ExitStatus, CliError> {
+    let ends_with = |ending: &str| file.to_lowercase().ends_with(ending);
+    if [".png", ".jpg", ".jpeg"].into_iter().any(ends_with) {
         print_to_stderr(&format!("{file}: the picture is SVG, whatever the file is called"));
     }
-    match file {
-        "-" => out.write(picture)?,
-        _ => fs::write(file, picture)
-            .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
+    if file == "-" {
+        out.write(&still.svg(style))?;
+    } else {
+        let bytes = if ends_with(".pdf") { pdf(still, style) } else { still.svg(style).into() };
+        fs::write(file, bytes)
+            .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?;
     }
     Ok(ExitStatus::Success)
+}
+
+fn pdf(still: &Still, style: Style) -> Vec<u8> {
+    let faultline_pdf::Document { bytes, missing, .. } = faultline_pdf::paint(still, style);
+    if !missing.is_empty() {
+        print_to_stderr(&format!(
+            "the PDF has question marks for characters that its fonts lack; to keep them, write \
+             SVG instead: {missing}"
+        ));
+    }
+    bytes
 }
 
 fn list_targets(

@@ -89,7 +89,7 @@ fn run_and_draw_can_say_what_is_going_on() {
     assert!(place("The network splits") < place("There are two leaders"));
     assert!(run.code == 0 && !run.stdout.contains("receives"), "{}", run.stdout);
     let drawn = faultline(&["draw", story, "--explain", "--at", "320ms", "-o", "-"]);
-    assert!(drawn.stdout.contains("n1 still thinks it is the leader"), "{}", drawn.stderr);
+    assert!(drawn.stdout.contains("n1 cannot commit"), "{}", drawn.stderr);
     let refused = faultline(&["run", story, "--explain", "--log", "ndjson"]);
     assert!(refused.code == 2 && refused.stderr.contains("JSON"), "{}", refused.stderr);
 }
@@ -112,4 +112,34 @@ fn a_sequence_diagram_is_drawn_and_what_is_left_out_is_named() {
     let said = faultline_with(&["draw", "-", "-o", "-"], text);
     assert!(said.stdout.contains(">ping</text>"), "{}", said.stderr);
     assert!(said.stderr.contains("Line 3: “Note over A,B: later” cannot be drawn"));
+}
+
+#[test]
+fn the_caption_and_the_background_can_be_left_out() {
+    for view in ["graph", "spacetime", "log"] {
+        let parts = |flags: &[&str]| {
+            let draw = ["draw", SCENARIO, "--at", "120ms", "--view", view, "-o", "-"];
+            let svg = faultline(&[&draw, flags].concat()).stdout;
+            assert!(svg.contains(">n1</text>"), "{view} {flags:?}");
+            let has_caption = svg.lines().any(|it| it.starts_with("<text") && it.contains(">Raft"));
+            (has_caption, svg.contains("<rect width=\"100%\""))
+        };
+        assert_eq!(parts(&[]), (true, true), "{view}");
+        assert_eq!(parts(&["--no-caption"]), (false, true), "{view}");
+        assert_eq!(parts(&["--no-background"]), (true, false), "{view}");
+    }
+}
+
+#[test]
+fn a_pdf_has_the_size_and_the_texts_of_the_picture_and_missing_characters_are_reported() {
+    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/picture.PDF");
+    let draw = ["draw", SCENARIO, "--at", "120ms", "--no-caption", "-o", file];
+    let said = faultline(&draw);
+    assert_eq!((said.code, said.stderr.as_str()), (0, ""));
+    let bytes = std::fs::read(file).expect("it was written");
+    let pdf = String::from_utf8_lossy(&bytes);
+    assert!(pdf.starts_with("%PDF-1.4") && pdf.contains("/MediaBox [0 0 750 450]"));
+    assert!(pdf.contains("(n5) Tj") && !pdf.contains("/Image"));
+    let chinese = faultline(&[&draw[..], &["--lang", "zh"]].concat());
+    assert!(chinese.code == 0 && chinese.stderr.contains("question marks"), "{}", chinese.stderr);
 }

@@ -3,7 +3,7 @@
 use super::model::{IN_TRANSIT, ORPHAN};
 use super::{Ask, Clock, Diagram, Event, EventDiagram, Message, Relation};
 use crate::catalogue::words::{plain, say};
-use crate::drawing::{Theme, paint};
+use crate::drawing::{Still, Style, Theme};
 use crate::picture::Point;
 use crate::run::input_sentences::list;
 use faultline_kernel::Time;
@@ -37,9 +37,15 @@ impl Diagram {
     /// The figure alone as an SVG file. Without a size it gets one that suits a slide.
     #[must_use]
     pub fn svg(&self, size: Option<Point>, theme: Theme) -> String {
+        self.still(size).svg(Style { has_caption: false, ..Style::from(theme) })
+    }
+
+    /// The diagram with its title, to be painted in any format.
+    #[must_use]
+    pub fn still(&self, size: Option<Point>) -> Still {
         let (picture, _) = self.figure().lay_out(size.unwrap_or_else(|| self.slide_size()));
         let title = if self.title.is_empty() { plain("diagram-title") } else { self.title.clone() };
-        paint(&picture, theme, &title)
+        Still::new(picture, title)
     }
 
     /// In a story, timestamps appear as their events take place, and conclusions after the last.

@@ -5,15 +5,13 @@
 mod paint;
 pub(super) mod slide;
 mod space_time;
+mod still;
 pub(super) mod swarm_picture;
 
-use crate::base::export_text::xml_text;
 use crate::base::scene::{Moment, Scene};
-use crate::lower_views::{seconds_text, table_of_scene};
+use crate::lower_views::seconds_text;
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
-use crate::playground::NO_PLAYGROUND;
 use crate::run::event_text::EventFormatter;
-use crate::run::node_table::NodeTable;
 use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario, Session};
@@ -21,7 +19,8 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
 
-pub use paint::{Theme, paint};
+pub use paint::{DASHES, FAINT_OPACITY, Style, Theme, opacity_of, paint};
+pub use still::Still;
 
 // What commit 2356e37d calls them, for programs that were written against it.
 #[doc(hidden)]
@@ -60,19 +59,7 @@ pub fn draw(
     from: Option<Time>,
     view: PictureKind,
 ) -> Result<Option<String>, Error> {
-    if view == PictureKind::Graph {
-        return draw_stage(scenario, at, STAGE_SIZE, Theme::Light);
-    }
-    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-    let drawing = if view == PictureKind::SpaceTime {
-        space_time::lay_out(&recording, &scene, from)?
-    } else {
-        let table = NodeTable::of(recording.about, &recording.play, COLUMNS_MAX);
-        table_of_scene(table, &recording.play, &scene).lay_out(WIDTH)
-    };
-    let heading = heading(&scenario.protocol, &scenario.title, at);
-    let picture = layout::with_caption(drawing.into_picture(), &heading, "");
-    Ok(Some(paint(&picture, Theme::Light, &heading)))
+    Ok(Still::of_view(scenario, at, from, view)?.map(|still| still.svg(Theme::Light.into())))
 }
 
 /// Draws the stage at a moment, as [`PictureKind::Graph`] does, in this size and theme. The title,
@@ -86,14 +73,7 @@ pub fn draw_stage(
     size: picture::Point,
     theme: Theme,
 ) -> Result<Option<String>, Error> {
-    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-    let violations: Vec<u32> =
-        recording.broken(0..scene.moment.events).map(|it| it.event).collect();
-    let heading = heading(&scenario.protocol, &scenario.title, at);
-    let sentence = last_marked_event(&recording).unwrap_or_default();
-    let direction = picture::Direction::new(scenario, true, Some(at));
-    let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
-    Ok(Some(paint(&layout::with_caption(picture, &heading, &sentence), theme, &heading)))
+    Ok(Still::of_stage(scenario, at, size)?.map(|still| still.svg(theme.into())))
 }
 
 /// Draws the stage as the playground shows it: without a story, and with what is going on below it.
@@ -106,23 +86,13 @@ pub fn draw_explained(
     size: picture::Point,
     theme: Theme,
 ) -> Result<Option<String>, Error> {
-    let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-    let narration = recording.narration().ok_or_else(|| Error::new(NO_PLAYGROUND))?;
-    let violations: Vec<u32> =
-        recording.broken(0..scene.moment.events).map(|it| it.event).collect();
-    let heading = heading(&scenario.protocol, &scenario.title, at);
-    let remark = narration.remark();
-    let direction = picture::Direction::new(scenario, false, None);
-    let direction = direction.with_reader(None, remark.as_ref());
-    let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
-    Ok(Some(paint(&layout::with_caption(picture, &heading, &narration.text()), theme, &heading)))
+    Ok(Still::explained(scenario, at, size)?.map(|still| still.svg(theme.into())))
 }
 
 /// Draws the stage of a session at its moment, as [`draw_stage`] does.
 #[must_use]
 pub fn draw_session(session: &Session, size: picture::Point, theme: Theme) -> String {
-    let (heading, sentence) = caption(session);
-    paint(&layout::with_caption(session.picture(size), &heading, &sentence), theme, &heading)
+    Still::of_session(session, size).svg(theme.into())
 }
 
 /// The same, but of the stage only the part `in_sight`, which fills its place, and between it and
@@ -135,40 +105,7 @@ pub fn draw_session_as_shown(
     below: Option<(&str, picture::Point)>,
     theme: Theme,
 ) -> String {
-    let (heading, sentence) = caption(session);
-    let empty = layout::empty_picture(picture::Point::new(size.x, 0.0));
-    let caption = layout::with_caption(empty, &heading, &sentence);
-    let whole = |size| Rect::at(picture::Point::default(), size);
-    let (mut parts, mut bottom) = (String::new(), 0.0);
-    let mut add = |svg: &str, shown: Rect| {
-        let (width, extent) = (size.x, shown.size());
-        let height = (extent.y * width / extent.x.max(1.0)).round();
-        parts += &format!(
-            "<svg y=\"{bottom:.0}\" width=\"{width:.0}\" height=\"{height:.0}\" \
-             preserveAspectRatio=\"xMidYMid slice\" viewBox=\"{:.1} {:.1} {:.1} {:.1}\">\n\
-             {svg}</svg>\n",
-            shown.left, shown.top, extent.x, extent.y
-        );
-        bottom += height;
-    };
-    add(&paint(&session.picture(size), theme, &heading), in_sight);
-    if let Some((svg, size)) = below {
-        add(svg, whole(size));
-    }
-    add(&paint(&caption, theme, &heading), whole(caption.size));
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0:.0} {bottom:.0}\" \
-         width=\"{0:.0}\" height=\"{bottom:.0}\" role=\"img\">\n<title>{1}</title>\n\
-         {parts}</svg>\n",
-        size.x,
-        xml_text(&heading)
-    )
-}
-
-/// The title of a session with its time, and its latest event.
-fn caption(session: &Session) -> (String, String) {
-    let sentence = session.sentence().map(|row| row.text).unwrap_or_default();
-    (heading(session.protocol(), session.title(), session.moment().time), sentence)
+    Still::of_session(session, size).svg_of_part(in_sight, below, theme.into())
 }
 
 /// A line of text by the middle of its left end.
@@ -202,7 +139,9 @@ fn play_to(scenario: &Scenario, at: Time) -> Result<Option<(HeadlessRun, Scene)>
     Ok(Some((recording, scene)))
 }
 
-pub(super) fn title(protocol: &str, scenario: &str) -> String {
+/// The titles of a protocol and of its scenario in one line.
+#[must_use]
+pub fn title(protocol: &str, scenario: &str) -> String {
     let protocol = library::protocol_title(protocol);
     match scenario.is_empty() {
         true => protocol,

@@ -1,8 +1,41 @@
 //! Paints a picture as SVG, in the colours of the page's themes.
 
 use crate::base::export_text::xml_text;
-use crate::picture::{Colour, FONT_FAMILY, Font, Paint, Picture, Point, Rect, Shape, Subject};
+use crate::picture::{
+    Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, Rect, Shape, Subject,
+};
 use std::fmt::Write;
+
+/// The opacity of a faint area.
+pub const FAINT_OPACITY: f32 = 0.09;
+/// The lengths of the dashes of a line and of the gaps between them, in pixels.
+pub const DASHES: [f32; 2] = [4.0, 5.0];
+
+/// How a picture looks in a file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Style {
+    /// Its colours.
+    pub theme: Theme,
+    /// Whether its heading and its sentence are below it.
+    pub has_caption: bool,
+    /// Whether it has a background. Otherwise it is transparent.
+    pub has_background: bool,
+}
+
+impl From<Theme> for Style {
+    fn from(theme: Theme) -> Self {
+        Self { theme, has_caption: true, has_background: true }
+    }
+}
+
+impl Style {
+    /// The colour of the background as `#rrggbb`, if there is one.
+    #[must_use]
+    pub fn background(self) -> Option<&'static str> {
+        self.has_background.then(|| self.theme.pick(["#fbfcff", "#0d1326"]))
+    }
+}
 
 /// The colours of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -20,7 +53,9 @@ impl Theme {
         if self == Self::Light { light } else { dark }
     }
 
-    fn value(self, colour: Colour) -> &'static str {
+    /// A colour as `#rrggbb`.
+    #[must_use]
+    pub fn value(self, colour: Colour) -> &'static str {
         const HUES: [[&str; 2]; 6] = [
             ["#6f5d00", "#f1e3a0"],
             ["#0e7490", "#67d5ea"],
@@ -42,7 +77,7 @@ impl Theme {
             Colour::Soft => ["#4a577c", "#a9b5d3"],
             Colour::Rule => ["#d5dcef", "#2a3768"],
             Colour::Quiet => ["#7d8cb5", "#6475ad"],
-            Colour::Paper => ["#ffffff", "#111933"],
+            Colour::Paper => ["#ffffff", "#0d1326"],
             Colour::Leader => ["#1e40af", "#93bbff"],
             Colour::Node => ["#2563eb", "#4a8df8"],
             Colour::Good => ["#047857", "#10b981"],
@@ -61,23 +96,36 @@ impl Theme {
 /// A picture as an SVG file, with a title for screen readers.
 #[must_use]
 pub fn paint(picture: &Picture, theme: Theme, title: &str) -> String {
-    let (Point { x: width, y: height }, ground) =
-        (picture.size, theme.pick(["#fbfcff", "#0d1326"]));
+    paint_in_style(picture, theme.into(), title)
+}
+
+/// The opacity of a mark. Text must stay readable, whereas a line can recede further.
+#[must_use]
+pub fn opacity_of(mark: &Mark) -> f32 {
+    let is_line = matches!(mark.subject, Subject::Link(..))
+        && !mark.shapes.iter().any(|it| matches!(it, Shape::Text(..)));
+    match (mark.is_dimmed, is_line) {
+        (false, _) => 1.0,
+        (true, false) => 0.78,
+        (true, true) => 0.62,
+    }
+}
+
+pub(super) fn paint_in_style(picture: &Picture, style: Style, title: &str) -> String {
+    let (Point { x: width, y: height }, theme) = (picture.size, style.theme);
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" \
          width=\"{width:.0}\" height=\"{height:.0}\" role=\"img\" font-family=\"{FONT_FAMILY}\" \
          stroke-linejoin=\"round\" stroke-linecap=\"round\">\n"
     );
     let _ = writeln!(svg, "<title>{}</title>", xml_text(title));
-    let _ = writeln!(svg, "<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
+    if let Some(ground) = style.background() {
+        let _ = writeln!(svg, "<rect width=\"100%\" height=\"100%\" fill=\"{ground}\"/>");
+    }
     for mark in &picture.marks {
-        let is_line = matches!(mark.subject, Subject::Link(..))
-            && !mark.shapes.iter().any(|it| matches!(it, Shape::Text(..)));
-        svg.push_str(match (mark.is_dimmed, is_line) {
-            (false, _) => "",
-            (true, false) => "<g opacity=\"0.78\">\n",
-            (true, true) => "<g opacity=\"0.62\">\n",
-        });
+        if mark.is_dimmed {
+            let _ = writeln!(svg, "<g opacity=\"{}\">", opacity_of(mark));
+        }
         for shape in &mark.shapes {
             // Writing to a string cannot fail.
             let _ = write_shape(&mut svg, shape, theme);
@@ -122,13 +170,13 @@ fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Resul
 fn write_paint(svg: &mut String, paint: Paint, theme: Theme) -> std::fmt::Result {
     write!(svg, " fill=\"{}\"", paint.fill.map_or("none", |colour| theme.value(colour)))?;
     if paint.is_faint {
-        svg.push_str(" fill-opacity=\"0.09\"");
+        write!(svg, " fill-opacity=\"{FAINT_OPACITY}\"")?;
     }
     if let Some((colour, width)) = paint.stroke {
         write!(svg, " stroke=\"{}\" stroke-width=\"{width}\"", theme.value(colour))?;
     }
     if paint.is_dashed {
-        svg.push_str(" stroke-dasharray=\"4 5\"");
+        write!(svg, " stroke-dasharray=\"{} {}\"", DASHES[0], DASHES[1])?;
     }
     writeln!(svg, "/>")
 }

@@ -1,0 +1,165 @@
+//! The picture of one moment with its caption, before it is painted in a file format.
+
+use super::paint::{Style, paint_in_style};
+use super::{COLUMNS_MAX, PictureKind, STAGE_SIZE, WIDTH};
+use super::{heading, last_marked_event, play_to, space_time, swarm_picture};
+use crate::base::export_text::xml_text;
+use crate::lower_views::table_of_scene;
+use crate::picture::{self, Picture, Point, Rect};
+use crate::playground::NO_PLAYGROUND;
+use crate::run::node_table::NodeTable;
+use crate::swarm::SwarmSession;
+use crate::{Error, Scenario, Session};
+use faultline_kernel::Time;
+use faultline_picture::internal as layout;
+
+/// A picture that is laid out, and the texts of its caption.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Still {
+    drawing: Picture,
+    /// The first line of the caption, which is also the title of the file.
+    pub heading: String,
+    /// The rest of the caption.
+    pub sentence: String,
+}
+
+impl Still {
+    /// A picture with a heading and no sentence.
+    #[must_use]
+    pub fn new(drawing: Picture, heading: String) -> Self {
+        Self { drawing, heading, sentence: String::new() }
+    }
+
+    /// What [`draw`](super::draw) shows.
+    ///
+    /// # Errors
+    /// What is wrong with the scenario, or that it has too many nodes.
+    pub fn of_view(
+        scenario: &Scenario,
+        at: Time,
+        from: Option<Time>,
+        view: PictureKind,
+    ) -> Result<Option<Self>, Error> {
+        if view == PictureKind::Graph {
+            return Self::of_stage(scenario, at, STAGE_SIZE);
+        }
+        let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+        let drawing = if view == PictureKind::SpaceTime {
+            space_time::lay_out(&recording, &scene, from)?
+        } else {
+            let table = NodeTable::of(recording.about, &recording.play, COLUMNS_MAX);
+            table_of_scene(table, &recording.play, &scene).lay_out(WIDTH)
+        };
+        let heading = heading(&scenario.protocol, &scenario.title, at);
+        Ok(Some(Self::new(drawing.into_picture(), heading)))
+    }
+
+    /// What [`draw_stage`](super::draw_stage) shows.
+    ///
+    /// # Errors
+    /// As of [`Still::of_view`].
+    pub fn of_stage(scenario: &Scenario, at: Time, size: Point) -> Result<Option<Self>, Error> {
+        let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+        let violations: Vec<u32> =
+            recording.broken(0..scene.moment.events).map(|it| it.event).collect();
+        let heading = heading(&scenario.protocol, &scenario.title, at);
+        let sentence = last_marked_event(&recording).unwrap_or_default();
+        let direction = picture::Direction::new(scenario, true, Some(at));
+        let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
+        Ok(Some(Self { drawing: picture, heading, sentence }))
+    }
+
+    /// What [`draw_explained`](super::draw_explained) shows.
+    ///
+    /// # Errors
+    /// As of [`Still::of_view`], or that the protocol has no playground.
+    pub fn explained(scenario: &Scenario, at: Time, size: Point) -> Result<Option<Self>, Error> {
+        let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
+        let narration = recording.narration().ok_or_else(|| Error::new(NO_PLAYGROUND))?;
+        let violations: Vec<u32> =
+            recording.broken(0..scene.moment.events).map(|it| it.event).collect();
+        let heading = heading(&scenario.protocol, &scenario.title, at);
+        let remark = narration.remark();
+        let direction = picture::Direction::new(scenario, false, None);
+        let direction = direction.with_reader(None, remark.as_ref());
+        let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
+        Ok(Some(Self { drawing: picture, heading, sentence: narration.text() }))
+    }
+
+    /// The stage of a session at its moment, with its latest event.
+    #[must_use]
+    pub fn of_session(session: &Session, size: Point) -> Self {
+        Self {
+            drawing: session.picture(size),
+            heading: heading(session.protocol(), session.title(), session.moment().time),
+            sentence: session.sentence().map(|row| row.text).unwrap_or_default(),
+        }
+    }
+
+    /// A swarm at its moment, with its counts.
+    #[must_use]
+    pub fn of_swarm(swarm: &SwarmSession, size: Point) -> Self {
+        Self {
+            drawing: swarm_picture::lay_out(swarm, size),
+            heading: heading(swarm.protocol(), swarm.title(), swarm.time()),
+            sentence: swarm.summary(),
+        }
+    }
+
+    /// The shapes to paint, including those of the caption if the style has one.
+    #[must_use]
+    pub fn picture(&self, style: Style) -> Picture {
+        if style.has_caption {
+            layout::with_caption(self.drawing.clone(), &self.heading, &self.sentence)
+        } else {
+            self.drawing.clone()
+        }
+    }
+
+    /// The picture as an SVG file.
+    #[must_use]
+    pub fn svg(&self, style: Style) -> String {
+        paint_in_style(&self.picture(style), style, &self.heading)
+    }
+
+    /// An SVG file in which the part `in_sight` takes the place of the whole picture. `below` is
+    /// another SVG with its size, which goes between the picture and the caption.
+    #[must_use]
+    pub fn svg_of_part(
+        &self,
+        in_sight: Rect,
+        below: Option<(&str, Point)>,
+        style: Style,
+    ) -> String {
+        let size = self.drawing.size;
+        let whole = |size| Rect::at(Point::default(), size);
+        let (mut parts, mut bottom) = (String::new(), 0.0);
+        let mut add = |svg: &str, shown: Rect| {
+            let (width, extent) = (size.x, shown.size());
+            let height = (extent.y * width / extent.x.max(1.0)).round();
+            parts += &format!(
+                "<svg y=\"{bottom:.0}\" width=\"{width:.0}\" height=\"{height:.0}\" \
+                 preserveAspectRatio=\"xMidYMid slice\" viewBox=\"{:.1} {:.1} {:.1} {:.1}\">\n\
+                 {svg}</svg>\n",
+                shown.left, shown.top, extent.x, extent.y
+            );
+            bottom += height;
+        };
+        add(&paint_in_style(&self.drawing, style, &self.heading), in_sight);
+        if let Some((svg, size)) = below {
+            add(svg, whole(size));
+        }
+        if style.has_caption {
+            let empty = layout::empty_picture(Point::new(size.x, 0.0));
+            let caption = layout::with_caption(empty, &self.heading, &self.sentence);
+            add(&paint_in_style(&caption, style, &self.heading), whole(caption.size));
+        }
+        format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0:.0} {bottom:.0}\" \
+             width=\"{0:.0}\" height=\"{bottom:.0}\" role=\"img\">\n<title>{1}</title>\n\
+             {parts}</svg>\n",
+            size.x,
+            xml_text(&self.heading)
+        )
+    }
+}

@@ -1,0 +1,99 @@
+//! Texts in the standard fonts of PDF.
+
+use crate::Page;
+use faultline_core::picture::{Font, Rect};
+use faultline_picture::internal::text_width;
+use pdf_writer::{Name, Pdf, Ref, Str};
+use yore::code_pages::CP1252;
+
+/// How far the baseline is below the middle of a line, as a share of the font's size.
+const BASELINE: f32 = 0.35;
+
+/// Characters that Helvetica lacks, with their codes in another font.
+const OTHER_CHARACTERS: [(Typeface, &str, &[u8]); 5] = [
+    (Typeface::Symbol, "αβγδεζηθικλμνξοπρστυφχψω", b"abgdezhqiklmnxoprstufcyw"),
+    (Typeface::Symbol, "ΓΔΘΛΞΠΣΦΨΩ", b"GDQLXPSFYW"),
+    (Typeface::Symbol, "↔←↑→↓⇒♥", b"\xab\xac\xad\xae\xaf\xde\xa9"),
+    (Typeface::Symbol, "−≤≥≠≈∞√′∅∈⊥", b"-\xa3\xb3\xb9\xbb\xa5\xd6\xa2\xc6\xce^"),
+    (Typeface::Dingbats, "✓✔✕✗★●■", b"3457Hln"),
+];
+
+/// One of the fonts that every reader has.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Typeface {
+    Regular,
+    Bold,
+    Symbol,
+    Dingbats,
+}
+
+impl Typeface {
+    pub(crate) fn name(self) -> Name<'static> {
+        Name(match self {
+            Self::Regular => b"Helvetica",
+            Self::Bold => b"Helvetica-Bold",
+            Self::Symbol => b"Symbol",
+            Self::Dingbats => b"ZapfDingbats",
+        })
+    }
+
+    pub(crate) fn declare(self, pdf: &mut Pdf, id: Ref) {
+        let mut font = pdf.type1_font(id);
+        font.base_font(self.name());
+        if matches!(self, Self::Regular | Self::Bold) {
+            font.encoding_predefined(Name(b"WinAnsiEncoding"));
+        }
+    }
+
+    /// The font that has a character, preferably this one, and the character's code in it.
+    fn encode(self, letter: char) -> Option<(Self, u8)> {
+        if letter.is_whitespace() || letter.is_control() {
+            return Some((self, b' '));
+        }
+        if let Ok(bytes) = CP1252.encode(letter.encode_utf8(&mut [0; 4])) {
+            return Some((self, bytes[0]));
+        }
+        OTHER_CHARACTERS.into_iter().find_map(|(typeface, letters, codes)| {
+            Some((typeface, codes[letters.chars().position(|known| known == letter)?]))
+        })
+    }
+}
+
+impl Page {
+    /// Draws one line so that it fills the rectangle.
+    pub(crate) fn draw_text(&mut self, rect: Rect, text: &str, font: Font) {
+        let usual = if font.is_bold { Typeface::Bold } else { Typeface::Regular };
+        let encode = |letter| {
+            usual.encode(letter).unwrap_or_else(|| {
+                self.missing.insert(letter);
+                (usual, b'?')
+            })
+        };
+        let glyphs: Vec<(Typeface, u8)> = text.chars().map(encode).collect();
+        let stretch = rect.size().x / text_width(font, text).max(1.0);
+        let baseline = rect.centre().y + font.size * BASELINE;
+        self.content.begin_text().set_text_matrix([stretch, 0.0, 0.0, -1.0, rect.left, baseline]);
+        for part in glyphs.chunk_by(|(one, _), (other, _)| one == other) {
+            let (typeface, _) = part[0];
+            let codes: Vec<u8> = part.iter().map(|(_, code)| *code).collect();
+            self.typefaces.insert(typeface);
+            self.content.set_font(typeface.name(), font.size).show(Str(&codes));
+        }
+        self.content.end_text();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_character_is_taken_from_the_font_that_has_it() {
+        assert_eq!(Typeface::Bold.encode('ñ'), Some((Typeface::Bold, 0xf1)));
+        assert_eq!(Typeface::Bold.encode('→'), Some((Typeface::Symbol, 0xae)));
+        assert_eq!(Typeface::Bold.encode('领'), None);
+        for (_, letters, codes) in OTHER_CHARACTERS {
+            assert_eq!(letters.chars().count(), codes.len(), "{letters}");
+        }
+    }
+}
