@@ -128,11 +128,13 @@ function onWasmTrap(error) {
   if (error instanceof WebAssembly.RuntimeError) showPanic(error.message);
 }
 
-/** The shell needs two options before its first paint. The program reads them again later. */
+/** The shell needs some options before its first paint. The program reads them again later. */
 function prepareShell() {
   const options = new URLSearchParams(loader.query());
-  const isEmbedded = ["1", "true", "yes"].includes(options.get("embed"));
-  document.querySelector(".shell")?.classList.toggle("embed", isEmbedded);
+  for (const name of ["embed", "figure"]) {
+    const isOn = ["1", "true", "yes"].includes(options.get(name));
+    document.querySelector(".shell")?.classList.toggle(name, isOn);
+  }
   let savedTheme = null;
   try { savedTheme = localStorage.getItem("faultline-theme"); } catch { /* A sandboxed frame. */ }
   document.documentElement.dataset.theme = options.get("theme") ?? savedTheme ?? "auto";

@@ -38,6 +38,7 @@ test("whatever the title holds, a picture is XML and has a usable name", async (
     await user.dropFile(JSON.stringify({ format: 1, protocol, version: 1, seed: 1, title }));
     await user.heading(new RegExp(protocol, "i")).waitFor();
     await user.press("Share");
+    await user.press("Export");
     const svg = await download(user, "Picture (SVG)");
     const { error, namespace, texts } = await readSvg(user, svg.bytes);
     assert.deepEqual([svg.name, error], [`${name}.svg`, undefined]);
@@ -46,6 +47,7 @@ test("whatever the title holds, a picture is XML and has a usable name", async (
     assert.ok(hasTitle && texts.includes("n1"), texts.join("|"));
     const png = await download(user, "Picture (PNG)");
     assert.deepEqual([png.name, png.bytes.toString("latin1", 1, 4)], [`${name}.png`, "PNG"]);
+    await user.press("Link");
     assert.equal((await download(user, "Save as a file")).name, `${name}.faultline.json`);
     await user.closeDialog();
   }
@@ -56,6 +58,7 @@ test("a picture has only colours that every reader of SVG knows", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t), options);
   await user.waitUntilAfter(2.9);
   await user.press("Share");
+  await user.press("Export");
   const { colours } = await readSvg(user, (await download(user, "Picture (SVG)")).bytes);
   assert.ok(colours.length > 4);
   assert.deepEqual(colours.filter((colour) => !/^(#[0-9a-f]{6}|none)$/.test(colour)), []);
@@ -67,6 +70,7 @@ for (const colorScheme of ["light", "dark"]) {
     const user = await PageUser.open(t, browser, await servePage(t), options);
     await user.waitUntilStill();
     await user.press("Share");
+    await user.press("Export");
     const { bytes } = await download(user, "Picture (SVG)");
     const [onStage, inFile] = await user.page.evaluate((file) => {
       const hex = (rgb) => rgb.match(/\d+/g).map((it) => Number(it).toString(16).padStart(2, "0"));
@@ -102,6 +106,40 @@ test("a film is named after the container that the browser records", async (t) =
     };
   });
   await user.press("Share");
+  await user.press("Export");
   const film = await download(user, "Film of what happens next");
   assert.deepEqual([film.name, film.bytes.toString()], ["the-first-leader.mp4", "film"]);
+});
+
+test("a picture can leave out its caption and background, and is also a vector PDF", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
+  await user.press("Share");
+  await user.press("Export");
+  const parts = async () => {
+    const svg = (await download(user, "Picture (SVG)")).bytes.toString();
+    const { name, bytes } = await download(user, "Picture (PDF)");
+    const pdf = bytes.toString("latin1");
+    assert.equal(name, "the-first-leader.pdf");
+    assert.match(pdf, /^%PDF-[^]*\(n5\) Tj/);
+    return {
+      captions: [/The first leader.*<\/text>/.test(svg), /^(\(Raft|<52616674).* Tj$/m.test(pdf)],
+      backgrounds: [svg.includes('<rect width="100%"'), /^0 0 \S+ \S+ re$/m.test(pdf)],
+    };
+  };
+  assert.deepEqual(await parts(), { captions: [true, true], backgrounds: [true, true] });
+  await user.page.getByRole("checkbox", { name: "Caption" }).uncheck();
+  assert.deepEqual(await parts(), { captions: [false, false], backgrounds: [true, true] });
+  await user.page.getByRole("checkbox", { name: "Background" }).uncheck();
+  assert.deepEqual(await parts(), { captions: [false, false], backgrounds: [false, false] });
+});
+
+test("the page names the characters that a PDF cannot show", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
+  const title = "Año → 年";
+  await user.dropFile(JSON.stringify({ format: 1, protocol: "echo", version: 1, seed: 1, title }));
+  await user.heading(/Año/).waitFor();
+  await user.press("Share");
+  await user.press("Export");
+  await download(user, "Picture (PDF)");
+  await user.page.getByRole("alert").getByText(/question marks.*\(年\)/).waitFor();
 });

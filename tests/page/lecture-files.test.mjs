@@ -47,7 +47,9 @@ test("a story of the library has a short link, and a QR code that fills the wind
   await page.getByRole("checkbox", { name: /at the current moment/ }).check();
   const link = await sharedLink(user);
   assert.equal(new URL(link).hash, `#${AT_STEP}`);
+  await user.press("Embed");
   const frame = await page.getByRole("textbox", { name: /^HTML/ }).inputValue();
+  await user.press("Link");
   assert.match(frame, /#p=raft&scene=leader-cut-off&t=545000" .* height="\d+"/);
   await page.getByText("This address works only on this computer.").waitFor();
   await user.press("QR code");
@@ -102,6 +104,7 @@ test("a handout is saved as one file, and is all that the page prints", async (t
   const user = await open(t, STORY);
   const steps = await user.page.locator(".story-steps > li").count();
   await user.press("Share");
+  await user.press("Export");
   assert.doesNotMatch((await download(user, "Save as HTML")).bytes.toString(), /<h2>Answers/);
   await user.page.getByRole("checkbox", { name: "Answers at the end" }).check();
   const { name, bytes } = await download(user, "Save as HTML");
@@ -131,6 +134,7 @@ test("a film has the size of a slide in any window, and rests at its steps", asy
   await user.dropFile(JSON.stringify(SHORT_STORY));
   await user.page.getByText("It begins.").waitFor();
   await user.press("Share");
+  await user.press("Export");
   for (const [width, height] of [[1280, 720], [1920, 1080]]) {
     await user.page.getByLabel("Size of the film").selectOption(`${width} × ${height}`);
     const { name, bytes } = await download(user, "Save as GIF");
@@ -160,6 +164,7 @@ test("a film shows its progress, and can be cancelled", async (t) => {
   const saved = [];
   user.page.on("download", (file) => saved.push(file.suggestedFilename()));
   await user.press("Share");
+  await user.press("Export");
   await user.press("Save as GIF");
   const progress = user.page.getByRole("progressbar", { name: "Film for slides" });
   await progress.waitFor();
@@ -174,8 +179,9 @@ test("a picture has the view below the diagram, and the part that is zoomed in o
   await user.press("Logs");
   await user.page.locator(".log-view").waitFor();
   const words = await user.page.locator(".log-view tbody th").allInnerTexts();
-  await user.press("Zoom in on the diagram");
+  await user.chooseView("Zoom in on the diagram");
   await user.press("Share");
+  await user.press("Export");
   const { bytes } = await download(user, "Picture (SVG)");
   const [stage, below] = await user.page.evaluate((file) => {
     const { documentElement } = new DOMParser().parseFromString(file, "image/svg+xml");

@@ -121,6 +121,7 @@ for (const [name, ending, content] of EXPORTS) {
     const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
     await user.actOnNode(await user.leader(), "Crash");
     await user.press("Share");
+    await user.press("Export");
     const [download] = await Promise.all([
       user.page.waitForEvent("download"),
       user.press(name),

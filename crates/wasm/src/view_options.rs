@@ -8,10 +8,12 @@ use faultline_lab::link::clean_query;
 pub const QUERY_MAX: usize = 4_096;
 /// How many characters of an invalid value are quoted in the warning.
 const EXCERPT_MAX: usize = 80;
+/// How many sliders a figure has at most. More do not fit into its row.
+pub const SLIDERS_MAX: usize = 2;
 /// The names of the options.
-const NAMES: [&str; 14] = [
+const NAMES: [&str; 16] = [
     "motion", "embed", "lang", "panels", "controls", "autoplay", "until", "loop", "theme", "start",
-    "speed", "t", "edit", "storage",
+    "speed", "t", "edit", "storage", "figure", "sliders",
 ];
 /// The names of the themes in links.
 pub const THEMES: [&str; 4] = ["auto", "light", "dark", "contrast"];
@@ -71,6 +73,8 @@ pub struct VisiblePanels {
     captions: bool,
     sentence: bool,
     playground: bool,
+    /// Whether a caption and one row of controls take the place of all the others.
+    figure: bool,
 }
 
 impl VisiblePanels {
@@ -131,9 +135,13 @@ impl ViewOptions {
         };
         let mut query = Query::new(query);
         let reduced_motion = query.param("motion", motion).unwrap_or(prefers_reduced_motion);
-        let embed = query.param("embed", yes_or_no).unwrap_or(false);
+        let figure = query.param("figure", yes_or_no).unwrap_or(false);
+        let embed = query.param("embed", yes_or_no).unwrap_or(false) || figure;
         let language = query.param("lang", parse_language);
         let panels = query.param("panels", VisiblePanels::parse);
+        // The caption of a figure comes from the story or the playground, even without tools.
+        let of_figure = VisiblePanels { figure, ..VisiblePanels::default_for(true, true) };
+        let panels = if figure { Some(of_figure) } else { panels };
         let controls = query.param("controls", ShownControls::named).unwrap_or(ShownControls::Full);
         let autoplay = query.param("autoplay", yes_or_no);
         let editable = query.param("edit", yes_or_no).unwrap_or(true);
@@ -141,7 +149,7 @@ impl ViewOptions {
         Self {
             embed,
             language,
-            details: panels.is_some(),
+            details: panels.is_some() && !figure,
             panels: panels.unwrap_or(VisiblePanels::default_for(embed, has_tools)),
             until_ms: query.param("until", |text| text.parse().ok()),
             looped: query.param("loop", yes_or_no).unwrap_or(false),
@@ -156,6 +164,11 @@ impl ViewOptions {
             uses_storage: query.param("storage", yes_or_no).unwrap_or(true),
             invalid_options: query.invalid_options,
         }
+    }
+
+    /// Whether the page is a figure: the picture, one caption and one row of controls.
+    pub fn is_figure(&self) -> bool {
+        self.panels.figure
     }
 
     /// Whether the story of a scenario is shown.
@@ -201,6 +214,12 @@ impl ViewOptions {
         }
         class
     }
+}
+
+/// The ids in the option `sliders` of a query, up to [`SLIDERS_MAX`].
+pub fn chosen_sliders(query: &str) -> Vec<String> {
+    let ids = |list: &str| Some(list.split(',').take(SLIDERS_MAX).map(str::to_owned).collect());
+    Query::new(query).param("sliders", ids).unwrap_or_default()
 }
 
 /// Which controls are shown.
@@ -313,6 +332,17 @@ mod tests {
         assert_eq!(VisiblePanels::parse("none"), Some(none));
         assert_eq!(VisiblePanels::parse("events,weather"), None);
         assert_eq!(VisiblePanels::parse(""), None);
+    }
+
+    #[test]
+    fn a_figure_is_embedded_and_always_has_a_caption() {
+        let options = ViewOptions::parse("figure=1&edit=0&panels=events", false);
+        assert!(options.is_figure() && options.embed && !options.panels.has_column());
+        assert!(options.has_story() && options.has_playground() && !options.has_tools());
+        let frame = ViewOptions::parse("embed=1", false);
+        assert_eq!(ViewOptions::parse("embed=1&figure=0", false), frame);
+        assert!(!frame.is_figure());
+        assert_eq!(chosen_sliders("?figure=1&amp;sliders=a%2Cb,c,d"), ["a", "b"]);
     }
 
     #[test]

@@ -6,12 +6,16 @@ const SCRIPT_URL = import.meta.url;
 /** The options of the address that are attributes of the same name. */
 export const OPTIONS = [
   "embed", "controls", "edit", "panels", "autoplay", "start", "speed", "t", "until", "loop",
-  "theme", "motion", "lang",
+  "theme", "motion", "lang", "figure", "sliders",
 ];
 /** What these mean without a value. */
 const BARE_OPTIONS = new Map([
   ["embed", "1"], ["edit", "1"], ["autoplay", "1"], ["loop", "1"], ["start", "click"],
+  ["figure", "1"],
 ]);
+
+/** Whether an option with this value is switched on. @param {string | null} value */
+export const isOn = (value) => /^(1|true|yes)$/.test(value ?? "");
 
 function folderOfScript() {
   // In a bundle the page beside the script is the host itself.

@@ -2,7 +2,7 @@
 // reaches the host page. README.md is its manual.
 
 /** @import * as Types from "../types.js" */
-import { OPTIONS, frameAddress } from "./address.js";
+import { OPTIONS, frameAddress, isOn } from "./address.js";
 import { Channel } from "./channel.js";
 import { FaultLineError } from "./error.js";
 import { fetchText, openingRequests } from "./file.js";
@@ -118,7 +118,6 @@ export const FaultLineElement = class extends Base {
     const { signal } = shown.listening;
     this.#shown = shown;
     this.#setHeight(FIRST_HEIGHT);
-    this.#describeFrame();
     frame.part.add("frame");
     // A frame with the host's own origin could lift this sandbox, and browsers warn of that.
     const isOwn = address.origin === new URL(this.ownerDocument.URL).origin;
@@ -126,6 +125,7 @@ export const FaultLineElement = class extends Base {
     if (sandbox !== null) frame.setAttribute("sandbox", sandbox);
     frame.allow = "fullscreen *; clipboard-write *";
     frame.src = address.href;
+    this.#describeFrame();
     const src = this.getAttribute("src")?.trim();
     // Until the file is open, the frame shows another run.
     if (src) frame.style.opacity = "0";
@@ -211,8 +211,11 @@ export const FaultLineElement = class extends Base {
 
   #describeFrame() {
     if (!this.#shown) return;
-    this.#shown.frame.title = this.getAttribute("label") || "Faultline";
-    this.#shown.frame.loading = this.getAttribute("loading") === "eager" ? "eager" : "lazy";
+    const { frame } = this.#shown;
+    frame.title = this.getAttribute("label") || "Faultline";
+    // A figure that has not been loaded would be missing on paper.
+    const usual = isOn(new URL(frame.src).searchParams.get("figure")) ? "eager" : "lazy";
+    frame.loading = (this.getAttribute("loading") ?? usual) === "eager" ? "eager" : "lazy";
   }
 
   /** @param {string} type @param {object} detail */

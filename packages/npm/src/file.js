@@ -1,5 +1,6 @@
 // Reads the file that the attribute `src` names, for the frame, which may fetch nothing else.
 
+import { isOn } from "./address.js";
 import { FaultLineError } from "./error.js";
 
 /** The longest text that a frame takes, in UTF-16. */
@@ -54,7 +55,7 @@ export function openingRequests(scenario, options) {
   if (speed > 0 && speed <= 100) requests.push(["setSpeed", { speed }]);
   if (timeUs > 0) requests.push(["seek", { timeUs }]);
   const unattended = options.get("controls") === "none" ? "1" : options.get("loop");
-  const plays = /^(1|true|yes)$/.test(options.get("autoplay") ?? unattended ?? "");
+  const plays = isOn(options.get("autoplay") ?? unattended);
   if (plays && !options.has("start")) requests.push(["play"]);
   return requests;
 }

@@ -9,7 +9,7 @@ import html
 import json
 import re
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -75,11 +75,16 @@ class View:
 def show(
     scenario: Scenario,
     *,
+    figure: bool = False,
+    sliders: Sequence[str] = (),
     options: Mapping[str, str | int | float | bool] | None = None,
     height: int | None = None,
     standalone: bool = False,
 ) -> View:
     """Shows a scenario or a course in the notebook. It needs neither a server nor a network.
+
+    With `figure` it shows only the picture, one caption and one row of controls. That row has the
+    `sliders` with these ids, such as `["fanout"]`; choosing any implies `figure`.
 
     `options` are those of the page's address, such as `{"controls": "play"}`; `embed` is on unless
     they say otherwise. `height` is in pixels; without it the page chooses. With `standalone` the
@@ -87,7 +92,12 @@ def show(
 
     Raises `FaultlineError` for bad input.
     """
-    chosen = {"embed": True, **(options or {})}.items()
+    defaults: dict[str, str | int | float | bool] = {"embed": True}
+    if figure or sliders:
+        defaults["figure"] = True
+    if sliders:
+        defaults["sliders"] = sliders if isinstance(sliders, str) else ",".join(sliders)
+    chosen = {**defaults, **(options or {})}.items()
     query = "&".join(f"{name}={int(it) if isinstance(it, bool) else it}" for name, it in chosen)
     file = Call.of("open", scenario, ["--out=-", f"--options={query}"]).run(warn=True)
     view = View(file.decode(), height, standalone)

@@ -142,6 +142,8 @@ class Notebooks(InFolder):
     def test_outside_a_notebook_a_view_has_the_whole_page(self):
         view = faultline.show(EXAMPLES / "story.toml", options={"controls": "play"})
         self.assertIn("embed=1&amp;controls=play", view._repr_html_())
+        figure = faultline.show("rumour/sandbox", sliders=["fanout", "loss"])
+        self.assertIn("figure=1&amp;sliders=fanout,loss", figure._repr_html_())
         self.assertEqual(view._repr_html_().count("</script>"), 1)
         view.save(self.file)
         self.assertIn('"title":"A write behind a partition"', self.file.read_text("utf-8"))

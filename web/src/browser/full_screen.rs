@@ -1,4 +1,9 @@
-//! The page on the whole screen. `main.css` magnifies it there, for a lecture hall.
+//! The page on the whole screen. A run is a figure there, and `main.css` magnifies all else.
+
+/// Whether the page fills the screen.
+pub(crate) fn is_full_screen() -> bool {
+    gloo::utils::document().fullscreen_element().is_some()
+}
 
 /// Fills the screen with the page until the user presses Escape. Browsers may forbid it, in frames
 /// above all: then the page stays as it is.

@@ -7,7 +7,7 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::drawing::{STAGE_SIZE, Theme, draw_session};
+use faultline_lab::drawing::{STAGE_SIZE, Still, Style, Theme};
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -25,10 +25,22 @@ const FILM_SHARPNESS: f64 = 1.0;
 const FILM_MS: f64 = 12_000.0;
 const FRAME_MS: i32 = 40;
 
-/// The diagram at this moment as an SVG file, with the title of the run and what just happened.
-fn svg(lab: &LabHandle) -> String {
+/// The file format of a picture.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PictureFormat {
+    Png,
+    Svg,
+    Pdf,
+}
+
+/// The diagram at this moment, with the title of the run and what just happened.
+pub(super) fn still(lab: &LabHandle) -> Still {
     let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
-    lab.read(|session| draw_session(session, size, theme()))
+    lab.read(|session| Still::of_session(session, size))
+}
+
+fn svg(lab: &LabHandle) -> String {
+    still(lab).svg(theme().into())
 }
 
 /// The theme in which the page is shown.
@@ -44,37 +56,39 @@ pub(crate) fn theme() -> Theme {
     if is_dark { Theme::Dark } else { Theme::Light }
 }
 
-/// Saves what the page shows of the run as a PNG file.
-pub(super) fn save_png(lab: &LabHandle, send: Callback<UserAction>) {
-    save_shown(lab, ".png", send);
+/// Saves what the page shows of the run.
+pub(super) fn save(
+    lab: &LabHandle,
+    format: PictureFormat,
+    style: Style,
+    send: Callback<UserAction>,
+) {
+    let lab = lab.clone();
+    spawn_local(async move {
+        if let Err(warning) = save_shown(&lab, format, style).await {
+            send.emit(UserAction::Banner(Some(warning)));
+        }
+    });
 }
 
-/// Saves the same as an SVG file.
-pub(super) fn save_svg(lab: &LabHandle, send: Callback<UserAction>) {
-    save_shown(lab, ".svg", send);
-}
-
-fn save_shown(lab: &LabHandle, ending: &'static str, send: Callback<UserAction>) {
-    let (lab, name) = (lab.clone(), file_name(lab, ending));
+async fn save_shown(lab: &LabHandle, format: PictureFormat, style: Style) -> Result<(), String> {
+    if format == PictureFormat::Pdf {
+        return (documents::load().await?.pdf)(&file_name(lab, ".pdf"), &still(lab), style);
+    }
     let is_zoomed = lab.with_painter(|painter| painter.viewport.zoom > 1.0).unwrap_or_default();
     let has_view =
         gloo::utils::document().query_selector(".lower-view").is_ok_and(|it| it.is_some());
-    let saved = async move {
-        let svg = match is_zoomed || has_view {
-            true => (documents::load().await?.shown_view)(&lab),
-            false => svg(&lab),
-        };
-        let saved = match ending {
-            ".png" => save_as_png(&name, &svg, PICTURE_SHARPNESS).await,
-            _ => local_files::save(&name, &svg),
-        };
-        saved.ok_or_else(|| words::plain("page-cannot-save"))
+    let svg = if is_zoomed || has_view {
+        (documents::load().await?.shown_view)(lab, style)
+    } else {
+        still(lab).svg(style)
     };
-    spawn_local(async move {
-        if let Err(reason) = saved.await {
-            send.emit(UserAction::Banner(Some(reason)));
-        }
-    });
+    let saved = if format == PictureFormat::Png {
+        save_as_png(&file_name(lab, ".png"), &svg, PICTURE_SHARPNESS).await
+    } else {
+        local_files::save(&file_name(lab, ".svg"), &svg)
+    };
+    saved.ok_or_else(|| words::plain("page-cannot-save"))
 }
 
 /// Saves a picture as a PNG file, with so many pixels for each of its own.

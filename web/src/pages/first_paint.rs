@@ -11,6 +11,7 @@ use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::mount_page;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::set;
+use crate::figure::figure_view;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::{page_class, playground_class};
 use crate::pages::run_page::RunPage;
@@ -26,6 +27,10 @@ pub(crate) async fn render(start: RunPageProps) {
     let is_playground = playground::extent(&start.lab, &start.view_options, false)
         == Some(Extent::Whole)
         && playground::load(&start.lab).await;
+    // A figure must not wait for frames: it gets none while it is out of view.
+    if start.view_options.is_figure() && figure_view::load().await {
+        return mount_page::replace::<RunPage>(start);
+    }
     let mut last_frame_ms = now_ms();
     if attach_painter(&start, is_playground).is_some() {
         start.lab.draw();

@@ -16,7 +16,7 @@ use crate::opening::warnings::{cannot_open, invalid_options_text};
 use crate::pages::run_page::RunPage;
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
-use crate::{code, course, language, own_diagram};
+use crate::{code, course, figure, language, own_diagram};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -114,6 +114,10 @@ async fn show_other_page(
     };
     if scenario.is_swarm() {
         return swarm::show(scenario, view_options, banner).await;
+    }
+    if figure::is_wanted(&view_options) {
+        // Without it the run is shown as in any other frame.
+        figure::figure_view::load().await;
     }
     let place = request.place().cloned();
     mount_page::replace::<RunPage>(RunPageProps {

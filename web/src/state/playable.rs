@@ -5,11 +5,12 @@ use faultline_lab::Error;
 use faultline_lab::swarm::SwarmSession;
 use faultline_wasm::view_options::ViewOptions;
 
-/// A session of either kind. The first three methods are its own.
+/// A session of either kind. The first four methods are its own.
 pub(crate) trait Playable {
     fn apply(&mut self, command: Command) -> Result<(), Error>;
     fn play_through(&mut self) -> Result<(), Error>;
     fn opening_command(&self) -> Option<Command>;
+    fn rest_at_step(&mut self);
 
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     fn go_on(&mut self, command: Command, through: bool) -> Result<(), String> {
@@ -24,7 +25,7 @@ pub(crate) trait Playable {
         let plays = match options.autoplay {
             Some(true) => Some(Command::Play),
             Some(false) => None,
-            None if through => Some(Command::Play),
+            None if through || options.is_figure() => Some(Command::Play),
             None => self.opening_command().filter(|_| options.at_ms.is_none()),
         };
         let commands = [
@@ -32,7 +33,11 @@ pub(crate) trait Playable {
             options.at_ms.map(|ms| Command::RunTo(Time(ms.saturating_mul(1_000)))),
             plays.filter(|_| !options.start_on_click),
         ];
-        commands.into_iter().flatten().try_for_each(|command| self.go_on(command, through))
+        commands.into_iter().flatten().try_for_each(|command| self.go_on(command, through))?;
+        if options.is_figure() {
+            self.rest_at_step();
+        }
+        Ok(())
     }
 }
 
@@ -48,6 +53,10 @@ impl Playable for Session {
     fn opening_command(&self) -> Option<Command> {
         Session::opening_command(self)
     }
+
+    fn rest_at_step(&mut self) {
+        Session::rest_at_step(self);
+    }
 }
 
 impl Playable for SwarmSession {
@@ -61,5 +70,9 @@ impl Playable for SwarmSession {
 
     fn opening_command(&self) -> Option<Command> {
         SwarmSession::opening_command(self)
+    }
+
+    fn rest_at_step(&mut self) {
+        SwarmSession::rest_at_step(self);
     }
 }

@@ -7,11 +7,11 @@ use crate::base::words;
 use crate::dialog::picture_export::{load_image, new_canvas, theme};
 use crate::opening::local_files;
 use faultline_lab::film::{FILM_MS_MAX, Film, FilmPart, FilmProgress};
-use js_sys::{Array, Object, Reflect, Uint8Array};
+use js_sys::{Object, Reflect, Uint8Array};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d};
+use web_sys::CanvasRenderingContext2d;
 use yew::Callback;
 
 /// A film ends with the frame with which it has more bytes than this.
@@ -54,7 +54,8 @@ pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
         }
     };
     let bytes = gif.finish().ok_or_else(cannot_save)?;
-    save(&local_files::file_name(&order.scenario.title, ".gif"), &bytes).ok_or_else(cannot_save)?;
+    super::save("image/gif", &local_files::file_name(&order.scenario.title, ".gif"), &bytes)
+        .ok_or_else(cannot_save)?;
     let tenths = bytes.len().div_ceil(100_000);
     let figures = [
         ("seconds", length_ms.div_ceil(1_000).into()),
@@ -84,12 +85,4 @@ async fn pixels(
     let area = [0.0, 0.0, width, height].map(JsValue::from);
     let data = call(context, "getImageData", &area.each_ref())?;
     Ok(Uint8Array::new(&get(&get(&data, "data"), "buffer")).to_vec())
-}
-
-fn save(name: &str, bytes: &[u8]) -> Option<()> {
-    let kind = BlobPropertyBag::new();
-    kind.set_type("image/gif");
-    let parts = Array::of1(&Uint8Array::from(bytes));
-    // A sequence of texts and one of bytes have the same binding.
-    local_files::save_blob(name, &Blob::new_with_str_sequence_and_options(&parts, &kind).ok()?)
 }

@@ -12,11 +12,14 @@ pub(super) use handout_file::HandoutOrder;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::clock::{end_of_task, now_ms};
+use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
-use js_sys::{Array, Function, Reflect};
+use faultline_lab::drawing::{Still, Style};
+use js_sys::{Array, Function, Reflect, Uint8Array};
 use qrcode::{Color, EcLevel, QrCode};
 use std::pin::Pin;
 use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, BlobPropertyBag};
 
 /// Long work lets the browser draw and take input this often, in milliseconds.
 const WORK_MS: f64 = 40.0;
@@ -32,7 +35,9 @@ pub(crate) struct DocumentsChunk {
     pub(super) handout: fn(HandoutOrder) -> Job,
     pub(super) film: fn(FilmOrder) -> Job,
     /// The stage as it is zoomed, with the view below it, as SVG.
-    pub(super) shown_view: fn(&LabHandle) -> String,
+    pub(super) shown_view: fn(&LabHandle, Style) -> String,
+    /// Saves a picture as a PDF with this name. An error is a warning for the user.
+    pub(super) pdf: fn(&str, &Still, Style) -> Result<(), String>,
 }
 
 static DOCUMENTS: DocumentsChunk = DocumentsChunk {
@@ -40,6 +45,7 @@ static DOCUMENTS: DocumentsChunk = DocumentsChunk {
     handout: |order| Box::pin(handout_file::make(order)),
     film: |order| Box::pin(film_file::make(order)),
     shown_view: shown_view::svg,
+    pdf: save_pdf,
 };
 
 chunk!(
@@ -79,6 +85,23 @@ fn qr_code(text: &str) -> Option<QrShape> {
         }
     }
     Some(QrShape { size: code.width() + 2 * QUIET_ZONE, path })
+}
+
+fn save_pdf(name: &str, still: &Still, style: Style) -> Result<(), String> {
+    let faultline_pdf::Document { bytes, missing, .. } = faultline_pdf::paint(still, style);
+    save("application/pdf", name, &bytes).ok_or_else(|| words::plain("page-cannot-save"))?;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(words::say("page-share-pdf-missing", &[("characters", missing.into())]))
+}
+
+fn save(media_type: &str, name: &str, bytes: &[u8]) -> Option<()> {
+    let kind = BlobPropertyBag::new();
+    kind.set_type(media_type);
+    let parts = Array::of1(&Uint8Array::from(bytes));
+    // A sequence of texts and one of bytes have the same binding.
+    local_files::save_blob(name, &Blob::new_with_str_sequence_and_options(&parts, &kind).ok()?)
 }
 
 /// Lets the browser have its turn if the work has taken long enough since `paused_at`.

@@ -4,9 +4,9 @@
 //! exported with the part, the metric or the other run that the user has chosen.
 
 use super::{call, get};
-use crate::dialog::picture_export::theme;
+use crate::dialog::picture_export::still;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::drawing::{STAGE_SIZE, draw_session_as_shown};
+use faultline_lab::drawing::{STAGE_SIZE, Style};
 use faultline_lab::export_text::xml_text;
 use faultline_lab::picture::{FONT_FAMILY, Point, Rect};
 use gloo::utils::{document, window};
@@ -15,7 +15,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CssStyleDeclaration, Element};
 
 /// What is no part of a picture.
-const LEFT_OUT: &str = ".zoom, .pointed, .visually-hidden, .zoom-buttons, option, input";
+const LEFT_OUT: &str = ".zoom, .pointed, .visually-hidden, option, input";
 /// The elements of SVG that draw, their attributes that say where, and the styles that say how.
 const SHAPES: &str = "path, line, rect, circle, ellipse, polyline, polygon, text";
 const GEOMETRY: &str =
@@ -24,28 +24,33 @@ const STYLES: &str = "stroke-width stroke-dasharray stroke-linecap stroke-linejo
                       font-size font-weight text-anchor dominant-baseline paint-order";
 
 /// See [`super::DocumentsChunk`].
-pub(super) fn svg(lab: &LabHandle) -> String {
+pub(super) fn svg(lab: &LabHandle, style: Style) -> String {
     let viewport = lab.with_painter(|painter| painter.viewport);
     let size = viewport.map_or(STAGE_SIZE, |viewport| viewport.picture_size());
     let in_sight = viewport.map_or(Rect::at(Point::default(), size), |it| it.in_sight());
     let below = document().query_selector(".lower-view").ok().flatten();
-    let below = below.filter(|view| view.client_width() > 0).map(|view| copy_view(&view));
+    let below = below
+        .filter(|view| view.client_width() > 0)
+        .map(|view| copy_view(&view, style.has_background));
     let below = below.as_ref().map(|(svg, size)| (svg.as_str(), *size));
-    lab.read(|session| draw_session_as_shown(session, size, in_sight, below, theme()))
+    still(lab).svg_of_part(in_sight, below, style)
 }
 
-fn copy_view(view: &Element) -> (String, Point) {
+fn copy_view(view: &Element, has_background: bool) -> (String, Point) {
     let place = place_of(view);
-    let ground =
-        style_of(&gloo::utils::body()).map(|style| paint(&style, "fill", "background-color"));
     let mut svg = format!(
-        "<g transform=\"translate({:.1} {:.1})\" font-family=\"{FONT_FAMILY}\">\n<rect {}{}/>\n",
-        -place.left,
-        -place.top,
-        rect_attributes(place),
-        ground.unwrap_or_default()
+        "<g transform=\"translate({:.1} {:.1})\" font-family=\"{FONT_FAMILY}\">\n",
+        -place.left, -place.top,
     );
-    copy(view, 1.0, &mut svg);
+    if has_background && let Some(style) = style_of(&gloo::utils::body()) {
+        let ground = paint(&style, "fill", "background-color");
+        svg += &format!("<rect {}{ground}/>\n", rect_attributes(place));
+        copy(view, 1.0, &mut svg);
+    } else {
+        for child in Array::from(&get(view, "children")).iter() {
+            copy(child.unchecked_ref(), 1.0, &mut svg);
+        }
+    }
     (svg + "</g>\n", place.size())
 }
 

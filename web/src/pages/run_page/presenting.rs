@@ -1,15 +1,42 @@
-//! The page in a lecture: the keys of a clicker, the slide around it, and the name of its tab.
+//! The page in a lecture: its figure, the keys of a clicker, the slide around it, and its tab.
 
 use super::RunPage;
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
 use crate::base::words;
+use crate::browser::full_screen::fill_screen;
+use crate::browser::page_url::ViewOptions;
 use crate::browser::tab_title;
+use crate::figure;
 use crate::pages::page::Page;
 use crate::pages::page_turn::scroll_text;
+use yew::Html;
 
 impl RunPage {
+    /// The function that renders the figure, if the run is shown as one. An editor is presented
+    /// as it is.
+    pub(super) fn figure(&self, options: &ViewOptions) -> Option<&'static figure::View> {
+        let view = figure::figure_view::loaded()?;
+        let has_editor = self.lab.read(|it| it.is_diagram() && !it.has_story())
+            || self.lab.has_program() && !options.is_figure();
+        (figure::is_wanted(options) && self.place.is_none() && !has_editor).then_some(view)
+    }
+
+    /// The caption and the controls, if the run is shown as a figure.
+    pub(super) fn view_figure(&self, options: &ViewOptions) -> Option<Html> {
+        let (lab, view_version, send) = (&self.lab, self.view_version, &self.common.send);
+        let playback_refs = &self.playback_refs;
+        let view = self.figure(options)?;
+        Some(view(&figure::Props { lab, view_version, options, playback_refs, send }))
+    }
+
+    /// Fills the screen. The toolbar goes, and with it the way to put down a tool.
+    pub(super) fn present(&mut self) {
+        (self.tool, self.selection) = (None, None);
+        fill_screen();
+    }
+
     /// Goes on or back in the story, or in the text that is shown in its place.
     pub(super) fn turn_page(&mut self, forward: bool) {
         let is_used = match self.place {

@@ -5,7 +5,10 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, StoryPhase};
 use crate::base::words;
 use crate::dialog::Modal;
-use crate::dialog::share::{Links, checkbox, file_buttons, from_start, lecture_rows};
+use crate::dialog::share::{
+    PREVIEW_SIZE, Preview, ShareTabs, file_buttons, from_start, lecture_rows,
+};
+use faultline_lab::drawing::Still;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -13,7 +16,9 @@ impl SwarmPage {
     pub(super) fn view_share(&self) -> Html {
         let here = Rc::new(self.swarm.scenario_here());
         let (phase, send) = (self.swarm.story().map(|story| story.state), self.common.send.clone());
-        html! { <SwarmShare {here} {phase} {send} /> }
+        let picture = Still::of_swarm(&self.swarm, PREVIEW_SIZE);
+        let preview = Preview { picture, parts: self.figure_parts() };
+        html! { <SwarmShare {here} {phase} {preview} {send} /> }
     }
 }
 
@@ -22,6 +27,7 @@ struct Props {
     /// The scenario at the slice that is shown.
     here: Rc<Scenario>,
     phase: Option<StoryPhase>,
+    preview: Preview,
     send: Callback<UserAction>,
 }
 
@@ -29,12 +35,12 @@ struct Props {
 fn SwarmShare(props: &Props) -> Html {
     let with_moment = use_state(|| true);
     let scenario = if *with_moment { (*props.here).clone() } else { from_start(&props.here) };
+    let preview = props.preview.clone();
+    let preview = Callback::from(move |()| preview.clone());
     html! {
         <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
-            <Links {scenario}>{ checkbox("page-share-moment", &with_moment) }</Links>
-            { lecture_rows(&props.here, props.phase) }
-            { file_buttons(&props.send) }
-            <p class="secondary-text">{ words::plain("page-share-drop") }</p>
+            <ShareTabs {scenario} {with_moment} {preview} files={file_buttons(&props.send)}
+                exports={lecture_rows(&props.here, props.phase)} />
         </Modal>
     }
 }

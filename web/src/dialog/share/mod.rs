@@ -1,19 +1,27 @@
 //! The share dialog: a link, HTML for other pages, a handout, a film, and files.
 
+mod embedding;
+mod exports;
+
+pub(crate) use embedding::{PREVIEW_SIZE, Preview, iframe_html};
+
+use super::Modal;
 use super::film::FilmForm;
 use super::handout::HandoutButtons;
 use super::qr_code::QrCode;
-use super::{Modal, picture_export};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, Scenario, Session, StoryPhase, link};
+use crate::base::lab::{Scenario, Session, StoryPhase, link};
 use crate::base::words::{self, TextArgument, join_sentences};
 use crate::browser::page_url;
-use crate::code;
 use crate::opening::local_files;
 use crate::panel::settings::settings;
 use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts::{self, SharedDraft};
-use faultline_lab::export_text::xml_text;
+use crate::widgets::playback_controls::PlaybackRefs;
+use crate::{code, figure};
+use embedding::Embedding;
+use exports::Pictures;
+use faultline_lab::drawing::Still;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -21,7 +29,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// What the dialog is given.
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) send: Callback<UserAction>,
@@ -44,11 +52,17 @@ pub(crate) fn Share(props: &Props) -> Html {
         Some(written) if *with_moment => written,
         _ => from_start(&here),
     };
-    let events = props.lab.read(Session::event_count);
-    let limits = [
-        ("events", TextArgument::from(EXPORTED_EVENTS_MAX)),
-        ("arrows", TextArgument::from(ARROWS_MAX)),
-    ];
+    let web_page = super::web_page::button(&link::encode(&scenario), &scenario.title, send);
+    let files = html! { <>{ file_buttons(send) }{ web_page }</> };
+    let exports = html! {
+        <>
+            <Pictures ..props.clone() />
+            { lecture_rows(&here, phase) }
+            { exports::other_formats(props) }
+        </>
+    };
+    let previewed = lab.clone();
+    let preview = Callback::from(move |()| preview(&previewed));
     html! {
         <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
             { for doubt.map(|doubt| html! { <p class="warning">{ doubt }</p> }) }
@@ -61,25 +75,21 @@ pub(crate) fn Share(props: &Props) -> Html {
                     }
                 </p>
             }
-            <Links scenario={scenario.clone()}>
-                { checkbox("page-share-moment", &with_moment) }
-            </Links>
-            { lecture_rows(&here, phase) }
-            { file_buttons(send) }
-            <div class="file-row" role="group" aria-label={words::plain("page-share-as")}>
-                <span>{ words::plain("page-share-as") }</span>
-                { picture_button(props, "page-share-png", picture_export::save_png) }
-                { picture_button(props, "page-share-svg", picture_export::save_svg) }
-                { picture_button(props, "page-share-film", picture_export::save_film) }
-                { super::web_page::button(&link::encode(&scenario), &scenario.title, send) }
-                <>{ for ExportFormat::ALL.iter().map(|format| export_button(props, *format)) }</>
-            </div>
-            <p class="secondary-text" hidden={events <= ARROWS_MAX}>
-                { words::say("page-share-part", &limits) }
-            </p>
-            <p class="secondary-text">{ words::plain("page-share-drop") }</p>
+            <ShareTabs {scenario} {with_moment} {files} {preview} {exports} />
         </Modal>
     }
+}
+
+fn preview(lab: &LabHandle) -> Preview {
+    figure::footer::add_styles_and_texts();
+    let parts = figure::of_run::parts(&figure::Props {
+        lab,
+        view_version: lab.view_version(0),
+        options: &page_url::view_options(),
+        playback_refs: &PlaybackRefs::default(),
+        send: &Callback::noop(),
+    });
+    Preview { picture: lab.read(|session| Still::of_session(session, PREVIEW_SIZE)), parts }
 }
 
 /// The dialog for a recording, which only files carry.
@@ -89,12 +99,8 @@ pub(crate) fn ShareRecording(props: &Props) -> Html {
         <Modal title={words::plain("page-share-title")} send={props.send.clone()}>
             <p>{ words::plain("recording-cannot-link") }</p>
             { file_buttons(&props.send) }
-            <div class="file-row" role="group" aria-label={words::plain("page-share-as")}>
-                <span>{ words::plain("page-share-as") }</span>
-                { picture_button(props, "page-share-png", picture_export::save_png) }
-                { picture_button(props, "page-share-svg", picture_export::save_svg) }
-                { export_button(props, ExportFormat::Csv) }
-            </div>
+            <Pictures ..props.clone() />
+            { exports::other_formats(props) }
         </Modal>
     }
 }
@@ -110,36 +116,79 @@ pub(crate) fn from_start(scenario: &Scenario) -> Scenario {
     Scenario { open_us, moment: None, check: None, ..scenario.clone() }
 }
 
-/// What [`Links`] is given.
+/// What [`ShareTabs`] is given.
 #[derive(Properties, PartialEq)]
-pub(crate) struct LinksProps {
+pub(crate) struct TabsProps {
     pub(crate) scenario: Scenario,
-    /// The choice of the moment.
-    pub(crate) children: Html,
+    /// Whether the scenario opens at the current moment.
+    pub(crate) with_moment: UseStateHandle<bool>,
+    /// The buttons that save and open files.
+    pub(crate) files: Html,
+    pub(crate) preview: Callback<(), Preview>,
+    pub(crate) exports: Html,
 }
 
-/// The shortest link to a scenario, its QR code, and the HTML of a frame that shows it.
+#[derive(Clone, Copy, PartialEq)]
+enum Tab {
+    Link,
+    Embed,
+    Export,
+}
+
+/// The three ways to share a scenario, one at a time.
 #[component]
-pub(crate) fn Links(props: &LinksProps) -> Html {
-    let (is_whole, only_play) = (use_state(|| false), use_state(|| false));
+pub(crate) fn ShareTabs(props: &TabsProps) -> Html {
+    let (open, is_whole) = (use_state(|| Tab::Link), use_state(|| false));
     let links = use_memo(props.scenario.clone(), |it| [link::shortest(it), link::encode(it)]);
-    let (fragment, title) =
-        (&links[usize::from(*is_whole)], words::translated(&props.scenario.title));
+    let fragment = &links[usize::from(*is_whole)];
     let url = page_url::share_url(fragment, "");
-    let query = if *only_play { page_url::EMBED_TO_PLAY } else { page_url::EMBED };
-    let iframe_html = iframe_html(&page_url::share_url(fragment, query), title);
-    html! {
-        <>
-            <CopyField label={words::plain("page-share-link")} text={url.clone()} rows=3 />
-            { props.children.clone() }
-            if links[0] != links[1] {
-                { checkbox("page-share-whole", &is_whole) }
+    // Until the user chooses, a frame plays from the start: by now the run may be over.
+    let link_default = use_state(|| Some(*props.with_moment));
+    let chosen = link_default.setter();
+    let tab = |tab: Tab, word: &str| {
+        let (is_open, open) = (*open == tab, open.setter());
+        let (link_default, with_moment) = (*link_default, props.with_moment.setter());
+        let onclick = move |_: MouseEvent| {
+            open.set(tab);
+            if let Some(link_default) = link_default {
+                with_moment.set(link_default && tab != Tab::Embed);
             }
-            { length_warning(fragment) }
-            <QrCode {url} name={title.to_owned()} />
-            <CopyField label={words::plain("page-share-frame")} text={iframe_html} rows=2 />
-            { checkbox("page-share-only-play", &only_play) }
-        </>
+        };
+        html! {
+            <button type="button" class="quiet-button" aria-pressed={is_open.to_string()}
+                {onclick}>{ words::plain(word) }</button>
+        }
+    };
+    html! {
+        <div class="share">
+            <div class="share-tabs">
+                { tab(Tab::Link, "page-share-tab-link") }
+                { tab(Tab::Embed, "page-share-tab-embed") }
+                { tab(Tab::Export, "page-share-tab-export") }
+            </div>
+            if *open == Tab::Link {
+                <CopyField label={words::plain("page-share-link")} text={url.clone()} rows=3 />
+            } else if *open == Tab::Embed {
+                <Embedding fragment={fragment.clone()} preview={props.preview.emit(())}
+                    suggests_figure={props.scenario.program.is_empty()} />
+            }
+            if *open != Tab::Export {
+                <div onchange={move |_: Event| chosen.set(None)}>
+                    { checkbox("page-share-moment", &props.with_moment) }
+                </div>
+                if links[0] != links[1] {
+                    { checkbox("page-share-whole", &is_whole) }
+                }
+                { length_warning(fragment) }
+            }
+            if *open == Tab::Link {
+                <QrCode {url} name={words::translated(&props.scenario.title).to_owned()} />
+                <div class="file-row">{ props.files.clone() }</div>
+                <p class="secondary-text">{ words::plain("page-share-drop") }</p>
+            }
+            // It stays in the dialog, so that a film that is being made is not cancelled.
+            <div class="share-exports" hidden={*open != Tab::Export}>{ props.exports.clone() }</div>
+        </div>
     }
 }
 
@@ -224,72 +273,6 @@ pub(crate) fn file_buttons(send: &Callback<UserAction>) -> Html {
             </label>
         </p>
     }
-}
-
-/// A format in which the run can be exported.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum ExportFormat {
-    Csv,
-    Shiviz,
-    Mermaid,
-}
-
-impl ExportFormat {
-    const ALL: [Self; 3] = [Self::Csv, Self::Shiviz, Self::Mermaid];
-
-    /// The id of its name, and the ending of its files.
-    fn word_and_ending(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Csv => ("page-share-csv", ".csv"),
-            Self::Shiviz => ("page-share-shiviz", ".shiviz.log"),
-            Self::Mermaid => ("page-share-mermaid", ".mmd"),
-        }
-    }
-
-    fn export(self, lab: &LabHandle) -> String {
-        match self {
-            // Without the byte order mark, Excel does not read it as UTF-8.
-            Self::Csv => ["\u{feff}", &lab.read(Session::csv)].concat(),
-            Self::Shiviz => lab.read(Session::shiviz),
-            Self::Mermaid => lab.read(Session::mermaid),
-        }
-    }
-}
-
-fn picture_button(props: &Props, word: &str, save: fn(&LabHandle, Callback<UserAction>)) -> Html {
-    let (lab, send) = (props.lab.clone(), props.send.clone());
-    let onclick = Callback::from(move |_: MouseEvent| save(&lab, send.clone()));
-    html! { <button type="button" {onclick}>{ words::plain(word) }</button> }
-}
-
-fn export_button(props: &Props, format: ExportFormat) -> Html {
-    let (word, ending) = format.word_and_ending();
-    let (lab, send) = (props.lab.clone(), props.send.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let name = local_files::file_name(&lab.read(|session| session.title().to_owned()), ending);
-        if local_files::save(&name, &format.export(&lab)).is_none() {
-            send.emit(UserAction::Banner(Some(words::plain("page-cannot-save"))));
-        }
-    });
-    html! { <button type="button" {onclick}>{ words::plain(word) }</button> }
-}
-
-/// The HTML that embeds this run in another page.
-pub(crate) fn iframe_html(url: &str, title: &str) -> String {
-    let title = xml_text(title);
-    [
-        "<iframe src=\"",
-        url,
-        "\" title=\"",
-        &title,
-        // With an origin of its own the frame could load nothing from most servers.
-        "\" loading=\"lazy\" sandbox=\"allow-scripts allow-same-origin allow-popups ",
-        "allow-popups-to-escape-sandbox allow-downloads\" allow=\"clipboard-write; fullscreen\" ",
-        // A plain height, because learning platforms drop `aspect-ratio`.
-        "height=\"600\" style=\"width:100%;max-height:90vh;border:0\">",
-        "</iframe>",
-    ]
-    .concat()
 }
 
 /// What a [`CopyField`] is given.

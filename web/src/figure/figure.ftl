@@ -1,0 +1,6 @@
+# A run as a figure in a course page.
+
+page-figure-caption = Caption
+page-figure-again = Start again
+page-figure-open = Open in Faultline
+page-figure-click = Click a node to crash it or restart it.

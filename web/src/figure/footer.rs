@@ -1,0 +1,178 @@
+//! The caption and the row of controls, for a run, for a swarm and for the preview in *Share*.
+
+use super::projector::Projector;
+use crate::actions::course_place;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::Scenario;
+use crate::base::words;
+use crate::browser::full_screen::is_full_screen;
+use crate::browser::mount_page;
+use crate::browser::page_url::{self, ShownControls, ViewOptions};
+use crate::diagram::svg_element::set;
+use crate::widgets::icons::{Icon, icon};
+use crate::widgets::playback_controls::play_button;
+use crate::widgets::shared_widgets::scroll_story_to;
+use faultline_lab::drawing;
+use faultline_lab::words::in_english;
+use faultline_wasm::view_options::chosen_sliders;
+use std::sync::Once;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// What a run or a swarm contributes to its figure.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Parts {
+    pub(crate) title: String,
+    /// A story needs a higher caption.
+    pub(crate) has_story: bool,
+    pub(crate) caption: Html,
+    pub(crate) playing: bool,
+    pub(crate) timeline: Html,
+    /// The buttons of the protocol.
+    pub(crate) buttons: Html,
+    /// The id and the name of each slider that a teacher can choose.
+    pub(crate) offered_sliders: Vec<(&'static str, String)>,
+    /// Renders the sliders with these ids.
+    pub(crate) sliders: Callback<Vec<String>, Html>,
+    /// Changes whenever another scenario is opened.
+    pub(crate) run: u32,
+    /// Gives the scenario of the run.
+    pub(crate) scenario: Callback<(), Option<Scenario>>,
+    /// Writes the fragment of a link to the run as it is now.
+    pub(crate) fragment: Callback<(), String>,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The title of a figure. That of a playground names only its protocol.
+pub(crate) fn title(protocol: &str, scenario: &str) -> String {
+    let is_playground = scenario == in_english(|| words::plain("page-playground"));
+    drawing::title(protocol, if is_playground { "" } else { scenario })
+}
+
+/// What is below the picture of this page.
+pub(crate) fn of_page(parts: Parts, options: &ViewOptions) -> Html {
+    add_styles_and_texts();
+    html! {
+        <>
+            <Footer {parts} options={options.clone()}
+                sliders={chosen_sliders(&page_url::query())} />
+            if is_full_screen() {
+                <Projector />
+            }
+        </>
+    }
+}
+
+/// Whatever shows a figure calls this before.
+pub(crate) fn add_styles_and_texts() {
+    static ADDED: Once = Once::new();
+    ADDED.call_once(|| {
+        // Without its styles a figure is ugly, and still works.
+        let _ = mount_page::add_styles(include_str!("figure.css"));
+        words::add(include_str!(concat!(env!("OUT_DIR"), "/figure.txt")));
+    });
+}
+
+/// What a [`Footer`] is given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) parts: Parts,
+    pub(crate) options: ViewOptions,
+    /// The ids of the chosen sliders.
+    pub(crate) sliders: Vec<String>,
+}
+
+/// The caption and the controls.
+#[component]
+pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
+    let caption = use_node_ref();
+    let shown_text = use_mut_ref(|| None);
+    use_effect({
+        let caption = caption.clone();
+        move || {
+            let Some(caption) = caption.cast::<Element>() else { return };
+            let text = caption.text_content();
+            if shown_text.replace(text.clone()) != text {
+                show_new_caption(&caption);
+            }
+        }
+    });
+    // A slider may replace the scenario, so it is remembered when the run opens.
+    let start = use_memo(parts.run, |_| parts.scenario.emit(()));
+    let send = parts.send.clone();
+    let start_again = move |_: MouseEvent| {
+        if let Some(start) = &*start {
+            send.emit(open_again(start.clone()));
+        }
+    };
+    let again = words::plain("page-figure-again");
+    html! {
+        <footer class={classes!("figure-footer", parts.has_story.then_some("of-story"))}>
+            <h1 class="visually-hidden">{ &parts.title }</h1>
+            <section class="figure-caption" ref={caption} tabindex="0"
+                aria-label={words::plain("page-figure-caption")}>
+                { parts.caption.clone() }
+            </section>
+            <div class="figure-controls" hidden={options.controls == ShownControls::None}
+                role="group" aria-label={words::plain("page-transport")}>
+                { play_button(&parts.send, parts.playing) }
+                if options.controls == ShownControls::Full {
+                    { parts.timeline.clone() }
+                }
+                if options.has_tools() {
+                    <div class="figure-experiments">
+                        { parts.buttons.clone() }{ parts.sliders.emit(sliders.clone()) }
+                    </div>
+                }
+                if options.is_figure() {
+                    <button type="button" class="round-button start-again" title={again.clone()}
+                        aria-label={again} onclick={start_again}>
+                        { icon(Icon::Again) }
+                    </button>
+                    { link_to_page(&parts.fragment) }
+                }
+            </div>
+        </footer>
+    }
+}
+
+fn open_again(start: Scenario) -> UserAction {
+    match course_place::fragment() {
+        Some(item) => UserAction::Request(ScenarioRequest::link(item)),
+        None => {
+            let request = ScenarioRequest::link(format!("p={}", start.protocol));
+            UserAction::Open(request, Box::new(Ok(start)))
+        }
+    }
+}
+
+/// A caption that is too long starts at its top, unless that would hide what the story waits for.
+fn show_new_caption(caption: &Element) {
+    caption.set_scroll_top(0);
+    let awaited = ".question:has(.answer:enabled), .exercise .verdict:not([hidden])";
+    scroll_story_to(caption.query_selector(awaited).ok().flatten());
+}
+
+/// Opens the run in a tab of its own. Its address is written only when the reader is about to use
+/// it, because the run keeps changing.
+fn link_to_page(fragment: &Callback<(), String>) -> Html {
+    let href = page_url::share_url(&page_url::fragment(), "");
+    // In a notebook the page has no address.
+    if href.starts_with("about:") {
+        return Html::default();
+    }
+    let (link, name) = (NodeRef::default(), words::plain("page-figure-open"));
+    let renew = {
+        let (link, fragment) = (link.clone(), fragment.clone());
+        Callback::from(move |_: MouseEvent| {
+            if let Some(link) = link.cast::<Element>() {
+                set(&link, "href", &page_url::share_url(&fragment.emit(()), ""));
+            }
+        })
+    };
+    html! {
+        <a class="round-button" ref={link} {href} target="_blank" title={name.clone()}
+            aria-label={name} onmousedown={renew.clone()} onclick={renew}>{ icon(Icon::Open) }</a>
+    }
+}

@@ -1,0 +1,62 @@
+//! The figure of a swarm.
+
+use super::SwarmPage;
+use super::size_slider::SizeSlider;
+use crate::base::lab::{StoryPhase, link};
+use crate::figure::caption;
+use crate::figure::footer::{self, Parts};
+use faultline_lab::playground::{ControlRow, knob_controls};
+use yew::prelude::*;
+
+impl SwarmPage {
+    pub(super) fn figure_parts(&self) -> Parts {
+        footer::add_styles_and_texts();
+        let (send, playing) = (self.common.send.clone(), self.swarm.playing());
+        let story = self.swarm.story().filter(|story| !matches!(story.state, StoryPhase::Left(_)));
+        let caption = match story {
+            Some(story) => caption::of_story(&story, self.swarm.commentary(), None, playing, &send),
+            None => {
+                let [headline, reason] = self.swarm.explanation(&self.painter.sides(&self.swarm));
+                html! { <p><strong>{ headline }</strong>{ " " }{ reason }</p> }
+            }
+        };
+        let sliders = self.figure_sliders();
+        let (opened, linked) = (self.link.clone(), self.link.clone());
+        Parts {
+            title: footer::title(self.swarm.protocol(), self.swarm.title()),
+            has_story: self.swarm.has_story(),
+            caption,
+            playing,
+            timeline: self.view_slider(),
+            buttons: Html::default(),
+            offered_sliders: sliders.iter().map(|(id, name, _)| (*id, name.clone())).collect(),
+            sliders: Callback::from(move |ids: Vec<String>| {
+                let chosen = sliders.iter().filter(|(id, ..)| ids.iter().any(|it| it == id));
+                chosen.map(|(.., slider)| slider.clone()).collect::<Html>()
+            }),
+            run: self.epoch,
+            scenario: Callback::from(move |()| Some(opened.get_component()?.swarm.scenario())),
+            fragment: Callback::from(move |()| {
+                let here = linked.get_component().map(|page| page.swarm.scenario_here());
+                here.as_ref().map(link::encode).unwrap_or_default()
+            }),
+            send,
+        }
+    }
+
+    /// Each slider with its id and its name.
+    fn figure_sliders(&self) -> Vec<(&'static str, String, Html)> {
+        let knobs = self.knob_controls.get_or_init(|| knob_controls(&self.swarm.scenario()));
+        let size = self.size_control().map(|control| (control, self.view_size_slider()));
+        let knobs = knobs.iter().map(|control| (control, self.view_knob(control.clone())));
+        let sliders = size.into_iter().chain(knobs);
+        sliders.map(|(control, slider)| (control.id, control.row.name.clone(), slider)).collect()
+    }
+
+    fn view_knob(&self, mut control: ControlRow) -> Html {
+        let row = control.row.clone();
+        control.steps = (row.min..=row.max).collect();
+        let resize = self.change_setting.reform(move |value| (row.clone(), value));
+        html! { <SizeSlider {control} {resize} /> }
+    }
+}
