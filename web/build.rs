@@ -1,13 +1,13 @@
 //! Compiles the texts of the page, in the same way as the lab compiles its own.
 
-use faultline_catalogue::words;
-use std::path::PathBuf;
+use faultline_catalogue::{Catalogue, words};
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets this variable"));
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets this variable"));
-    let files = ["src/base/page.ftl", "src/pages/swarm/swarm.ftl"].map(|file| here.join(file));
+    let files = [here.join("src/base/page.ftl")];
     // What a part of the page needs that is loaded later stands in a file of its own.
     let settings =
         ["settings.ftl", "story_editor/editor.ftl"].map(|file| here.join("src/panel").join(file));
@@ -27,6 +27,7 @@ fn main() {
     .map(|it| here.join(it));
     let code = [here.join("src/code/code.ftl")];
     let evidence = [here.join("src/views/evidence/evidence.ftl")];
+    let why = [here.join("src/why/why.ftl")];
     for (name, files) in [
         ("words", &files[..]),
         ("settings", &settings[..]),
@@ -39,15 +40,41 @@ fn main() {
         ("search", &search[..]),
         ("courses", &courses[..]),
         ("code", &code[..]),
+        ("swarm", &[here.join("src/pages/swarm/swarm.ftl")][..]),
+        ("figure", &[here.join("src/figure/figure.ftl")][..]),
         ("evidence", &evidence[..]),
+        ("why", &why[..]),
     ] {
         let messages = words::write(&words::read(files, |_| true));
         let file = out.join(name).with_extension("txt");
         fs::write(file, messages).expect("cargo has created OUT_DIR");
     }
+    write_listings(&here.join("../crates/protocols"), &out);
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     if in_chunks && env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|target| target == "wasm32") {
         // The program can be split only with the relocations of the linker.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
+    }
+}
+
+/// Writes what the header and the gallery show of protocols that are not loaded.
+fn write_listings(protocols: &Path, out: &Path) {
+    let catalogue = Catalogue::for_build_script(protocols);
+    let (mut featured, mut groups, mut descriptions) = (Vec::new(), String::new(), String::new());
+    for (entry, listing) in catalogue.selected_listings() {
+        let id = &entry.id;
+        if listing.is_featured {
+            featured.push(id);
+        }
+        groups += &format!("{id} {}\n", listing.group.as_deref().unwrap_or("other"));
+        let (file, about) = (protocols.join("src").join(id).join("en.ftl"), format!("{id}-about"));
+        descriptions += &words::write(&words::read(&[file], |message| message == about));
+    }
+    for (name, text) in [
+        ("featured.rs", format!("&{featured:?}")),
+        ("groups.txt", groups),
+        ("descriptions.txt", descriptions),
+    ] {
+        fs::write(out.join(name), text).expect("cargo has created OUT_DIR");
     }
 }

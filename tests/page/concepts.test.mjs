@@ -30,12 +30,6 @@ const cutTitles = (page) => page.locator(".concept").evaluateAll((boxes) => boxe
   })
   .map((box) => box.textContent));
 
-/** How many protocols the catalogue has. */
-async function protocolCount() {
-  const file = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
-  return (await readFile(file, "utf8")).match(/^id = /gm).length;
-}
-
 /** The titles of the concepts that a locator finds on a map. */
 const titles = (links) => links.evaluateAll((all) => all.map((it) => it.firstChild.textContent));
 
@@ -44,15 +38,6 @@ const heading = (page, name) => page.getByRole("heading", { level: 1, name, exac
 const caption = (page) => page.getByRole("region", { name: "In the picture" });
 const storyOf = (page) => page.getByRole("region", { name: "Story" });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
-
-test("the first page says what this is, and its link leads to the map", async (t) => {
-  const { page, pageErrors } = await open(t, "");
-  const introduction = page.getByRole("complementary").filter({ hasText: /^Faultline lets/ });
-  await introduction.getByRole("link", { name: `${await protocolCount()} systems` }).click();
-  await heading(page, "How it all hangs together").waitFor();
-  assert.equal(await introduction.count(), 0);
-  assert.deepEqual(pageErrors, []);
-});
 
 test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {
   const { page, pageErrors, user } = await open(t, "");
@@ -64,7 +49,7 @@ test("from the first page to the map, to a concept, into the lab, and back again
   await user.press("Open the lab");
   await heading(page, /^Raft·/).waitFor();
   assert.deepEqual(await user.nodesInRole("crashed"), ["n1"], "the lab keeps the moment");
-  await page.getByRole("link", { name: "Raft" }).click();
+  await page.locator(".header-title").getByRole("link", { name: "Raft" }).click();
   await heading(page, "Raft").waitFor();
   assert.deepEqual(await user.nodesInRole("crashed"), [], "a link opens the page anew");
   await page.goBack();
@@ -130,7 +115,7 @@ test("links lead through the course, and back to it from the concepts beside it"
       await readConcept(page, user);
       const isLast = name === "Blockchain";
       assert.equal(await page.getByRole("link", { name: /^Next/ }).count(), isLast ? 0 : 1, name);
-      await page.getByRole("banner").getByRole("link", { name: region }).click();
+      await page.locator(".breadcrumb").getByRole("link", { name: region }).click();
       await heading(page, region).waitFor();
       read += 1;
     }
@@ -271,7 +256,7 @@ test("every still figure is readable on a phone, and a story takes its place", a
 test("the run of a concept is large, and takes any request and other settings", async (t) => {
   const { page, pageErrors, user } = await open(t, "c=name-service");
   const { width, height } = await page.locator(".stage").boundingBox();
-  assert.ok(width >= 900 && height >= 650, `the stage has ${width} × ${height} pixels`);
+  assert.ok(width >= 900 && height >= 580, `the stage has ${width} × ${height} pixels`);
   await user.press("Request");
   await page.getByRole("combobox", { name: "Request to send" }).selectOption({ index: 1 });
   const name = page.locator(".request-choice").getByRole("textbox");
@@ -325,12 +310,26 @@ test("the map is walked with the arrow keys, and Enter opens a concept", async (
   assert.notEqual(name, "Distributed systems");
   await page.keyboard.press("Enter");
   await heading(page, name).waitFor();
-  // The map around a concept works in the same way. In the text it runs from top to bottom.
+  // The map around a concept works in the same way. What comes first is on its left.
   await map(page).getByRole("link", { name, exact: true }).focus();
-  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");
   await heading(page, "Distributed systems").waitFor();
   assert.deepEqual(pageErrors, []);
+});
+
+test("the concepts with the most neighbours show them all without scrolling", async (t) => {
+  for (const id of ["consensus", "replication"]) {
+    const { page } = await open(t, `c=${id}`);
+    for (const name of ["Know this first", "Its parts", "Related"]) {
+      await map(page).getByRole("heading", { name }).waitFor();
+    }
+    const inSight = await map(page).getByRole("link").evaluateAll((links) => links.map((link) => {
+      const { x, y, width, height } = link.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height - 2) === link;
+    }));
+    assert.ok(inSight.length > 12 && inSight.every(Boolean), `${id}: ${inSight}`);
+  }
 });
 
 test("the command palette finds concepts", async (t) => {

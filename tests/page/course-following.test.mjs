@@ -10,6 +10,7 @@ import {
   link, solveOwnStory, visit,
 } from "./course-user.mjs";
 import { axeViolations, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { press } from "./page-object.mjs";
 import { browser, ownBrowser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -51,7 +52,7 @@ test("the bar, the clicker and Back lead through every kind of item at 320 pixel
   assert.deepEqual(await axeViolations(page), []);
   await page.keyboard.press("PageUp");
   await bar(page).getByText("2 of 3").waitFor();
-  await link(page, "Map").click();
+  await press(page, "Map");
   await link(page, "Back to the course: Week 3").click();
   await heading(page, "Raft").waitFor();
   await page.goBack();
@@ -107,8 +108,10 @@ test("outside of courses the list of stories has ticks, and says where to go on"
   while ((await story.locator(".ahead").count()) > 0) await page.keyboard.press("PageDown");
   await page.waitForFunction(() => localStorage.getItem("faultline-progress"));
   await page.reload();
-  await button(page, "Stories").click();
-  await button(page, /^Raft 1 of \d+ done/).waitFor();
+  await press(page, "All systems");
+  const card = page.getByRole("dialog").getByRole("group", { name: "Raft" });
+  await card.getByText(/^1 of \d+ done/).waitFor();
+  await button(card, /stories/).click();
   const done = page.getByRole("dialog").getByRole("listitem", { includeHidden: true });
   assert.match(await done.filter({ hasText: "(done)" }).textContent(), new RegExp(`^${title}`));
   assert.deepEqual(await axeViolations(page), []);

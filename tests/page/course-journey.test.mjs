@@ -24,7 +24,7 @@ const titles = (page) => items(page).locator("> div:first-child > :first-child")
  * @param {Page} page
  */
 async function putTogether(page) {
-  await button(page, "Stories").click();
+  await button(page, "Create").click();
   await button(page, /^Courses/).click();
   await heading(page, "Courses").waitFor();
   assert.deepEqual(await axeViolations(page), []);
@@ -161,7 +161,7 @@ test("the editor takes drafts and links, and two tabs do not overwrite a course"
   const site = await servePage(t);
   const run = "p=raft&scene=none&seed=9&t=200000";
   const { page, pageErrors } = await visit(t, browser, site, run);
-  await button(page, "All settings and details").click();
+  await button(page, "All settings").click();
   await button(page, "Story").click();
   await page.getByLabel("Title").fill("My draft");
   await button(page, "Add a step at this moment").click();

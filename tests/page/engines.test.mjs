@@ -56,11 +56,11 @@ async function crashesANodeAndAsksWhy({ tab, site }) {
   await tab.until(() =>
     /crashed/.test(document.querySelector("[data-node=n2]").getAttribute("aria-label")));
   await tab.click("button", "One step forward");
-  assert.deepEqual(await tab.style(".explain-button", ...UNDERLINE), ["underline", "dashed"]);
+  assert.deepEqual(await tab.style(".explain-button", "color"), ["rgb(179, 155, 255)"]);
   await tab.click(".sentence-bar .explain-button");
-  await tab.waitFor(".cause-chain li");
+  await tab.waitFor(".why-diagram text");
   await tab.screenshot("why");
-  assert.deepEqual(await tab.style("body", "background-color"), ["rgb(11, 16, 32)"]);
+  assert.deepEqual(await tab.style("body", "background-color"), ["rgb(13, 19, 38)"]);
   const inks = await tab.evaluate(() => [...document.querySelectorAll(".picture [fill^=var]")]
     .map((shape) => getComputedStyle(shape).fill));
   assert.ok(new Set(inks).size > 2 && !inks.includes("rgb(0, 0, 0)"), `${[...new Set(inks)]}`);

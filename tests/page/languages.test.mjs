@@ -26,7 +26,7 @@ async function assertLanguage(frame, tag) {
 const spoken = (locator) => locator.evaluate((element) => element.closest("[lang]").lang);
 
 async function choose(page, tag) {
-  await page.locator("button.help").click();
+  await page.locator(".menu-button").click();
   await page.locator(`.language-choice [lang=${tag}]`).click();
   await assertLanguage(page, tag);
 }
@@ -122,7 +122,7 @@ test("a language is added to a site and its single file without Rust", async (t)
     assert.equal(await spoken(page.locator(".palette-button")), "en");
   }
   await choose(page, "es");
-  await page.locator("button.help").click();
+  await page.locator(".menu-button").click();
   const names = await page.locator(".language-choice button").allTextContents();
   assert.deepEqual(names, ["English", "Español", "简体中文", "Français"]);
 });
@@ -200,7 +200,7 @@ test("Spanish buttons fit a narrow phone", async (t) => {
   const { page } = await openMonitoredPage(t, browser, [site], { viewport });
   await page.goto(`${site}?lang=es#p=raft&scene=leader-cut-off&t=506300`);
   await assertLanguage(page, "es");
-  for (const button of [page.locator("button.help"), page.locator("button.tool").last()]) {
+  for (const button of [page.locator(".menu-button"), page.locator("button.tool").last()]) {
     const { x, width } = await button.boundingBox();
     assert.ok(x + width <= viewport.width, `${await button.textContent()} ends at ${x + width}`);
   }

@@ -7,6 +7,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { TOPICS } from "../../packages/manual/ranking.mjs";
 import { Search } from "../../packages/manual/search.mjs";
 import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import { press } from "./page-object.mjs";
 import { read } from "./manual-pages.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -104,8 +105,9 @@ test("Help opens the page about what is open, and nothing else loads the manual"
     const prepare = (page) => page.on("request", (request) => requests.push(request.url()));
     const { page, pageErrors } = await open(t, `#${fragment}`, { prepare });
     await page.locator(".node-button").first().waitFor();
-    await page.getByRole("button", { name: /^Help/ }).click();
-    const link = page.getByRole("dialog").getByRole("link", { name: "Open the manual" });
+    await press(page, "Help");
+    const link = page.getByRole("dialog", { name: "Help" })
+      .getByRole("link", { name: "Open the manual" });
     const [manual] = await Promise.all([page.context().waitForEvent("page"), link.click()]);
     await manual.getByRole("heading", { level: 1, name: title }).waitFor();
     assert.deepEqual([...requests.filter((url) => url.includes("/manual/")), ...pageErrors], []);

@@ -48,7 +48,7 @@ async function sharedLink(user) {
 test("a broadcast fails under a partition, is mended, and is sent as a link", async (t) => {
   const site = await servePage(t);
   const user = await open(t, site, "");
-  await user.scope.getByRole("link", { name: "Your own code" }).click();
+  await user.press("Your own code");
   await verdict(user, "Correct while nothing fails");
   await user.press("Find a run that breaks it");
   await verdict(user, "Wrong in this run");
@@ -101,7 +101,7 @@ test("a program that is dropped on the picture runs, or is told where to go", as
   const user = await open(t, await servePage(t), "");
   await drop(user.page, { "gossip.js": GOSSIP });
   await user.scope.getByText("it is a program: open “Your own code”").waitFor();
-  await user.scope.getByRole("link", { name: "Your own code" }).click();
+  await user.press("Your own code");
   await verdict(user, "Correct while nothing fails");
   await drop(user.page, { "endless.js": ENDLESS });
   await verdict(user, "The program has stopped with an error");

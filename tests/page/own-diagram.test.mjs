@@ -25,7 +25,7 @@ test("a diagram is drawn, kept, saved, asked as a question and embedded", async 
   const { page, pageErrors } = await visit(t, browser, site, "c=vector-clock", { viewport });
   await link(page, "Draw your own space-time diagram").click();
   const [text, findings] = [page.getByRole("textbox"), page.locator(".diagram-findings")];
-  await button(page, "Stories").click();
+  await button(page, "Create").click();
   await page.getByText("Write your own story").waitFor();
   await page.keyboard.press("Escape");
   await button(page, "Clear").click();

@@ -3,7 +3,10 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { openMonitoredPage } from "./harness.mjs";
+import { isInMenu, press } from "./menus.mjs";
 import { waitForRedraw, waitUntilStill } from "./timing.mjs";
+
+export { choose, clockList, press } from "./menus.mjs";
 
 /** The panels of the lab, without a story. */
 export const LAB_PANELS = "&panels=library,inspector,properties,events,sentence";
@@ -73,7 +76,7 @@ export class PageUser {
   }
 
   async press(name) {
-    await this.button(name).click();
+    await (isInMenu(name) ? press(this.scope, name) : this.button(name).click());
   }
 
   nodeButtons() {
@@ -172,6 +175,7 @@ export class PageUser {
   /** All events so far as lines of CSV, exported with the share dialog. */
   async exportedEvents() {
     await this.press("Share");
+    await this.press("Export");
     const [download] = await Promise.all([
       this.page.waitForEvent("download"),
       this.press("Events (CSV)"),
@@ -198,7 +202,7 @@ export class PageUser {
 
   /** Partitions the network with the dialog: these nodes on one side, all others on the other. */
   async partition(side) {
-    await this.press("Cut");
+    await this.press("Partition");
     await this.press("Choose the sides in a list");
     await this.scope.getByRole("dialog").waitFor();
     for (const { name, called } of await this.nodes()) {
@@ -207,6 +211,19 @@ export class PageUser {
     }
     await this.scope.getByRole("dialog").getByRole("button", { name: "Partition" }).click();
     await this.waitUntilStill();
+  }
+
+  /** Presses an item of the menu *View*, and leaves the menu closed. */
+  async chooseView(name) {
+    const menu = this.scope.locator(".view-menu");
+    await menu.locator("summary").click();
+    await menu.getByRole("button", { name, exact: true }).click();
+    if (await menu.evaluate((it) => it.open)) await menu.locator("summary").click();
+  }
+
+  /** Whether the menu *View* offers to put nodes back. */
+  hasMovedNodes() {
+    return this.scope.getByText("Put the nodes back").evaluate((button) => !button.hidden);
   }
 
   /** Draws a line with the mouse. */
@@ -268,11 +285,9 @@ export const scenarioFragment = (scene, protocol = "raft") => `p=${protocol}&sce
 
 /** Opens a story with the dialog that lists them all. */
 export async function openStory(page, protocol, title) {
-  await page.getByRole("button", { name: "Stories" }).click();
+  await press(page, "All systems");
   const dialog = page.getByRole("dialog");
-  const group = dialog.getByRole("button", { name: new RegExp(`^${protocol} \\d`) });
-  if ((await group.getAttribute("aria-expanded")) === "false") await group.click();
-  const story = dialog.getByRole("button", { name: new RegExp(`^${title}`) });
-  if (!(await story.isVisible())) await dialog.getByText(/^\d+ more$/).click();
-  await story.click();
+  const card = dialog.getByRole("group", { name: protocol, exact: true });
+  await card.getByRole("button", { name: /^\d+ stor/ }).click();
+  await dialog.getByRole("button", { name: new RegExp(`^${title}`) }).first().click();
 }

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, choose, clockList } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 async function open(t, scene, options) {
@@ -40,10 +40,10 @@ test("Space plays and pauses, and arrow keys step, while no control has the focu
   await keyboard.press("Space");
   await user.button("Play").waitFor();
   // On a focused button Space presses the button, and nothing else.
-  await user.button("Hold").focus();
+  await user.button("Crash").focus();
   await keyboard.press("Space");
   await user.waitForRedraw();
-  assert.equal(await user.button("Hold").getAttribute("aria-pressed"), "true");
+  assert.equal(await user.button("Crash").getAttribute("aria-pressed"), "true");
   assert.equal(await user.button("Play").count(), 1);
   assert.deepEqual(user.pageErrors, []);
 });
@@ -56,9 +56,9 @@ test("the run plays on until something happens, and a click on its mark leads th
     const sentence = user.page.locator(".sentence-bar");
     await sentence.getByText(/becomes the leader of term 1/).waitFor();
     await user.page.keyboard.press("Home");
-    const crown = await user.page.locator(".timeline-mark.leadership").first().boundingBox();
+    const ring = await user.page.locator(".timeline-mark.leadership").first().boundingBox();
     // Beside its middle: the moment is that of the mark all the same.
-    await user.page.mouse.click(crown.x + crown.width / 2 - 4, crown.y + crown.height + 8);
+    await user.page.mouse.click(ring.x + ring.width / 2 - 4, ring.y + ring.height / 2);
     await sentence.getByText(/becomes the leader of term 1/).waitFor();
     assert.deepEqual(user.pageErrors, []);
   });
@@ -66,10 +66,10 @@ test("the run plays on until something happens, and a click on its mark leads th
 test("after a click on a tool, Space plays instead of pressing it again", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
-  await user.press("Hold");
+  await user.press("Crash");
   await user.page.keyboard.press("Space");
   await user.button("Pause").waitFor();
-  assert.equal(await user.button("Hold").getAttribute("aria-pressed"), "true");
+  assert.equal(await user.button("Crash").getAttribute("aria-pressed"), "true");
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -123,10 +123,10 @@ test("a change in the past creates a branch, and the old branch is kept", async 
   const before = [await user.seconds(), await user.events()];
   await user.seekUntil(async () => (await user.seconds()) < 0.2, "Shift+J");
   await user.actOnNode(leader, "Crash");
-  const branch = user.scope.getByRole("combobox", { name: "Branch" });
+  const branch = clockList(user.scope, "Branch");
   const name = `Branch 2: ${leader} crashes and loses its memory.`;
-  assert.equal(await branch.locator("option:checked").innerText(), name);
-  await branch.selectOption({ label: "Branch 1" });
+  assert.equal(await branch.locator("option:checked").textContent(), name);
+  await choose(user.scope, "Branch", { label: "Branch 1" });
   await user.press("Go to the latest moment");
   await user.waitForRedraw();
   assert.deepEqual([await user.seconds(), await user.events()], before);
@@ -204,32 +204,10 @@ test("“Why?” shows the chain of causes, and a click on a cause goes to its m
     await user.leader();
     const now = await user.seconds();
     await user.page.keyboard.press("w");
-    const chain = user.scope.getByRole("region", { name: "Why?" }).getByRole("listitem");
+    await user.press("List of causes");
+    const chain = user.scope.locator(".cause-chain").getByRole("listitem");
     await chain.nth(2).waitFor();
     await chain.last().getByRole("button").click();
     await user.waitForRedraw();
     assert.ok((await user.seconds()) < now);
   });
-
-for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
-  test(`while messages are held, the user decides what arrives: ${width} pixels`, async (t) => {
-    const user = await open(t, "first-leader", { viewport: { width, height } });
-    await user.press("Hold");
-    const held = user.page.getByRole("region", { name: "You are the network" });
-    const votes = held.getByRole("group", { name: /^RequestVote from n\d, term \d$/ });
-    while (await votes.count() === 0) {
-      await user.press("One step forward");
-      await user.waitForRedraw();
-      // On a phone what waits is behind a tab.
-      if (!await held.isVisible()) await user.press("Selection");
-    }
-    const count = await votes.count();
-    await votes.first().getByRole("button", { name: "Drop" }).click();
-    await votes.nth(count - 1).waitFor({ state: "detached" });
-    await votes.first().getByRole("button", { name: "Deliver now" }).click();
-    await votes.nth(count - 2).waitFor({ state: "detached" });
-    const events = await user.exportedEvents();
-    assert.ok(events.some((line) => /receives .*RequestVote/.test(line)), events.join("\n"));
-    assert.deepEqual(user.pageErrors, []);
-  });
-}

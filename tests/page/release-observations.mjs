@@ -4,7 +4,7 @@
 // page may need a moment to get there, so that function is called until the result is complete.
 
 import { openMonitoredPage, serveHost } from "./harness.mjs";
-import { LAB_PANELS, PageUser } from "./page-object.mjs";
+import { LAB_PANELS, PageUser, clockList } from "./page-object.mjs";
 import { comparable, element, frame, screen, work } from "./release-frame-observations.mjs";
 
 const visible = async (locator) => (await locator.filter({ visible: true }).count()) > 0;
@@ -20,13 +20,17 @@ async function run(user) {
 async function address(user, site, { query, fragment, playing }) {
   const { page } = user;
   await user.visit(`${site}?${query}#${fragment}`);
-  const speed = page.getByRole("combobox", { name: "Speed" }).locator("option:checked");
+  const speed = clockList(page, "Speed").locator("option:checked");
   const parts = {
     timeline: page.getByRole("slider", { name: "Timeline" }),
     events: page.getByRole("region", { name: "Events" }),
     properties: page.getByRole("region", { name: "Properties" }),
     story: page.locator("[aria-current=step]"),
-    ...Object.fromEntries(["Play", "Pause", "Start", "Cut", "Share", "Stories"]
+    // The records have the former name of this tool.
+    Cut: user.button("Partition"),
+    // The records have the former name of the button that opens the library.
+    Stories: user.button("All systems"),
+    ...Object.fromEntries(["Play", "Pause", "Start", "Share"]
       .map((name) => [name, user.button(name)])),
   };
   return async () => {

@@ -7,16 +7,16 @@ import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock, holdTimers } from "./timing.mjs";
 
-test("in the library the group of the open protocol is expanded", async (t) => {
+test("the tab Stories lists those of the open protocol, and marks the open one", async (t) => {
   const site = await servePage(t);
   const fragment = scenarioFragment("there-and-back", "echo");
-  const user = await PageUser.open(t, browser, site, { fragment });
-  const open = () => user.scope.getByRole("dialog").getByRole("button", { expanded: true });
+  const user = await PageUser.open(t, browser, site, { fragment, story: true });
   for (const [protocol, title] of [["Paxos", "Two phases"], ["Raft", "Two candidates at once"]]) {
     await openStory(user.page, protocol, title);
     await user.heading(new RegExp(`^${protocol}`)).waitFor();
     await user.press("Stories");
-    assert.match((await open().allInnerTexts()).join(), new RegExp(`^${protocol}\\s*\\d+$`));
+    const dialog = user.scope.getByRole("dialog", { name: protocol, exact: true });
+    assert.equal(await dialog.locator("[aria-current] b").innerText(), title);
     await user.closeDialog();
   }
 });
@@ -59,7 +59,7 @@ test("a run of one's own starts without a story, with all panels of the lab", as
   await user.press("Stories");
   await user.press("Start without a story");
   await user.heading(/Your own run/).waitFor();
-  await user.press("All settings and details");
+  await user.press("All settings");
   await user.press("Run");
   await user.scope.getByRole("region", { name: "Events" }).waitFor();
   assert.equal((await user.nodes()).length, 5);

@@ -72,9 +72,9 @@ test("a site that is still incomplete after the reload says so, and does not loo
 test("an open tab reloads by itself with the story that was asked for", async (t) => {
   const { site, user, first } = await openBeforeUpdate(t);
   site.release = "first";
-  await user.press("Stories");
+  await user.press("All systems");
   // The chunk of the dialogs has to be there before the site changes.
-  await user.scope.getByRole("dialog").getByRole("button", { name: /^Paxos \d/ }).waitFor();
+  await user.scope.getByRole("dialog").getByRole("group", { name: /^Paxos/ }).waitFor();
   await user.closeDialog();
   site.release = "next";
   await openStory(user.page, "Paxos", "Two phases");

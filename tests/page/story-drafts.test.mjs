@@ -31,7 +31,7 @@ async function openTab(user, site, fragment) {
 }
 
 async function reopen(user, name) {
-  await user.press("Stories");
+  await user.press("Create");
   await drafts(user).getByRole("button", { name: new RegExp(`^${name}`) }).click();
   await editor(user).waitFor();
 }
@@ -95,7 +95,7 @@ test("a draft outlives its tab with its run, and two tabs keep both versions", a
   await editor(user).getByText("Both versions are kept").waitFor();
   await user.page.close();
 
-  await second.press("Stories");
+  await second.press("Create");
   assert.deepEqual(await draftTitles(second), ["A tie, first tab", "A tie, second tab", "A crash"]);
   await second.press("Delete: A tie, first tab");
   await second.page.setViewportSize({ width: 320, height: 568 });
@@ -120,7 +120,7 @@ test("the draft of release 0.1 opens, and a damaged one is listed and left alone
   await user.press("Story");
   assert.equal(await editor(user).getByLabel("What there is").inputValue(), "From last term.");
   await title(user).fill("Old and new");
-  await user.press("Stories");
+  await user.press("Create");
   assert.deepEqual(await draftTitles(user), ["Old and new", "A draft that cannot be read"]);
   assert.match(await download(user, /^Save its text/), /"Cut o$/);
   assert.deepEqual(user.pageErrors, []);

@@ -120,7 +120,7 @@ for (const [width, height, hasTouch] of [[1280, 800, false], [390, 844, true]]) 
     const { page } = user;
     const editor = page.getByRole("region", { name: "Story", exact: true });
     const picture = page.locator(".scene > .picture");
-    await user.press("Stories");
+    await user.press("Create");
     await user.press(/^Write your own story/);
     await editor.waitFor();
     const leader = await user.leader();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations, servePage, openMonitoredPage } from "./harness.mjs";
-import { openStory, scenarioFragment } from "./page-object.mjs";
+import { choose, openStory, press, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { waitUntilStill } from "./timing.mjs";
 
@@ -22,8 +22,6 @@ async function open(t, scene, { query = ALONE, ...options } = {}) {
   await page.getByRole("img", { name: /^(Cycle|[\d.]+ s).*: / }).waitFor();
   return { site, page, pageErrors };
 }
-
-const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
 /** The text of the diagram as an object: `{ clock, susceptible: 7, … }`. */
 async function readCounts(page) {
@@ -90,7 +88,7 @@ const step = async (page, name, clock) => {
 test("a million nodes spread a rumour, and a step back shows the slice before", async (t) => {
   const { page, pageErrors } = await open(t, "a-million");
   assert.deepEqual(await readCounts(page), { clock: "Cycle 0", susceptible: 1_000_000 });
-  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "100 slices/s" });
+  await choose(page, "Speed", { label: "100 slices/s" });
   await Promise.all([pauseAfter(page, 17), press(page, "Play")]);
   await waitUntilStill(page);
   const state = await readCounts(page);
@@ -151,6 +149,49 @@ test("a crash of a quarter of the nodes can be shared in a link and undone", asy
   await step(page, "One slice forward", "Cycle 13");
   assert.equal((await readCounts(page)).down, undefined);
   assert.deepEqual([...pageErrors, ...other.pageErrors], []);
+});
+
+test("a partition shows how many know on each side, and can be healed and undone", async (t) => {
+  const { page, pageErrors } = await open(t, "ten-thousand");
+  const labels = async () => (await page.locator(".swarm-side p").allTextContents())
+    .map((label) => label.replaceAll("\u202f", ""));
+  await press(page, "Partition");
+  await step(page, "One slice forward", "Cycle 1");
+  assert.deepEqual(await labels(), ["1 of 5000 know", "0 of 5000 know"]);
+  assert.deepEqual(await axeViolations(page), []);
+  await press(page, "Heal");
+  assert.deepEqual(await labels(), ["1 of 10000 know"]);
+  await press(page, "Undo");
+  assert.equal((await labels()).length, 2);
+  assert.deepEqual(pageErrors, []);
+});
+
+test("cells have the colours that the roles have in the graph", async (t) => {
+  const { page } = await open(t, "ten-thousand");
+  for (const [cell, token] of [[1, "--good"], [2, "--link-color"]]) {
+    const [own, wanted] = await page.locator(`[data-cell="${cell}"]`).evaluate((swatch, token) => {
+      swatch.style.outlineColor = `var(${token})`;
+      const { color, outlineColor } = getComputedStyle(swatch);
+      return [color, outlineColor];
+    }, token);
+    assert.equal(own, wanted);
+  }
+  await page.getByRole("list", { name: "Nodes by role" }).getByText("spreads it").waitFor();
+});
+
+test("one slider leads from the graph to a swarm and back, and keeps the focus", async (t) => {
+  const site = await servePage(t);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(`${site}?autoplay=0#${scenarioFragment("sandbox", "rumour")}`);
+  await page.getByRole("slider", { name: "Nodes" }).press("End");
+  await page.getByText(/of 1\s000\s000 know/).waitFor();
+  await page.getByRole("region", { name: "What is going on" }).getByText(/rumour/).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await page.keyboard.press("Home");
+  await page.getByRole("list", { name: "Nodes", exact: true }).waitFor({ state: "attached" });
+  await page.locator("[data-control=nodes] input[aria-valuetext='5']:focus").waitFor();
+  assert.deepEqual(pageErrors, []);
 });
 
 test("the story of a swarm waits, asks what the counts answer, and leads on", async (t) => {

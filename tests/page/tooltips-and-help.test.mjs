@@ -82,11 +82,11 @@ test("the help explains every role, message and sign that is on the stage", asyn
 
 test("the answer to Why? is in sight beside a story", async (t) => {
   const { user } = await open(t);
-  await user.press("Why?");
+  await user.page.keyboard.press("w");
   const answer = user.page.getByRole("region", { name: "Why?" });
   await answer.getByRole("listitem").first().waitFor();
   const { x, width } = await answer.boundingBox();
-  assert.ok(x >= 340 && x + width <= 1280 && width > 300, `from ${x}, ${width} wide`);
+  assert.ok(x >= 330 && x + width <= 1280 && width > 300, `from ${x}, ${width} wide`);
   assert.equal(await user.page.evaluate(() => document.querySelector(".page").scrollLeft), 0);
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, clockList } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
@@ -19,7 +19,7 @@ test("with edit=0 neither buttons nor keys, gestures or files change the run", a
   await user.node(leader).click();
   const actions = user.scope.getByRole("group", { name: new RegExp(`^${leader} `) });
   assert.deepEqual(await actions.getByRole("button").allInnerTexts(), ["Why?"]);
-  assert.equal(await user.button("Cut").isVisible(), false);
+  assert.equal(await user.button("Partition").isVisible(), false);
   const before = await user.link();
   const { keyboard } = user.page;
   for (const query of ["cut links", "crash or", "request", "hold back", "heal", "partition"]) {
@@ -37,16 +37,18 @@ test("with edit=0 neither buttons nor keys, gestures or files change the run", a
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("each press switches to the next theme, which is remembered", async (t) => {
+test("the menu switches the theme, which is remembered", async (t) => {
   const user = await open(t, {});
   const theme = () => user.page.evaluate(() => document.documentElement.dataset.theme);
   const background = () => user.page.evaluate(() =>
     getComputedStyle(document.querySelector(".stage")).backgroundColor);
   const backgrounds = [];
-  for (const name of ["auto", "light", "dark", "contrast"]) {
+  assert.equal(await theme(), "auto");
+  await user.press("Menu");
+  for (const [index, name] of ["auto", "light", "dark", "contrast"].entries()) {
+    await user.scope.getByRole("combobox", { name: "Theme" }).selectOption({ index });
     assert.equal(await theme(), name);
     backgrounds.push(await background());
-    if (name !== "contrast") await user.button(/^Theme: /).click();
   }
   assert.equal(new Set(backgrounds.slice(1)).size, 3, `${backgrounds}`);
   await user.page.reload();
@@ -83,7 +85,7 @@ test("with reduced motion a playing run shows one step after another", async (t)
 test("“Why?” moves the focus to the causes and back, and any speed of a link is shown",
   async (t) => {
     const user = await open(t, { query: "autoplay=0&speed=0.3" });
-    const speed = (text) => user.scope.getByRole("combobox", { name: "Speed" })
+    const speed = (text) => clockList(user.scope, "Speed")
       .locator("option:checked").filter({ hasText: text }).waitFor({ state: "attached" });
     await speed("1/3×");
     await user.page.keyboard.press(".");
@@ -142,12 +144,14 @@ test("a finger cuts links only with the tool, and a second finger does not distu
     const alone = [["1", "down"], ["1", "move"], ["1", "up"]];
     await multiTouch(user, { 1: [from, to] }, alone);
     assert.deepEqual(await changes(), []);
-    await user.press("Cut");
-    await multiTouch(user, { 1: [from, to], 2: [rest, rest] },
+    await user.press("Partition");
+    await multiTouch(user, { 1: await user.partitionStroke(), 2: [rest, rest] },
       [["1", "down"], ["2", "down"], ["2", "up"], ["1", "move"], ["1", "up"]]);
     assert.match((await changes()).join("\n"), EVENTS.partitioned);
     // A swipe that ends on the partition line is no click on it, so the network is not healed.
-    const line = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+    await user.waitUntilStill();
+    const { x, y, width, height } = await user.button("Heal the partition").boundingBox();
+    const line = { x: x + width / 2, y: y + height / 2 };
     await multiTouch(user, { 1: [{ x: line.x - 150, y: line.y + 4 }, line] }, alone);
     assert.equal((await changes()).length, 1);
   });

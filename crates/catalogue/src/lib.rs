@@ -18,7 +18,7 @@ pub const MODULES_FILE: &str = "src/lib.rs";
 /// The variable with the ids of the selected protocols, separated by commas.
 pub const SELECTION_VARIABLE: &str = "FAULTLINE_PROTOCOLS";
 
-const KEYS: &str = "id, problem, swarm, aliases, story_aliases, variant_knobs";
+const KEYS: &str = "id, group, featured, problem, swarm, aliases, story_aliases, variant_knobs";
 const MODULES_START: &str = "// Written by `cargo xtask catalogue` from `catalogue.toml`.\n";
 const MODULES_END: &str = "// End of what `cargo xtask catalogue` writes.\n";
 
@@ -28,6 +28,8 @@ pub struct Catalogue {
     entries: Vec<Entry>,
     /// In the order of the entries.
     aliases: Vec<Aliases>,
+    /// In the order of the entries.
+    listings: Vec<Listing>,
     /// `None` if all are selected.
     selection: Option<Vec<String>>,
 }
@@ -53,6 +55,16 @@ pub struct Aliases {
     pub variant_knobs: Vec<String>,
 }
 
+/// Where the page lists a protocol.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Listing {
+    /// Its group in the gallery of all systems.
+    pub group: Option<String>,
+    /// Whether the header names it.
+    pub is_featured: bool,
+}
+
 /// Why a catalogue or a selection is refused.
 #[derive(Debug)]
 pub struct Error(String);
@@ -71,9 +83,7 @@ impl Catalogue {
     /// # Errors
     /// If it is not TOML, has an unknown key or a value of the wrong type, or lists an id twice.
     pub fn parse(text: &str) -> Result<Self, Error> {
-        let (entries, aliases) =
-            entries(text).map_err(|cause| Error(format!("{CATALOGUE_FILE}: {cause}")))?;
-        Ok(Self { entries, aliases, selection: None })
+        catalogue(text).map_err(|cause| Error(format!("{CATALOGUE_FILE}: {cause}")))
     }
 
     /// The catalogue with the selection of this build. Tells cargo what it depends on.
@@ -126,6 +136,11 @@ impl Catalogue {
     /// The protocols that the build offers, each with its other names.
     pub fn selected_aliases(&self) -> impl Iterator<Item = (&Entry, &Aliases)> {
         self.entries.iter().zip(&self.aliases).filter(|(entry, _)| self.is_selected(entry))
+    }
+
+    /// The protocols that the build offers, each with where the page lists it.
+    pub fn selected_listings(&self) -> impl Iterator<Item = (&Entry, &Listing)> {
+        self.entries.iter().zip(&self.listings).filter(|(entry, _)| self.is_selected(entry))
     }
 
     /// The protocols that are not compiled. Those of swarms always are: `swarms` names them.
@@ -182,24 +197,26 @@ fn read_file(path: &Path) -> Result<String, Error> {
     text.map_err(|error| Error(format!("{}: {error}", path.display())))
 }
 
-fn entries(text: &str) -> Result<(Vec<Entry>, Vec<Aliases>), String> {
+fn catalogue(text: &str) -> Result<Catalogue, String> {
     let mut file: Table = text.parse().map_err(|error| format!("{error}"))?;
     let tables = match file.remove("protocol") {
         Some(Value::Array(tables)) if file.is_empty() && !tables.is_empty() => tables,
         _ => return Err("it must consist of tables [[protocol]]".to_owned()),
     };
     let mut entries: Vec<Entry> = Vec::new();
-    let mut aliases = Vec::new();
+    let (mut aliases, mut listings) = (Vec::new(), Vec::new());
     for (number, table) in (1..).zip(tables) {
-        let (entry, names) = entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
+        let (entry, names, listing) =
+            entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
         if entries.iter().any(|other| other.id == entry.id) {
             return Err(format!("{} is listed twice", entry.id));
         }
         entries.push(entry);
         aliases.push(names);
+        listings.push(listing);
     }
     check_aliases(&aliases)?;
-    Ok((entries, aliases))
+    Ok(Catalogue { entries, aliases, listings, selection: None })
 }
 
 /// Every alias has one meaning. A new protocol may still take one as its id, which then wins.
@@ -224,12 +241,15 @@ fn texts(key: &str, list: Value) -> Result<Vec<String>, String> {
 }
 
 /// Without serde's derive, which `xtask` would have to compile before its first command.
-fn entry(table: Value) -> Result<(Entry, Aliases), String> {
+fn entry(table: Value) -> Result<(Entry, Aliases, Listing), String> {
     let Value::Table(table) = table else { return Err("it is not a table".to_owned()) };
     let (mut entry, mut aliases) = (Entry::default(), Aliases::default());
+    let mut listing = Listing::default();
     for (key, value) in table {
         match (key.as_str(), value) {
             ("id", Value::String(id)) => entry.id = id,
+            ("group", Value::String(group)) => listing.group = Some(group),
+            ("featured", Value::Boolean(is_featured)) => listing.is_featured = is_featured,
             ("problem", Value::String(problem)) => entry.problem = Some(problem),
             ("swarm", Value::Boolean(swarm)) => entry.swarm = swarm,
             ("aliases", names) => {
@@ -243,15 +263,15 @@ fn entry(table: Value) -> Result<(Entry, Aliases), String> {
             }
             ("variant_knobs", knobs) => aliases.variant_knobs = texts(&key, knobs)?,
             ("story_aliases", _) => return Err(format!("{key} must be a table")),
-            ("id" | "problem", _) => return Err(format!("{key} must be a text")),
-            ("swarm", _) => return Err(format!("{key} must be true or false")),
+            ("id" | "group" | "problem", _) => return Err(format!("{key} must be a text")),
+            ("featured" | "swarm", _) => return Err(format!("{key} must be true or false")),
             _ => return Err(format!("there is no key {key}; there are {KEYS}")),
         }
     }
     if !is_id(&entry.id) {
         return Err(format!("id must be lower-case words, such as two_phase, not {:?}", entry.id));
     }
-    Ok((entry, aliases))
+    Ok((entry, aliases, listing))
 }
 
 impl fmt::Display for Error {
@@ -301,6 +321,7 @@ mod tests {
             ("protocol = [{ id = 'a' }, { id = '../b' }]", "protocol 2: id must be lower-case"),
             ("protocol = [{ swarm = true }]", "protocol 1: id must be lower-case"),
             ("protocol = [{ id = 'a', swarm = 1 }]", "swarm must be true or false"),
+            ("protocol = [{ id = 'a', featured = 1 }]", "featured must be true or false"),
             ("protocol = [{ id = 'a', problems = 'b' }]", "there is no key problems"),
             ("protocol = [{ id = 'a', aliases = 'b' }]", "aliases must be a list"),
             ("protocol = [{ id = 'a', aliases = ['b-c', 'bc'] }]", "bc is listed twice"),

@@ -80,7 +80,7 @@ export async function useEveryPart(user) {
   await goTo("c=quorum");
   await user.heading(/Quorum/).waitFor();
   await goTo("p=raft");
-  await user.scope.getByRole("link", { name: "Your own code" }).click();
+  await user.press("Your own code");
   await user.scope.locator(".cm-editor").waitFor();
   await user.scope.getByRole("heading", { name: "Correct while nothing fails" }).waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -15,71 +15,47 @@
     - button "Why?"
     - button "Restart"
     - button "Lose disk"
-  - group "View":
-    - button "Zoom in on the diagram"
-  - tablist "Picture":
-    - tab "Servers and logs" [selected]
-    - tab "What clients see"
-    - tab "Logs and voters"
-    - tab "Leaders and writes over time"
-    - tab "Who voted for whom"
   - list "What the diagram says":
-    - listitem: n1, term 1, follower, voted for, n4, timeout
-    - listitem: n2, term 1, follower, voted for, n4, timeout
-    - listitem: n3, term 1, follower, voted for, n4, timeout
-    - listitem: n4, term 1, crashed, voted for, n4, timeout, –
-    - listitem: n5, term 1, follower, voted for, n4, timeout
+    - listitem: n1, follower, term 1
+    - listitem: n2, follower, term 1
+    - listitem: n3, follower, term 1
+    - listitem: n4, crashed, term 1, no-op
+    - listitem: n5, follower, term 1
   - table "Figure":
     - rowgroup:
-      - row "Logs, by index 1":
-        - columnheader "Logs, by index"
-        - columnheader "1"
+      - row "nodes holds":
+        - columnheader "nodes"
+        - columnheader "holds"
     - rowgroup:
-      - row "n1":
+      - 'row "n1 voted for: n4"':
         - rowheader "n1"
-        - cell
-      - row "n2":
+        - 'cell "voted for: n4"'
+      - 'row "n2 voted for: n4"':
         - rowheader "n2"
-        - cell
-      - row "n3":
+        - 'cell "voted for: n4"'
+      - 'row "n3 voted for: n4"':
         - rowheader "n3"
-        - cell
-      - row "n4 term 1, start, not known to be committed":
+        - 'cell "voted for: n4"'
+      - 'row "n4 no-op: not known to be committed, voted for: n4"':
         - rowheader "n4"
-        - cell "term 1, start, not known to be committed"
-      - row "n5":
+        - 'cell "no-op: not known to be committed, voted for: n4"'
+      - 'row "n5 voted for: n4"':
         - rowheader "n5"
-        - cell
-      - row "copies":
-        - rowheader "copies"
-        - cell
+        - 'cell "voted for: n4"'
   - group "Tools":
-    - button "Cut"
-    - button "Crash"
     - button "Request"
-    - button "Hold"
+    - button "Partition"
+    - button "Crash"
+    - button "Step by step"
+    - group: "View: Graph"
 - region "Latest event":
   - paragraph: n4 crashes and loses its memory.
 - contentinfo "Playback":
   - group "Playback":
-    - button "Previous milestone"
     - button "One step back"
     - button "Play"
     - button "One step forward"
-    - button "Next milestone"
-  - text: 0.176 s Speed
-  - combobox "Speed":
-    - option "1/1000×"
-    - option "1/200×"
-    - option "1/50×"
-    - option "1/20×"
-    - option "1/5×"
-    - option "1×"
-    - option "automatic, slower"
-    - option "automatic" [selected]
-    - option "automatic ×2"
-    - option "automatic ×4"
   - slider "Timeline"
+  - group: Speed and position 0.176 s
   - button "Undo"
-  - button "Redo" [disabled]
 - status: n4 crashes and loses its memory.

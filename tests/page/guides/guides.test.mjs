@@ -51,7 +51,7 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await guide.press("No");
 
   await guide.press("Playground");
-  await guide.see("What is going on", "Things to try");
+  await guide.see("What happened", "Try next");
   await skipUntil(page, page.locator(LEADER));
   await crash(guide, LEADER);
   await page.keyboard.press("Escape");
@@ -59,9 +59,9 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await guide.picture("student-playground.webp");
 
   await guide.press("Why?");
-  await page.locator(".cause-chain").waitFor();
+  await page.locator(".why-diagram").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".cause-chain").waitFor({ state: "detached" });
+  await page.locator(".why-diagram").waitFor({ state: "detached" });
   await guide.press("Undo");
   await guide.control("Share").waitFor();
 
@@ -90,7 +90,10 @@ async function giveLecture(guide) {
     }
   };
   await openStory(guide);
-  await guide.control("Full screen").waitFor();
+  await guide.press("Menu");
+  await guide.control("Present").waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await next(3);
   await page.getByRole("button", { name: "Yes", exact: true }).waitFor();
   const committed = page.locator(".story .current", { hasText: "y = 7" });
@@ -100,15 +103,17 @@ async function giveLecture(guide) {
   await crash(guide, LEADER);
   await guide.press("Back to the story");
   await guide.press("Share");
-  await guide.see("QR code", "Handout", "Film for slides");
+  await guide.see("QR code");
   await guide.save("Web page (HTML)");
+  await guide.press("Export");
+  await guide.see("Handout", "Film for slides");
   await page.keyboard.press("Escape");
 }
 
 /** Returns the students' link, and the text of the course file. */
 async function setHomework(guide) {
   const { page } = guide;
-  await guide.press("Stories");
+  await guide.press("Create");
   await page.getByRole("dialog").waitFor();
   await guide.press("Courses");
   await page.getByRole("dialog").waitFor({ state: "detached" });
@@ -184,6 +189,7 @@ test("a first node is written, broken and fixed as the guide says", async (t) =>
     await page.keyboard.insertText(code);
     await guide.press("Run");
   };
+  await guide.press("Create");
   await guide.press("Your own code");
   await run(program);
   await guide.see("Correct while nothing fails");

@@ -52,6 +52,17 @@ pub(crate) fn release_focus(event: &MouseEvent) {
     }
 }
 
+/// Closes the open drop-down list unless a click is within it. `None` if nothing was closed.
+pub(crate) fn close_drop_down(click: Option<&MouseEvent>) -> Option<Element> {
+    let list = gloo::utils::document().query_selector(".drop-down[open]").ok()??;
+    let target = click.and_then(|click| click.target());
+    if list.contains(target.as_ref().and_then(JsCast::dyn_ref)) {
+        return None;
+    }
+    list.remove_attribute("open").ok()?;
+    Some(list)
+}
+
 /// Whether the target of a key is an element that a selector names, or within one.
 fn is_within(event: &KeyboardEvent, selector: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -87,6 +98,12 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
     // The browser would close the dialog too, but tell the page only after further keys.
     if key == "Escape" && (is_dialog_open() || early_keys::is_awaiting()) {
         return Some(UserAction::ShowDialog(None));
+    }
+    if key == "Escape"
+        && let Some(list) = close_drop_down(None)
+    {
+        focus(list.first_element_child());
+        return Some(UserAction::Redraw);
     }
     if is_typing(event) {
         return None;

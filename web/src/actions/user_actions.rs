@@ -3,6 +3,7 @@
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
 use crate::browser::page_url::{ShownControls, ViewOptions};
+use crate::browser::theme::Theme;
 use faultline_lab::OpenView;
 
 /// Something the user does.
@@ -54,8 +55,8 @@ pub(crate) enum UserAction {
     ShowOpening(OpeningStatus),
     /// Saves the run as a scenario file.
     Save,
-    /// Switches to the next theme.
-    NextTheme,
+    /// Switches to a theme.
+    ChooseTheme(Theme),
     /// Fills the screen with the page, large enough for a lecture hall.
     FullScreen,
     /// Switches the single-key shortcuts on or off.
@@ -93,9 +94,9 @@ impl UserAction {
         compares || (self.intervenes() && !matches!(self, Self::Request(_)))
     }
 
-    /// Whether the action opens a dialog or the chain of causes.
+    /// Whether the action opens a dialog.
     pub(crate) fn opens_overlay(&self) -> bool {
-        matches!(self, Self::ShowDialog(Some(_)) | Self::Explain(Some(_)) | Self::ExplainCurrent)
+        matches!(self, Self::ShowDialog(Some(_)))
     }
 
     /// Whether the action opens the settings of the run.
@@ -165,8 +166,14 @@ pub(crate) enum Dialog {
     Share,
     /// What the marks mean, and the keyboard shortcuts.
     Help,
-    /// The scenario library.
+    /// The library, at the stories of the open protocol.
     Library,
+    /// The library, at its gallery of all systems.
+    Systems,
+    /// What a user can make, and the drafts.
+    Create,
+    /// The language, the theme, files, and whatever the header has no space for.
+    Menu,
     /// Finds scenarios, nodes and commands by name.
     CommandPalette,
     /// Partitions the network without drawing.

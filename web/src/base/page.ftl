@@ -2,12 +2,10 @@
 
 page-brand = Faultline
 page-share = Share
-page-full-screen = Full screen
-page-theme = Theme: { $theme }
-page-theme-auto = same as the system
-page-theme-light = light
-page-theme-dark = dark
-page-theme-contrast = high contrast
+page-all-systems = All systems
+page-practise = Practise
+page-create = Create
+page-menu = Menu
 page-library = Stories
 page-playground = Playground
 page-playground-go = Open the playground
@@ -93,27 +91,23 @@ page-message = { $message }, { $from } → { $to }
 
 # Tools
 page-tools = Tools
-page-tool-cut = Cut
+# These five labels share one row on a phone, which has space for about 40 letters.
+page-tool-cut = Partition
 page-tool-crash = Crash
 page-tool-request = Request
-page-tool-hold = Hold
+page-tool-step = Step by step
 page-tool-heal = Heal
-page-hint-cut = Draw a line across the diagram to cut every link it crosses.
+page-hint-cut = Draw a line between the nodes, or click the ones to cut off.
 page-hint-crash = Click a node to crash it. Click a crashed node to restart it.
 page-hint-request = Click a node to send it a client request.
-page-hint-hold = Hold back all messages. Each one waits until you deliver it.
+page-hint-step = Stop time, and deliver each message and fire each timer yourself.
 page-hint-heal = Heal all links
-page-choose-sides = Choose the sides in a list
 page-left-out = { $count } more messages are in flight than are drawn.
 page-start-here = Start
 
 # The latest event and its causes
 page-why = Why?
-page-why-title = Why?
 page-sentence = Latest event
-page-because = because{" "}
-page-before = before that:{" "}
-page-why-more = Earlier causes are not shown. Go to the last one and ask “Why?” again.
 
 # Playback
 page-transport = Playback
@@ -125,6 +119,7 @@ page-step-on = One step forward
 page-step-back = One step back
 page-next-mark = Next milestone
 page-previous-mark = Previous milestone
+page-clock-menu = Speed and position
 page-tempo = Speed
 page-tempo-slow = automatic, slower
 page-tempo-adaptive = automatic
@@ -146,10 +141,6 @@ page-logs = Logs
 page-chart = Chart
 page-run-until = Play until …
 page-compare = Two runs
-page-held = You are the network
-page-held-about = No message arrives until you deliver it. If you pause, no timer runs out either.
-page-held-message = { $message } from { $from }
-page-held-drop = Drop all
 page-settings = Settings
 page-settings-break = Break a rule
 page-request = Another request to { $node }
@@ -184,8 +175,5 @@ page-events-older = Go back in time to see older events.
 
 page-map = Map
 page-more-about = More about { $concept }
-page-introduction = Faultline lets you watch and break distributed systems. The map leads to
-page-systems = { $count } systems.
 page-find = Find
 page-own-code = Your own code
-page-help = Help

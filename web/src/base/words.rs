@@ -2,7 +2,7 @@
 //! the code, and those of the lab.
 
 pub(crate) use faultline_lab::words::{
-    TextArgument, id, span, translated, truncate_middle, with_decimal_mark,
+    TextArgument, id, span, translated, with_decimal_mark,
 };
 
 use crate::base::lab::Time;
@@ -128,7 +128,9 @@ mod tests {
         let courses = table(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
         let evidence = table(include_str!(concat!(env!("OUT_DIR"), "/evidence.txt")));
+        let why = table(include_str!(concat!(env!("OUT_DIR"), "/why.txt")));
         let later = [
+            &why,
             &search,
             &playground,
             &problem,

@@ -17,11 +17,12 @@ pub(crate) enum Theme {
 }
 
 impl Theme {
+    /// All themes, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 4] = [Self::Auto, Self::Light, Self::Dark, Self::Contrast];
+
     /// The theme with this name.
     fn named(name: &str) -> Option<Self> {
-        [Self::Auto, Self::Light, Self::Dark, Self::Contrast]
-            .into_iter()
-            .find(|theme| theme.name() == name)
+        Self::ALL.into_iter().find(|theme| theme.name() == name)
     }
 
     /// Its name in links and style sheets.
@@ -40,18 +41,22 @@ impl Theme {
         view_options.theme.and_then(Self::named).or_else(saved).unwrap_or_default()
     }
 
-    /// Switches the page to the next theme and remembers the choice.
-    pub(crate) fn switch_to_next(self) -> Self {
-        let next = match self {
-            Self::Auto => Self::Light,
-            Self::Light => Self::Dark,
-            Self::Dark => Self::Contrast,
-            Self::Contrast => Self::Auto,
-        };
-        next.apply();
+    /// The theme that the page has now.
+    pub(crate) fn current() -> Self {
+        let name = document_element().get_attribute("data-theme");
+        name.as_deref().and_then(Self::named).unwrap_or_default()
+    }
+
+    /// The theme that is offered after this one.
+    pub(crate) fn next(self) -> Self {
+        Self::ALL[(self as usize + 1) % Self::ALL.len()]
+    }
+
+    /// Switches the page to this theme and remembers the choice.
+    pub(crate) fn choose(self) {
+        self.apply();
         // Without storage the choice lasts until the user leaves the page.
-        let _ = save_setting(StorageKey::Theme, next.name());
-        next
+        let _ = save_setting(StorageKey::Theme, self.name());
     }
 
     /// Switches the page to this theme.

@@ -21,7 +21,6 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::NodeId;
 use crate::browser::chunk::chunk;
-use crate::browser::theme::Theme;
 use crate::glossary;
 use crate::state::lab_handle::LabHandle;
 use faultline_concepts::ConceptSummary;
@@ -31,7 +30,6 @@ use yew::prelude::*;
 /// What the chunk is given to draw a place.
 pub(crate) struct PlaceProps<'a> {
     pub(crate) place: &'a ConceptsPage,
-    pub(crate) theme: Theme,
     pub(crate) lab: &'a LabHandle,
     pub(crate) tool: Option<Tool>,
     pub(crate) send: &'a Callback<UserAction>,

@@ -1,27 +1,38 @@
-//! The map around a concept: what to know first, what it leads to, and related concepts.
+//! The map around a concept: what to know first, its parts, what it leads to, and related concepts.
 
 use super::concept_links::move_focus;
 use crate::actions::concepts_page::link;
 use crate::base::words;
 use crate::glossary;
-use faultline_concepts::ConceptSummary;
+use faultline_concepts::{ConceptSummary, Relation};
 use yew::prelude::*;
 
 /// The map. Each concept in it is a link to its page.
 pub(super) fn view_neighbours(concept: &ConceptSummary) -> Html {
     let Some(map) = glossary::map() else { return Html::default() };
     let around = map.neighbours(concept);
-    let [before, after] =
-        [around.before, around.after].map(|side| side.into_iter().map(|(_, it)| it).collect());
+    let group = |side: &[(Relation, &ConceptSummary)], relation, class, title| {
+        let concepts = side.iter().filter(|(own, _)| *own == relation);
+        view_group(class, title, concepts.map(|(_, concept)| *concept).collect())
+    };
+    let mut before = vec![
+        group(&around.before, Relation::Prerequisite, "map-first", "page-map-first"),
+        group(&around.before, Relation::Part, "map-parts", "page-map-whole"),
+    ];
+    let mut after = vec![
+        group(&around.after, Relation::Part, "map-parts", "page-map-parts"),
+        group(&around.after, Relation::Prerequisite, "map-then", "page-map-then"),
+    ];
+    let emptier = if around.before.len() < around.after.len() { &mut before } else { &mut after };
+    emptier.push(view_group("map-related", "page-map-related", around.related));
     html! {
         <div class="neighbours">
             <nav class="concept-map" onkeydown={move_focus()} aria-label={words::plain("page-map")}>
-                { view_group("map-before", "page-map-first", before) }
+                <div class="map-before">{ for before }</div>
                 <a class="concept current" href={link(&concept.id)} aria-current="page">
                     { &concept.title }
                 </a>
-                { view_group("map-after", "page-map-then", after) }
-                { view_group("map-related", "page-map-related", around.related) }
+                <div class="map-after">{ for after }</div>
             </nav>
         </div>
     }

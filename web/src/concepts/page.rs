@@ -9,13 +9,12 @@ use super::text::{ConceptText, PtrEqPage};
 use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::course_place;
-use crate::actions::user_actions::{Tool, UserAction};
+use crate::actions::user_actions::Tool;
 use crate::base::lab::Time;
 use crate::base::words;
 use crate::browser::tab_title;
 use crate::state::lab_handle::opened_runs;
-use crate::widgets::header::{find_button, help_button, logo, theme_button};
-use faultline_concepts::atlas::Region;
+use crate::widgets::header::Header;
 use faultline_concepts::{ConceptSummary, Level};
 use gloo::utils::document;
 use yew::prelude::*;
@@ -23,6 +22,7 @@ use yew::prelude::*;
 /// See [`super::view`].
 pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     let top = html! { <OpensAtTop place={props.place.fragment()} /> };
+    let header = html! { <Header send={props.send.clone()} /> };
     let opened = super::concept(props.place).and_then(|it| Some((it, fetch::page(&it.id)?)));
     let Some((concept, page)) = opened else {
         let region = fetch::region(props.place);
@@ -33,7 +33,7 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
         };
         return HtmlAroundRun {
             class: "with-map without-run",
-            header: view_header(props, region, None),
+            header,
             above_run: html! { <>{ top }{ map }</> },
             ..Default::default()
         };
@@ -41,7 +41,6 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     if course_place::open().is_none() {
         tab_title::set(&concept.title);
     }
-    let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
     let figure = fetch::atlas().and_then(|atlas| atlas.figure(&concept.id));
     let place = match &page.opening {
         None => FigurePlace::InsteadOfRun,
@@ -65,15 +64,11 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     });
     HtmlAroundRun {
         class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
-        header: view_header(props, region, Some(concept)),
+        header,
         above_run: html! {
             <>
                 { top }
-                <div class="concept-head">
-                    <small>{ words::plain(level_word(concept.level)) }</small>
-                    <h1>{ &concept.title }</h1>
-                    <p>{ &concept.sentence }</p>
-                </div>
+                { view_head(concept) }
                 <>{ for figure }</>
             </>
         },
@@ -107,30 +102,20 @@ fn OpensAtTop(props: &OpensAtTopProps) -> Html {
     Html::default()
 }
 
-fn view_header(
-    props: &PlaceProps<'_>,
-    region: Option<&Region>,
-    concept: Option<&ConceptSummary>,
-) -> Html {
-    let region = region.map(|it| html! { <a href={fetch::region_link(it)}>{ &it.title }</a> });
-    let concept = concept.map(|it| html! { <b>{ &it.title }</b> });
-    let open_lab = props.send.reform(|_: MouseEvent| UserAction::OpenLab);
+/// The region and the level of a concept, its title, and what it is.
+fn view_head(concept: &ConceptSummary) -> Html {
+    let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
     html! {
-        <header class="header-bar">
-            <a class="brand" href="#" aria-label={words::plain("page-brand")}>{ logo() }
-                <span class="brand-name">{ words::plain("page-brand") }</span>
-            </a>
+        <div class="concept-head">
             <div class="breadcrumb">
-                <a href="#map">{ words::plain("page-map") }</a>
-                <>{ for region }</><>{ for concept }</>
+                if let Some(region) = region {
+                    <a href={fetch::region_link(region)}>{ &region.title }</a>
+                }
+                <span>{ words::plain(level_word(concept.level)) }</span>
             </div>
-            { find_button(props.send) }
-            <button type="button" class="primary-button" onclick={open_lab}>
-                { words::plain("page-open-lab") }
-            </button>
-            { theme_button(props.theme, props.send) }
-            { help_button(props.send) }
-        </header>
+            <h1>{ &concept.title }</h1>
+            <p>{ &concept.sentence }</p>
+        </div>
     }
 }
 

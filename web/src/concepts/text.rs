@@ -69,7 +69,8 @@ pub(super) fn ConceptText(props: &Props) -> Html {
     let protocol = concept.live.scenario.split('/').next().filter(|_| concept.has_run());
     html! {
         <div class="concept-text">
-            { for props.figure.clone() }
+            { view_neighbours(concept) }
+            <>{ for props.figure.clone() }</>
             { view_task(&concept.live.task, &props.send) }
             { playground_button(&props.send, protocol, "to-playground", "page-playground-go") }
             { view_own_diagram(concept) }
@@ -83,7 +84,6 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             { view_scenarios(concept) }
             { view_systems(text) }
             { view_terms(concept) }
-            { view_neighbours(concept) }
             { view_next(concept, &props.send) }
             { view_sources(text) }
         </div>

@@ -15,7 +15,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::concepts::{HtmlAroundRun, PlaceProps};
 use crate::state::lab_handle::opened_runs;
-use crate::widgets::header::{find_button, help_button, logo, theme_button};
+use crate::widgets::header::Header;
 use faultline_lab::course::Mode;
 use gloo::utils::document;
 use std::any::Any;
@@ -149,7 +149,12 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
         }
         _ => course_tools::loaded().map(|tools| (tools.view)(&screen, send)).unwrap_or_default(),
     };
-    let header = if is_embedded { Html::default() } else { view_header(props, &screen) };
+    let (mut header, mut trail) = (Html::default(), Html::default());
+    if !is_embedded {
+        header = html! { <Header send={props.send.clone()} /> };
+        trail = view_trail(&screen, props.send);
+    }
+    let content = html! { <>{ trail }{ content }</> };
     HtmlAroundRun {
         class: match is_embedded {
             true => "with-map without-run with-course without-header",
@@ -186,27 +191,15 @@ fn CoursePage(props: &CoursePageProps) -> Html {
     html! { <div class="course-page">{ for notice }{ props.children.clone() }</div> }
 }
 
-fn view_header(props: &PlaceProps<'_>, screen: &Screen) -> Html {
-    let send = props.send;
+/// The links to the pages above this one.
+fn view_trail(screen: &Screen, send: &Callback<UserAction>) -> Html {
     let list = match screen {
+        Screen::List | Screen::Practice(practice::Page::List) => return Html::default(),
         Screen::Practice(_) => link_to(PRACTICE_LINK, "", words::plain("page-practice"), send),
         _ => link_to(COURSES_LINK, "", words::plain("page-courses"), send),
     };
     let course = screen
         .course()
         .map(|open| link_to(open.address(), "", words::translated(open.title()), send));
-    html! {
-        <header class="header-bar">
-            <a class="brand" href="#" aria-label={words::plain("page-brand")}>{ logo() }
-                <span class="brand-name">{ words::plain("page-brand") }</span>
-            </a>
-            <div class="breadcrumb">{ list }<>{ for course }</></div>
-            { find_button(send) }
-            <button type="button" onclick={send.reform(|_| UserAction::OpenLab)}>
-                { words::plain("page-open-lab") }
-            </button>
-            { theme_button(props.theme, send) }
-            { help_button(send) }
-        </header>
-    }
+    html! { <div class="breadcrumb">{ list }<>{ for course }</></div> }
 }

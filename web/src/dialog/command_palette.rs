@@ -10,10 +10,11 @@ use crate::base::lab::{Command, Input, LibraryRow, Session, library, protocol_ti
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
+use crate::browser::theme::Theme;
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
-use faultline_lab::playground::SCENE;
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -233,7 +234,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-find-cut", UserAction::PickTool(Some(Tool::Cut))),
         ("page-find-crash", UserAction::PickTool(Some(Tool::Crash))),
         ("page-find-request", UserAction::PickTool(Some(Tool::Request))),
-        (hold_word, UserAction::Do(Command::Intervene(Input::Hold { on: !holding }))),
+        (hold_word, UserAction::Do(Command::Intervene(lab.read(Session::step_by_step_switch)))),
         ("page-hint-heal", UserAction::Do(Command::Intervene(Input::Heal))),
         ("page-sides", UserAction::ShowDialog(Some(Dialog::Partition))),
         ("page-space-time", UserAction::ShowView(Some(LowerView::SpaceTime))),
@@ -248,7 +249,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-find-thousand", UserAction::OpenTab(Some(Tab::ManyRuns))),
         ("page-find-write", UserAction::OpenTab(Some(Tab::Story))),
         ("page-share-title", UserAction::ShowDialog(Some(Dialog::Share))),
-        ("page-full-screen", UserAction::FullScreen),
+        ("page-present", UserAction::FullScreen),
         ("page-help", UserAction::ShowDialog(Some(Dialog::Help))),
     ];
     let allowed = |(_, action): &(&str, UserAction)| editable || !action.intervenes();
@@ -296,7 +297,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let rows = story_summaries::loaded().map_or_else(titles, |list| list());
     let [title, summary] = ["page-playground", "page-playground-about"].map(words::plain);
     let playgrounds = rows.chunk_by(|a, b| a.0.protocol == b.0.protocol).map(|rows| {
-        let action = UserAction::Request(ScenarioRequest::library(rows[0].0.protocol, SCENE));
+        let action = open_playground(rows[0].0.protocol);
         PaletteEntry::in_group(&protocol_title(rows[0].0.protocol), &title, &summary, action)
     });
     let playgrounds: Vec<_> = playgrounds.collect();
@@ -307,10 +308,11 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         let words = Searchable::new(&protocol, title, summary, text);
         PaletteEntry { text, words, ..PaletteEntry::in_group(&protocol, title, summary, action) }
     });
-    let theme = PaletteEntry::new(words::plain("page-find-theme"), UserAction::NextTheme);
-    let (name, help) = (words::plain("page-language"), UserAction::ShowDialog(Some(Dialog::Help)));
+    let next_theme = UserAction::ChooseTheme(Theme::current().next());
+    let theme = PaletteEntry::new(words::plain("page-find-theme"), next_theme);
+    let (name, menu) = (words::plain("page-language"), UserAction::ShowDialog(Some(Dialog::Menu)));
     let words = Searchable::new(&super::language_choice::keywords(), &name, "", "");
-    let language = PaletteEntry { words, ..PaletteEntry::new(name, help) };
+    let language = PaletteEntry { words, ..PaletteEntry::new(name, menu) };
     let offline = UserAction::ShowDialog(Some(Dialog::Offline));
     let offline = PaletteEntry::new(words::plain("page-offline-keep"), offline);
     let page = |link: &str, texts: [&str; 2]| {

@@ -41,7 +41,7 @@ page-find-select = Select { $node }
 page-find-cut = Cut links
 page-find-crash = Crash or restart a node
 page-find-request = Send a client request
-page-find-hold = Hold back all messages
+page-find-hold = Step by step: hold back all messages and timers
 page-find-release = Release all messages
 page-share-title = Share this run
 page-share-unfinished =
@@ -88,10 +88,23 @@ page-film-saved = The film lasts { $seconds } seconds, and its size is { $size }
 page-film-cut =
     The film ends early, after { $seconds } seconds: films are limited to { $minutes } minutes and
     { $most } MiB. Make films of single steps instead.
-page-share-only-play = In the frame, readers can only play and step
+page-share-only-play = Readers cannot change the run
 page-share-save = Save as a file
 page-share-open = Open a file…
-page-share-as = Export as
+page-share-tab-link = Link
+page-share-tab-embed = Embed
+page-share-tab-export = Export
+page-share-figure = Show it as a figure
+page-share-sliders = Sliders
+page-share-preview = Preview of the figure at this moment
+page-share-this-moment = This moment
+page-share-caption = Caption
+page-share-background = Background
+page-share-other-formats = Other formats
+page-share-pdf = Picture (PDF)
+page-share-pdf-missing =
+    The PDF shows question marks for characters that its fonts lack ({ $characters }). To keep them,
+    save the picture as SVG.
 page-share-png = Picture (PNG)
 page-share-film = Film of what happens next
 page-film-runs = The film is saved when the run stops, or after twelve seconds.
@@ -120,7 +133,7 @@ page-keys-on = Single keys are shortcuts
 page-keys-mouse =
     With the mouse: draw a line across the diagram to cut links. Click the line of a
     partition to heal the network. Click a node, a link or a message to see what you can do with it.
-    Drag a node to move it, and turn the wheel with Ctrl to zoom.
+    Drag a node to move it, also across a partition, and turn the wheel with Ctrl to zoom.
 page-key-story = next or previous step of the story
 page-key-clicker = the same with a clicker, without answering; press again to jump to the step
 page-key-play = play or pause
@@ -170,3 +183,28 @@ page-own-diagram-about = Draw a space-time diagram for your slides, and get its 
 page-own-code-about = Write a node in JavaScript in the editor, and see what breaks your program.
 page-share-code = The link and the files contain your program: anyone who gets one can read the code. Do not post a solution that your course wants kept private.
 page-share-code-changed = They contain the code that was run last, without your changes since then. Run it first to share those.
+
+# The menus of the header
+page-present = Present
+page-help = Help
+page-menu-search = Can this break?
+page-menu-offline = Use without a network
+page-menu-theme = Theme
+page-theme-auto = same as the system
+page-theme-light = light
+page-theme-dark = dark
+page-theme-contrast = high contrast
+
+# The gallery of all systems
+page-library-stories = { $count ->
+    [one] { $count } story
+   *[other] { $count } stories
+}
+page-group-agreement = Reaching agreement
+page-group-spreading = Gossip and failure detection
+page-group-data = Replicating and partitioning data
+page-group-coordination = Time, order and coordination
+page-group-trust = When nodes lie
+page-group-services = Services at scale
+page-group-messaging = Calls and messages
+page-group-other = Other systems

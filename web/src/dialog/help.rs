@@ -5,6 +5,7 @@ use super::offline::OfflineCopy;
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::browser::page_url;
 use yew::prelude::*;
 
 /// What the dialog is given.
@@ -43,7 +44,10 @@ pub(crate) fn Help(props: &Props) -> Html {
         <Modal title={words::plain("page-help")} send={props.send.clone()}>
             <p>{ words::plain("page-help-about") }</p>
             { super::manual::link(props.manual) }
-            { super::language_choice::view() }
+            // A frame has no header, and so no menu.
+            if page_url::view_options().embed {
+                { super::language_choice::view() }
+            }
             { props.children.clone() }
             <h3>{ words::plain("page-keys") }</h3>
             <table class="shortcut-table"><tbody>{ for props.keys.iter().map(row) }</tbody></table>

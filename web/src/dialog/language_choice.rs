@@ -16,19 +16,16 @@ pub(super) fn view() -> Html {
         let (tag, name) = (parts.next()?, parts.next()?);
         let (lang, is_current) = (AttrValue::from(tag.clone()), tag == language_tag());
         let onclick = Callback::from(move |_: MouseEvent| choose(&tag));
-        let class = classes!(is_current.then_some("primary-button"));
         Some(html! {
-            <>
-                { " " }
-                <button type="button" {class} {lang} data-own-lang="" {onclick}
-                    aria-pressed={is_current.to_string()}>{ name }</button>
-            </>
+            <button type="button" class="quiet-button" {lang} data-own-lang="" {onclick}
+                aria-pressed={is_current.to_string()}>{ name }</button>
         })
     };
     html! {
         <>
             <p class="language-choice" role="group" aria-label={words::plain("page-language")}>
-                { words::plain("page-language") }<>{ for list.split('|').filter_map(button) }</>
+                <span>{ words::plain("page-language") }</span>
+                <>{ for list.split('|').filter_map(button) }</>
             </p>
             <p class="secondary-text">{ words::plain("page-language-about") }</p>
         </>

@@ -12,11 +12,12 @@ pub(crate) mod help;
 mod language_choice;
 mod legend;
 pub(crate) mod manual;
+pub(crate) mod menus;
 pub(crate) mod offline;
 pub(crate) mod picture_export;
 pub(crate) mod qr_code;
 pub(crate) mod run_overlays;
-pub(crate) mod scenario_library;
+mod scenario_library;
 pub(crate) mod share;
 pub(crate) mod web_page;
 pub(crate) mod partition;
@@ -40,6 +41,7 @@ pub(crate) fn add_texts() {
         words::add(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
         // Without them the dialogs are ugly, and still say everything.
         let _ = crate::browser::mount_page::add_styles(include_str!("share.css"));
+        let _ = crate::browser::mount_page::add_styles(include_str!("menus.css"));
     });
 }
 
@@ -82,6 +84,9 @@ impl OpenDialog {
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) title: String,
+    /// The class of a dialog that only offers choices. A click beside it closes it.
+    #[prop_or_default]
+    pub(crate) menu: Option<&'static str>,
     pub(crate) children: Html,
     pub(crate) send: Callback<UserAction>,
 }
@@ -115,8 +120,17 @@ pub(crate) fn Modal(props: &Props) -> Html {
         }
     });
     let close = props.send.reform(|_: MouseEvent| UserAction::ShowDialog(None));
+    let onclick = props.menu.map(|_| {
+        let close = close.clone();
+        Callback::from(move |click: MouseEvent| {
+            if is_on_backdrop(&click) {
+                close.emit(click);
+            }
+        })
+    });
     html! {
-        <dialog ref={dialog} aria-labelledby="dialog-title" {oncancel} {onclose}>
+        <dialog ref={dialog} class={props.menu} aria-labelledby="dialog-title" {oncancel} {onclose}
+            {onclick}>
             <header>
                 <h2 id="dialog-title">{ &props.title }</h2>
                 { close_button(close) }
@@ -124,6 +138,24 @@ pub(crate) fn Modal(props: &Props) -> Html {
             { props.children.clone() }
         </dialog>
     }
+}
+
+/// Closes the dialog before it sends an action, whose effect the dialog would cover.
+fn close_and(send: &Callback<UserAction>, action: UserAction) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |_| {
+        send.emit(UserAction::ShowDialog(None));
+        send.emit(action.clone());
+    })
+}
+
+/// A click on the backdrop has the dialog as its target, but is outside its box.
+fn is_on_backdrop(click: &MouseEvent) -> bool {
+    click.target_dyn_into::<HtmlDialogElement>().is_some_and(|dialog| {
+        let area = dialog.get_bounding_client_rect();
+        !(area.left()..area.right()).contains(&f64::from(click.client_x()))
+            || !(area.top()..area.bottom()).contains(&f64::from(click.client_y()))
+    })
 }
 
 #[cfg(test)]

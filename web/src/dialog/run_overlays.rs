@@ -1,18 +1,16 @@
-//! What opens over the page of a run: its dialogs, and the chain of causes.
+//! The dialogs that open over the page of a run.
 
 use super::command_palette::{self, CommandPalette};
 use super::help::Help;
 use super::legend::Legend;
+use super::menus::{self, MenuPage, Subject};
 use super::partition::Partition;
-use super::scenario_library::ScenarioLibrary;
 use super::share::{Share, ShareRecording};
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
-use crate::browser::page_url;
 use crate::opening::local_files;
-use crate::panel::cause_chain::CauseChain;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::story_drafts::scenario_to_save;
 use yew::prelude::*;
@@ -23,6 +21,8 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) view_version: ViewVersion,
     /// Whether the page shows the run, and not the map or a still figure.
     pub(crate) shows_run: bool,
+    /// Whether the run is the whole page, and not a part of a text.
+    pub(crate) is_lab: bool,
     /// Whether the user may change the run.
     pub(crate) editable: bool,
     /// Whether single keys are shortcuts.
@@ -35,11 +35,9 @@ pub(crate) struct OverlaysChunk {
     pub(crate) dialog: fn(Dialog, &OverlayProps<'_>) -> Html,
     /// Saves the run as a file, with the story that is being written about it, or says why not.
     pub(crate) save: fn(&LabHandle) -> Result<(), String>,
-    /// The causes of an event.
-    pub(crate) causes: fn(u32, &OverlayProps<'_>) -> Html,
 }
 
-pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save, causes };
+pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save };
 
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
@@ -65,13 +63,19 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
             });
             html! { <CommandPalette {entries} {send} /> }
         }
-        Dialog::Library => {
+        Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
             let open_scenario =
                 lab.read(|session| (session.protocol(), session.title().to_owned()));
-            // A diagram has no tools of a run, but its author may go on to write a story.
-            let editable = page.editable
-                || (lab.read(Session::is_diagram) && page_url::view_options().has_tools());
-            html! { <ScenarioLibrary {open_scenario} {editable} {send} /> }
+            let subject = if !page.is_lab {
+                Subject::Text
+            } else if lab.has_program() || lab.read(Session::is_scripted) {
+                Subject::OwnWork
+            } else {
+                Subject::Run
+            };
+            let (editable, send) = (page.editable, page.send);
+            let manual = super::manual::page_about(page.lab, page.shows_run);
+            menus::view(dialog, MenuPage { open_scenario, subject, editable, manual, send })
         }
         Dialog::Offline => super::offline::dialog(send),
         Dialog::Partition => html! { <Partition {lab} {send} /> },
@@ -97,9 +101,4 @@ fn save(lab: &LabHandle) -> Result<(), String> {
             .ok_or_else(|| words::plain("page-cannot-save"))?;
     }
     Ok(())
-}
-
-fn causes(event: u32, page: &OverlayProps<'_>) -> Html {
-    let (lab, view_version, send) = (page.lab.clone(), page.view_version, page.send.clone());
-    html! { <CauseChain {lab} {view_version} {event} {send} /> }
 }

@@ -11,9 +11,10 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// Listens to the keyboard, and to addresses that the user types or goes back to.
-pub(crate) fn listen(act: Callback<UserAction>) -> [EventListener; 3] {
+pub(crate) fn listen(act: Callback<UserAction>) -> [EventListener; 4] {
     let window = gloo::utils::window();
     let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
+    let redraw = act.reform(|()| UserAction::Redraw);
     let on_key = move |event: &web_sys::Event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         if early_keys::keep(event) {
@@ -29,7 +30,9 @@ pub(crate) fn listen(act: Callback<UserAction>) -> [EventListener; 3] {
         EventListener::new_with_options(&window, "keydown", options, on_key),
         EventListener::new(&window, "click", |event| {
             event.dyn_ref().into_iter().for_each(keyboard_shortcuts::release_focus);
+            keyboard_shortcuts::close_drop_down(event.dyn_ref());
         }),
+        EventListener::new(&window, "fullscreenchange", move |_| redraw.emit(())),
         EventListener::new(&window, "hashchange", move |_| open_from_url.emit(())),
     ]
 }

@@ -171,7 +171,7 @@ fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) ->
         <li key={place} class={classes!(current.then_some("current"), question_class(step))}
             aria-current={current.then_some("step")}>
             { text }
-            <>{ for question.map(|question| view_question(props, story, question)) }</>
+            <>{ for question.map(|question| view_question(&props.send, story, question)) }</>
             { exercise }
         </li>
     }
@@ -203,7 +203,12 @@ fn question_class(step: &StepView) -> Option<&'static str> {
     Some(if question.outcome.is_some() { "answered" } else { "asks" })
 }
 
-fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> Html {
+/// A question with its answers, and the verdict once the run has given it.
+pub(crate) fn view_question(
+    send: &Callback<UserAction>,
+    story: &StoryView,
+    question: &QuestionView,
+) -> Html {
     let open = question.chosen.is_none() && story.state == StoryPhase::Asks;
     let is_graded = course_place::is_graded();
     let outcome = question.outcome.as_ref().filter(|_| !is_graded);
@@ -215,8 +220,7 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
             (None, Some(chosen)) if chosen == place => Some("chosen"),
             _ => None,
         };
-        let onclick =
-            props.send.reform(move |_: MouseEvent| UserAction::Do(Command::Answer(place)));
+        let onclick = send.reform(move |_: MouseEvent| UserAction::Do(Command::Answer(place)));
         html! {
             <button type="button" class={classes!("answer", class)} disabled={!open} {onclick}
                 aria-pressed={(question.chosen == Some(place)).to_string()}>
@@ -245,6 +249,13 @@ fn view_question(props: &Props, story: &StoryView, question: &QuestionView) -> H
             }
         </div>
     }
+}
+
+/// At the first step there is nothing to go back to.
+fn back_class(props: &Props, story: &StoryView) -> Classes {
+    let is_past_step = props.commentary.as_ref().is_some_and(|it| !it.is_before_first_step);
+    let is_at_start = story.steps.len() <= 1 && !is_past_step;
+    classes!("story-back", "quiet-button", is_at_start.then_some("at-start"))
 }
 
 fn next_story(title: &str) -> String {
@@ -310,14 +321,14 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
                 </button>
                 { playground_button(send, props.playground, "text-button", "page-playground-go") }
             </div>
-            <button type="button" class="story-back" onclick={back} title={back_name.clone()}
-                aria-label={back_name}>
-                { icon(Icon::StepBack) }
+            <button type="button" class={back_class(props, story)} onclick={back}
+                title={back_name.clone()}>
+                { icon(Icon::Chevron) }{ back_name }
             </button>
             <button type="button" class="story-continue primary-button" {disabled} {onclick}>
                 { words::plain(word) }
             </button>
-            <button type="button" class="story-details" onclick={show_details}
+            <button type="button" class="story-details quiet-button" onclick={show_details}
                 aria-expanded={props.details.to_string()}>
                 { words::plain("page-details") }
             </button>

@@ -12,7 +12,7 @@ pub(crate) struct BranchLane {
     pub(crate) start: Time,
     /// Where it ends.
     pub(crate) end: Time,
-    /// The milestones on it.
+    /// The milestones on it. Only the first lane has any.
     pub(crate) marks: Vec<(MarkLevel, Time)>,
     /// The id of its branch.
     pub(crate) branch: u32,
@@ -23,8 +23,7 @@ pub(crate) fn branch_lanes(rows: &[BranchRow]) -> Vec<BranchLane> {
     let Some(current) = rows.iter().position(|row| row.current) else { return vec![] };
     let ancestry = ancestry(rows, current);
     let marks: Vec<(MarkLevel, Time)> =
-        ancestry.iter().flat_map(|&(at, until)| marks(&rows[at], Time::ZERO, until)).collect();
-    let marks = sorted_by_time(&marks);
+        ancestry.iter().rev().flat_map(|&(at, until)| marks(&rows[at], until)).collect();
     let (branch, end) = (rows[current].id, rows[current].end.time);
     let mut lanes = vec![BranchLane { from: None, start: Time::ZERO, end, marks, branch }];
     for (at, row) in rows.iter().enumerate() {
@@ -45,8 +44,7 @@ pub(crate) fn branch_lanes(rows: &[BranchRow]) -> Vec<BranchLane> {
             from: Some(from),
             start,
             end: row.end.time,
-            // The mark at the fork belongs to both branches. It is shown once, on the first lane.
-            marks: marks_after(row, if on_path.is_some() { Time(start.0 + 1) } else { start }),
+            marks: Vec::new(),
             branch: row.id,
         });
     }
@@ -85,19 +83,9 @@ fn parent_lane(
     if shared { 0 } else { own.map_or(0, |place| place + 1) }
 }
 
-fn marks(row: &BranchRow, after: Time, until: Time) -> Vec<(MarkLevel, Time)> {
+fn marks(row: &BranchRow, until: Time) -> Vec<(MarkLevel, Time)> {
     let times = row.marks.iter().map(|mark| (mark.kind, mark.moment.time));
-    times.filter(|(_, time)| *time >= after && *time <= until).collect()
-}
-
-fn marks_after(row: &BranchRow, start: Time) -> Vec<(MarkLevel, Time)> {
-    sorted_by_time(&marks(row, start, Time(u64::MAX)))
-}
-
-fn sorted_by_time(marks: &[(MarkLevel, Time)]) -> Vec<(MarkLevel, Time)> {
-    let mut sorted = marks.to_vec();
-    sorted.sort_by_key(|(_, time)| *time);
-    sorted
+    times.filter(|(_, time)| *time <= until).collect()
 }
 
 #[cfg(test)]
@@ -126,7 +114,7 @@ mod tests {
         let times =
             |lane: &BranchLane| lane.marks.iter().map(|(_, time)| time.0).collect::<Vec<_>>();
         assert_eq!((lanes[0].branch, lanes[0].end.0, times(&lanes[0])), (1, 90, vec![10, 50]));
-        assert_eq!((lanes[1].branch, lanes[1].start.0, times(&lanes[1])), (0, 50, vec![60]));
+        assert_eq!((lanes[1].branch, lanes[1].start.0, times(&lanes[1])), (0, 50, vec![]));
         assert_eq!(lanes[1].from, Some(0));
     }
 

@@ -1,125 +1,132 @@
-//! The header of the page: title, scenarios, find, share, theme and help.
+//! The header of every page, and the tabs above the column beside a run.
 
+use crate::actions::course_place::PRACTICE_LINK;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::words::{self, TextArgument};
-use crate::browser::theme::Theme;
+use crate::base::lab::{link::library_link, protocol_title};
+use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::playground_button;
+use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::playground::start_scene;
 use yew::prelude::*;
+
+/// The protocols that the catalogue puts into the header.
+const FEATURED: &[&str] = include!(concat!(env!("OUT_DIR"), "/featured.rs"));
 
 /// What the header is given.
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    /// The titles of the protocol and of the scenario.
-    pub(crate) titles: [String; 2],
+    /// The protocol and the title of the run, if the page is about one.
+    #[prop_or_default]
+    pub(crate) run: Option<(&'static str, String)>,
     /// The link and the title of the concept from which the reader came.
     #[prop_or_default]
     pub(crate) concept: Option<[String; 2]>,
-    /// Whether a sentence below it says what Faultline is.
+    /// The tab that is open, if the run's protocol has both.
     #[prop_or_default]
-    pub(crate) introduces: bool,
-    /// The protocol whose playground is offered.
-    #[prop_or_default]
-    pub(crate) playground: Option<&'static str>,
-    pub(crate) theme: Theme,
+    pub(crate) tab: Option<ColumnTab>,
     pub(crate) send: Callback<UserAction>,
+}
+
+/// What the column beside a run shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ColumnTab {
+    Stories,
+    Playground,
+}
+
+impl ColumnTab {
+    /// The tab of a run with or without a story.
+    pub(crate) fn of(has_story: bool) -> Self {
+        if has_story { Self::Stories } else { Self::Playground }
+    }
 }
 
 /// The header.
 #[component]
 pub(crate) fn Header(props: &Props) -> Html {
-    let (protocol, title) = (&props.titles[0], words::translated(&props.titles[1]));
-    let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
-    let show = |dialog: Dialog| onclick(UserAction::ShowDialog(Some(dialog)));
-    let large = words::plain("page-full-screen");
-    let playground = |class, word| playground_button(&props.send, props.playground, class, word);
-    let bar = html! {
-        <header class="header-bar">
-            <span class="brand">
-                { logo() }
-                <span class="brand-name">{ words::plain("page-brand") }</span>
-            </span>
-            <nav class="breadcrumb" aria-label={words::plain("page-map")}>
-                <a href="#map">{ words::plain("page-map") }</a>
-                <>{ for props.concept.iter().map(view_concept) }</>
-            </nav>
-            <h1><span class="protocol-name">{ protocol }</span><b>{ title }</b></h1>
-            <a class="button code-link" href="#p=code">{ words::plain("page-own-code") }</a>
-            { playground("playground-button", "page-playground") }
-            <button type="button" class="library-button" onclick={show(Dialog::Library)}>
-                { words::plain("page-library") }
-            </button>
-            { find_button(&props.send) }
-            <button type="button" class="primary-button" onclick={show(Dialog::Share)}>
-                { words::plain("page-share") }
-            </button>
-            <button type="button" class="square-button full-screen" title={large.clone()}
-                aria-label={large} onclick={onclick(UserAction::FullScreen)}>
-                { icon(Icon::FullScreen) }
-            </button>
-            { theme_button(props.theme, &props.send) }
-            { help_button(&props.send) }
-        </header>
+    let send = &props.send;
+    let protocol = props.run.as_ref().map_or("", |run| run.0);
+    let opener = |class, word, sign, dialog| button(send, class, word, sign, show(dialog), false);
+    let system = |id: &&str| {
+        let name = words::plain(&[id, "-short-title"].concat());
+        link("featured of-library", &library_link(id, start_scene(id)), name, *id == protocol)
     };
-    let introduction = || introduction(playground("explain-button", "page-playground-go"));
-    html! { <>{ bar }{ props.introduces.then(introduction).unwrap_or_default() }</> }
-}
-
-fn introduction(playground: Html) -> Html {
-    let systems = words::say("page-systems", &[("count", faultline_lab::protocol_count().into())]);
+    let title = props.run.iter().map(|(protocol, title)| {
+        html! {
+            <h1>
+                <span class="protocol-name">{ protocol_title(protocol) }</span>
+                <b class="run-title">{ words::translated(title) }</b>
+            </h1>
+        }
+    });
+    let concept =
+        props.concept.iter().map(|[to, title]| link("concept-link", to, title.clone(), false));
+    let (word, sign, action) = match props.run {
+        Some(_) => ("page-share", Icon::Link, show(Dialog::Share)),
+        None => ("page-open-lab", Icon::Play, UserAction::OpenLab),
+    };
+    let names_run = props.run.is_some() && !FEATURED.contains(&protocol);
+    let more = Some(Icon::Chevron);
     html! {
-        <aside class="introduction">
-            { words::plain("page-introduction") + " " }<a href="#map">{ systems }</a>
-            { " " }{ playground }
-        </aside>
+        <>
+            <header class={if names_run { "header-bar names-run" } else { "header-bar" }}>
+                <a class="brand" href={props.run.is_none().then_some("#")}>
+                    { words::plain("page-brand") }
+                </a>
+                <>{ for FEATURED.iter().map(system) }</>
+                { opener("systems-button of-library", "page-all-systems", more, Dialog::Systems) }
+                { link("map-link", "map", words::plain("page-map"), false) }
+                <div class="header-title">{ for title.chain(concept) }</div>
+                { link("practise-link of-library", PRACTICE_LINK, words::plain("page-practise"),
+                    false) }
+                { opener("create-button of-library", "page-create", more, Dialog::Create) }
+                { opener("palette-button", "page-find", Some(Icon::Find), Dialog::CommandPalette) }
+                { button(send, "header-action", word, Some(sign), action, false) }
+                { opener("menu-button", "page-menu", Some(Icon::Menu), Dialog::Menu) }
+            </header>
+            { props.tab.map(|tab| view_tabs(send, protocol, tab)).unwrap_or_default() }
+        </>
     }
 }
 
-fn view_concept([fragment, title]: &[String; 2]) -> Html {
-    html! { <a class="concept-link" href={["#", fragment].concat()}>{ title }</a> }
+fn view_tabs(send: &Callback<UserAction>, protocol: &str, tab: ColumnTab) -> Html {
+    let is_story = tab == ColumnTab::Stories;
+    // The open playground keeps what the reader has done in it.
+    let play = if is_story { open_playground(protocol) } else { UserAction::Redraw };
+    html! {
+        <nav class="column-tabs" aria-label={protocol_title(protocol)}>
+            { button(send, "of-library", "page-library", None, show(Dialog::Library), is_story) }
+            { button(send, "", "page-playground", None, play, !is_story) }
+        </nav>
+    }
 }
 
-/// The button that opens the command palette.
-pub(crate) fn find_button(send: &Callback<UserAction>) -> Html {
-    let open = |_: MouseEvent| UserAction::ShowDialog(Some(Dialog::CommandPalette));
+fn show(dialog: Dialog) -> UserAction {
+    UserAction::ShowDialog(Some(dialog))
+}
+
+fn link(class: &'static str, fragment: &str, name: String, is_current: bool) -> Html {
     html! {
-        <button type="button" class="palette-button" onclick={send.reform(open)}>
-            { icon(Icon::Find) }{ words::plain("page-find") }
-            <kbd aria-hidden="true">{ "Ctrl K" }</kbd>
+        <a class={classes!("quiet-button", class)} href={["#", fragment].concat()}
+            aria-current={is_current.then_some("true")}>{ name }</a>
+    }
+}
+
+/// The styles may leave only its icon, so its name is also its tooltip.
+fn button(
+    send: &Callback<UserAction>,
+    class: &'static str,
+    word: &str,
+    sign: Option<Icon>,
+    action: UserAction,
+    is_current: bool,
+) -> Html {
+    let name = words::plain(word);
+    html! {
+        <button type="button" class={classes!("quiet-button", class)} title={name.clone()}
+            aria-current={is_current.then_some("true")}
+            onclick={send.reform(move |_: MouseEvent| action.clone())}>
+            { name }{ sign.map(icon).unwrap_or_default() }
         </button>
-    }
-}
-
-/// The button that opens the help.
-pub(crate) fn help_button(send: &Callback<UserAction>) -> Html {
-    let name = words::plain("page-help");
-    html! {
-        <button type="button" class="square-button help" title={name.clone()} aria-label={name}
-            onclick={send.reform(|_: MouseEvent| UserAction::ShowDialog(Some(Dialog::Help)))}>
-            { icon(Icon::Help) }
-        </button>
-    }
-}
-
-/// The button that switches to the next theme.
-pub(crate) fn theme_button(theme: Theme, send: &Callback<UserAction>) -> Html {
-    let name = words::plain(&["page-theme-", theme.name()].concat());
-    let name = words::say("page-theme", &[("theme", TextArgument::from(name))]);
-    html! {
-        <button type="button" class="square-button theme" title={name.clone()} aria-label={name}
-            onclick={send.reform(|_: MouseEvent| UserAction::NextTheme)}>
-            { icon(Icon::Theme) }
-        </button>
-    }
-}
-
-/// The mark of Faultline.
-pub(crate) fn logo() -> Html {
-    html! {
-        <svg class="logo" width="24" height="24" viewBox="0 0 22 22" aria-hidden="true">
-            <circle cx="6" cy="6" r="4" />
-            <circle class="filled-node" cx="16" cy="16" r="4" />
-            <path d="M2 17L8 12L11 14L20 4" />
-        </svg>
     }
 }

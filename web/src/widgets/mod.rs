@@ -7,4 +7,4 @@ pub(crate) mod header;
 pub(crate) mod icons;
 pub(crate) mod playback_controls;
 pub(crate) mod shared_widgets;
-mod timeline;
+pub(crate) mod timeline;

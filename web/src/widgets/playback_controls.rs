@@ -5,6 +5,7 @@ use crate::base::lab::{Command, Session, Tempo};
 use crate::base::words::{self, TextArgument};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::drop_down;
 use crate::widgets::timeline::Timeline;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -68,17 +69,12 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
     let button = |sign, name, class, command| {
         round_button(&props.send, sign, name, class, Some(UserAction::Do(command)))
     };
-    let undo = props.lab.read(|session| [session.can_undo(), session.can_redo()]);
+    let undo = [props.lab.can_undo(), props.lab.can_redo()];
     let steps = html! {
         <>
-            { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
-            { button(Icon::PreviousMark, "page-previous-mark", "to-milestone",
-                Command::PreviousMark) }
             { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }
             { play_button(&props.send, props.playing) }
             { button(Icon::StepForward, "page-step-on", "", Command::StepForward) }
-            { button(Icon::NextMark, "page-next-mark", "to-milestone", Command::NextMark) }
-            { button(Icon::End, "page-end", "to-either-end", Command::End) }
         </>
     };
     let refs = &props.playback_refs;
@@ -86,12 +82,21 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
         in_text: props.in_text,
         steps,
         clock: html! { <span class="clock" ref={refs.clock.clone()}></span> },
-        tempo: html! { <>{ tempo(props) }<span class="speed" ref={refs.speed.clone()}></span></> },
+        tempo: html! { <><span class="speed" ref={refs.speed.clone()}></span>{ tempo(props) }</> },
         timeline: html! {
             <Timeline lab={props.lab.clone()} view_version={props.view_version}
                 playback_refs={refs.clone()} send={props.send.clone()} />
         },
-        changes: html! { <>{ branches(props) }{ undo_and_redo(&props.send, undo) }</> },
+        positions: html! {
+            <>
+                { branches(props) }
+                { jump_button(&props.send, "page-start", Command::Start) }
+                { jump_button(&props.send, "page-previous-mark", Command::PreviousMark) }
+                { jump_button(&props.send, "page-next-mark", Command::NextMark) }
+                { jump_button(&props.send, "page-end", Command::End) }
+            </>
+        },
+        changes: undo_and_redo(&props.send, undo),
         editable: props.editable,
     })
 }
@@ -103,7 +108,9 @@ pub(crate) struct BarParts {
     pub(crate) clock: Html,
     pub(crate) tempo: Html,
     pub(crate) timeline: Html,
-    /// Undo, redo and branches, which are shown if the run is `editable`.
+    /// What the clock's menu has below the speed.
+    pub(crate) positions: Html,
+    /// Undo and redo, which are shown if the run is `editable`.
     pub(crate) changes: Html,
     pub(crate) editable: bool,
     pub(crate) in_text: bool,
@@ -111,23 +118,31 @@ pub(crate) struct BarParts {
 
 /// The layout of the bar.
 pub(crate) fn playback_bar(parts: BarParts) -> Html {
+    let name = words::plain("page-clock-menu");
+    let label = html! { <><span class="visually-hidden">{ name }</span>{ parts.clock }</> };
+    let menu = html! {
+        <>
+            <label class="tempo">{ words::plain("page-tempo") }{ parts.tempo }</label>
+            { parts.positions }
+        </>
+    };
     html! {
         <footer class="playback-controls" aria-label={words::plain("page-transport")}
             role={parts.in_text.then_some("group")}>
             <div class="steps" role="group" aria-label={words::plain("page-transport")}>
                 { parts.steps }
             </div>
-            <div class="clock-area">
-                { parts.clock }
-                <label class="tempo">
-                    <span class="visually-hidden">{ words::plain("page-tempo") }</span>
-                    { parts.tempo }
-                </label>
-            </div>
             { parts.timeline }
+            { drop_down("clock-area", None, label, menu) }
             <div class="undo-and-branches" hidden={!parts.editable}>{ parts.changes }</div>
         </footer>
     }
+}
+
+/// A row of the clock's menu that goes to another moment.
+pub(crate) fn jump_button(send: &Callback<UserAction>, word: &str, command: Command) -> Html {
+    let onclick = send.reform(move |_: MouseEvent| UserAction::Do(command.clone()));
+    html! { <button type="button" {onclick}>{ words::plain(word) }</button> }
 }
 
 /// The button that plays a paused run and pauses a playing one.
@@ -163,7 +178,7 @@ pub(crate) fn round_button(
 /// The undo and redo buttons; the flags say whether there is something to undo and to redo.
 pub(crate) fn undo_and_redo(send: &Callback<UserAction>, [undo, redo]: [bool; 2]) -> Html {
     let button = |enabled: bool, sign, name, command| {
-        round_button(send, sign, name, "small", enabled.then_some(UserAction::Do(command)))
+        round_button(send, sign, name, "", enabled.then_some(UserAction::Do(command)))
     };
     html! {
         <>
@@ -214,7 +229,7 @@ fn branches(props: &Props) -> Html {
         html! { <option value={index.to_string()} selected={row.current}>{ text }</option> }
     });
     html! {
-        <select class="branches" hidden={rows.len() < 2} {onchange}
+        <select class="branches" hidden={rows.len() < 2 || !props.editable} {onchange}
             aria-label={words::plain("page-branches")}>{ for options }</select>
     }
 }

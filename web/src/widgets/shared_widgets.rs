@@ -5,7 +5,7 @@ use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::MarkLevel;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::SCENE;
+use faultline_lab::playground::start_scene;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -27,9 +27,31 @@ pub(crate) fn playground_button(
     word: &str,
 ) -> Html {
     let Some(protocol) = protocol else { return Html::default() };
-    let open = move |_: MouseEvent| UserAction::Request(ScenarioRequest::library(protocol, SCENE));
-    let onclick = send.reform(open);
+    let onclick = send.reform(move |_: MouseEvent| open_playground(protocol));
     html! { <button type="button" {class} {onclick}>{ words::plain(word) }</button> }
+}
+
+/// The action that opens the playground of a protocol.
+pub(crate) fn open_playground(protocol: &str) -> UserAction {
+    UserAction::Request(ScenarioRequest::library(protocol, start_scene(protocol)))
+}
+
+/// A button with a list that drops from it while the run goes on. `keyboard_shortcuts` closes it.
+/// It needs a `name` if the styles may shorten its label.
+pub(crate) fn drop_down(
+    class: &'static str,
+    name: Option<String>,
+    label: Html,
+    items: Html,
+) -> Html {
+    html! {
+        <details class={classes!("drop-down", class)}>
+            <summary class="quiet-button" title={name.clone()} aria-label={name}>
+                { label }{ icon(Icon::Chevron) }
+            </summary>
+            <div class="menu-list">{ items }</div>
+        </details>
+    }
 }
 
 /// A message to the user, with a button that closes it.
@@ -69,7 +91,7 @@ pub(crate) fn tab_button(
 /// Scrolls the story so that this part of it can be seen, as far as it fits.
 pub(crate) fn scroll_story_to(part: Option<Element>) {
     let Some(part) = part else { return };
-    let Ok(Some(list)) = part.closest(".story-steps") else { return };
+    let Ok(Some(list)) = part.closest(".story-steps, .figure-caption") else { return };
     let (seen, wanted) = (list.get_bounding_client_rect(), part.get_bounding_client_rect());
     let below = (wanted.bottom() - seen.bottom()).min(wanted.top() - seen.top());
     if below > 0.0 {

@@ -12,12 +12,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The distance between two lanes, and the position of the first one, in pixels.
-const LANE_SPACING: u32 = 16;
-const FIRST_LANE_Y: u32 = 18;
+const LANE_SPACING: u32 = 8;
+const FIRST_LANE_Y: u32 = 22;
 /// This many lanes have a position of their own. All others share the last one.
 const LANES_MAX: usize = 3;
-/// The outline of the round marks.
-const DISC_PATH: &str = "M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0";
+/// Marks are so far apart that at most this many fit on the timeline.
+const MARKS_MAX: u64 = 14;
 /// A click this near to a mark, in pixels, goes to its moment.
 const MARK_REACH: f64 = 8.0;
 /// How far an arrow key moves the playhead, as a share of the timeline.
@@ -67,7 +67,8 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             session.story_end().and_then(|_| session.story()),
         )
     });
-    let marked: Vec<Time> = lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.1).collect();
+    let marks = lanes.first().map(|lane| few_marks(&lane.marks, horizon)).unwrap_or_default();
+    let marked: Vec<Time> = marks.iter().map(|mark| mark.1).collect();
     let seek = {
         let (track, send) = (track.clone(), props.send.clone());
         move |event: &PointerEvent, reach: f64| {
@@ -103,13 +104,10 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         })
     };
     let stop = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
-    let all_lanes = lanes.iter().enumerate().map(|(index, lane)| {
-        // There is space behind a line that ends early, and that shares its place with no other.
-        let has_space = lane.end.0 < horizon / 3 * 2 && lanes.len() <= LANES_MAX;
-        let name = || props.lab.read(|session| session.branch_name(lane.branch));
-        draw_lane(index, lane, horizon, has_space.then(name).flatten())
+    let all_lanes = lanes.iter().enumerate().map(|(index, lane)| draw_lane(index, lane, horizon));
+    let all_marks = marks.iter().map(|(kind, time)| {
+        draw_ring(classes!("timeline-mark", milestone_class(*kind)), *time, horizon)
     });
-    let all_marks = lanes.iter().enumerate().map(|(index, it)| draw_marks(index, it, horizon));
     let onkeydown = on_key(props, horizon);
     let ms = |time: Time| (time.0 / 1_000).to_string();
     html! {
@@ -128,7 +126,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                 <>{ for steps.iter().map(|story| draw_steps(story, horizon)) }</>
                 <svg class="playhead" ref={props.playback_refs.playhead.clone()} y="0"
                     overflow="visible">
-                    <rect x="-2.5" y="2" width="5" height="32" rx="2.5" />
+                    <circle cy={FIRST_LANE_Y.to_string()} r="7" />
                 </svg>
             </svg>
         </div>
@@ -158,8 +156,8 @@ fn lane_y(lane: usize) -> u32 {
     FIRST_LANE_Y + LANE_SPACING * lane.min(LANES_MAX - 1) as u32
 }
 
-/// The line of a branch, with its name behind it.
-fn draw_lane(index: usize, lane: &BranchLane, horizon: u64, name: Option<String>) -> Html {
+/// The line of a branch.
+fn draw_lane(index: usize, lane: &BranchLane, horizon: u64) -> Html {
     let y = lane_y(index);
     let class = if index == 0 { "branch-lane current" } else { "branch-lane" };
     let line = html! {
@@ -167,16 +165,11 @@ fn draw_lane(index: usize, lane: &BranchLane, horizon: u64, name: Option<String>
             y1={y.to_string()} y2={y.to_string()} />
     };
     let Some(from) = lane.from.map(lane_y) else { return line };
-    let left = Time(horizon.saturating_sub(lane.end.0));
     let bend = format!("M-12 {from}C-3 {from} -9 {y} 1 {y}");
     html! {
         <>
             <svg x={percent(lane.start, horizon)} overflow="visible"><path {class} d={bend} /></svg>
             { line }
-            // What does not fit is cut off.
-            <svg x={percent(lane.end, horizon)} width={percent(left, horizon)}>
-                <text class="lane-name" x="8" y={(y + 4).to_string()}>{ name }</text>
-            </svg>
         </>
     }
 }
@@ -186,27 +179,40 @@ fn draw_steps(story: &StoryView, horizon: u64) -> Html {
     let told = story.steps.len();
     let ring = |(place, time): (usize, &Time)| {
         let class = if place < told { "step-ring told" } else { "step-ring" };
-        html! {
-            <circle {class} cx={percent(*time, horizon)} cy={FIRST_LANE_Y.to_string()} r="5" />
-        }
+        draw_ring(classes!(class), *time, horizon)
     };
     html! { <>{ for story.moments.iter().enumerate().map(ring) }</> }
 }
 
-fn draw_marks(index: usize, lane: &BranchLane, horizon: u64) -> Html {
-    let y = lane_y(index);
-    let marks = lane.marks.iter().map(|(kind, time)| {
-        let at = percent(*time, horizon);
-        let shape = match kind {
-            MarkLevel::Disturbance | MarkLevel::Decision => DISC_PATH,
-            MarkLevel::Leadership => "M-7-4L-9-15L-4-9L0-17L4-9L9-15L7-4Z",
-            MarkLevel::Intervention => "M0-7L6 0L0 7L-6 0Z",
-            MarkLevel::Broken => "M-5-5L5 5M5-5L-5 5",
-        };
-        let class = classes!("timeline-mark", milestone_class(*kind));
-        html! {
-            <svg x={at} y={y.to_string()} overflow="visible"><path {class} d={shape} /></svg>
+fn draw_ring(class: Classes, time: Time, horizon: u64) -> Html {
+    html! { <circle {class} cx={percent(time, horizon)} cy={FIRST_LANE_Y.to_string()} r="5" /> }
+}
+
+/// The milestones that get a mark: of those that are close together, the most important one.
+fn few_marks(all: &[(MarkLevel, Time)], horizon: u64) -> Vec<(MarkLevel, Time)> {
+    use MarkLevel::{Broken, Decision, Disturbance, Intervention, Leadership};
+    let mut kept: Vec<(MarkLevel, Time)> = Vec::new();
+    for level in [Broken, Intervention, Leadership, Decision, Disturbance] {
+        for &(kind, time) in all {
+            let is_apart = |other: Time| other.0.abs_diff(time.0) > horizon / MARKS_MAX;
+            if kind == level && kept.iter().all(|(_, other)| is_apart(*other)) {
+                kept.push((kind, time));
+            }
         }
-    });
-    html! { <>{ for marks }</> }
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_crowded_timeline_has_few_marks_and_keeps_the_violation() {
+        let mut all: Vec<_> = (0..1_000).map(|at| (MarkLevel::Decision, Time(at))).collect();
+        all.push((MarkLevel::Broken, Time(501)));
+        let kept = few_marks(&all, 1_000);
+        assert!(kept.contains(&(MarkLevel::Broken, Time(501))));
+        assert!((7..=MARKS_MAX as usize).contains(&kept.len()), "{kept:?}");
+    }
 }

@@ -18,7 +18,7 @@ impl RunPage {
     /// The run as the place shows it: in the middle of a text, or alone. The text has the `story`.
     pub(super) fn view_place(&self, run: Html, story: Html) -> Html {
         let (lab, send) = (&self.lab, &self.common.send);
-        let props = |place| PlaceProps { place, theme: self.theme, lab, tool: self.tool, send };
+        let props = |place| PlaceProps { place, lab, tool: self.tool, send };
         let parts =
             self.place.as_ref().map(|it| course::view_place(&props(it))).unwrap_or_default();
         let story = if self.shows_run() { story } else { Html::default() };

@@ -8,17 +8,16 @@ mod own_run;
 mod follow_run;
 mod presenting;
 mod selection;
+mod why;
 
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{LowerView, Selection, Tab, Tool, UserAction};
 use crate::actions::{early_keys, handover};
-use crate::base::lab::{Command, Session, StoryPhase, protocol_title};
+use crate::base::lab::{Command, Session, StoryPhase};
 use crate::base::words;
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
-use crate::browser::full_screen::fill_screen;
 use crate::browser::live_region::{Announcement, LiveRegion};
-use crate::browser::page_url::{self, ViewOptions};
-use crate::browser::theme::Theme;
+use crate::browser::page_url::ViewOptions;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
 use crate::glossary;
@@ -32,7 +31,7 @@ use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::frame_loop::{FrameLoop, FrameOutcome};
-use crate::widgets::header::Header;
+use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::playback_controls::{self, PlaybackControls, PlaybackRefs};
 use crate::widgets::shared_widgets::start_button;
 use gloo::events::EventListener;
@@ -48,8 +47,8 @@ pub(crate) struct RunPage {
     view_version: ViewVersion,
     selection: Option<Selection>,
     tool: Option<Tool>,
-    /// The event whose causes are shown.
-    explained_event: Option<u32>,
+    /// What the panel *Why?* is about, if it is open.
+    why: Option<crate::why::Question>,
     /// Whether the panels were asked for, which are loaded then.
     asked_for_panels: bool,
     /// The view below the graph.
@@ -61,11 +60,8 @@ pub(crate) struct RunPage {
     place: Option<ConceptsPage>,
     /// The place from which the run was opened.
     came_from: Option<ConceptsPage>,
-    /// Whether the page was opened without a link to anything.
-    is_first_visit: bool,
     /// Whether the words of the page can be explained.
     glossary: bool,
-    theme: Theme,
     shortcuts: bool,
     overlay_status: ChunkStatus,
     escape_count: u32,
@@ -127,16 +123,14 @@ impl Component for RunPage {
             view_version: lab.view_version(0),
             selection: None,
             tool: None,
-            explained_event: None,
+            why: None,
             details: view_options.details,
             own_run: own_run::OwnRun::default(),
             asked_for_panels: false,
             lower_view: None,
             place: place.clone(),
             came_from: None,
-            is_first_visit: !view_options.embed && page_url::link() == "#",
             glossary: place.is_some(),
-            theme: Theme::initial(view_options),
             shortcuts: shortcuts_enabled(),
             overlay_status: ChunkStatus::default(),
             escape_count: 0,
@@ -202,10 +196,11 @@ impl Component for RunPage {
         let (lab, view_version, selection) = (&self.lab, self.view_version, self.selection);
         let playing = lab.read(Session::playing);
         let has_story = lab.has_story();
-        let titles = lab.read(|it| [protocol_title(it.protocol()), it.title().to_owned()]);
+        let run = lab.read(|it| (it.protocol(), it.title().to_owned()));
         let editable = view_options.has_tools();
         let is_playground = matches!(self.playground(), Some((_, Extent::Whole)));
-        let playground = playground::offered(lab, &ctx.props().view_options).filter(|_| has_story);
+        let playground = playground::offered(lab, &ctx.props().view_options);
+        let tab = playground.map(|_| ColumnTab::of(has_story));
         let mut class = page_class(view_options, self.details, has_story);
         let mut story = html! {
             <RunStory lab={lab.clone()} {view_version} {playing} details={self.details}
@@ -214,30 +209,42 @@ impl Component for RunPage {
         if is_playground {
             (class, story) = (playground_class(view_options, self.details), Html::default());
         }
+        let figure = self.view_figure(view_options);
+        let is_whole = figure.is_none();
+        if !is_whole {
+            class = crate::figure::PAGE_CLASS.to_owned();
+        }
         let in_text = if self.place.is_some() { take(&mut story) } else { Html::default() };
-        let introduces = self.is_first_visit && view_version.epoch == 0;
         let content = match self.view_diagram_editor(&ctx.props().view_options) {
             Some(editor) => editor,
             None => html! { <>
-                { self.view_code(story, view_options) }
-                { self.view_playground(view_options) }
+                if is_whole {
+                    { self.view_code(story, view_options) }
+                    { self.view_playground(view_options) }
+                }
                 <Stage lab={lab.clone()} {view_version} {selection} tool={self.tool} {playing}
                     has_handling={stage_handling::loaded().is_some()} is_main={self.place.is_none()}
-                    {editable} escape_count={self.escape_count} send={send.clone()} />
-                { self.view_below_graph(playing) }
-                { self.view_sentence(send) }
+                    {editable} escape_count={self.escape_count} send={send.clone()}
+                    actions={self.view_actions()} />
+                { self.view_why(editable).unwrap_or_else(|| self.view_below_graph(playing)) }
                 { start_button(send, !self.waits_for_click) }
-                <PlaybackControls lab={lab.clone()} {view_version} {playing} {editable}
-                    in_text={self.place.is_some()} playback_refs={self.playback_refs.clone()}
-                    send={send.clone()} />
-                { self.view_panels(view_options.panels, editable) }
+                if let Some(figure) = figure {
+                    { figure }
+                } else {
+                    { self.view_sentence(send) }
+                    <PlaybackControls lab={lab.clone()} {view_version} {playing} {editable}
+                        in_text={self.place.is_some()} playback_refs={self.playback_refs.clone()}
+                        send={send.clone()} />
+                    { self.view_panels(view_options.panels, editable) }
+                }
                 <LiveRegion announcement={self.announcement(playing)} />
             </> },
         };
         let run = html! {
             <div {class}>
-                <Header {titles} concept={self.concept_link()} theme={self.theme} {introduces}
-                    {playground} send={send.clone()} />
+                if is_whole {
+                    <Header {run} concept={self.concept_link()} {tab} send={send.clone()} />
+                }
                 { content }
                 <div class="overlays">{ self.view_overlays(ctx, editable) }</div>
             </div>
@@ -272,16 +279,7 @@ impl RunPage {
         match action {
             UserAction::Do(command) => self.command(command),
             UserAction::DoAll(inputs) => self.command(Command::InterveneAll(inputs)),
-            UserAction::PlayOrPause => {
-                let playing = self.lab.read(Session::playing);
-                // Also when it is paused: this cancels a seek that is still in progress.
-                self.command(Command::Pause);
-                if !playing {
-                    let through = self.waits_for_click && view_options.plays_without_reader();
-                    self.explained_event = None;
-                    self.go_on(Command::Play, through);
-                }
-            }
+            UserAction::PlayOrPause => self.play_or_pause(view_options),
             UserAction::TurnPage(forward) => self.turn_page(forward),
             UserAction::Slide(is_shown) => self.follow_slide(is_shown),
             UserAction::ChangeSpeed(by) => {
@@ -289,12 +287,13 @@ impl RunPage {
                 self.command(Command::Tempo(playback_controls::next_tempo(tempo, by)));
             }
             UserAction::Select(selection) => self.select(selection),
-            UserAction::ClickNode(node) => self.click_node(node),
+            UserAction::ClickNode(node) => self.click_node(node, view_options),
             UserAction::PickTool(tool) => self.tool = tool,
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
             UserAction::Escape => self.escape(),
-            UserAction::Explain(event) => self.explained_event = event,
-            UserAction::ExplainCurrent => self.explained_event = self.event_to_explain(),
+            UserAction::Explain(None) => self.why = None,
+            UserAction::Explain(event) => self.ask_why(event),
+            UserAction::ExplainCurrent => self.ask_why(None),
             UserAction::OpenTab(tab) => {
                 self.details |= tab.is_some_and(Tab::is_settings);
                 self.common.open_tab = tab;
@@ -303,7 +302,7 @@ impl RunPage {
             UserAction::ShowOtherRun => self.show_other_run(),
             UserAction::ShowDetails(shown) => self.details = shown,
             UserAction::ShowView(view) => {
-                self.lower_view = view;
+                (self.lower_view, self.why) = (view, None);
                 // On a narrow window the open panel would cover it.
                 self.common.open_tab = None;
             }
@@ -317,8 +316,8 @@ impl RunPage {
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
-            UserAction::FullScreen => fill_screen(),
-            UserAction::NextTheme => self.theme = self.theme.switch_to_next(),
+            UserAction::FullScreen => self.present(),
+            UserAction::ChooseTheme(theme) => theme.choose(),
             UserAction::Shortcuts(enabled) => {
                 self.shortcuts = enabled;
                 set_shortcuts_enabled(enabled);
@@ -330,7 +329,24 @@ impl RunPage {
         }
     }
 
+    fn play_or_pause(&mut self, view_options: &ViewOptions) {
+        let playing = self.lab.read(Session::playing);
+        // Also when it is paused: this cancels a seek that is still in progress.
+        self.command(Command::Pause);
+        if playing {
+            return;
+        }
+        if view_options.has_tools() && self.lab.read(Session::waits_for_move) {
+            self.command(Command::Intervene(self.lab.read(Session::step_by_step_switch)));
+        }
+        let through = self.waits_for_click && view_options.plays_without_reader();
+        self.go_on(Command::Play, through);
+    }
+
     fn command(&mut self, command: Command) {
+        if self.lab.undo_or_redo_restart(&command) {
+            return self.reset_for_scenario();
+        }
         if matches!(command, Command::ReturnToStory) && self.lab.shows_changed_run() {
             self.show_other_run();
             // The reader may have left the story before changing the settings.
@@ -338,8 +354,6 @@ impl RunPage {
                 return;
             }
         }
-        // The answer to *Why?* was about another moment.
-        self.explained_event.take_if(|_| matches!(command, Command::Play | Command::SeekTime(_)));
         let intervenes = matches!(command, Command::Intervene(_) | Command::InterveneAll(_));
         if let Err(reason) = self.lab.apply(command) {
             self.warn(reason);

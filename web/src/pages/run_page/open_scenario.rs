@@ -38,6 +38,11 @@ impl Page for RunPage {
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
         let session = scenario.and_then(|scenario| open_session(scenario, view_options));
         match session {
+            Ok(session) if view_options.is_figure() => {
+                self.show_session(session);
+                self.common.banner = self.start_figure(view_options).err();
+                true
+            }
             Ok(session) => {
                 self.show_session(session);
                 // A story still goes to its first step.
@@ -91,6 +96,7 @@ impl RunPage {
         self.lab.replace(session);
         self.reset_for_scenario();
         self.lower_view = None;
+        self.why = None;
         self.tool = None;
         self.open_view_of_story();
     }
@@ -141,7 +147,7 @@ impl RunPage {
     pub(super) fn reset_for_scenario(&mut self) {
         self.view_version.epoch += 1;
         self.selection = None;
-        self.explained_event = None;
+        self.why = self.why.map(|_| Default::default());
         self.common.dialog = Default::default();
         self.common.banner = None;
         self.last_notice = None;
@@ -156,7 +162,7 @@ impl RunPage {
         }
     }
 
-    /// Opens a scenario as its link does. The run waits for the embedding page to play it.
+    /// Opens a scenario as its link does. Except in a figure, it waits for the host to play it.
     fn load_for_host(
         &mut self,
         request: &ScenarioRequest,
@@ -172,6 +178,11 @@ impl RunPage {
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
         self.common.banner = request.unknown_part();
-        Ok(())
+        if view_options.is_figure() { self.start_figure(view_options) } else { Ok(()) }
+    }
+
+    /// In a figure, every scenario starts as the first one did.
+    fn start_figure(&self, view_options: &ViewOptions) -> Result<(), String> {
+        self.lab.start(view_options, view_options.plays_without_reader())
     }
 }

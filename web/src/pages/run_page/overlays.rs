@@ -1,7 +1,7 @@
 //! The sentence bar under the diagram, and what is shown on top of the page.
 
 use super::{Msg, RunPage};
-use crate::actions::user_actions::{Dialog, Selection, UserAction};
+use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::page_url;
@@ -43,39 +43,26 @@ impl RunPage {
         }
     }
 
-    /// The event of which *Why?* asks: the last one of the selection, or else the latest one.
-    pub(super) fn event_to_explain(&self) -> Option<u32> {
-        self.lab.read(|session| match self.selection {
-            Some(Selection::Node(node)) => session.last_event_at(node),
-            Some(Selection::Message(name)) => session.sending_of(&name),
-            Some(Selection::Link(..)) | None => {
-                Some(session.status_line().or_else(|| session.sentence())?.event)
-            }
-        })
-    }
-
-    /// The chain of causes, the banner and the open dialog.
+    /// The banner and the open dialog.
     pub(super) fn view_overlays(&self, ctx: &Context<Self>, editable: bool) -> Html {
         let send = &self.common.send;
         let page = OverlayProps {
             lab: &self.lab,
             view_version: self.view_version,
             shows_run: self.shows_run(),
+            is_lab: self.place.is_none(),
             editable,
             shortcuts: self.shortcuts,
             send,
         };
         // Nothing is open before they are loaded.
         let overlays = dialogs::loaded();
-        let causes =
-            overlays.zip(self.explained_event).map(|(it, event)| (it.causes)(event, &page));
         let dialog = self.common.dialog.get().and_then(|dialog| match dialog {
             Dialog::Search => searches::loaded().map(|view| view(&self.lab, send)),
             _ => overlays.map(|it| (it.dialog)(dialog, &page)),
         });
         html! {
             <>
-                <div class="cause-chain-place">{ causes.unwrap_or_default() }</div>
                 { banner(send, self.common.banner.as_deref()) }
                 { self.common.opening.view(send) }
                 { self.view_overlay_status(ctx) }

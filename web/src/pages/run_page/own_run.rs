@@ -41,6 +41,12 @@ impl RunPage {
         playground::loaded(&self.lab).zip(self.own_run.extent)
     }
 
+    /// The protocol's buttons, if the whole playground is shown.
+    pub(super) fn view_actions(&self) -> Option<Html> {
+        let (chunk, extent) = self.playground()?;
+        (extent == Extent::Whole).then(|| (chunk.buttons)(&self.common.send))
+    }
+
     pub(super) fn view_playground(&self, options: &ViewOptions) -> Html {
         let Some((chunk, extent)) = self.playground() else { return Html::default() };
         let (lab, send) = (&self.lab, &self.common.send);

@@ -5,6 +5,7 @@ use crate::actions::user_actions::{Dialog, UserAction};
 use crate::browser::{loader, page_url};
 use crate::code::{self, code_panel};
 use crate::dialog::dialogs;
+use crate::figure::figure_view;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::SLOW_MS;
@@ -16,6 +17,7 @@ use crate::search::searches;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::opened_runs;
 use crate::views::lower_view::{LowerViewProps, lower_view};
+use crate::why::why_panel;
 use faultline_wasm::view_options::{ViewOptions, VisiblePanels};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -25,10 +27,12 @@ use yew::prelude::*;
 #[derive(Clone, Copy)]
 enum PageChunk {
     Search,
+    Figure,
     Dialogs,
     Panels,
     Settings,
     LowerView,
+    Why,
     /// With it comes the writer of links, in which the address keeps what is done there.
     StageHandling,
 }
@@ -37,8 +41,10 @@ impl PageChunk {
     /// The part that an action needs.
     fn needed_for(action: &UserAction) -> Option<Self> {
         match action {
+            UserAction::FullScreen => Some(Self::Figure),
             UserAction::ShowDetails(_) => Some(Self::Panels),
             UserAction::ShowView(Some(_)) => Some(Self::LowerView),
+            UserAction::Explain(Some(_)) | UserAction::ExplainCurrent => Some(Self::Why),
             UserAction::UseStage
             | UserAction::Select(Some(_))
             | UserAction::ClickNode(_)
@@ -52,10 +58,12 @@ impl PageChunk {
     fn is_loaded(self) -> bool {
         match self {
             Self::Search => searches::loaded().is_some(),
+            Self::Figure => figure_view::loaded().is_some(),
             Self::Dialogs => dialogs::loaded().is_some(),
             Self::Panels => panels::loaded().is_some(),
             Self::Settings => settings::loaded().is_some(),
             Self::LowerView => lower_view::loaded().is_some(),
+            Self::Why => why_panel::loaded().is_some(),
             Self::StageHandling => stage_handling::loaded().and(link_writer::loaded()).is_some(),
         }
     }
@@ -64,10 +72,12 @@ impl PageChunk {
     async fn load(self) -> bool {
         match self {
             Self::Search => searches::load().await,
+            Self::Figure => figure_view::load().await,
             Self::Dialogs => dialogs::load().await,
             Self::Panels => panels::load().await,
             Self::Settings => settings::load().await,
             Self::LowerView => lower_view::load().await,
+            Self::Why => why_panel::load().await,
             Self::StageHandling => link_writer::load().await & stage_handling::load().await,
         }
     }
@@ -125,15 +135,13 @@ impl RunPage {
                 loader::reload_if_updated(&link);
             }
             match PageChunk::needed_for(action) {
-                Some(PageChunk::Dialogs | PageChunk::Search) => {
-                    self.explained_event = None;
-                    self.show_dialog(None);
-                }
+                Some(PageChunk::Dialogs | PageChunk::Search) => self.show_dialog(None),
+                Some(PageChunk::Why) => self.why = None,
                 Some(PageChunk::Settings) => {
                     self.common.open_tab.take_if(|tab| tab.is_settings());
                 }
                 Some(PageChunk::LowerView) => self.lower_view = None,
-                Some(PageChunk::Panels | PageChunk::StageHandling) | None => {}
+                Some(PageChunk::Figure | PageChunk::Panels | PageChunk::StageHandling) | None => {}
             }
         }
         self.overlay_status = status;

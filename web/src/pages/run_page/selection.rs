@@ -3,6 +3,7 @@
 use super::RunPage;
 use crate::actions::user_actions::{Selection, Tab, Tool};
 use crate::base::lab::{Command, Condition, Input, NodeId};
+use crate::browser::page_url::ViewOptions;
 use crate::concepts;
 use crate::pages::page_turn::pass_to_host;
 
@@ -28,11 +29,15 @@ impl RunPage {
         if let Some(Selection::Node(node)) = self.selection { Some(node) } else { None }
     }
 
-    pub(super) fn click_node(&mut self, node: NodeId) {
+    pub(super) fn click_node(&mut self, node: NodeId, options: &ViewOptions) {
+        // A figure has no toolbar, except during a task.
+        let crashes = self.figure(options).is_some()
+            && options.has_tools()
+            && self.lab.read(|session| session.task().is_none() && !session.is_recording());
         let condition = self
             .lab
             .read(|session| session.scene().nodes.get(node.index()).map(|node| node.condition));
-        let input = match self.tool {
+        let input = match self.tool.or(crashes.then_some(Tool::Crash)) {
             Some(Tool::Crash) if condition == Some(Condition::Down) => Input::Restart { node },
             Some(Tool::Crash) => Input::Crash { node },
             Some(Tool::Request) if concepts::send_request(node) => return,
@@ -45,12 +50,12 @@ impl RunPage {
         self.command(Command::Intervene(input));
     }
 
-    /// Closes one thing: the active tool, the chain of causes, the open panel or the selection.
+    /// Closes one thing: the active tool, the answer to *Why?*, the open panel or the selection.
     /// If nothing is open, the page that embeds this one gets the key.
     pub(super) fn escape(&mut self) {
         self.escape_count += 1;
         let closed = self.tool.take().is_some()
-            || self.explained_event.take().is_some()
+            || self.why.take().is_some()
             || self.common.open_tab.take().is_some();
         if !closed && self.selection.take().is_none() {
             pass_to_host("Escape");

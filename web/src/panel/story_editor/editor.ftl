@@ -1,11 +1,11 @@
 # The texts of the story editor. They are loaded with the settings.
 page-write-about = Play the run to a moment that you want to explain, and add a step there. Each step can point at the picture, ask a question or set a task.
 page-write-doubt = You have changed the settings since you wrote these steps. Read the story again: what they say may not happen any more.
-page-write-kept = This browser keeps what you write. You can find it again under Stories.
+page-write-kept = This browser keeps what you write. You can find it again under Create.
 page-write-at-risk = The browser may delete drafts, for example after a week without a visit. Save a copy with “Share it”.
-page-write-copied = This draft was changed in another tab, or was written about another run. Both versions are kept under Stories.
+page-write-copied = This draft was changed in another tab, or was written about another run. Both versions are kept under Create.
 page-write-refused = Not saved: the storage of this browser is switched off or full.
-page-write-too-many = Not saved: this browser has { $count } drafts already. Delete one under Stories.
+page-write-too-many = Not saved: this browser has { $count } drafts already. Delete one under Create.
 page-write-too-large = Not saved: the story and its run are larger than a megabyte.
 page-write-rescue = Keep it as a file or a link
 page-write-too-long = A story can have at most { $count } steps.

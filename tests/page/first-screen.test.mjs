@@ -1,0 +1,162 @@
+// The first screen is calm, and its header and menus lead to everything else.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+const CONTROLS = "a[href], button, summary, select, input, [role=slider]";
+const CONTROLS_MAX = 25;
+
+const open = async (t, options) =>
+  PageUser.open(t, browser, await servePage(t), { story: true, ...options });
+
+/** The controls in sight, also disabled ones. Nodes and the words of the text are content. */
+const controls = (scope) => scope.locator(`:is(${CONTROLS}):not(.node-button, .word)`)
+  .filter({ visible: true });
+
+const boxes = (locator) =>
+  locator.evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+
+test("the first screen has one obvious action, few controls and one typeface", async (t) => {
+  const { page, pageErrors } = await open(t);
+  const names = await controls(page).evaluateAll((all) =>
+    all.map((it) => it.getAttribute("aria-label") ?? it.textContent));
+  assert.deepEqual(names.slice(0, 5), ["Raft", "Paxos", "Gossip", "All systems", "Map"]);
+  assert.ok(names.length <= CONTROLS_MAX, `${names.length} controls: ${names.join(", ")}`);
+  assert.deepEqual(await page.locator(".primary-button:visible").allInnerTexts(), ["Continue"]);
+  const typefaces = await page.locator(":is(a, button, h2, p, text):visible").evaluateAll((all) =>
+    all.map((it) => getComputedStyle(it).fontFamily.split(",")[0]));
+  assert.deepEqual([...new Set(typefaces)], ["Arial"]);
+  assert.deepEqual(pageErrors, []);
+});
+
+/** At most two clicks, and the controls that they show: one more click uses any of these. */
+const ROUTES = [
+  [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash", "Step by step"],
+  [["Stories"], "A leader is cut off", "Start without a story"],
+  [["All systems", "\\d+ stories"], "Two candidates at once", "Open the playground"],
+  [["Create"], "Write your own story", "Your own code", "Your own diagram"],
+  [["Menu"], "Present", "Can this break", "Save as a file", "Open a file", "Help",
+    "Open the manual", "Use without a network", "Theme", "Español"],
+  [["Menu", "Help"], "Single keys are shortcuts"],
+  [["Speed and position"], "Speed$", "Go to the start", "Previous milestone", "Next milestone",
+    "Go to the latest moment"],
+  [["View"], "Algorithm", "Zoom in"],
+  [["Share"], "QR code", "Web page", "Embed"],
+  [["Share", "Export"], "Picture .PNG", "Events .CSV", "Mermaid", "Save as GIF", "Print"],
+  [["Details"], "Settings", "Many runs", "Story$", "Space-time diagram", "Logs", "Clients", "Chart",
+    "Two runs", "Play until", "Why"],
+  [["Practise"], "Make exam sheets"],
+  [["Create", "Courses"], "New course"],
+];
+
+test("every feature is within three clicks of the first screen", async (t) => {
+  const user = await open(t);
+  const { page } = user;
+  const [start] = page.url().split("#");
+  const control = (pattern) => {
+    const name = new RegExp(`^${pattern}`);
+    return ["button", "link", "combobox", "checkbox"].map((role) => page.getByRole(role, { name }))
+      .reduce((all, next) => all.or(next), page.locator("summary", { hasText: name }))
+      .first();
+  };
+  for (const [clicks, ...features] of ROUTES) {
+    assert.ok(clicks.length < 3);
+    for (const name of clicks) await control(name).click();
+    for (const name of features) await control(name).waitFor();
+    await page.keyboard.press("Escape");
+    if (!await user.button("Details").and(page.locator("[aria-expanded=false]")).isVisible()) {
+      await user.visit(start);
+    }
+  }
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the header and the gallery open playgrounds, and every system has a card", async (t) => {
+  const user = await open(t);
+  const { page } = user;
+  await page.getByRole("link", { name: "Gossip" }).click();
+  await user.heading(/^Rumour mongering.*Playground/).waitFor();
+  const current = page.locator(":is(.header-bar, .column-tabs) [aria-current]");
+  assert.deepEqual(await current.allInnerTexts(), ["Gossip", "Playground"]);
+  await user.press("All systems");
+  const echo = page.getByRole("listitem").filter({ hasText: /^EchoA node sends a number/ });
+  await echo.waitFor();
+  const file = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
+  const ids = (await readFile(file, "utf8")).match(/^id = /gm);
+  assert.equal(await page.locator(".system-card").count(), ids.length);
+  assert.deepEqual(await axeViolations(page), []);
+  await echo.click();
+  await user.heading(/^Echo.*Playground/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("Escape or a click beside a menu closes it", async (t) => {
+  const user = await open(t);
+  const { page } = user;
+  const menu = page.locator(".menu-list:visible");
+  for (const button of [user.button("Menu"), page.locator(".clock-area > summary")]) {
+    await button.press("Enter");
+    await menu.waitFor();
+    assert.deepEqual(await axeViolations(page), []);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Escape");
+    await menu.waitFor({ state: "detached" });
+    assert.ok(await button.evaluate((it) => it === document.activeElement));
+    await button.click();
+    await menu.waitFor();
+    await page.mouse.click(5, 600);
+    await menu.waitFor({ state: "detached" });
+  }
+});
+
+test("the header and the playback controls stay in place", async (t) => {
+  const user = await open(t);
+  const fixed = user.page.locator(".header-bar > *, .column-tabs > *, .round-button, .timeline");
+  const before = await boxes(fixed);
+  await user.press("Next milestone");
+  await user.press("One step back");
+  await user.actOnNode("n1", "Crash");
+  assert.deepEqual(await boxes(fixed), before);
+  await user.press("Undo");
+  await user.button("Redo").waitFor();
+  assert.deepEqual(await boxes(fixed), before);
+  await user.page.getByRole("link", { name: "Paxos" }).click();
+  await user.page.locator(".playground").waitFor();
+  assert.deepEqual(await boxes(fixed), before);
+});
+
+for (const language of ["en", "es", "zh"]) {
+  test(`no text of the controls is clipped at any width: ${language}`, async (t) => {
+    // It has the longest name.
+    const { page } = await open(t, { query: `autoplay=0&lang=${language}`, fragment: "p=pbft" });
+    const bars = page.locator(".header-bar, .column-tabs, .story-controls, .playback-controls");
+    const parts = controls(bars).or(page.locator(".header-title"));
+    for (const width of [1280, 1021, 861, 701, 441, 320]) {
+      await page.setViewportSize({ width, height: 740 });
+      assert.ok(await parts.count() > 5);
+      const clipped = await parts.evaluateAll((all) => all
+        .filter((it) => it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 1
+          || it.getBoundingClientRect().right > innerWidth)
+        .map((it) => `${it.className}: ${it.textContent}`));
+      assert.deepEqual(clipped, [], `${width} pixels wide`);
+    }
+  });
+}
+
+test("on a phone the picture comes first, and the menu has the rest of the header", async (t) => {
+  const user = await open(t, { viewport: { width: 360, height: 740 }, hasTouch: true });
+  const [story, stage] = await boxes(user.page.locator(".story, .stage"));
+  assert.ok(stage.height > 740 / 2 && stage.bottom <= story.top);
+  assert.ok(await user.button("Play").isHidden());
+  const before = await boxes(user.button("Details"));
+  await user.press("Details");
+  await user.button("Play").waitFor();
+  assert.deepEqual(await boxes(user.button("Details")), before);
+  await user.press("Your own diagram");
+  await user.button("Clear").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -1,0 +1,164 @@
+//! What the buttons of the header open: the library, *Create*, and the menu.
+
+use super::draft_list::DraftList;
+use super::scenario_library::ScenarioLibrary;
+use super::{Modal, language_choice, manual, share};
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
+use crate::base::lab::library;
+use crate::base::words;
+use crate::browser::page_url;
+use crate::browser::theme::Theme;
+use crate::code;
+use crate::widgets::playback_controls::selected_index;
+use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::diagram;
+use faultline_lab::link::NO_SCENE;
+use yew::prelude::*;
+
+/// The page below the header.
+pub(crate) struct MenuPage<'a> {
+    /// The protocol and the title of the scenario that is open.
+    pub(crate) open_scenario: (&'static str, String),
+    pub(crate) subject: Subject,
+    /// Whether the user may change the run.
+    pub(crate) editable: bool,
+    /// The URL of the page of the manual that explains what is open.
+    pub(crate) manual: &'static str,
+    pub(crate) send: &'a Callback<UserAction>,
+}
+
+/// What a page is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Subject {
+    /// A run of a protocol of the library.
+    Run,
+    Swarm,
+    /// A user's program, recording or diagram.
+    OwnWork,
+    /// The map, a concept or a course.
+    Text,
+}
+
+/// One of the header's dialogs.
+pub(crate) fn view(dialog: Dialog, page: MenuPage<'_>) -> Html {
+    let send = page.send.clone();
+    let (word, menu, rows) = match dialog {
+        Dialog::Menu => ("page-menu", "menu-list", view_menu(&page)),
+        Dialog::Create => ("page-create", "menu-list create-menu", view_create(&page)),
+        _ => {
+            let system = (dialog == Dialog::Library).then_some(page.open_scenario.0);
+            return html! { <ScenarioLibrary open_scenario={page.open_scenario} {system} {send} /> };
+        }
+    };
+    html! { <Modal key={word} title={words::plain(word)} {menu} {send}>{ rows }</Modal> }
+}
+
+fn view_menu(page: &MenuPage<'_>) -> Html {
+    let item = |word, action| row(page.send, word, None, action);
+    let show = |word, dialog| item(word, UserAction::ShowDialog(Some(dialog)));
+    let options = page_url::view_options();
+    let is_of_library = matches!(page.subject, Subject::Run | Subject::Swarm);
+    html! {
+        <>
+            // What a wide window has in its header and above its column.
+            <div class="menu-group narrow-only">
+                if is_of_library && options.has_playground() {
+                    { item("page-playground", open_playground(page.open_scenario.0)) }
+                }
+                <div class="of-library">
+                    if is_of_library {
+                        { show("page-library", Dialog::Library) }
+                    }
+                    { show("page-all-systems", Dialog::Systems) }
+                    { item("page-practise", open_link(PRACTICE_LINK)) }
+                    { show("page-create", Dialog::Create) }
+                </div>
+                { item("page-map", open_link("map")) }
+            </div>
+            if page.subject != Subject::Text {
+                <div class="menu-group">
+                    { item("page-present", UserAction::FullScreen) }
+                    if page.subject == Subject::Run && page.editable {
+                        if options.panels.has_column() {
+                            { item("page-settings", UserAction::OpenTab(Some(Tab::Settings))) }
+                        }
+                        { show("page-menu-search", Dialog::Search) }
+                    }
+                    { share::file_buttons(page.send) }
+                </div>
+            }
+            <div class="menu-group">
+                <div class="of-library">{ item("page-courses", open_link(COURSES_LINK)) }</div>
+                { show("page-help", Dialog::Help) }
+                { manual::link(page.manual) }
+                { show("page-menu-offline", Dialog::Offline) }
+            </div>
+            { view_themes(page.send) }
+            { language_choice::view() }
+        </>
+    }
+}
+
+fn view_themes(send: &Callback<UserAction>) -> Html {
+    let onchange = send.reform(|event: Event| {
+        let theme = selected_index(&event).and_then(|index| Theme::ALL.get(index).copied());
+        UserAction::ChooseTheme(theme.unwrap_or_default())
+    });
+    let option = |(index, theme): (usize, Theme)| {
+        html! {
+            <option value={index.to_string()} selected={theme == Theme::current()}>
+                { words::plain(&["page-theme-", theme.name()].concat()) }
+            </option>
+        }
+    };
+    html! {
+        <label>
+            { words::plain("page-menu-theme") }
+            <select {onchange}>{ for Theme::ALL.into_iter().enumerate().map(option) }</select>
+        </label>
+    }
+}
+
+fn view_create(page: &MenuPage<'_>) -> Html {
+    let item = |word, about, action| row(page.send, word, Some(about), action);
+    // Not `page.editable`: the author of a diagram has no tools, but may go on to write a story.
+    let may_write = page_url::view_options().has_tools();
+    html! {
+        <>
+            if may_write {
+                { item("page-new-story", "page-new-story-about", new_story(page.open_scenario.0)) }
+            }
+            { item("page-own-code", "page-own-code-about", open_link(code::LINK)) }
+            { item("page-own-diagram", "page-own-diagram-about", open_link(diagram::LINK)) }
+            { item("page-courses", "page-courses-about", open_link(COURSES_LINK)) }
+            if may_write {
+                <DraftList send={page.send.clone()} />
+            }
+        </>
+    }
+}
+
+/// Opens the editor on a new run of this protocol, or of the first one if the library lacks it.
+fn new_story(protocol: &str) -> UserAction {
+    let rows = library();
+    let row = rows.iter().find(|row| row.protocol == protocol).or(rows.first());
+    let request = ScenarioRequest::library(row.map_or(protocol, |row| row.protocol), NO_SCENE);
+    UserAction::Request(ScenarioRequest { opens_editor: true, ..request })
+}
+
+fn open_link(link: &str) -> UserAction {
+    UserAction::Request(ScenarioRequest::link(link.to_owned()))
+}
+
+fn row(send: &Callback<UserAction>, word: &str, about: Option<&str>, action: UserAction) -> Html {
+    html! {
+        <button type="button" onclick={super::close_and(send, action)}>
+            { words::plain(word) }
+            if let Some(about) = about {
+                <small>{ words::plain(about) }</small>
+            }
+        </button>
+    }
+}
