@@ -122,14 +122,14 @@ pub fn swarm_chart(swarm: &SwarmSession, last: u32, length: u32) -> Chart {
 pub(crate) fn role_colour(index: usize, shape: Option<RoleShape>) -> Colour {
     match (shape, index) {
         (None, _) => Colour::Ink,
-        (Some(RoleShape::Plain), 0) => Colour::Quiet,
+        (Some(RoleShape::Plain), 0) => Colour::Rule,
         (Some(RoleShape::Plain), 1) => Colour::Hue(1),
         (Some(RoleShape::Plain | RoleShape::Diamond), _) => Colour::Hue(2),
         (Some(RoleShape::Crowned), _) => Colour::Named(4),
         (Some(RoleShape::Dashed), _) => Colour::Warning,
-        (Some(RoleShape::Square), _) => Colour::Good,
+        (Some(RoleShape::Square), _) => Colour::Quiet,
         (Some(RoleShape::Hexagon), _) => Colour::Node,
-        (Some(RoleShape::Filled), _) => Colour::Named(1),
+        (Some(RoleShape::Filled), _) => Colour::Good,
     }
 }
 

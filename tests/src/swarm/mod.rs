@@ -4,3 +4,4 @@
 mod rumour_swarm;
 mod swarm_equals_world;
 mod swarm_session;
+mod partitions;

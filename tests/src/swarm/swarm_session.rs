@@ -15,12 +15,12 @@ fn settle(swarm: &mut SwarmSession) {
     while swarm.work(1_000) {}
 }
 
-fn apply(swarm: &mut SwarmSession, command: Command) {
+pub(super) fn apply(swarm: &mut SwarmSession, command: Command) {
     swarm.apply(command).expect("it can be done");
     settle(swarm);
 }
 
-fn open(scenario: Scenario) -> SwarmSession {
+pub(super) fn open(scenario: Scenario) -> SwarmSession {
     let mut swarm = SwarmSession::open(scenario).expect("a sound scenario");
     settle(&mut swarm);
     swarm

@@ -3,9 +3,24 @@
 use crate::base::read_json::{parse, read};
 use crate::scenario::JSON_BYTES_MAX;
 use crate::scenario::guest::{Spelling, hooks_of};
+use crate::scenario::node_ranges;
 use crate::scenario::stored_positions::read_step_keys;
 use crate::{Error, Scenario};
 use serde_json::Value;
+use std::sync::OnceLock;
+
+type Reader = fn(&Value) -> Result<Scenario, Error>;
+
+static SWARM_READER: OnceLock<Reader> = OnceLock::new();
+
+/// The first load of the page reads no swarm, so that code comes with the reader of links.
+pub(crate) fn enable_swarm_reader() {
+    SWARM_READER.get_or_init(|| node_ranges::read);
+}
+
+fn swarm_reader() -> Option<Reader> {
+    if cfg!(feature = "chunks") { SWARM_READER.get().copied() } else { Some(node_ranges::read) }
+}
 
 impl Scenario {
     /// Reads a scenario and checks it.
@@ -34,6 +49,10 @@ impl Scenario {
         if let Some(guest) = value.get("protocol").and_then(Value::as_str).and_then(hooks_of) {
             (guest.respell)(changed.get_or_insert_with(|| value.clone()), Spelling::Ids)?;
         }
-        read::<Self>(changed.as_ref().unwrap_or(value))?.checked()
+        let value = changed.as_ref().unwrap_or(value);
+        match swarm_reader() {
+            Some(read_swarm) if value.get("time").is_some() => read_swarm(value)?.checked(),
+            _ => read::<Self>(value)?.checked(),
+        }
     }
 }

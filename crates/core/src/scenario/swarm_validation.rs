@@ -2,6 +2,7 @@
 
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::input_validation::check_bounds;
+use crate::scenario::node_ranges::{check_count, cut_nodes};
 use crate::scenario::story::Step;
 use crate::{Error, Scenario};
 use faultline_kernel::Span;
@@ -57,7 +58,7 @@ pub(crate) fn check(scenario: &Scenario, protocol: &ProtocolEntry) -> Result<(),
         let checked = faultline_sim::swarm::check_inputs(std::slice::from_ref(input));
         checked.map_err(|reason| Error::new(reason).within(place).within("inputs"))?;
     }
-    Ok(())
+    check_count(cut_nodes(scenario.inputs.iter().map(|scheduled| &scheduled.input)))
 }
 
 /// Checks that the counts can answer the question of a step.

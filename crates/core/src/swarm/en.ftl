@@ -11,3 +11,5 @@ swarm-part = { $role }: { $count }
 swarm-summary = { $clock }. { $parts }.
 swarm-traffic = { $sent } messages sent, { $arrived } arrived, { $lost } lost.
 swarm-traffic-end = { $sent } messages sent, { $arrived } arrived, { $lost } lost. Nothing more will happen.
+swarm-cut = The network splits.
+swarm-too-many-cuts = This swarm cannot have any more partitions.

@@ -15,16 +15,20 @@
 
 mod seek;
 mod run;
+mod journal;
 mod metrics;
 mod past_node_roles;
 mod session;
 mod settings;
+mod sides;
 mod story_playback;
 mod table;
 mod swarm_texts;
 
+pub use journal::SwarmJournalLine;
 pub use run::{SliceProgress, SwarmRun};
 pub use session::SwarmSession;
+pub use sides::SwarmSide;
 pub use swarm_texts::{RoleCount, group_digits};
 pub use table::SliceRow;
 

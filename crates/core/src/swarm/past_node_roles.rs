@@ -106,6 +106,12 @@ pub(super) fn unpack(packed_roles: &[u8], nodes: usize) -> impl Iterator<Item = 
     packed_roles.iter().flat_map(|pair| [pair & 15, pair >> 4]).take(nodes)
 }
 
+/// The role of one node.
+#[inline]
+pub(super) fn role_of(packed_roles: &[u8], node: usize) -> Option<u8> {
+    Some((packed_roles.get(node / 2)? >> (node % 2 * 4)) & 15)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,6 +5,7 @@ use super::past_node_roles::{PackedRoles, RoleHistory, unpack};
 use super::seek::LatestRoles;
 use crate::scenario::INPUTS_MAX;
 use crate::scenario::input_validation::check_input;
+use crate::scenario::node_ranges::{CUT_NODES_MAX, cut_nodes};
 use crate::session::story::progress::StoryProgress;
 use crate::{Command, Error, Input, Scenario, Tempo};
 use faultline_kernel::Time;
@@ -190,7 +191,12 @@ impl SwarmSession {
         let at = Time(self.time().0.saturating_add(1));
         let input = ScheduledInput { at, after: None, input };
         check_inputs(std::slice::from_ref(&input)).map_err(Error::new)?;
-        if self.scenario.inputs.len() >= INPUTS_MAX || at > self.time_limit() {
+        let inputs = &self.scenario.inputs;
+        let named = cut_nodes(inputs.iter().chain([&input]).map(|scheduled| &scheduled.input));
+        if named > CUT_NODES_MAX {
+            return Err(Error::new(crate::catalogue::words::plain("swarm-too-many-cuts")));
+        }
+        if inputs.len() >= INPUTS_MAX || at > self.time_limit() {
             return Err(Error::new(crate::catalogue::words::plain("lab-run-is-full")));
         }
         self.run.protocol.decode_input(&input.input, nodes)?;

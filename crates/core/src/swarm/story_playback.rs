@@ -129,6 +129,14 @@ impl SwarmSession {
         self.apply(Command::Play)
     }
 
+    /// Does what [`crate::Session::rest_at_step`] does for a run.
+    pub fn rest_at_step(&mut self) {
+        let is_at_step = self.story.steps.iter().any(|step| step.at_us == self.time());
+        if self.playing && self.follows_story() && is_at_step {
+            self.arrive_at_stop();
+        }
+    }
+
     /// Goes one slice on without a reader: also past a question.
     ///
     /// # Errors

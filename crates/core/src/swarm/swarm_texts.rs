@@ -1,7 +1,8 @@
 //! The texts of a swarm: its counts and the user's inputs in sentences.
 
 use super::SwarmSession;
-use crate::catalogue::words::{TextArgument, plain, say, seconds, word};
+use crate::Input;
+use crate::catalogue::words::{TextArgument, plain, say, say_if_known, seconds, word};
 use crate::run::input_sentences::input_text;
 use crate::run::node_names::NodeNames;
 use faultline_kernel::RoleShape;
@@ -56,6 +57,14 @@ impl SwarmSession {
         roles.map(role).chain([down]).collect()
     }
 
+    /// What a legend calls a role: the same as the legend of the protocol's graph.
+    #[must_use]
+    pub fn legend_word(&self, role_count: &RoleCount) -> String {
+        let role = self.run.about().roles.get(usize::from(role_count.cell));
+        role.and_then(|role| say_if_known(&[self.protocol(), "picture-role", role.id], &[]))
+            .unwrap_or_else(|| role_count.word.clone())
+    }
+
     /// The counts of the slice that is shown.
     #[must_use]
     pub fn counts(&self) -> SliceCounts {
@@ -85,12 +94,15 @@ impl SwarmSession {
     /// How many nodes have each role, in a sentence.
     #[must_use]
     pub fn summary(&self) -> String {
+        self.summary_of(&self.role_counts())
+    }
+
+    pub(super) fn summary_of(&self, role_counts: &[RoleCount]) -> String {
         let part = |role_count: &RoleCount| {
             let arguments =
                 [("role", role_count.word.as_str().into()), count_argument(role_count.count)];
             say("swarm-part", &arguments)
         };
-        let role_counts = self.role_counts();
         let present = role_counts.iter().filter(|role_count| role_count.count > 0);
         let parts = present.map(part).collect::<Vec<_>>().join("; ");
         say("swarm-summary", &[("clock", self.clock_text().into()), ("parts", parts.into())])
@@ -111,12 +123,19 @@ impl SwarmSession {
     /// The inputs that act in the slice that is shown, a sentence each.
     #[must_use]
     pub fn input_sentences(&self) -> Vec<String> {
-        let about = self.run.about();
         let here = self.slice();
         let inputs = self.scenario.inputs.iter();
         let now = inputs.filter(|input| self.run.slice_of_input(input.at) == here);
         // There can be thousands of them, and the panel shows a few.
-        now.take(3).map(|input| input_text(about, &NodeNames::default(), &input.input)).collect()
+        now.take(3).map(|input| self.input_sentence(&input.input)).collect()
+    }
+
+    /// An input as a sentence. A partition has too many nodes to list them.
+    pub(super) fn input_sentence(&self, input: &Input) -> String {
+        match input {
+            Input::Cut { .. } => plain("swarm-cut"),
+            _ => input_text(self.run.about(), &NodeNames::default(), input),
+        }
     }
 
     /// The slices in which an input acts.

@@ -6,13 +6,16 @@
 
 mod chart;
 mod chunk;
+mod column;
 mod counts_panel;
+mod figure;
 mod frame_loop;
 mod host_page;
 mod painter;
 mod playback_controls;
 mod open_scenario;
 mod share_dialog;
+mod size_slider;
 mod view;
 
 use crate::actions::user_actions::{Dialog, UserAction};
@@ -24,7 +27,6 @@ use crate::browser::full_screen::fill_screen;
 use crate::browser::mount_page;
 use crate::browser::page_url::ViewOptions;
 use crate::browser::tab_title;
-use crate::browser::theme::Theme;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
 use crate::glossary;
@@ -33,15 +35,17 @@ use crate::pages::listen::listen;
 use crate::pages::page::{CommonState, Page};
 use crate::pages::page_turn::pass_to_host;
 use crate::state::playable::Playable;
+use faultline_lab::playground::ControlRow;
 use faultline_lab::settings::{Setting, SettingRow};
 use faultline_lab::swarm::SwarmSession;
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use painter::CellPainter;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::Once;
+use yew::html::Scope;
 use yew::prelude::*;
 
 /// The speeds on offer, in slices per second.
@@ -65,13 +69,17 @@ impl PartialEq for SwarmPageProps {
 /// The state of the page and the session of the swarm.
 pub(crate) struct SwarmPage {
     common: CommonState,
+    link: Scope<Self>,
     swarm: SwarmSession,
     painter: CellPainter,
+    /// The slider for the size, which is looked up once for each scenario.
+    size_control: OnceCell<Option<ControlRow>>,
+    /// The other sliders that a figure can have.
+    knob_controls: OnceCell<Vec<ControlRow>>,
     /// Rises with every scenario that is opened.
     epoch: u32,
     /// The revision of the session that was drawn last.
     drawn_revision: u64,
-    theme: Theme,
     shortcuts: bool,
     /// Whether the counts and, on small windows, the playback controls are shown beside a story.
     details: bool,
@@ -108,6 +116,12 @@ pub(crate) enum Msg {
     GlossaryLoaded,
     /// The user gives a setting another value.
     ChangeSetting(SettingRow, u64),
+    /// The user splits the swarm. The input names half of the nodes, so it is made only then.
+    Split,
+    /// The user asks for this many nodes.
+    Resize(u64),
+    /// The user wants the swarm as it was opened.
+    StartAgain,
 }
 
 /// Puts the page of a swarm in the place of the current one.
@@ -145,9 +159,11 @@ fn render(start: PageStart) -> Result<(), String> {
     STYLES.call_once(|| {
         // Without them the page is ugly, and still says everything.
         let _ = mount_page::add_styles(include_str!("styles.css"));
+        words::add(include_str!(concat!(env!("OUT_DIR"), "/swarm.txt")));
     });
     crate::dialog::add_texts();
-    crate::panel::settings::add_styles_and_texts();
+    crate::playground::panel::add_styles_and_texts();
+    crate::playground::controls::add_styles();
     let swarm = Rc::new(RefCell::new(Some(swarm)));
     mount_page::replace::<SwarmPage>(SwarmPageProps { swarm, view_options, banner });
     Ok(())
@@ -185,11 +201,13 @@ impl Component for SwarmPage {
         listeners.extend(frame_loop::watch_style_changes(&link.callback(|()| Msg::StyleChanged)));
         Self {
             common,
+            link: link.clone(),
             swarm: swarm.borrow_mut().take().expect("Yew creates this component only once"),
             painter: CellPainter::default(),
+            size_control: OnceCell::new(),
+            knob_controls: OnceCell::new(),
             epoch: 0,
             drawn_revision: 0,
-            theme: Theme::initial(view_options),
             shortcuts: shortcuts_enabled(),
             details: view_options.details,
             glossary: false,
@@ -215,6 +233,13 @@ impl Component for SwarmPage {
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::ChangeSetting(row, value) => {
                 self.change_setting(&row, value, &ctx.props().view_options);
+            }
+            Msg::Resize(nodes) if nodes == u64::from(self.swarm.count()) => {}
+            Msg::Resize(nodes) => self.resize(nodes),
+            Msg::StartAgain => self.start_again(),
+            Msg::Split => {
+                let split = UserAction::Do(Command::Intervene(self.swarm.split_in_half()));
+                return Component::update(self, ctx, Msg::UserAction(split));
             }
             Msg::StyleChanged => self.painter.invalidate(),
             Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
@@ -294,8 +319,8 @@ impl SwarmPage {
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
             UserAction::FullScreen => fill_screen(),
-            UserAction::NextTheme => {
-                self.theme = self.theme.switch_to_next();
+            UserAction::ChooseTheme(theme) => {
+                theme.choose();
                 self.painter.invalidate();
             }
             UserAction::Shortcuts(enabled) => {
@@ -317,8 +342,8 @@ impl SwarmPage {
             | UserAction::ShowOtherRun
             | UserAction::PlayInstead(_)
             | UserAction::FocusActions
-            | UserAction::UseStage
-            | UserAction::Redraw => {}
+            | UserAction::UseStage => {}
+            UserAction::Redraw => self.painter.invalidate(),
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
         }
     }

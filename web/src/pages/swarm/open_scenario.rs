@@ -10,6 +10,7 @@ use crate::browser::page_url::ViewOptions;
 use crate::opening::local_files;
 use crate::opening::warnings::cannot_open;
 use crate::pages::page::{CommonState, Page};
+use crate::state::playable::Playable;
 use faultline_lab::settings::SettingRow;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
@@ -40,11 +41,17 @@ impl Page for SwarmPage {
             Ok(swarm) => {
                 self.swarm = swarm;
                 self.refused = None;
+                self.size_control.take();
+                self.knob_controls.take();
                 self.epoch += 1;
                 self.painter.invalidate();
                 self.common.dialog = Default::default();
                 self.common.banner = difference;
-                if let Some(command) = self.swarm.opening_command() {
+                if view_options.is_figure() {
+                    let started =
+                        self.swarm.start(view_options, view_options.plays_without_reader());
+                    started.unwrap_or_else(|reason| self.warn(reason));
+                } else if let Some(command) = self.swarm.opening_command() {
                     self.command(command);
                 }
                 true

@@ -1,7 +1,9 @@
 //! Draws one cell for each node on a canvas, in the colour of its role. A million elements in
 //! `html!` would be far too slow.
 
-use faultline_lab::swarm::SwarmSession;
+use faultline_lab::swarm::{SwarmSession, SwarmSide};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ImageData};
 use yew::NodeRef;
@@ -12,28 +14,56 @@ const CELL_KINDS: usize = 16;
 /// Draws the cells.
 #[derive(Default)]
 pub(super) struct CellPainter {
-    pub(super) canvas: NodeRef,
+    /// The element that has a canvas for each side of the partition.
+    pub(super) canvases: NodeRef,
     /// The legend. Its swatches have the colours of the roles, which only the style sheet defines.
     pub(super) legend: NodeRef,
     /// Red, green, blue and alpha of each cell. Kept to reuse the memory.
     pixels: Vec<u8>,
-    /// What was drawn last: the revision of the session and the number of columns.
-    drawn: Option<(u64, u32)>,
+    /// What was drawn last: the revision of the session and the numbers of columns.
+    drawn: Option<(u64, Vec<u32>)>,
+    /// The sides at a revision of the session. Counting them reads every node.
+    sides: RefCell<Option<(u64, Rc<[SwarmSide]>)>>,
 }
 
 impl CellPainter {
     /// Makes the next [`CellPainter::paint`] draw everything: the size or the colours have changed.
     pub(super) fn invalidate(&mut self) {
         self.drawn = None;
+        self.sides.take();
     }
 
-    /// Draws the current slice, unless the canvas shows it already.
+    /// The sides in the current slice.
+    pub(super) fn sides(&self, swarm: &SwarmSession) -> Rc<[SwarmSide]> {
+        let mut known = self.sides.borrow_mut();
+        known.take_if(|(revision, _)| *revision != swarm.revision());
+        known.get_or_insert_with(|| (swarm.revision(), swarm.sides().into())).1.clone()
+    }
+
+    /// Draws the current slice, unless the canvases show it already.
     pub(super) fn paint(&mut self, swarm: &SwarmSession) {
-        let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
-        let [columns, rows] = grid(swarm.count(), &canvas);
-        if self.drawn == Some((swarm.revision(), columns)) {
-            return;
+        let Some(parent) = self.canvases.cast::<Element>() else { return };
+        let elements = parent.get_elements_by_tag_name("canvas");
+        let canvases: Vec<HtmlCanvasElement> =
+            (0..).map_while(|index| elements.item(index)?.dyn_into().ok()).collect();
+        let sides = self.sides(swarm);
+        let pairs = || sides.iter().zip(&canvases);
+        let columns = pairs().map(|(side, canvas)| grid(side.count, canvas)[0]).collect();
+        let wanted = Some((swarm.revision(), columns));
+        if self.drawn != wanted
+            && pairs().all(|(side, canvas)| self.paint_side(swarm, side, canvas).is_some())
+        {
+            self.drawn = wanted;
         }
+    }
+
+    fn paint_side(
+        &mut self,
+        swarm: &SwarmSession,
+        side: &SwarmSide,
+        canvas: &HtmlCanvasElement,
+    ) -> Option<()> {
+        let [columns, rows] = grid(side.count, canvas);
         if (canvas.width(), canvas.height()) != (columns, rows) {
             canvas.set_width(columns);
             canvas.set_height(rows);
@@ -45,14 +75,12 @@ impl CellPainter {
         let palette = self.palette();
         self.pixels.clear();
         self.pixels.reserve((columns * rows) as usize * 4);
-        for cell in swarm.cells() {
+        swarm.cells_of(side).for_each(|cell| {
             self.pixels.extend_from_slice(&palette[usize::from(cell) % CELL_KINDS]);
-        }
+        });
         // The last row may be incomplete.
         self.pixels.resize((columns * rows) as usize * 4, 0);
-        if put_pixels(&canvas, &self.pixels, columns, rows).is_some() {
-            self.drawn = Some((swarm.revision(), columns));
-        }
+        put_pixels(canvas, &self.pixels, columns, rows)
     }
 
     /// The colour of each kind of cell, taken from the style sheet.

@@ -6,7 +6,7 @@ use crate::base::lab::{Command, Time};
 use crate::base::words::{self, TextArgument};
 use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{
-    BarParts, play_button, playback_bar, round_button, selected_index, undo_and_redo,
+    BarParts, jump_button, play_button, playback_bar, round_button, selected_index, undo_and_redo,
 };
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -20,11 +20,9 @@ impl SwarmPage {
         let undo = [self.swarm.can_undo(), self.swarm.can_redo()];
         let steps = html! {
             <>
-                { button(Icon::Start, "page-start", "to-either-end", Command::Start) }
                 { button(Icon::StepBack, "page-swarm-step-back", "", Command::StepBack) }
                 { play_button(&self.common.send, self.swarm.playing()) }
                 { button(Icon::StepForward, "page-swarm-step-on", "", Command::StepForward) }
-                { button(Icon::End, "page-end", "to-either-end", Command::End) }
             </>
         };
         playback_bar(BarParts {
@@ -33,6 +31,12 @@ impl SwarmPage {
             clock: html! { <span class="clock">{ self.swarm.clock_text() }</span> },
             tempo: self.view_speeds(),
             timeline: self.view_slider(),
+            positions: html! {
+                <>
+                    { jump_button(&self.common.send, "page-start", Command::Start) }
+                    { jump_button(&self.common.send, "page-end", Command::End) }
+                </>
+            },
             changes: undo_and_redo(&self.common.send, undo),
             editable,
         })
@@ -59,7 +63,7 @@ impl SwarmPage {
     }
 
     /// A slider over the slices that have been played.
-    fn view_slider(&self) -> Html {
+    pub(super) fn view_slider(&self) -> Html {
         let send = self.common.send.clone();
         let (horizon, end) = (chart::horizon(&self.swarm), self.swarm.end());
         let first_slice = self.swarm.time_of(0);

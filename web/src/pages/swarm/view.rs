@@ -1,22 +1,23 @@
 //! The layout of the page of a swarm.
 
-use super::{SwarmPage, chart};
+use super::{Msg, SwarmPage, chart};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::lab::RoleShape;
-use crate::base::lab::{Command, Input, NodeId, protocol_title};
+use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages};
 use crate::dialog::help::Help;
-use crate::dialog::scenario_library::ScenarioLibrary;
+use crate::dialog::menus::{self, MenuPage, Subject};
+use crate::figure;
 use crate::pages::listen::drop_file;
-use crate::pages::page::page_class;
+use crate::pages::page::{page_class, playground_class};
 use crate::panel::story::Story;
-use crate::widgets::header::Header;
+use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{banner, start_button, tab_button};
-use faultline_lab::swarm::{RoleCount, group_digits};
+use faultline_lab::swarm::{RoleCount, SwarmSide, group_digits};
 use yew::prelude::*;
 
 /// The keyboard shortcuts of this page, with the ids of their descriptions.
@@ -48,21 +49,33 @@ impl SwarmPage {
     pub(super) fn view_page(&self, view_options: &ViewOptions) -> Html {
         let send = &self.common.send;
         let protocol = self.swarm.protocol();
-        let titles = [protocol_title(protocol), self.swarm.title().to_owned()];
+        let run = (protocol, self.swarm.title().to_owned());
         let has_story = self.swarm.has_story();
         let editable = view_options.editable && view_options.controls == ShownControls::Full;
+        if figure::is_wanted(view_options) {
+            return self.view_as_figure(view_options);
+        }
         let tab = |tab, class: &'static str, word| {
             tab_button(send, tab, self.common.open_tab, classes!(class), &words::plain(word))
         };
+        let has_column = !has_story && view_options.has_playground();
+        let class = if has_column {
+            playground_class(view_options, self.details)
+        } else {
+            page_class(view_options, self.details, has_story)
+        };
         html! {
-            <div class={[&page_class(view_options, self.details, has_story), " swarm"].concat()}
+            <div class={class + " swarm"}
                 ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
-                <Header {titles} theme={self.theme} send={send.clone()} />
+                <Header {run} tab={ColumnTab::of(has_story)} send={send.clone()} />
                 <Story title={self.swarm.title().to_owned()} story={self.swarm.story()}
                     playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
                     plays_through={self.swarm.plays_through()} send={send.clone()}
                     commentary={self.swarm.commentary()} />
+                if has_column {
+                    { self.view_column(view_options) }
+                }
                 <aside class={classes!("right-column", self.common.open_tab.map(|_| "shown"))}
                     aria-label={words::plain("page-panels")}>{ self.view_counts(editable) }</aside>
                 <nav class="tabs" aria-label={words::plain("page-panels")}>
@@ -78,6 +91,18 @@ impl SwarmPage {
         }
     }
 
+    fn view_as_figure(&self, view_options: &ViewOptions) -> Html {
+        html! {
+            <div class={classes!(figure::PAGE_CLASS, "swarm")}>
+                { self.view_stage(false) }
+                { figure::footer::of_page(self.figure_parts(), view_options) }
+                { start_button(&self.common.send, !self.waits_for_click) }
+                <LiveRegion announcement={self.announcement()} />
+                <div class="overlays">{ self.view_overlays(view_options.has_tools()) }</div>
+            </div>
+        }
+    }
+
     /// The cells, the legend and the chart.
     fn view_stage(&self, editable: bool) -> Html {
         let entry = |(index, role_count): (usize, RoleCount)| {
@@ -85,17 +110,21 @@ impl SwarmPage {
                 <li hidden={role_count.shape.is_none() && role_count.count == 0}>
                     <i class={classes!("swatch", role_classes(index, &role_count))}
                         data-cell={role_count.cell.to_string()}></i>
-                    <span>{ &role_count.word }</span>
+                    <span>{ self.swarm.legend_word(&role_count) }</span>
                     <b>{ group_digits(role_count.count.into()) }</b>
                 </li>
             }
         };
         let role_counts = self.swarm.role_counts().into_iter().enumerate();
+        let sides = self.painter.sides(&self.swarm);
+        let is_split = sides.len() > 1;
         html! {
             <main class="stage" aria-label={words::plain("page-stage")}>
-                <canvas class="cells" ref={self.painter.canvas.clone()} role="img"
-                    aria-label={self.swarm.summary()}></canvas>
-                { self.view_tools(editable) }
+                { self.view_tools(editable, is_split) }
+                <div class={classes!("swarm-sides", is_split.then_some("is-split"))}
+                    ref={self.painter.canvases.clone()}>
+                    { for sides.iter().map(view_side) }
+                </div>
                 <ul class="legend" ref={self.painter.legend.clone()}
                     aria-label={words::plain("page-swarm-legend")}>
                     { for role_counts.map(entry) }
@@ -105,27 +134,32 @@ impl SwarmPage {
         }
     }
 
-    fn view_tools(&self, editable: bool) -> Html {
+    fn view_tools(&self, editable: bool, is_split: bool) -> Html {
         const CRASH_A_QUARTER: Input = Input::CrashSome { ppm: 250_000 };
-        let tool = |sign: Icon, id: &str, input: Input| {
+        let tool = |sign: Icon, id: &str, onclick: Callback<MouseEvent>| {
             let [name, hint] = ["page-swarm-tool-", "page-swarm-hint-"]
                 .map(|prefix| words::plain(&[prefix, id].concat()));
-            let onclick = self
-                .common
-                .send
-                .reform(move |_: MouseEvent| UserAction::Do(Command::Intervene(input.clone())));
             html! {
                 <button type="button" class="tool" title={hint} {onclick}>
                     { icon(sign) }<span>{ name }</span>
                 </button>
             }
         };
-        let request = Input::request(NodeId(0), None);
+        let intervene = |input: Input| {
+            self.common.send.reform(move |_| UserAction::Do(Command::Intervene(input.clone())))
+        };
+        // One button does both, so that it keeps the focus.
+        let partition = if is_split {
+            tool(Icon::Heal, "heal", intervene(Input::Heal))
+        } else {
+            tool(Icon::Cut, "partition", self.link.callback(|_| Msg::Split))
+        };
         html! {
             <div class="tools-area" hidden={!editable}>
                 <div class="tools" role="group" aria-label={words::plain("page-tools")}>
-                    { tool(Icon::Crash, "crash", CRASH_A_QUARTER) }
-                    { tool(Icon::Request, "request", request) }
+                    { tool(Icon::Request, "request", intervene(Input::request(NodeId(0), None))) }
+                    { tool(Icon::Crash, "crash", intervene(CRASH_A_QUARTER)) }
+                    { partition }
                 </div>
             </div>
         }
@@ -163,9 +197,10 @@ impl SwarmPage {
                 let entries = Callback::from(|()| palette_entries());
                 html! { <CommandPalette {entries} send={send.clone()} /> }
             }
-            Dialog::Library => {
+            Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
                 let open_scenario = (self.swarm.protocol(), self.swarm.title().to_owned());
-                html! { <ScenarioLibrary {open_scenario} {editable} send={send.clone()} /> }
+                let (subject, manual) = (Subject::Swarm, crate::dialog::manual::SWARMS);
+                menus::view(dialog, MenuPage { open_scenario, subject, editable, manual, send })
             }
             Dialog::Offline => crate::dialog::offline::dialog(send.clone()),
             Dialog::Partition | Dialog::Search => Html::default(),
@@ -177,6 +212,16 @@ impl SwarmPage {
                 <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
             </>
         }
+    }
+}
+
+/// The cells of one side below their count.
+fn view_side(side: &SwarmSide) -> Html {
+    html! {
+        <div class={classes!("swarm-side", (side.reached == 0).then_some("is-unreached"))}>
+            <p>{ &side.label }</p>
+            <canvas class="cells" role="img" aria-label={side.summary.clone()}></canvas>
+        </div>
     }
 }
 

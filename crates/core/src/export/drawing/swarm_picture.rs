@@ -5,7 +5,7 @@ use super::{push_mark, text_at};
 use crate::export::texts::say;
 use crate::lower_views::{SLICES_MIN, role_colour, swarm_chart};
 use crate::picture::{Colour, Font, Picture, Point, Rect, Shape};
-use crate::swarm::{RoleCount, SwarmSession, group_digits};
+use crate::swarm::{RoleCount, SwarmSession, SwarmSide, group_digits};
 use faultline_picture::internal as layout;
 
 /// The cells that are drawn. One for each of a million nodes would be too small to see.
@@ -19,13 +19,13 @@ pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
     let area = Rect::at(Point::default(), size).grown(-MARGIN);
     let below_cells = area.top + area.size().y * 0.6;
     let roles = swarm.role_counts();
-    let mut shapes = cells(swarm, &roles, Rect { bottom: below_cells, ..area });
+    let mut shapes = sides(swarm, &roles, Rect { bottom: below_cells, ..area });
     let mut place = Point::new(area.left, below_cells + 20.0);
     for (index, role) in
         roles.iter().enumerate().filter(|it| it.1.shape.is_some() || it.1.count > 0)
     {
         let swatch = Rect::around(place + Point::new(7.0, 0.0), Point::new(14.0, 14.0));
-        let text = format!("{} {}", role.word, group_digits(role.count.into()));
+        let text = format!("{} {}", swarm.legend_word(role), group_digits(role.count.into()));
         let fill = Some(role_colour(index, role.shape));
         shapes.push(Shape::Box(swatch, 3.0, layout::area(fill)));
         shapes.push(text_at(place + Point::new(20.0, 0.0), &text, FONT, Colour::Ink));
@@ -43,12 +43,34 @@ pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
     picture
 }
 
+/// The sides of a partition from left to right, each below its label if that fits.
+fn sides(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
+    let sides = swarm.sides();
+    let gap = 4.0 * MARGIN / number(sides.len());
+    let width = (area.size().x + gap) / number(sides.len()) - gap;
+    let mut shapes = Vec::new();
+    for (index, side) in sides.iter().enumerate() {
+        let left = area.left + (width + gap) * number(index);
+        if layout::text_width(FONT, &side.label) <= width {
+            shapes.push(text_at(Point::new(left, area.top + 8.0), &side.label, FONT, Colour::Ink));
+        }
+        let own = Rect { left, right: left + width, top: area.top + 2.0 * MARGIN, ..area };
+        shapes.extend(cells(swarm, side, COLUMNS.div_ceil(sides.len()), roles, own));
+    }
+    shapes
+}
+
 /// The cells of nodes at even distances, from the first on. Neighbours of one role are one shape.
-fn cells(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
-    let count = swarm.count() as usize;
-    let stride = (count / (COLUMNS * ROWS)).max(1);
-    let sample: Vec<u8> = swarm.cells().step_by(stride).take(COLUMNS * ROWS).collect();
-    let columns = (sample.len() * COLUMNS / ROWS).isqrt().max(1);
+fn cells(
+    swarm: &SwarmSession,
+    side: &SwarmSide,
+    columns_max: usize,
+    roles: &[RoleCount],
+    area: Rect,
+) -> Vec<Shape> {
+    let stride = (side.count as usize / (columns_max * ROWS)).max(1);
+    let sample: Vec<u8> = swarm.cells_of(side).step_by(stride).take(columns_max * ROWS).collect();
+    let columns = (sample.len() * columns_max / ROWS).isqrt().max(1);
     let rows = sample.len().div_ceil(columns).max(1);
     let cell = Point::new(area.size().x / number(columns), area.size().y / number(rows));
     let mut shapes = Vec::new();
@@ -57,9 +79,7 @@ fn cells(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
         for alike in cells.chunk_by(|one, other| one == other) {
             let size = Point::new(cell.x * number(alike.len()), cell.y);
             let index = roles.iter().position(|role| role.cell == alike[0]);
-            // The first role is the one in which nothing has happened to a node.
-            let colour = |it| if it == 0 { Colour::Rule } else { role_colour(it, roles[it].shape) };
-            let paint = layout::area(index.map(colour));
+            let paint = layout::area(index.map(|it| role_colour(it, roles[it].shape)));
             shapes.push(Shape::Box(Rect::at(corner, size).grown(-0.5), 0.0, paint));
             corner.x += size.x;
         }

@@ -1,0 +1,74 @@
+//! What was done to a swarm, and one explanation of its counts. Both follow from the scenario, so a
+//! link gives the same texts.
+
+use super::{SwarmSession, SwarmSide, group_digits};
+use crate::Input;
+use crate::catalogue::words::say;
+use faultline_kernel::{RoleShape, Time};
+use faultline_sim::ScheduledInput;
+use serde_json::Value;
+
+/// How many of the latest inputs the journal has.
+const LINES_MAX: usize = 50;
+
+/// An input as a line of the journal.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct SwarmJournalLine<'a> {
+    /// What was done.
+    pub input: &'a Input,
+    /// The same as a sentence.
+    pub text: String,
+    /// The time of the first slice that shows it.
+    pub time: Time,
+}
+
+impl SwarmSession {
+    /// The inputs up to the last slice that has been played, the oldest first.
+    #[must_use]
+    pub fn journal(&self) -> Vec<SwarmJournalLine<'_>> {
+        let inputs = self.inputs_shown_by(self.end());
+        let latest = inputs[inputs.len().saturating_sub(LINES_MAX)..].iter();
+        let lines = latest.map(|ScheduledInput { at, input, .. }| SwarmJournalLine {
+            input,
+            text: self.input_sentence(input),
+            time: self.time_that_shows(Time(at.0.saturating_sub(1))),
+        });
+        lines.collect()
+    }
+
+    /// What the counts of these [`SwarmSession::sides`] mean: a headline, and the reason.
+    #[must_use]
+    pub fn explanation(&self, sides: &[SwarmSide]) -> [String; 2] {
+        let roles = self.role_counts();
+        let waiting = roles[0].count;
+        let active = roles.iter().filter(|role| role.shape == Some(RoleShape::Filled));
+        let active: u32 = active.map(|role| role.count).sum();
+        let cut_off: u32 = sides.iter().filter(|it| it.reached == 0).map(|it| it.count).sum();
+        let id = match () {
+            () if cut_off == self.count() => "unreached",
+            () if waiting == 0 => "all-reached",
+            () if active == 0 => "inactive",
+            () if cut_off > 0 => "cut-off",
+            () if sides.len() > 1 => "split",
+            () if waiting > self.count() / 2 => "growing",
+            () => "slowing",
+        };
+        let arguments = [("waiting", waiting), ("all", self.count()), ("cut-off", cut_off)]
+            .map(|(name, number)| (name, group_digits(number.into()).into()));
+        ["", "-reason"]
+            .map(|part| say(&[self.protocol(), "-swarm-", id, part].concat(), &arguments))
+    }
+
+    /// The inputs up to the slice that is shown.
+    pub(super) fn inputs_so_far(&self) -> &[ScheduledInput<Value>] {
+        self.inputs_shown_by(self.cursor)
+    }
+
+    /// An intervention acts a microsecond after its slice, but the reader sees it at once.
+    fn inputs_shown_by(&self, slice: u32) -> &[ScheduledInput<Value>] {
+        let until = Time(self.time_of(slice).0.saturating_add(1));
+        let inputs = &self.scenario.inputs;
+        &inputs[..inputs.partition_point(|input| input.at <= until)]
+    }
+}
