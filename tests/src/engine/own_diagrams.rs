@@ -1,6 +1,7 @@
 //! Diagrams that users draw: their text, edits, figure and questions.
 
 mod cuts;
+mod labels;
 mod sequences;
 
 use faultline_kernel::{KeyedRng, RngPurpose};

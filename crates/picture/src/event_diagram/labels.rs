@@ -10,6 +10,8 @@ use crate::base::shapes::{Colour, Paint, Subject};
 const LINE_HEIGHT: f32 = 22.0;
 /// The width of the sample before an entry of the legend, with its gap.
 const SAMPLE_WIDTH: f32 = 24.0;
+/// A column is narrow if it has less than this beside its timestamp.
+const SPARE_WIDTH_MIN: f32 = 24.0;
 /// The label of a message is wrapped at this width.
 pub(super) const MESSAGE_WIDTH: f32 = 170.0;
 
@@ -70,7 +72,27 @@ pub(super) fn take(canvas: &mut Canvas, frame: &Frame, size: Point, centres: &[P
     rect
 }
 
-/// Places above (-1) or below (1) a dot, first on this side and then on the other one.
+/// The side of a line, above (-1) or below (1), on which all its timestamps must be, with the names
+/// on the other one. In narrow columns a name would otherwise stand right beside the timestamp of
+/// the next event, and seem to belong to it. It is the side with fewer arrows.
+fn side_of_stamps(diagram: &EventDiagram, frame: &Frame, event: &Event) -> Option<f32> {
+    // A column below the line would take the space of those on the next line.
+    if frame.is_stacked {
+        return Some(-1.0);
+    }
+    let spare = frame.pitch.x - frame.cell * float(event.stamp.len());
+    if event.stamp.is_empty() || frame.cell < CELL_MIN || spare >= SPARE_WIDTH_MIN {
+        return None;
+    }
+    let lines = diagram.messages.iter().map(|it| it.ends.map(|end| diagram.events[end].process));
+    let ends = lines.filter(|ends| ends.contains(&event.process)).flatten();
+    let above = ends.clone().filter(|process| *process < event.process).count();
+    let below = ends.filter(|process| *process > event.process).count();
+    Some(if above > below { 1.0 } else { -1.0 })
+}
+
+/// Places on the side of a dot that timestamps prefer (-1) or that names prefer (1), and then on
+/// the other side if that is allowed.
 fn around(
     diagram: &EventDiagram,
     frame: &Frame,
@@ -90,7 +112,10 @@ fn around(
         [0.0, left * 0.6, right * 0.6, left, right]
             .map(|shift| frame.dot(event) + Point::new(shift, side * distance))
     };
-    [on(side), on(-side)].concat()
+    match side_of_stamps(diagram, frame, event) {
+        Some(of_stamps) => on(-side * of_stamps).into(),
+        None => [on(side), on(-side)].concat(),
+    }
 }
 
 pub(super) fn of_events(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame) {
@@ -136,10 +161,7 @@ fn stamp(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Frame, event: &Eve
     let cell = Point::new(frame.cell, frame.cell);
     let step = if frame.is_stacked { Point::new(0.0, cell.y) } else { Point::new(cell.x, 0.0) };
     let size = cell + step * float(event.stamp.len() - 1);
-    let places = around(diagram, frame, event, size, -1.0);
-    // A column below the line would take the space of those on the next line.
-    let allowed = if frame.is_stacked { places.len() / 2 } else { places.len() };
-    let whole = take(canvas, frame, size, &places[..allowed]);
+    let whole = take(canvas, frame, size, &around(diagram, frame, event, size, -1.0));
     for (index, text) in entries() {
         let process = if event.stamp.len() == 1 { event.process } else { index };
         let colour = colour_of(process);

@@ -114,7 +114,7 @@ impl EventDiagram {
 }
 
 impl Drawn for EventDiagram {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         0.0
     }
 

@@ -11,8 +11,12 @@ use faultline_kernel::illustration::{Cell, Grid, Phrase};
 
 /// The space beside the text of a cell.
 const PADDING: f32 = 5.0;
+/// The space between the columns and the results.
+const RESULTS_MARGIN: f32 = 2.0 * GAP + 1.0;
 /// How many empty slots a grid without columns has at least.
 const SLOTS_MIN: usize = 4;
+/// So many of the last columns of a grid that grows matter more than its results.
+const COLUMNS_MIN: usize = 3;
 /// The least height of a row that is then magnified.
 const ROW_MAGNIFIED_MIN: f32 = 25.0;
 
@@ -49,7 +53,10 @@ impl<'a> Table<'a> {
         };
         table.measure_columns();
         if let Some(results) = &grid.results {
-            table.wrap_results(canvas, results, width * 0.26);
+            let kept = if grid.slots > 0 { COLUMNS_MIN } else { 0 };
+            let columns: f32 = table.widths.iter().rev().take(kept).sum();
+            let spare = width - table.names_width - columns - RESULTS_MARGIN;
+            table.wrap_results(canvas, results, spare.clamp(0.0, width.max(0.0) * 0.26));
         }
         table
     }
@@ -107,7 +114,7 @@ impl<'a> Table<'a> {
         if widest > space || rows.iter().any(|lines| lines.len() > lines_max) {
             return canvas.picture.left_out.push(heading);
         }
-        (self.results, self.results_width) = (rows, widest + 2.0 * GAP + 1.0);
+        (self.results, self.results_width) = (rows, widest + RESULTS_MARGIN);
     }
 
     /// The lines of a cell: what is above its text, if there is space, and the text.

@@ -5,6 +5,7 @@
 //! with up to two columns has no empty slots.
 
 mod measure;
+mod rows;
 mod table;
 
 use crate::base::canvas::{Align, Canvas};
@@ -49,12 +50,12 @@ struct Band {
 }
 
 impl Drawn for Grid {
-    fn height_min(&self) -> f32 {
-        FRAME_HEIGHT + float(self.rows.len()) * ROW_MIN
+    fn height_min(&self, run: &ShownRun<'_>) -> f32 {
+        FRAME_HEIGHT + float(rows::order(run, self).len()) * ROW_MIN
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
-        draw(canvas, run, self, area);
+        draw(canvas, run, &rows::arranged(run, self), area);
     }
 
     fn stands_above_nodes(&self) -> bool {
@@ -62,7 +63,7 @@ impl Drawn for Grid {
     }
 
     fn table(&self, run: &ShownRun<'_>) -> Vec<Vec<String>> {
-        table::of(self, run)
+        table::of(&rows::arranged(run, self), run)
     }
 }
 
@@ -144,14 +145,16 @@ impl Table<'_> {
         // Wide columns have gutters, for the lines and the outlines between them.
         let gutter = if slot > 1.5 * SLOT_WIDTH { 2.0 * GAP } else { slot / 20.0 };
         let mut blocks = vec![None; self.grid.rows.len()];
+        let mut edges = vec![left; first + 1];
         for (index, &least) in widths.iter().enumerate().skip(first) {
             let even = if least > slot { least + extra } else { slot };
             let width = if is_even { even } else { least + spare };
             let gap = GAP + gutter.min(2.0 + (width - least) / 2.0);
             self.column(canvas, index, Band { left, width, gap }, &mut blocks);
             left += width;
+            edges.push(left);
             if let Some(meaning) = &self.grid.columns[index].line_after {
-                self.line(canvas, &self.run.say(meaning), left, area);
+                self.line(canvas, &self.run.say(meaning), &edges, area);
             }
         }
         canvas.begin(Subject::Figure);
@@ -163,6 +166,19 @@ impl Table<'_> {
             left += slot;
         }
         self.results(canvas, left + 2.0 * GAP);
+        self.partition(canvas, [area.left, area.left + self.names_width - GAP]);
+    }
+
+    /// A dashed line between the names of rows that are on different sides of a partition.
+    fn partition(&self, canvas: &mut Canvas, ends: [f32; 2]) {
+        let side = |row| rows::side_of(self.run, self.grid, row);
+        for row in 1..self.grid.rows.len() {
+            if side(row).is_some() && side(row) != side(row - 1) {
+                let line = ends.map(|x| Point::new(x, self.top + float(row) * self.row_height));
+                canvas.begin(Subject::Figure);
+                canvas.path(line, Paint::line(Colour::Warning, 2.0).dashed_if(true));
+            }
+        }
     }
 
     /// The space of a cell.
@@ -195,11 +211,26 @@ impl Table<'_> {
         self.top + float(self.grid.rows.len()) * self.row_height
     }
 
-    /// A line down the grid, and below it what holds on its left.
-    fn line(&self, canvas: &mut Canvas, meaning: &str, x: f32, area: Rect) {
+    /// A line down the grid, and below it what holds on its left. It steps back around the cells
+    /// for which that does not hold. `edges` are those of all columns up to the line.
+    fn line(&self, canvas: &mut Canvas, meaning: &str, edges: &[f32], area: Rect) {
+        let count = edges.len() - 1;
+        let columns_inside = |row: usize| {
+            let mut columns = self.grid.columns[..count].iter();
+            columns.position(|column| column.outside_line.contains(&row)).unwrap_or(count)
+        };
+        let mut points = vec![Point::new(edges[columns_inside(0)], self.top - 2.0)];
+        for row in 1..=self.grid.rows.len() {
+            let (above, below) = (columns_inside(row - 1), columns_inside(row));
+            if above != below {
+                let y = self.top + float(row) * self.row_height;
+                points.extend([above, below].map(|column| Point::new(edges[column], y)));
+            }
+        }
+        let x = edges[count];
+        points.push(Point::new(x, self.bottom() + BAND - 3.0));
         canvas.begin(Subject::Figure);
-        let ends = [self.top - 2.0, self.bottom() + BAND - 3.0].map(|y| Point::new(x, y));
-        canvas.path(ends, Paint::line(Colour::Good, 2.0));
+        canvas.path(points, Paint::line(Colour::Good, 2.0));
         if canvas.fits(meaning, Font::SMALL_BOLD, area.size().x) {
             let size = Font::SMALL_BOLD.measure(meaning);
             let corner = Point::new(x - size.x - 5.0, self.bottom() + 4.0);

@@ -62,7 +62,7 @@ pub(super) fn count(lanes: &Lanes) -> usize {
 /// The latest operations of the clients that have lanes, in the order of their calls.
 pub(super) fn operations(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<Operation> {
     let exchanges = history(run).exchanges(count(lanes), OPERATIONS_MAX);
-    exchanges.iter().filter_map(|exchange| Operation::new(run, exchange)).collect()
+    exchanges.iter().filter_map(|exchange| Operation::new(run, lanes, exchange)).collect()
 }
 
 /// An answer in a few words: the protocol's, or else the value that it returns.
@@ -103,8 +103,17 @@ fn legs(run: &ShownRun<'_>, events: &[ClientEvent]) -> (Vec<Leg>, Option<ClientE
     (legs, ending)
 }
 
+/// The colour that the protocol gives to the last attempt of an operation that it knows.
+fn listed_colour(tints: &[(Time, NodeId, Tint)], events: &[ClientEvent]) -> Option<Colour> {
+    let requests = events.iter().filter(|event| matches!(event.kind, ClientEventKind::Request(_)));
+    let (.., tint) = requests.rev().find_map(|request| {
+        tints.iter().find(|(time, node, _)| (*time, *node) == (request.time, request.node))
+    })?;
+    colour_of(*tint)
+}
+
 impl Operation {
-    fn new(run: &ShownRun<'_>, exchange: &Exchange) -> Option<Self> {
+    fn new(run: &ShownRun<'_>, lanes: &Lanes, exchange: &Exchange) -> Option<Self> {
         let call = exchange.events.first()?;
         let asked = run.source.request(call.event)?;
         let request = run.request_words(&asked).unwrap_or_else(|| run.plain("picture-request"));
@@ -113,8 +122,11 @@ impl Operation {
             other => colour_of(Tint::Of(other)),
         };
         let value = asked.values.iter().find(|(name, _)| *name == "value");
-        let written = value.and_then(|(_, value)| hue(*value));
         let (legs, ending) = legs(run, &exchange.events);
+        let written = match &lanes.operation_tints {
+            Some(tints) => Some(listed_colour(tints, &exchange.events).unwrap_or(Colour::Soft)),
+            None => value.and_then(|(_, value)| hue(*value)),
+        };
         let failed = |id| (Some(run.plain(id)), Some(Colour::Warning), false);
         let (result, colour, is_filled) = match ending.map(|it| (it.event, it.kind)) {
             None => (None, written, false),

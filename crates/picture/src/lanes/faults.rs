@@ -9,6 +9,7 @@ use crate::base::canvas::{Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
+use crate::input::shown_run::ShownRun;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Input, Party};
 
@@ -42,8 +43,8 @@ struct Partition {
 }
 
 /// The side of a node in the partition that holds at a time.
-fn side_at(diagram: &Diagram<'_>, time: Time, node: NodeId) -> usize {
-    let mut before = history(diagram.run).inputs_until(time).iter().rev();
+pub(super) fn side_at(run: &ShownRun<'_>, time: Time, node: NodeId) -> usize {
+    let mut before = history(run).inputs_until(time).iter().rev();
     let groups = before.find_map(|it| match &it.input {
         Input::Cut { groups } => Some(groups),
         _ => None,
@@ -62,8 +63,8 @@ pub(super) fn wall_between(
 ) -> Option<f32> {
     let rows = &diagram.rows;
     diagram.past.partitions.iter().find(|it| (it.0..=it.1).contains(&time))?;
-    let (own, start) = (side_at(diagram, time, from), rows.y(from)?);
-    let is_beyond = |node: &&NodeId| side_at(diagram, time, **node) != own;
+    let (own, start) = (side_at(diagram.run, time, from), rows.y(from)?);
+    let is_beyond = |node: &&NodeId| side_at(diagram.run, time, **node) != own;
     let end = rows.y(*Some(&to).filter(is_beyond)?)?;
     let side = (end - start).signum();
     let ways = rows.nodes.iter().filter(is_beyond).filter_map(|it| rows.y(*it));
@@ -81,7 +82,7 @@ fn partitions(diagram: &Diagram<'_>) -> Vec<Partition> {
         let is_healed = !lasts && diagram.past.partitions[..place].iter().all(|it| it.0 != *until);
         let side = |node: &NodeId| match lasts {
             true => present.iter().position(|side| side.contains(node)).unwrap_or(0),
-            false => side_at(diagram, *from, *node),
+            false => side_at(diagram.run, *from, *node),
         };
         let apart = (1..rows.nodes.len())
             .filter(|row| side(&rows.nodes[row - 1]) != side(&rows.nodes[*row]));

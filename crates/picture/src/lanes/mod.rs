@@ -64,14 +64,16 @@ const LONG_WAIT: f32 = 10.0;
 const CALLOUT_WIDTH: f32 = 130.0;
 
 impl Drawn for Lanes {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, run: &ShownRun<'_>) -> f32 {
         let has_arrows = self.messages != LaneMessages::None;
         let pitch = if has_arrows { PITCH_FOR_ARROWS } else { PITCH_MIN };
-        frame_height(self) + float(self.nodes.len() + clients::count(self)) * pitch
+        let nodes = self.nodes.iter().filter(|node| !run.is_absent(**node)).count();
+        frame_height(self) + float(nodes + clients::count(self)) * pitch
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
-        let rows = Rows::new(canvas, run, self, rows::busy_nodes(run, self), area);
+        let nodes = rows::arranged(run, rows::busy_nodes(run, self));
+        let rows = Rows::new(canvas, run, self, nodes, area);
         let left = heads::draw_names(canvas, run, &rows);
         Diagram::new(run, self, rows.right_of(left), false).draw(canvas);
     }
@@ -83,10 +85,10 @@ impl Drawn for Lanes {
         area: Rect,
     ) -> Option<FigureStage> {
         let all = || run.scene.nodes.iter().map(|node| node.id);
-        let others = || all().filter(|node| !self.nodes.contains(node));
+        let others = || all().filter(|node| !self.nodes.contains(node) && !run.is_absent(*node));
         let aside = Aside::new(run, others().filter(|_| self.sets_others_aside), area);
         let with_lanes = others().filter(|node| aside.outline(*node).is_none());
-        let nodes: Vec<NodeId> = self.nodes.iter().copied().chain(with_lanes).collect();
+        let nodes = rows::arranged(run, self.nodes.iter().copied().chain(with_lanes).collect());
         let count = nodes.len() + clients::count(self);
         if frame_height(self) + float(count) * PITCH_MIN > aside.rest.size().y {
             return None;

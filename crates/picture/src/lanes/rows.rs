@@ -1,6 +1,6 @@
 //! The lanes from top to bottom: those of clients, those of the nodes, and those of more clients.
 
-use super::{BAND, clients, frame_height};
+use super::{BAND, clients, faults, frame_height};
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -8,8 +8,8 @@ use crate::base::shapes::Subject;
 use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
 use crate::input::target::Part;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Lanes;
+use faultline_kernel::{NodeId, Time};
 use faultline_sim::ClientId;
 
 /// The most height that the lane of a node gets, and that of a client: of the only one, and of one
@@ -56,6 +56,23 @@ pub(super) fn busy_nodes(run: &ShownRun<'_>, lanes: &Lanes) -> Vec<NodeId> {
     };
     let busy: Vec<NodeId> = lanes.nodes.iter().copied().filter(is_busy).collect();
     if busy.len() < 2 { lanes.nodes.clone() } else { busy }
+}
+
+/// These nodes without the absent ones, and grouped by the sides of the latest partition if the
+/// protocol asks for that. Lanes show the past, so they stay grouped after it has healed. A story
+/// has the order of its last partition from the start, so that no lane moves between its steps.
+pub(super) fn arranged(run: &ShownRun<'_>, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+    nodes.retain(|node| !run.is_absent(*node));
+    if run.illustration.groups_by_side {
+        let time = if run.direction.has_story() { Time(u64::MAX) } else { run.scene.moment.time };
+        let side = |node: &NodeId| faults::side_at(run, time, *node);
+        let sides: Vec<usize> = nodes.iter().map(side).collect();
+        nodes.sort_by_cached_key(|node| {
+            let own = side(node);
+            sides.iter().position(|other| *other == own)
+        });
+    }
+    nodes
 }
 
 impl Rows {

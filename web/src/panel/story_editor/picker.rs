@@ -82,8 +82,7 @@ fn targets_of(lab: &LabHandle, event: &Event) -> Option<Vec<String>> {
         return NodeId::parse(&id).map(|node| vec![node.to_string()]);
     }
     let Aim { subject, shape } = aim_of(lab, event)?;
-    let text = if let Shape::Text(_, text, ..) = &shape { Some(text.as_str()) } else { None };
-    Some(shown_targets(lab).of_mark(subject, text)).filter(|targets| !targets.is_empty())
+    Some(shown_targets(lab).of_shape(subject, &shape)).filter(|targets| !targets.is_empty())
 }
 
 /// What is under the pointer: a text, or another shape that represents its whole mark.

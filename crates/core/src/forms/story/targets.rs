@@ -3,10 +3,10 @@
 use super::editor::StoryDraft;
 use super::presentation::preview;
 use crate::Pointer;
-use crate::picture::{Picture, Point, PossibleTarget, Subject};
+use crate::picture::{Picture, Point, PossibleTarget, Shape, Subject};
 use crate::session::Session;
 use faultline_kernel::NodeId;
-use faultline_picture::internal::{Part, Place, Target};
+use faultline_picture::internal::{Part, Place, Target, heading_above, heading_label};
 
 /// How many ways to write the label of a text are tried.
 const SPELLINGS_MAX: usize = 6;
@@ -73,6 +73,25 @@ impl Targets {
         targets
     }
 
+    /// Like [`Targets::of_mark`], for a shape of the picture. A cell of a table whose text is in
+    /// its row several times is named by its column.
+    #[must_use]
+    pub fn of_shape(&self, subject: Subject, shape: &Shape) -> Vec<String> {
+        let Shape::Text(rect, text, ..) = shape else { return self.of_mark(subject, None) };
+        let mut targets = self.of_mark(subject, Some(text));
+        let row = self.picture.marks.iter().filter(|mark| mark.subject == subject);
+        let is_alike = |it: &&Shape| matches!(it, Shape::Text(_, other, ..) if other == text);
+        if let Subject::InFigure(node) = subject
+            && row.flat_map(|mark| &mark.shapes).filter(is_alike).count() > 1
+            && let Some(heading) = heading_above(&self.picture, subject, *rect)
+            && let Some(column) = self.of_mark(Subject::Figure, Some(heading)).first()
+            && let Some((_, label)) = column.split_once('#')
+        {
+            targets.insert(0, format!("figure.{node}#column({label})"));
+        }
+        targets
+    }
+
     /// All targets: each part of the picture, followed by its texts. That includes recent messages
     /// which are no longer drawn.
     #[must_use]
@@ -102,6 +121,8 @@ impl Targets {
         let text = place.and_then(|place| match place {
             Place::Text(text) => Some(text.to_owned()),
             Place::Label(label) => {
+                let heading = heading_label(label).map(|heading| (Part::Figure(None), heading));
+                let (part, label) = heading.unwrap_or((part, label));
                 let found = self.texts_in(part).find(|it| it.labels.iter().any(|it| it == label));
                 found.map(|it| it.text.clone())
             }

@@ -7,10 +7,11 @@ use crate::shared::consensus::ballot_deeds::{Act, Ballots, distinct, last_of};
 use crate::shared::consensus::ballot_lanes::{Wording, add_ballots, chosen_bands};
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::periods::rounded;
-use faultline_kernel::Span;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bar, Cell, Illustration, LaneArrow, LaneEvent, LaneMessages, Lanes, Phrase, Tint,
 };
+use faultline_kernel::{NodeId, Span};
 
 /// The bars name the requests. Where they say who leads instead, the arrows name them.
 const WORDING: Wording =
@@ -23,11 +24,14 @@ const WINDOW_MIN: Span = Span::millis(50);
 const WAIT_MIN: Span = Span::millis(1);
 
 pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
-    // The acceptors that the reader cares about, and one that stands for all others.
+    // The acceptors that the reader cares about, and one that stands for all others. Further ones
+    // get the lanes of idle proposers.
+    let idle = idle_proposers(moment, ballots);
     let required = moment.subject.choose(&ballots.acceptors, 0);
-    let witnesses = moment.subject.choose(&ballots.acceptors, required.len() + 1);
+    let witnesses = moment.subject.choose(&ballots.acceptors, required.len() + 1 + idle.len());
     let has_leader = moment.config.leader_timeout.is_some() && !moment.config.roles.shared;
     let mut lanes = between_proposers(moment, witnesses.clone());
+    lanes.nodes.retain(|node| !idle.contains(node) || witnesses.contains(node));
     lanes.messages = LaneMessages::Described;
     lanes.title = Some(score(ballots));
     lanes.bands = chosen_bands(ballots);
@@ -43,8 +47,12 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
             let words = (has_leader && !is_whole).then_some(words);
             let request = LaneArrow::sent(deed.node, deed.time, words, tint);
             lanes.arrows.extend(witnesses.iter().map(|to| request.clone().with_peer(*to)));
-        } else if deed.report().is_some() && witnesses.contains(&deed.node) {
+        } else if let Some(vote) = deed.report()
+            && witnesses.contains(&deed.node)
+        {
+            // Stories point at this id, although the Prepare succeeds.
             let words = Phrase::new("prepare-too-late").with("ballot", deed.ballot);
+            let words = words.with("value", vote.value);
             lanes.events.push(LaneEvent::new(deed.node, deed.time, Some(words), Tint::Plain));
         }
     }
@@ -67,6 +75,22 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         lanes.window = Some(window);
     }
     of_lanes(moment, lanes)
+}
+
+/// The proposers with a lane that no client has asked, and that have started no ballot. There are
+/// none before the first decisive event, and so none in a story, whose lanes must not move.
+fn idle_proposers(moment: &Moment<'_>, ballots: &Ballots) -> Vec<NodeId> {
+    if moment.subject.event.is_none() {
+        return Vec::new();
+    }
+    let requests = moment.past.requests();
+    let mut proposers = between_proposers(moment, Vec::new()).nodes;
+    proposers.retain(|proposer| {
+        !moment.subject.required.contains(proposer)
+            && requests.iter().all(|request| request.node != *proposer)
+            && ballots.starts().all(|start| start.node != *proposer)
+    });
+    proposers
 }
 
 /// How many ballots have begun and how many values are chosen, or the ballot that has succeeded.

@@ -1,15 +1,12 @@
 //! The cards of the servers in all views but the usual one, and the rows that several views have.
 
 use super::servers::{self, Server, running};
-use super::{Moment, has_details, log_grid, overview, past, share};
+use super::{Moment, has_details, log_grid, overview, past, present, share, write_tints};
 use crate::raft::quorum::{ServerSet, majority};
-use crate::raft::{Command, Leader, Log, Node, Role, note};
+use crate::raft::{Leader, Log, Node, Role, note};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Cell, Content, Illustration, Phrase, Row, Structure, Tint};
 use faultline_kernel::{NodeId, Span, Time, VoteCount};
-
-/// The hues of values: all but the grey one.
-const VALUE_HUES: [u64; 5] = [0, 1, 2, 3, 5];
 
 /// The servers with these rows, and of their messages only those that a step points at.
 pub(super) fn picture(moment: &Moment<'_>, rows: &dyn Fn(NodeId) -> Vec<Row>) -> Illustration {
@@ -32,8 +29,8 @@ pub(super) fn hide_terms(picture: &mut Illustration) {
 /// A few servers stand clockwise in two columns, with an odd one below them. So the cards are wider
 /// and the arrows longer than in a ring.
 pub(super) fn in_two_columns(moment: &Moment<'_>) -> Structure {
-    let Some(count) = u8::try_from(moment.members.len()).ok().filter(|_| has_details(moment))
-    else {
+    let servers = present(moment);
+    let Some(count) = u8::try_from(servers.len()).ok().filter(|_| has_details(moment)) else {
         return Structure::Ring;
     };
     let place = |rank: u8| match rank {
@@ -42,7 +39,17 @@ pub(super) fn in_two_columns(moment: &Moment<'_>) -> Structure {
         _ if 2 * rank == count + 1 => [1, 3 * (rank - 1) - 1],
         _ => [0, 3 * (count - rank)],
     };
-    Structure::Places((0..count).map(place).collect())
+    at_places(moment, servers.into_iter().zip((0..count).map(place)))
+}
+
+/// The servers that are shown, at these places.
+pub(super) fn at_places(
+    moment: &Moment<'_>,
+    servers: impl Iterator<Item = (NodeId, [u8; 2])>,
+) -> Structure {
+    let mut places = alloc::vec![[0, 0]; moment.members.len()];
+    servers.for_each(|(server, place)| places[server.index()] = place);
+    Structure::Places(places)
 }
 
 /// What a server's role does not say: that it has forgotten its vote, that its list of voters is
@@ -72,15 +79,6 @@ pub(super) fn has_rival_list(moment: &Moment<'_>, node: &Node) -> bool {
     other.zip(node.log.term_at(index)).is_some_and(|(other, own)| other != own)
 }
 
-fn value_tint(value: u32) -> Tint {
-    Tint::Hue(VALUE_HUES[value as usize % VALUE_HUES.len()])
-}
-
-/// A write has the colour of its value.
-pub(super) fn command_tint(command: Command) -> Tint {
-    if let Command::Put { value, .. } = command { value_tint(value) } else { Tint::Quiet }
-}
-
 /// A server's vote, or a candidate's votes, as in the usual view.
 pub(super) fn vote(moment: &Moment<'_>, me: NodeId) -> Row {
     overview::card(moment, me).rows.swap_remove(0)
@@ -93,15 +91,15 @@ pub(super) fn entries(moment: &Moment<'_>, me: NodeId) -> Row {
     Row::disk("entries", Content::plain(share("share", own, longest))).with_bar(own, longest)
 }
 
-/// A server's variables, in the colours of their values. Several leave no space for the label.
+/// A server's variables, in the colours of their writes. Several leave no space for the label.
 pub(super) fn variables(moment: &Moment<'_>, me: NodeId, label: &'static str) -> Row {
-    let machine = moment.memory(me).map(|node| &node.machine);
-    let Some(machine) = machine.filter(|machine| !machine.variables.is_empty()) else {
+    let Some(node) = moment.memory(me).filter(|node| !node.machine.variables.is_empty()) else {
         return Row::memory(label, Content::Nothing);
     };
-    let all = log_grid::values_of(machine).into_iter().zip(machine.variables.values());
-    let cells: Vec<_> =
-        all.map(|(text, value)| Cell::new(text, value_tint(*value), true)).collect();
+    let variables = node.machine.variables.iter();
+    let tints = variables.map(|(key, value)| write_tints::of_variable(moment, node, *key, *value));
+    let all = log_grid::values_of(&node.machine).into_iter().zip(tints);
+    let cells: Vec<_> = all.map(|(text, tint)| Cell::new(text, tint, true)).collect();
     let label = if cells.len() == 1 { Phrase::new(label) } else { Phrase::default() };
     Row::new(label, Content::Cells(cells, 0))
 }

@@ -2,7 +2,9 @@
 //! answered.
 
 use super::servers::{self, Server, log_of, running};
-use super::{Moment, cards, has_details, log_grid, past, share, timeline, verdict};
+use super::{
+    Moment, cards, has_details, log_grid, past, present, share, timeline, verdict, write_tints,
+};
 use crate::raft::{ReadMode, note};
 use crate::shared::presentation::periods::band;
 use alloc::{vec, vec::Vec};
@@ -24,18 +26,18 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         picture.density.and(Some(if checks_leader { Density::Dense } else { Density::Medium }));
     if moment.config.check_quorum {
         // What clients are told depends on when a leader steps down and the next one begins.
-        lanes.nodes = moment.subject.choose(&moment.node_ids(), 2);
+        lanes.nodes = moment.subject.choose(&present(moment), 2);
         lanes.bars = timeline::roles(moment);
         lanes.bars.retain(|bar| bar.cell.filled);
         picture.figure_place = FigurePlace::Below(46);
         picture.density = None;
         picture.has_quiet_clients = true;
     }
-    let cut_off = moment.subject.cut_off.clone();
+    let cut_off = smaller_side(moment);
     if has_details(moment) && (checks_leader || !cut_off.is_empty()) {
         picture.structure = minority_and_majority(moment);
     }
-    let name = share("cut-off", cut_off.len() as u64, moment.config.servers);
+    let name = share("cut-off", cut_off.len() as u64, present(moment).len() as u64);
     picture.regions.push(Region::new(name, cut_off, Tint::Warning));
     picture.traces = Some(Vec::new());
     picture.figure = Some(Figure::Lanes(lanes));
@@ -55,17 +57,24 @@ fn with_leadership(moment: &Moment<'_>) -> Illustration {
 /// A few servers in columns of two, with a gap between the sides of the latest partition, or of one
 /// that a leader has to reckon with.
 fn minority_and_majority(moment: &Moment<'_>) -> Structure {
-    let servers = moment.node_ids();
+    let servers = present(moment);
     let first = &servers[..servers.len().saturating_sub(1) / 2];
-    let cut_off = &moment.subject.cut_off[..];
+    let cut_off = &smaller_side(moment)[..];
     let is_minor =
         |server: &NodeId| if cut_off.is_empty() { first } else { cut_off }.contains(server);
     let place = |server: &NodeId| {
-        let before = servers[..server.index()].iter().filter(|it| is_minor(it) == is_minor(server));
+        let before = servers.iter().filter(|it| *it < server && is_minor(it) == is_minor(server));
         let rank = u8::try_from(before.count()).unwrap_or(0);
         [if is_minor(server) { 0 } else { 5 + 3 * (rank / 2) }, 1 + 4 * (rank % 2)]
     };
-    Structure::Places(servers.iter().map(place).collect())
+    cards::at_places(moment, servers.iter().map(|server| (*server, place(server))))
+}
+
+/// The servers that the latest partition has cut off. Spares do not make a side the larger one.
+fn smaller_side(moment: &Moment<'_>) -> Vec<NodeId> {
+    let is_cut_off = |server: &NodeId| moment.subject.cut_off.contains(server);
+    let (side, others): (Vec<_>, Vec<_>) = present(moment).into_iter().partition(is_cut_off);
+    if side.len() <= others.len() { side } else { others }
 }
 
 /// Each server with its copy of the data, or until all who have stored the last write have applied
@@ -92,7 +101,6 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
             false => vec![cards::variables(moment, me, "its-copy")],
         });
     cards::hide_terms(&mut picture);
-    picture.hue_field = Some("entry");
     picture.tally = Some(tally);
     picture.has_quiet_clients = true;
     picture
@@ -101,9 +109,10 @@ fn with_copies(moment: &Moment<'_>) -> Illustration {
 /// The last write among the latest entries of a log.
 fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
     let log = log_of(moment, me);
-    let commands = log_grid::indexes(moment).filter_map(|index| Some(log.entry(index)?.command));
-    let write = commands.rev().find(|command| command.written_key().is_some());
-    let words = write.map(|it| Content::Words(Phrase::of(it.label()), cards::command_tint(it)));
+    let entries = log_grid::indexes(moment).filter_map(|index| log.entry(index));
+    let write = entries.rev().find(|entry| entry.command.written_key().is_some());
+    let words =
+        write.map(|it| Content::Words(Phrase::of(it.command.label()), Tint::Hue(it.term.into())));
     Row::disk("stored", words.unwrap_or_default())
 }
 
@@ -112,9 +121,10 @@ fn stored(moment: &Moment<'_>, me: NodeId) -> Row {
 fn operations(moment: &Moment<'_>) -> Lanes {
     let mut lanes = Lanes::new(Vec::new());
     lanes.clients_above = 2;
+    lanes.operation_tints = Some(write_tints::of_operations(moment));
     lanes.messages = LaneMessages::None;
     let crashes = moment.past.crashes();
-    for server in moment.node_ids().into_iter().filter(|it| moment.memory(*it).is_none()) {
+    for server in present(moment).into_iter().filter(|it| moment.memory(*it).is_none()) {
         let words = Phrase::new("is-down").with("server", server);
         let crash = crashes.iter().rfind(|it| it.1 == server).filter(|it| it.0 < moment.now);
         lanes.bands.extend(crash.map(|(time, _)| band(*time, None, words, Tint::Warning)));

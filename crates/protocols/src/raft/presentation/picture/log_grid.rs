@@ -1,7 +1,7 @@
 //! The logs aligned by index, as in Figures 6 to 8 of the paper.
 
-use super::Moment;
-use super::servers::{is_saved, log_of, logs};
+use super::servers::{is_saved, log_of, logs, running};
+use super::{Moment, past};
 use crate::raft::quorum::ServerSet;
 use crate::raft::server_set_names::server_ranges;
 use crate::raft::{Command, Configuration, Entry, Log, StateMachine};
@@ -25,13 +25,27 @@ pub(super) fn grid(moment: &Moment<'_>, committed: u64) -> Grid {
     let servers = moment.node_ids();
     let mut grid =
         Grid::new(Phrase::new("logs"), &servers).with_key("is-committed", "not-committed");
+    let committed_log = committed_log(moment, committed);
     for index in indexes(moment) {
         let cells = servers.iter().map(|server| cell(moment, *server, index)).collect();
         let mut column = Column::new(Phrase::of(index), cells);
         column.line_after = (index == committed).then(|| Phrase::new("commit-line"));
+        if let Some(term) = committed_log.and_then(|log| log.term_at(index)) {
+            let differs = |log: &Log| log.term_at(index).is_some_and(|own| own != term);
+            let stale = logs(moment).enumerate().filter(|(_, log)| differs(log));
+            column.outside_line = stale.map(|(row, _)| row).collect();
+        }
         grid.columns.push(column);
     }
     grid
+}
+
+/// The log of a server that has committed up to an index. Other servers may have entries of other
+/// terms at the same indexes, and those are not committed.
+fn committed_log<'a>(moment: &Moment<'a>, committed: u64) -> Option<&'a Log> {
+    let knowing = running(moment).find(|server| server.node.commit_index >= committed);
+    let crashed = || Some(past::notes(moment, &past::COMMITS).pop()?.node);
+    Some(log_of(moment, knowing.map(|server| server.id).or_else(crashed)?))
 }
 
 fn cell(moment: &Moment<'_>, server: NodeId, index: u64) -> Option<Cell> {

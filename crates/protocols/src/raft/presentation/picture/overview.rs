@@ -1,9 +1,9 @@
 //! The usual view: each server with its term, vote and timer, and all logs. Below them stand the
 //! copies of each entry that may be committed next.
 
-use super::super::show;
+use super::super::{show, spare};
 use super::servers::{self, running};
-use super::{DETAILED_SERVERS_MAX, Moment, SERVERS_MAX, has_details, log_grid, share};
+use super::{DETAILED_SERVERS_MAX, Moment, SERVERS_MAX, has_details, log_grid, present, share};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
@@ -12,7 +12,7 @@ use faultline_kernel::illustration::{
 
 pub(crate) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = without_figure(moment);
-    picture.figure_place = FigurePlace::Right(if has_details(moment) { 36 } else { 42 });
+    picture.figure_place = FigurePlace::Right(42);
     if moment.members.len() <= SERVERS_MAX {
         picture.figure = Some(Figure::Grid(grid(moment)));
     }
@@ -24,7 +24,8 @@ pub(super) fn without_figure(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.members.iter().map(|member| card(moment, member.id)).collect();
     picture.hue_field = Some("term");
-    picture.density = match moment.members.len() {
+    picture.groups_by_side = true;
+    picture.density = match present(moment).len() {
         ..=3 => Some(Density::Medium),
         4..=DETAILED_SERVERS_MAX => Some(Density::Dense),
         _ => None,
@@ -40,6 +41,7 @@ pub(super) fn card(moment: &Moment<'_>, me: NodeId) -> Card {
     let term = node.map_or(disk.current_term, |node| node.current_term);
     let leader = node.filter(|node| node.leader_state().is_some());
     let mut card = Card::new(if leader.is_some() { Sign::CROWN } else { Sign::SERVER }, None);
+    card.is_absent = spare::is_absent(moment, me);
     card.status =
         view.marks.iter().find_map(|mark| Some(Phrase::new(mark.id).with("server", mark.about?)));
     card.chip = Some((log_grid::term(term), Tint::Hue(term.into())));
@@ -67,7 +69,8 @@ fn grid(moment: &Moment<'_>) -> Grid {
     let mut grid = log_grid::grid(moment, committed);
     if grid.columns.is_empty() {
         // The blank rows keep their space, so that no server moves when the first entry comes.
-        let rows = vec![Default::default(); grid.rows.len() + usize::from(has_details(moment))];
+        let rows =
+            vec![Default::default(); present(moment).len() + usize::from(has_details(moment))];
         return Grid::with_rows(Phrase::new("no-entries"), rows);
     }
     grid.slots = 2;
@@ -101,7 +104,7 @@ fn copies(moment: &Moment<'_>, index: u64, committed: u64) -> Option<Cell> {
     };
     let count = share("share", counted.count(), list.all_voters().count());
     let mut cell = Cell::new(count, if is_committed { Tint::Good } else { Tint::Warning }, false);
-    cell.above = Some(Phrase::new(id));
+    cell.above = Some(Phrase::new(id).with("committed", u64::from(is_committed)));
     // Of what waits behind the next entry, nothing is said.
     (index <= committed + 1 || counted.count() > 1).then_some(cell)
 }

@@ -5,7 +5,7 @@ use super::Topic;
 use super::voters::{JOINT, NEW};
 use crate::raft::presentation::picture::past::{self, number};
 use crate::raft::presentation::picture::servers::{self, log_of, running};
-use crate::raft::presentation::picture::{Moment, cards, has_details, log_grid};
+use crate::raft::presentation::picture::{Moment, has_details, log_grid};
 use crate::raft::{Command, Configuration, Message, note};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Cell, Grid, Noted, Phrase, Sign, Tint};
@@ -24,7 +24,7 @@ fn for_each_cell(
 }
 
 /// Adds what the logs do not say: commits before a crash, entries within a snapshot, repeated
-/// writes and deleted entries. Where terms do not matter, equal writes look equal.
+/// writes and deleted entries.
 pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
     let commits = past::notes(moment, &past::COMMITS);
     let repeats = past::notes(moment, &[note::SKIPS_DUPLICATE, note::APPLIES_DUPLICATE]);
@@ -40,9 +40,6 @@ pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
             let is_commit = |it: &Noted| it.node == server && number(it, "index") >= index;
             cell.filled |= moment.memory(server).is_none() && commits.iter().any(is_commit);
             cell.above.take_if(|above| !has_terms && above.id == Some("term"));
-            if topic == Topic::Values && cell.tint != Tint::Warning {
-                cell.tint = cards::command_tint(entry.command);
-            }
             if let Some(list) = entry.command.configuration() {
                 mark_list(moment, cell, list, topic);
             } else if let Some(id) = entry.command_id {
@@ -64,10 +61,10 @@ pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
     });
 }
 
-/// A list of voters has the colour of its area, unless only its term tells it from another. In a
-/// grid below the servers it has only one line.
+/// A list of voters has the colour of its area, which is that of its term unless the change is
+/// joint. In a grid below the servers it has only one line.
 fn mark_list(moment: &Moment<'_>, cell: &mut Cell, list: Configuration, topic: Topic) {
-    if (moment.config.joint || !super::terms_matter(moment)) && cell.tint != Tint::Warning {
+    if moment.config.joint && cell.tint != Tint::Warning {
         cell.tint = if list.is_joint() { JOINT } else { NEW };
     }
     if topic == Topic::Newcomers {

@@ -7,7 +7,9 @@ mod frames;
 mod voters;
 
 use super::servers::{self, Server, log_of, running};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, log_grid, past};
+use super::{
+    DETAILED_SERVERS_MAX, Moment, cards, has_details, has_newcomers, log_grid, past, present,
+};
 use crate::raft::{Config, Node, ReadMode};
 use alloc::{vec, vec::Vec};
 use faultline_kernel::NodeId;
@@ -49,9 +51,8 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         voters::add_areas(moment, &mut picture);
     }
     let parts = catching_up::snapshot_parts(moment);
-    picture.hue_field.take_if(|_| topic == Topic::Values && parts.is_none());
     picture.figure = Some(Figure::Grid(parts.unwrap_or_else(|| grid(moment, topic))));
-    picture.figure_place = figure_place(moment.config);
+    picture.figure_place = figure_place(moment);
     picture.structure = match topic == Topic::Newcomers {
         true => voters_and_newcomers(moment),
         false => cards::in_two_columns(moment),
@@ -91,18 +92,17 @@ fn is_about_applying(moment: &Moment<'_>) -> bool {
 
 /// Whether there are new servers, and it takes a while until they have the log.
 fn joins_slowly(config: &Config) -> bool {
-    config.group < config.servers && (config.catch_up || config.batch <= SMALL_BATCH)
+    has_newcomers(config) && (config.catch_up || config.batch <= SMALL_BATCH)
 }
 
 /// A few logs, or one that is sent piece by piece, get the whole width. The areas of voters
 /// need space, and many servers are only discs.
-fn figure_place(config: &Config) -> FigurePlace {
-    match config.servers as usize {
+fn figure_place(moment: &Moment<'_>) -> FigurePlace {
+    let config = moment.config;
+    match present(moment).len() {
         servers if servers > DETAILED_SERVERS_MAX => FigurePlace::Right(62),
         _ if joins_slowly(config) => FigurePlace::Below(46),
-        _ if config.group < config.servers || config.sabotage.count_removed => {
-            FigurePlace::Right(38)
-        }
+        _ if has_newcomers(config) || config.sabotage.count_removed => FigurePlace::Right(38),
         ..=3 => FigurePlace::Below(51),
         _ => FigurePlace::Right(49),
     }
@@ -138,7 +138,7 @@ fn grid(moment: &Moment<'_>, topic: Topic) -> Grid {
         frames::add(moment, &mut grid, committed, topic);
     }
     entries::mark_cut(moment, &mut grid);
-    if topic == Topic::Voters && moment.config.group < moment.config.servers {
+    if topic == Topic::Voters && has_newcomers(moment.config) {
         grid.columns.drain(..grid.columns.len().saturating_sub(COLUMNS_BESIDE_AREAS));
     }
     grid

@@ -4,7 +4,7 @@
 use super::frames::next_to_commit;
 use crate::raft::presentation::picture::past::{self, number};
 use crate::raft::presentation::picture::servers::{self, Server, running};
-use crate::raft::presentation::picture::{Moment, cards, share, verdict};
+use crate::raft::presentation::picture::{Moment, cards, has_newcomers, share, verdict};
 use crate::raft::quorum::{ServerSet, majority};
 use crate::raft::{Configuration, Node, Role, note};
 use alloc::vec::Vec;
@@ -35,7 +35,7 @@ struct Decision<'a> {
 /// Whether not all servers were voters at the start, or a leader has changed the list.
 pub(super) fn have_changed(moment: &Moment<'_>) -> bool {
     let changes = [note::CHANGES_CONFIGURATION, note::CHANGES_JOINTLY];
-    moment.config.group < moment.config.servers || !past::notes(moment, &changes).is_empty()
+    has_newcomers(moment.config) || !past::notes(moment, &changes).is_empty()
 }
 
 /// Draws the lists, or who is behind each of several servers that lead or are candidates. By lists

@@ -143,7 +143,12 @@ fn add_answers(moment: &Moment<'_>, lanes: &mut Lanes, since: Time) {
             ("write", Some((time, answer, _))) if is_done(answer) => (time, "was-written", written),
             _ => continue,
         };
-        let tint = if let Value::Number(value) = value { Tint::Hue(value) } else { Tint::Warning };
+        let mut tints = lanes.operation_tints.iter().flatten();
+        let tint = match tints.find(|it| (it.0, it.1) == (request.asked, request.node)) {
+            _ if request.answer.is_none() => Tint::Warning,
+            Some((.., tint)) => *tint,
+            None => Tint::Plain,
+        };
         let words = Phrase::new(id).with("key", key).with("value", value);
         let mut event = LaneEvent::new(request.node, time, None, tint);
         event.stamp.push(Cell::new(words, tint, true));

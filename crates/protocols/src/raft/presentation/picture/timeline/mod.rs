@@ -9,7 +9,7 @@ mod writes;
 
 use super::past::{self, CANDIDACIES, number};
 use super::servers::{self, Server, log_of, running};
-use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, share};
+use super::{DETAILED_SERVERS_MAX, Moment, cards, has_details, share, write_tints};
 use crate::raft::quorum::majority;
 use crate::raft::{Config, Configuration, ReadMode, note};
 use crate::shared::presentation::lane_bars::{end_at, latest, latest_states, switch};
@@ -42,6 +42,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     }
     lanes.bars = roles(moment);
     lanes.clients_above = client_lanes(moment.config);
+    lanes.operation_tints = Some(write_tints::of_operations(moment));
     if !has_details(moment) {
         add_commits(moment, &mut lanes);
         say_who_replies(moment, &mut picture);
@@ -67,7 +68,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 
 /// Clients have lanes if there is space, unless what they were told stands on those of the servers.
 fn client_lanes(config: &Config) -> u8 {
-    match config.servers as usize {
+    match (config.servers - config.spares) as usize {
         _ if config.read_mode == ReadMode::Lease || replies_overlap(config) => 0,
         ..=3 if !config.parallel_writes => 2,
         servers => (servers <= DETAILED_SERVERS_MAX).into(),

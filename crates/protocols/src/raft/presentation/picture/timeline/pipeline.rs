@@ -3,7 +3,7 @@
 
 use crate::raft::presentation::picture::past::{self, number};
 use crate::raft::presentation::picture::servers::{self, log_of};
-use crate::raft::presentation::picture::{Moment, log_grid, share};
+use crate::raft::presentation::picture::{Moment, log_grid, share, write_tints};
 use crate::raft::protocol_info::INFO;
 use crate::raft::{Leader, Log, Message, note};
 use crate::shared::presentation::past_messages::arrived;
@@ -13,9 +13,6 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, Span};
 
-/// The colour of a message with one entry, and those of batches in turn.
-const SINGLE: Tint = Tint::Hue(1);
-const BATCHES: [Tint; 2] = [Tint::Hue(2), Tint::Hue(3)];
 /// A batch with more entries than these names only its first and its last.
 const NAMED_ENTRIES_MAX: u64 = 3;
 
@@ -24,12 +21,6 @@ pub(super) struct Stream<'a> {
     leader: NodeId,
     state: &'a Leader,
     writes: Vec<Noted>,
-}
-
-/// The entries of one message.
-struct Batch {
-    last_index: u64,
-    tint: Tint,
 }
 
 /// How many of a leader's messages are under way to one follower.
@@ -58,14 +49,12 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
     lanes.window = Some(Span(moment.now.since(writes[0].time).0 + moment.config.heartbeat.0 / 10));
     // The writes take the place of the leader's bar.
     lanes.bars.retain(|bar| bar.node != *leader);
-    let batches = add_messages(moment, lanes, stream);
+    add_messages(moment, lanes, stream);
     let peers = state.peers.iter().filter(|peer| !peer.probing);
     let next_to_send = peers.map(|peer| peer.next_index).max().unwrap_or(u64::MAX);
     for write in writes {
         let index = number(write, "index");
-        let batch = batches.iter().find(|batch| batch.last_index >= index);
-        let tint =
-            if index >= next_to_send { Tint::Warning } else { batch.map_or(SINGLE, |it| it.tint) };
+        let tint = if index >= next_to_send { Tint::Warning } else { write_tints::of_note(write) };
         lanes.events.push(LaneEvent::new(*leader, write.time, None, tint));
         let words = Some(Phrase::of(write.value("command")));
         lanes.arrows.push(LaneArrow::sent(*leader, write.time, words, tint).stressed());
@@ -80,22 +69,17 @@ pub(super) fn add(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
 }
 
 /// The messages that brought new entries, with their replies. Those to one follower have words.
-fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) -> Vec<Batch> {
+fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) {
     let named =
         lanes.nodes.iter().copied().find(|it| *it != stream.leader && moment.memory(*it).is_some());
-    let mut batches: Vec<Batch> = Vec::new();
+    let tint = stream.writes.last().map_or(Tint::Plain, write_tints::of_note);
+    let mut is_first = true;
     for stored in past::notes(moment, &[note::STORES_ENTRIES]) {
         if stored.time < stream.writes[0].time || stored.node_id("leader") != Some(stream.leader) {
             continue;
         }
         let count = number(&stored, "count");
         let last_index = number(&stored, "last");
-        let is_first = batches.is_empty();
-        let known = batches.iter().find(|batch| batch.last_index == last_index).map(|it| it.tint);
-        let tint = known.unwrap_or(if count > 1 { BATCHES[batches.len() % 2] } else { SINGLE });
-        if known.is_none() {
-            batches.push(Batch { last_index, tint });
-        }
         let words = carried(log_of(moment, stream.leader), count, last_index);
         let words = words.filter(|_| Some(stored.node) == named);
         lanes.arrows.push(LaneArrow::received(stored.node, stored.time, words, tint));
@@ -103,16 +87,16 @@ fn add_messages(moment: &Moment<'_>, lanes: &mut Lanes, stream: &Stream<'_>) -> 
             let words = is_first.then(|| Phrase::new("stored"));
             lanes.arrows.push(LaneArrow::sent(stored.node, stored.time, words, Tint::Quiet));
         }
+        is_first = false;
     }
     for (from, to, message) in &moment.in_flight {
         if let Message::AppendEntries { prev_log_index, entries, .. } = message
             && entries.count() > 1
             && *prev_log_index >= log_of(moment, *to).last_index()
         {
-            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, BATCHES[0]));
+            lanes.arrows.push(LaneArrow::in_flight(*from, *to, None, tint));
         }
     }
-    batches
 }
 
 /// The entries of a message, or the first and the last of many.

@@ -5,7 +5,7 @@ use crate::raft::note;
 use crate::raft::presentation::picture::past::{self, number};
 use crate::raft::presentation::picture::{Moment, servers};
 use crate::shared::presentation::lane_bars::{end_at, latest};
-use alloc::vec::Vec;
+use alloc::{vec, vec::Vec};
 use faultline_kernel::Span;
 use faultline_kernel::illustration::{
     Bar, Cell, LaneArrow, LaneEvent, LaneMessages, Lanes, Noted, Phrase, Tint,
@@ -22,9 +22,10 @@ pub(super) fn add_latest(moment: &Moment<'_>, lanes: &mut Lanes) {
         let words = Some(Phrase::of(write.value("command")));
         lanes.arrows.push(LaneArrow::received(copy.node, copy.time, words, tint).stressed());
         if is_free(&lanes.bars, copy.node, copy.time) {
-            let mut bar = holding(moment, &write, &copy);
-            bar.cell.filled = false;
-            lanes.bars.push(bar);
+            for mut bar in holding(moment, &write, &copy) {
+                bar.cell.filled = false;
+                lanes.bars.push(bar);
+            }
         }
     }
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
@@ -64,7 +65,7 @@ pub(super) fn add_disks(moment: &Moment<'_>, lanes: &mut Lanes, write: &Noted) {
     for server in moment.node_ids() {
         if let Some(holder) = holders.iter().find(|holder| holder.node == server) {
             lanes.bars.retain(|bar| bar.node != server);
-            lanes.bars.push(holding(moment, write, holder));
+            lanes.bars.extend(holding(moment, write, holder));
         } else {
             add_silences(moment, &mut lanes.bars, server);
         }
@@ -109,19 +110,32 @@ fn is_unsaved(moment: &Moment<'_>, write: &Noted, holder: &Noted) -> bool {
 }
 
 /// What a server has done with a write since the note `holder`, with which it got it.
-fn holding(moment: &Moment<'_>, write: &Noted, holder: &Noted) -> Bar {
-    let term = number(write, "term");
-    let is_saved = servers::is_saved(moment, holder.node, number(write, "index"), term as u32);
-    let is_up = moment.memory(holder.node).is_some();
-    let id = match (is_saved, write.kind == note::APPENDS_ENTRY) {
+fn holding(moment: &Moment<'_>, write: &Noted, holder: &Noted) -> Vec<Bar> {
+    let (term, index) = (number(write, "term"), number(write, "index"));
+    let deletion = past::notes(moment, &[note::REPLACES_ENTRIES]).into_iter().find(|deletion| {
+        deletion.node == holder.node
+            && deletion.time > holder.time
+            && number(deletion, "first") <= index
+    });
+    let is_saved = servers::is_saved(moment, holder.node, index, term as u32);
+    let was_saved = is_saved || deletion.is_some();
+    let in_memory = moment.memory(holder.node).and_then(|node| node.log.term_at(index));
+    let is_saving = in_memory.map(u64::from) == Some(term);
+    let id = match (was_saved, write.kind == note::APPENDS_ENTRY) {
         (true, true) => "has-write",
         (true, false) => "has-entry",
-        (false, _) if !is_unsaved(moment, write, holder) => "deleted",
-        (false, _) if !is_up => "never-saved",
+        (false, _) if !is_saving => "never-saved",
         (false, true) => "saves-write",
         (false, false) => "saves-entry",
     };
-    let words = Phrase::new(id).with("write", write.value("command"));
-    let tint = if is_saved { Tint::Hue(term) } else { Tint::Warning };
-    Bar::new(holder.node, holder.time, Cell::new(words, tint, is_saved))
+    let words = |id| Phrase::new(id).with("write", write.value("command"));
+    let tint = if was_saved { Tint::Hue(term) } else { Tint::Warning };
+    let mut held = Bar::new(holder.node, holder.time, Cell::new(words(id), tint, was_saved));
+    match deletion {
+        Some(Noted { node, time, .. }) if !is_saved => {
+            held.until = Some(time);
+            vec![held, Bar::new(node, time, Cell::new(words("deleted"), Tint::Warning, false))]
+        }
+        Some(_) | None => vec![held],
+    }
 }
