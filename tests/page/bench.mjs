@@ -1,4 +1,5 @@
 // Measures how fast the page loads and runs. Prints one JSON object per line.
+// Arguments choose among the groups at the end of this file; without any, all are measured.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,6 +15,8 @@ const FRAMES = 300;
 const JUMPS = 60;
 const JUMP_VISITS = 5;
 const SETTLING_MS = 500;
+/** At this time about half of 1 000 nodes are spreading the rumour. */
+const SPREADING_MS = 500;
 /** For each figure a story with a crowded picture, and that moment in ms. */
 const CROWDED = [
   ["graph", "p=supervision&scene=comes-back", 610],
@@ -151,6 +154,12 @@ async function frameWork(browser, site, t, about, fragment, options = "") {
   await page.goto(`${site}?panels=none&autoplay=1${options}#${fragment}`);
   await page.getByRole("button", { name: "Pause" }).waitFor();
   await page.waitForTimeout(1000);
+  await measureFrames(page, about);
+  await close();
+}
+
+/** Prints the work per frame and the time between frames of a page that is playing. */
+async function measureFrames(page, about) {
   const work = await mainThreadClock(page);
   const before = await work();
   const gaps = await page.evaluate((frames) => new Promise((resolve) => {
@@ -167,17 +176,42 @@ async function frameWork(browser, site, t, about, fragment, options = "") {
   const mean = round(((await work()) - before) / FRAMES);
   print({ measure: "page.frame_work_ms", ...about, mean, frames: FRAMES });
   print({ measure: "page.frame_gap_ms", ...about, ...summary(gaps) });
-  await close();
+}
+
+/** Opens a run with its playground, paused at this time. */
+async function openAt(browser, site, t, fragment, ms) {
+  const tab = await openMonitoredPage(t, browser, [site]);
+  await tab.page.goto(`${site}?t=${ms}&autoplay=0#${fragment}`);
+  await tab.page.waitForFunction((seconds) =>
+    Number.parseFloat(document.querySelector(".clock")?.textContent) >= seconds, ms / 1000,
+  { timeout: 120_000 });
+  await settled(tab.page);
+  return tab;
+}
+
+/** A rumour that is spreading among 1 000 partitioned nodes, and Raft after ten virtual minutes. */
+async function largeRuns(browser, site, t) {
+  const measure = async ({ page, close }, run) => {
+    await page.locator(".playback-controls .play").click();
+    await page.waitForTimeout(SETTLING_MS);
+    await measureFrames(page, { run });
+    // Frames of a run that has stopped would prove nothing.
+    await page.locator(".playback-controls").getByRole("button", { name: "Pause" }).waitFor();
+    await close();
+  };
+  const gossip = await openAt(browser, site, t, "p=rumour&scene=sandbox&n=1000", SPREADING_MS);
+  for (const name of ["Partition", "Split in half"]) {
+    await gossip.page.locator(".tools-area").getByRole("button", { name }).click();
+  }
+  await gossip.page.locator(".tool.heal").waitFor();
+  await measure(gossip, "1000 gossiping nodes, partitioned");
+  const raft = await openAt(browser, site, t, "p=raft&n=5", 600_000);
+  await measure(raft, "Raft after ten minutes");
 }
 
 /** The work for jumps to random moments of a recorded run, each until the diagram is drawn. */
 async function jumpsOfVisit(browser, site, t, servers, seconds) {
-  const { page, close } = await openMonitoredPage(t, browser, [site]);
-  await page.goto(`${site}?t=${seconds * 1000}&autoplay=0#p=raft&n=${servers}`);
-  await page.waitForFunction((seconds) =>
-    Number.parseFloat(document.querySelector(".clock")?.textContent) >= seconds, seconds,
-  { timeout: 120_000 });
-  await settled(page);
+  const { page, close } = await openAt(browser, site, t, `p=raft&n=${servers}`, seconds * 1000);
   const timeline = page.getByRole("slider", { name: "Timeline" });
   const { x, y, width, height } = await timeline.boundingBox();
   const work = await mainThreadClock(page);
@@ -209,20 +243,35 @@ const t = { after: (cleanup) => cleanups.push(cleanup) };
 const browser = await launch({ isMeasured: true });
 try {
   const site = await servePage(t);
-  await transferred(browser, t);
-  await coldStart(browser, site, t);
-  await slowStart(browser, t);
-  for (const nodes of [5, 9, 25, 100]) {
-    await frameWork(browser, site, t, { nodes }, `p=raft&n=${nodes}`);
+  const groups = {
+    async start() {
+      await transferred(browser, t);
+      await coldStart(browser, site, t);
+      await slowStart(browser, t);
+    },
+    async frames() {
+      for (const nodes of [5, 9, 25, 100]) {
+        await frameWork(browser, site, t, { nodes }, `p=raft&n=${nodes}`);
+      }
+      await frameWork(browser, site, t, { nodes: 1_000_000 }, "p=rumour&scene=a-million");
+    },
+    async figures() {
+      for (const [figure, story, ms] of CROWDED) {
+        const lastFifth = `&t=${Math.round(ms * 0.8)}&until=${ms}&loop=1`;
+        await frameWork(browser, site, t, { figure, story }, story, lastFifth);
+      }
+    },
+    large: () => largeRuns(browser, site, t),
+    async jumps() {
+      await jumps(browser, site, t, 5, 60);
+      // A million events.
+      await jumps(browser, site, t, 100, 126);
+    },
+  };
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(groups)) {
+    if (!groups[name]) throw new Error(`${name} is none of ${Object.keys(groups).join(", ")}`);
+    await groups[name]();
   }
-  await frameWork(browser, site, t, { nodes: 1_000_000 }, "p=rumour&scene=a-million");
-  for (const [figure, story, ms] of CROWDED) {
-    const lastFifth = `&t=${Math.round(ms * 0.8)}&until=${ms}&loop=1`;
-    await frameWork(browser, site, t, { figure, story }, story, lastFifth);
-  }
-  await jumps(browser, site, t, 5, 60);
-  // A million events.
-  await jumps(browser, site, t, 100, 126);
 } finally {
   await browser.close();
   for (const cleanup of cleanups) await cleanup();

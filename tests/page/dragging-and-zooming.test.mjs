@@ -52,7 +52,7 @@ test("a dragged node stays where it was put, also in the link, until it is put b
   assert.equal(await user.node("n1").getAttribute("aria-pressed"), "false", "that was no click");
   assert.deepEqual(await user.events(), events, "and no stroke");
   const link = await user.link();
-  await user.press("Put the nodes back");
+  await user.chooseView("Put the nodes back");
   assertNear(await drawn(user, "n1"), home, "it is back");
   const receiver = await open(t, { fragment: link.split("#")[1] });
   assertNear(await drawn(receiver, "n1"), there, "the link has its place");
@@ -64,20 +64,20 @@ test("a dragged node stays where it was put, also in the link, until it is put b
   assertNear(await drawn(user, "n1"), shifted(home, 16, 32), "keys move it");
   await user.page.keyboard.press("Delete");
   assertNear(await drawn(user, "n1"), home, "and put it back");
-  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+  assert.equal(await user.hasMovedNodes(), false);
   assert.deepEqual(user.pageErrors, []);
 });
 
 test("the places of a story are where its nodes are put back to", async (t) => {
   const user = await open(t, { fragment: scenarioFragment("newcomer") });
-  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+  assert.equal(await user.hasMovedNodes(), false);
   const home = await drawn(user, "n1");
   await user.node("n1").focus();
   await user.page.keyboard.press("Shift+ArrowRight");
   await user.page.keyboard.press("Shift+ArrowDown");
-  await user.press("Put the nodes back");
+  await user.chooseView("Put the nodes back");
   assertNear(await drawn(user, "n1"), home, "it is back");
-  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+  assert.equal(await user.hasMovedNodes(), false);
 });
 
 test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) => {
@@ -111,10 +111,11 @@ test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) 
   assert.ok(focused.x - focused.width / 2 >= scene.x, "a node that gets the focus comes in sight");
   await keyboard.press("0");
   assert.deepEqual(await drawn(user, "n2"), whole);
-  for (const zoomIn of [() => keyboard.press("+"), () => user.press("Zoom in on the diagram")]) {
+  const byMenu = () => user.chooseView("Zoom in on the diagram");
+  for (const zoomIn of [() => keyboard.press("+"), byMenu]) {
     await zoomIn();
     assert.ok((await drawn(user, "n2")).width > 1.4 * whole.width);
-    await user.press("Show the whole diagram");
+    await user.chooseView("Show the whole diagram");
     assert.deepEqual(await drawn(user, "n2"), whole);
   }
   assert.deepEqual(user.pageErrors, []);
@@ -141,8 +142,8 @@ test("in a frame the wheel scrolls the page around it, also over a zoomed stage"
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host]);
   await page.goto(host);
   const user = await PageUser.inFrame(page, page.frameLocator("iframe"), pageErrors);
-  await user.press("Zoom in on the diagram");
-  await user.button("Show the whole diagram").waitFor();
+  await user.chooseView("Zoom in on the diagram");
+  await user.scope.locator(".scene.zoomed").waitFor();
   const inSight = () => user.scope.locator(".picture").getAttribute("viewBox");
   const before = await inSight();
   await page.mouse.move(300, 200);
@@ -173,7 +174,7 @@ test("a stroke that is drawn while its part of the program loads is carried out"
 test("links that are not drawn are cut by a stroke, and offered by their node", async (t) => {
   const user = await open(t, { fragment: "p=raft&n=9&t=1000" });
   assert.equal(await user.page.locator(".picture .link").count(), 0);
-  const { n1, n2, n5, n9 } = await user.nodePositions();
+  const { n1, n5 } = await user.nodePositions();
   const between = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
   await user.node("n1").click();
   await user.page.keyboard.press("m");
@@ -182,10 +183,18 @@ test("links that are not drawn are cut by a stroke, and offered by their node", 
   await user.page.mouse.click(far.x, far.y);
   await user.scope.getByRole("group", { name: "n1 – n5" }).waitFor();
   await user.page.keyboard.press("Escape");
-  await user.press("Cut");
-  const down = (n2.y - n1.y) / 2;
-  await user.stroke({ x: n9.x - 20, y: n1.y + down }, { x: n2.x + 20, y: n1.y + down });
-  assert.match((await user.events()).at(-1), /The network splits: n1 on one side/);
+  await user.press("Partition");
+  // The hint may have taken space from the picture.
+  const centre = (await user.nodePositions()).n1;
+  const { mouse } = user.page;
+  await mouse.move(centre.x - 25, centre.y - 20);
+  await mouse.down();
+  for (const [right, down] of [[20, -20], [20, 20], [-20, 20], [-20, -25]]) {
+    await mouse.move(centre.x + right, centre.y + down);
+  }
+  await mouse.up();
+  await user.waitForRedraw();
+  assert.match((await user.events()).at(-1), /The network splits: (n1 on one|.*side, n1 on the)/);
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -194,7 +203,7 @@ test("in lanes a line between two partitions the network, and no node can be mov
   const { n1, n3 } = await user.nodePositions();
   await user.stroke(n1, shifted(n1, 100, 30));
   assertNear(await drawn(user, "n1"), n1, "it stays at its lane");
-  assert.equal(await user.button("Put the nodes back").isVisible(), false);
+  assert.equal(await user.hasMovedNodes(), false);
   const middle = { x: n1.x + 300, y: (n1.y + n3.y) / 2 };
   await user.stroke(middle, shifted(middle, 120, 0));
   assert.match((await user.events()).at(-1), /The network splits: Lock service on one side/);
@@ -214,7 +223,7 @@ test("a line between two lanes partitions the network although others are set as
   assert.match((await user.events()).at(-1), /Server E on one side, Server A on the other/);
 });
 
-test("on a phone and in a low frame the buttons cover neither picture nor tools", async (t) => {
+test("on a phone and in a low frame the menu covers neither picture nor tools", async (t) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
   const low = { viewport: { width: 800, height: 400 }, query: "embed=1&autoplay=0", story: true };
   // The network is split, so Heal is among the tools.
@@ -222,12 +231,12 @@ test("on a phone and in a low frame the buttons cover neither picture nor tools"
   for (const profile of [phone, low]) {
     const { page, pageErrors } = await open(t, { ...profile, fragment });
     await page.locator(".scene").hover();
-    await page.locator(".focus-choice").waitFor();
+    await page.locator(".view-menu").waitFor();
     const boxes = (selector) => page.locator(selector).evaluateAll((all) =>
       all.map((it) => it.getBoundingClientRect().toJSON()).filter((it) => it.width > 0));
     const others = await boxes(".scene, .tool");
     assert.equal(others.length, 6);
-    for (const button of await boxes(".zoom-buttons > *")) {
+    for (const button of await boxes(".view-menu > summary")) {
       const covers = (it) => Math.min(it.right, button.right) > Math.max(it.left, button.left)
         && Math.min(it.bottom, button.bottom) > Math.max(it.top, button.top);
       assert.deepEqual(others.filter(covers), [], JSON.stringify(button));

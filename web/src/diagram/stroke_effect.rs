@@ -9,8 +9,10 @@ pub(crate) const CLICK_MAX_PX: f32 = 8.0;
 /// A pointer that cannot draw still clicks if it moves no further than this, in pixels.
 pub(crate) const TAP_MAX_PX: f32 = 16.0;
 
-/// How many pairs of a link and a part of the stroke are checked each time the pointer moves.
-const CROSSINGS_MAX: usize = 4_000_000;
+/// A shorter stroke does not divide a large network, in pixels.
+const DIVIDING_PX_MIN: f32 = 40.0;
+/// A distance that leads out of every picture, in pixels.
+const FAR_PX: f32 = 10_000.0;
 
 /// What a stroke does when the pointer is released.
 #[derive(Clone, PartialEq, Debug)]
@@ -24,8 +26,7 @@ pub(crate) enum StrokeEffect {
 }
 
 /// Finds out what a stroke does to the nodes at `places`. A link runs straight unless it is among
-/// the `ways`. `open` returns whether a link is not cut yet. With very many nodes a simplified
-/// stroke is used; see [`CROSSINGS_MAX`].
+/// the `ways`. `open` returns whether a link is not cut yet.
 pub(crate) fn interpret(
     stroke: &[Point],
     places: &[Point],
@@ -33,15 +34,6 @@ pub(crate) fn interpret(
     open: impl Fn(usize, usize) -> bool,
 ) -> StrokeEffect {
     let count = places.len();
-    let simplified;
-    let parts = CROSSINGS_MAX / (count * count).max(1) + 1;
-    let stroke = if stroke.len() > parts + 1 {
-        let at = |part| stroke[part * (stroke.len() - 1) / parts];
-        simplified = (0..=parts).map(at).collect::<Vec<_>>();
-        &simplified
-    } else {
-        stroke
-    };
     let bent: Vec<_> = ways.iter().filter(|(.., points)| points.len() > 2).collect();
     let is_crossed = |a: usize, b: usize| {
         let joins =
@@ -76,6 +68,30 @@ pub(crate) fn interpret(
     } else {
         StrokeEffect::CutLinks(crossed)
     }
+}
+
+/// What a stroke does to a network with too many links to aim at one. A loop separates the nodes
+/// inside it, and any other stroke goes on to the edges of the picture. It divides each of `sides`.
+pub(crate) fn divide(stroke: &[Point], places: &[Point], sides: &[Vec<usize>]) -> StrokeEffect {
+    let &[first, .., last] = stroke else { return StrokeEffect::Nothing };
+    let reach = stroke.iter().map(|point| (*point - first).length()).fold(0.0, f32::max);
+    if reach < DIVIDING_PX_MIN {
+        return StrokeEffect::Nothing;
+    }
+    let gap = (last - first).length();
+    let border = if gap < reach / 2.0 {
+        [stroke, &[first]].concat()
+    } else {
+        let beyond = (last - first) * (FAR_PX / gap);
+        [&[first - beyond], stroke, &[last + beyond]].concat()
+    };
+    let parts = sides.iter().flat_map(|side| {
+        let is_with_first =
+            |node: &usize| crossings(&border, places[side[0]], places[*node]).is_multiple_of(2);
+        <[Vec<usize>; 2]>::from(side.iter().copied().partition(is_with_first))
+    });
+    let parts: Vec<Vec<usize>> = parts.filter(|part| !part.is_empty()).collect();
+    if parts.len() > sides.len() { StrokeEffect::Partition(parts) } else { StrokeEffect::Nothing }
 }
 
 /// The connected components of the network, sorted by their first nodes.
@@ -153,7 +169,8 @@ mod tests {
         let places: Vec<Point> = (0..1_000).map(place).collect();
         let stroke: Vec<Point> =
             (0..400).map(|x| Point::new(x as f32 * 2.0 - 400.0, 7.0)).collect();
-        let StrokeEffect::Partition(sides) = interpret(&stroke, &places, &[], |_, _| true) else {
+        let all = [(0..1_000).collect()];
+        let StrokeEffect::Partition(sides) = divide(&stroke, &places, &all) else {
             panic!("the stroke crosses the whole ring")
         };
         let sizes: Vec<usize> = sides.iter().map(Vec::len).collect();

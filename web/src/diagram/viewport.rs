@@ -26,6 +26,18 @@ impl Viewport {
         Self { size, zoom: 1.0, corner: Point::default() }
     }
 
+    /// At another width all is in sight again. The zoom survives a change of height, such as the
+    /// one that makes space for a tool's hint.
+    pub(crate) fn resize(&mut self, size: Point) {
+        let whole = Self::new(size);
+        if (whole.size.x - self.size.x).abs() < 0.5 {
+            self.size = whole.size;
+            self.change(1.0, Point::default(), Point::default());
+        } else {
+            *self = whole;
+        }
+    }
+
     /// The size for which the picture is laid out.
     pub(crate) fn picture_size(self) -> Point {
         self.size * (self.zoom / self.scale())

@@ -21,7 +21,11 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Partition(props: &Props) -> Html {
     let mut scene = props.lab.read(Session::scene);
-    props.lab.read(|session| scene.nodes.retain(|node| !session.is_bystander(node.id)));
+    props.lab.read(|session| {
+        let absent = session.absent_nodes();
+        scene.nodes.retain(|node| !session.is_bystander(node.id) && !absent.contains(&node.id));
+        scene.sides.retain(|side| side.iter().any(|node| !absent.contains(node)));
+    });
     let side_of = use_state(|| {
         let side = |node: NodeId| scene.sides.iter().position(|side| side.contains(&node));
         let sides = scene.nodes.iter().map(|node| side(node.id).unwrap_or(0).min(SIDES.len() - 1));

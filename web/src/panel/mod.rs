@@ -2,9 +2,7 @@
 //! A panel sends actions, and never knows a dialog or the page that it is on.
 
 pub(crate) mod side_panels;
-pub(crate) mod cause_chain;
 pub(crate) mod events;
-pub(crate) mod held_messages;
 pub(crate) mod inspector;
 mod many_runs;
 mod node_group_form;
@@ -18,7 +16,7 @@ mod settings_navigation;
 pub(crate) mod side_effects;
 pub(crate) mod story;
 mod story_editor;
-mod task;
+pub(crate) mod task;
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::EventRow;

@@ -6,7 +6,6 @@ use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::panel::events::Events;
-use crate::panel::held_messages::HeldMessages;
 use crate::panel::inspector::Inspector;
 use crate::panel::properties::Properties;
 use crate::panel::recording::RecordingPanel;
@@ -91,10 +90,6 @@ fn SidePanels(props: &Props) -> Html {
                 <div key={settings_tab.map_or(0, |tab| tab as u32 + 1)}
                     class={classes!("panel-slot", "settings-slot", settings_shown)}>
                     { settings.unwrap_or_default() }
-                </div>
-                <div class={classes!("panel-slot", "held-slot", shown(Tab::Inspector))}>
-                    <HeldMessages lab={lab.clone()} {view_version} {selection}
-                        send={send.clone()} />
                 </div>
                 <div class={classes!("panel-slot", "inspector", idle, shown(Tab::Inspector))}>
                     <Inspector lab={lab.clone()} {view_version} {selection} send={send.clone()} />

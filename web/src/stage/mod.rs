@@ -6,12 +6,12 @@ mod node_buttons;
 mod tools;
 
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::{add_element, set};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use handling::{HandlingProps, stage_handling};
+use node_buttons::NodeButtons;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -38,7 +38,18 @@ pub(crate) struct Props {
     pub(crate) has_handling: bool,
     /// Rises when the user presses Escape, which cancels the stroke that is being drawn.
     pub(crate) escape_count: u32,
+    /// The protocol's buttons. They take the place of the tool *Request*.
+    #[prop_or_default]
+    pub(crate) actions: Option<Html>,
     pub(crate) send: Callback<UserAction>,
+}
+
+/// The elements outside the scene that the handling fills.
+#[derive(Clone, PartialEq, Default)]
+pub(crate) struct Slots {
+    view_menu: NodeRef,
+    hint: NodeRef,
+    inboxes: NodeRef,
 }
 
 /// The stage.
@@ -49,8 +60,7 @@ pub(crate) struct Stage {
     /// existed.
     svg: Node,
     buttons: NodeRef,
-    /// The node whose button is in the tab order.
-    current: usize,
+    slots: Slots,
     early_events: Rc<RefCell<Vec<PointerEvent>>>,
     observer: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
 }
@@ -59,8 +69,6 @@ pub(crate) struct Stage {
 pub(crate) enum Msg {
     /// The pointer does something before the chunk is there.
     Early(PointerEvent),
-    /// The button of a node has got the focus.
-    Focused(usize),
     Resized,
 }
 
@@ -73,7 +81,7 @@ impl Component for Stage {
             scene: NodeRef::default(),
             svg: picture_element(&ctx.props().lab),
             buttons: NodeRef::default(),
-            current: 0,
+            slots: Slots::default(),
             early_events: Rc::default(),
             observer: None,
         }
@@ -91,12 +99,6 @@ impl Component for Stage {
                     send.emit(UserAction::UseStage);
                 }
                 return false;
-            }
-            Msg::Focused(node) => {
-                self.current = node;
-                if !ctx.props().has_handling {
-                    send.emit(UserAction::UseStage);
-                }
             }
             Msg::Resized => {
                 lab.with_painter(Painter::measure);
@@ -141,20 +143,21 @@ impl Component for Stage {
         };
         let handling = stage_handling::loaded().map(|chunk| {
             let (scene, early_events) = (self.scene.clone(), self.early_events.clone());
-            (chunk.view)(HandlingProps { stage: props.clone(), scene, early_events })
+            let slots = self.slots.clone();
+            (chunk.view)(HandlingProps { stage: props.clone(), scene, slots, early_events })
         });
         let early = handling.is_none().then(|| ctx.link().callback(Msg::Early));
-        let scene = props.lab.read(Session::scene);
         html! {
             <div {class} role={if props.is_main { "main" } else { "region" }}
                 aria-label={words::plain("page-stage")} onpointerdown={early.clone()}
                 onpointermove={early.clone()} onpointerup={early.clone()} onpointercancel={early}>
                 <div class="scene" ref={self.scene.clone()}>
                     { Html::VRef(self.svg.clone()) }
-                    { self.view_node_buttons(ctx, &scene) }
+                    <NodeButtons stage={props.clone()} list={self.buttons.clone()} />
                     { handling.unwrap_or_default() }
                 </div>
-                { tools::view(props, &scene) }
+                { tools::view(props, &self.slots) }
+                <div ref={self.slots.inboxes.clone()}></div>
             </div>
         }
     }

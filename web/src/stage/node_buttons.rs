@@ -1,38 +1,93 @@
 //! The nodes as a list of buttons, for the keyboard and for screen readers.
 
-use super::{Msg, Stage};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, Scene, SceneNode, Session};
+use crate::base::lab::{Condition, NodeId, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use yew::prelude::*;
 
 /// With more nodes than these, buttons that are larger than their nodes would cover each other.
 const LARGE_BUTTONS_MAX: usize = 16;
+/// With more nodes than these, the labels do not follow a playing run. They are renewed when it
+/// pauses, when the reader acts, and when the focus moves, which is when they are read.
+const LIVE_LABELS_MAX: usize = 40;
 
-impl Stage {
-    /// One button for each node, which the painter lays over it. Only one of them is in the tab
-    /// order; arrow keys go to the others.
-    pub(super) fn view_node_buttons(&self, ctx: &Context<Self>, scene: &Scene) -> Html {
-        let (props, count) = (ctx.props(), scene.nodes.len().max(1));
-        let (protocol, names) = (props.lab.read(Session::protocol), props.lab.names());
-        let (list, current) = (self.buttons.clone(), self.current % count);
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) stage: super::Props,
+    pub(super) list: NodeRef,
+}
+
+/// One button for each node, which the painter lays over it. Only one of them is in the tab
+/// order; arrow keys go to the others.
+#[derive(Default)]
+pub(super) struct NodeButtons {
+    /// The index of the node whose button is in the tab order.
+    current: usize,
+    /// How many nodes were drawn, and how many interventions the run had, at the last change.
+    counts: (usize, usize),
+}
+
+impl Component for NodeButtons {
+    /// The index of the node whose button has got the focus.
+    type Message = usize;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, focused: usize) -> bool {
+        self.current = focused;
+        if !ctx.props().stage.has_handling {
+            ctx.props().stage.send.emit(UserAction::UseStage);
+        }
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let (stage, old) = (&ctx.props().stage, &old.stage);
+        let drawn = stage.lab.with_painter(|painter| painter.outlines.len()).unwrap_or(0);
+        let counts = (drawn, stage.lab.read(Session::intervention_count));
+        let is_live = drawn <= LIVE_LABELS_MAX || !stage.playing;
+        let state = |it: &super::Props| (it.view_version.epoch, it.selection, it.playing);
+        std::mem::replace(&mut self.counts, counts) != counts
+            || state(stage) != state(old)
+            || is_live && stage.view_version != old.view_version
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { stage, list } = ctx.props();
+        let (scene, absent) = stage.lab.read(|session| (session.scene(), session.absent_nodes()));
+        let (protocol, names) = (stage.lab.read(Session::protocol), stage.lab.names());
+        let ids = scene.nodes.iter().map(|node| node.id);
+        let present: Vec<usize> =
+            ids.filter(|id| !absent.contains(id)).map(NodeId::index).collect();
+        let count = present.len().max(1);
+        let position = present.iter().position(|index| *index == self.current).unwrap_or(0);
+        let [previous, current, next] = [count - 1, 0, 1]
+            .map(|step| present.get((position + step) % count).copied().unwrap_or(0));
+        let buttons = list.clone();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let next = match (event.key().as_str(), event.shift_key()) {
-                ("ArrowRight" | "ArrowDown", false) => current + 1,
-                ("ArrowLeft" | "ArrowUp", false) => current + count - 1,
+            let target = match (event.key().as_str(), event.shift_key()) {
+                ("ArrowRight" | "ArrowDown", false) => next,
+                ("ArrowLeft" | "ArrowUp", false) => previous,
                 _ => return,
             };
             event.prevent_default();
             event.stop_propagation();
-            focus_item(&list, next % count);
+            focus_item(&buttons, target);
         });
         let items = scene.nodes.iter().enumerate().map(|(index, node)| {
             let id = node.id;
-            let onclick = props.send.reform(move |_: MouseEvent| UserAction::ClickNode(id));
-            let onfocus = ctx.link().callback(move |_| Msg::Focused(index));
-            let selected = props.selection == Some(Selection::Node(id));
+            // The painter finds an item by the index of its node.
+            if absent.contains(&id) {
+                return html! { <li key={index} hidden=true></li> };
+            }
+            let onclick = stage.send.reform(move |_: MouseEvent| UserAction::ClickNode(id));
+            let onfocus = ctx.link().callback(move |_| index);
+            let selected = stage.selection == Some(Selection::Node(id));
             html! {
                 <li key={index}>
                     <button type="button" class="node-button" {onclick} {onfocus}
@@ -44,7 +99,7 @@ impl Stage {
         });
         html! {
             <ul class={if count <= LARGE_BUTTONS_MAX { "node-list few" } else { "node-list" }}
-                ref={self.buttons.clone()} {onkeydown} aria-label={words::plain("page-nodes")}>
+                ref={list.clone()} {onkeydown} aria-label={words::plain("page-nodes")}>
                 { for items }
             </ul>
         }

@@ -1,63 +1,78 @@
-//! The tools above the diagram.
+//! The toolbar above the diagram.
 
-use super::Props;
-use crate::actions::user_actions::{Dialog, Tool, UserAction};
-use crate::base::lab::{Command, Input, Scene};
-use crate::base::words::{self, TextArgument};
+use super::{Props, Slots};
+use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::lab::{Command, Input, Session};
+use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
-/// Cut, Crash, Request, Hold, and Heal if any link is cut.
-pub(super) fn view(props: &Props, scene: &Scene) -> Html {
-    let holding = scene.holding;
-    let takes_requests = !props.lab.has_program();
+/// The protocol's actions or else Request, then Partition, Crash, Step by step and Heal.
+pub(super) fn view(props: &Props, slots: &Slots) -> Html {
+    let scene = props.lab.read(Session::scene);
     let any_cut = !scene.sides.is_empty() || !scene.cut_links.is_empty();
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
-    let tool = |tool: Tool, sign: Icon, word: &str, hint: &str| {
-        let active = props.tool == Some(tool);
-        html! {
-            <button type="button" class="tool" aria-pressed={active.to_string()}
-                title={words::plain(hint)} hidden={tool == Tool::Request && !takes_requests}
-                onclick={onclick(UserAction::PickTool((!active).then_some(tool)))}>
-                { icon(sign) }<span>{ words::plain(word) }</span>
-            </button>
-        }
+    let tool = |tool: Tool, sign: Icon, label: &str| {
+        let is_active = props.tool == Some(tool);
+        let pick = onclick(UserAction::PickTool((!is_active).then_some(tool)));
+        button("tool", sign, [label, hint(tool)], Some(is_active), pick)
     };
-    let toggle_hold = UserAction::Do(Command::Intervene(Input::Hold { on: !holding }));
-    let hint = props.tool.map(|tool| match tool {
-        Tool::Cut => "page-hint-cut",
-        Tool::Crash => "page-hint-crash",
-        Tool::Request => "page-hint-request",
+    let actions = match &props.actions {
+        Some(actions) => actions.clone(),
+        None if props.lab.has_program() => Html::default(),
+        None => tool(Tool::Request, Icon::Request, "page-tool-request"),
+    };
+    let (lab, send) = (props.lab.clone(), props.send.clone());
+    let switch = Callback::from(move |_| {
+        let resumes = lab.read(Session::is_step_by_step);
+        send.emit(UserAction::Do(Command::Intervene(lab.read(Session::step_by_step_switch))));
+        if resumes {
+            send.emit(UserAction::Do(Command::Play));
+        }
     });
-    let hidden_messages = [("count", TextArgument::from(scene.hidden_messages))];
+    let heal = onclick(UserAction::Do(Command::Intervene(Input::Heal)));
+    let heal_class = if any_cut { "tool heal" } else { "tool heal unneeded" };
     html! {
         <div class="tools-area" hidden={!props.editable}>
             <div class="tools" role="group" aria-label={words::plain("page-tools")}>
-                { tool(Tool::Cut, Icon::Cut, "page-tool-cut", "page-hint-cut") }
-                { tool(Tool::Crash, Icon::Crash, "page-tool-crash", "page-hint-crash") }
-                { tool(Tool::Request, Icon::Request, "page-tool-request", "page-hint-request") }
-                <button type="button" class="tool"
-                    aria-pressed={holding.to_string()}
-                    title={words::plain("page-hint-hold")}
-                    onclick={onclick(toggle_hold)}>
-                    { icon(Icon::Hold) }<span>{ words::plain("page-tool-hold") }</span>
-                </button>
-                <button type="button" class="tool heal" hidden={!any_cut}
-                    title={words::plain("page-hint-heal")}
-                    onclick={onclick(UserAction::Do(Command::Intervene(Input::Heal)))}>
-                    { icon(Icon::Heal) }<span>{ words::plain("page-tool-heal") }</span>
-                </button>
+                <div class={if props.actions.is_some() { "action-slot" } else { "request-tool" }}>
+                    { actions }
+                </div>
+                { tool(Tool::Cut, Icon::Cut, "page-tool-cut") }
+                { tool(Tool::Crash, Icon::Crash, "page-tool-crash") }
+                { button("tool", Icon::Hold, ["page-tool-step", "page-hint-step"],
+                    Some(scene.holding), switch) }
+                { button(heal_class, Icon::Heal, ["page-tool-heal", "page-hint-heal"], None, heal) }
+                <div class="view-slot" ref={slots.view_menu.clone()}></div>
             </div>
-            <p class="hint" hidden={scene.hidden_messages == 0}>
-                { words::say("page-left-out", &hidden_messages) }
-            </p>
-            <p class="hint tool-hint" hidden={hint.is_none()}>
-                <span>{ hint.map(words::plain).unwrap_or_default() }</span>
-                <button type="button" class="text-button" hidden={props.tool != Some(Tool::Cut)}
-                    onclick={onclick(UserAction::ShowDialog(Some(Dialog::Partition)))}>
-                    { words::plain("page-choose-sides") }
-                </button>
+            <div class="hint-slot" ref={slots.hint.clone()}></div>
+            <p class="left-out" hidden={scene.hidden_messages == 0}>
+                { words::say("page-left-out", &[("count", scene.hidden_messages.into())]) }
             </p>
         </div>
+    }
+}
+
+/// The id of the text that says how a tool is used.
+pub(super) fn hint(tool: Tool) -> &'static str {
+    match tool {
+        Tool::Cut => "page-hint-cut",
+        Tool::Crash => "page-hint-crash",
+        Tool::Request => "page-hint-request",
+    }
+}
+
+fn button(
+    class: &'static str,
+    sign: Icon,
+    [label, hint]: [&str; 2],
+    is_pressed: Option<bool>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <button type="button" {class} aria-pressed={is_pressed.map(|it| it.to_string())}
+            title={words::plain(hint)} {onclick}>
+            { icon(sign) }<span>{ words::plain(label) }</span>
+        </button>
     }
 }

@@ -3,8 +3,12 @@
 use super::shapes;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{KeptElement, set_text};
-use faultline_lab::picture::{Mark, Shape};
+use faultline_lab::picture::{Mark, Shape, Subject};
 use web_sys::Element;
+
+/// How far ahead the element of a mark is looked for. Without a limit, each new mark would be
+/// compared with all old ones.
+const LOOKAHEAD: usize = 64;
 
 pub(super) struct Layer {
     pub(super) group: Element,
@@ -28,13 +32,15 @@ impl Layer {
     /// element has to be moved.
     pub(super) fn update(&mut self, marks: &[Mark]) {
         let mut old = std::mem::take(&mut self.marks).into_iter();
+        self.marks.reserve(marks.len());
         for mark in marks {
             // A plain link and the arrow of a message have one subject, and places far apart.
             let is_kept = |it: &PaintedMark| {
                 it.mark.subject == mark.subject
                     && (it.mark.shapes.len() == 1) == (mark.shapes.len() == 1)
             };
-            let kept = old.as_slice().iter().position(is_kept).and_then(|place| old.nth(place));
+            let index = old.as_slice().iter().take(LOOKAHEAD).position(is_kept);
+            let kept = index.and_then(|index| old.nth(index));
             let mut painted = kept.unwrap_or_else(|| {
                 let next = old.as_slice().first().map(|it| &it.group.element);
                 let offset = Point::default();
@@ -92,6 +98,10 @@ impl PaintedMark {
 
 /// How far the first box of a mark has moved, if it has, and has kept its size.
 fn movement(before: &Mark, now: &Mark) -> Option<Point> {
+    // A node soon stands still again, and would keep its transform.
+    if matches!(now.subject, Subject::Node(_)) {
+        return None;
+    }
     let (Shape::Box(before, ..), Shape::Box(now, ..)) =
         (before.shapes.first()?, now.shapes.first()?)
     else {

@@ -21,13 +21,20 @@ const SINGLE_DOTS_MAX: usize = 40;
 /// With so few nodes, layers of the browser cost more than they save.
 const NODES_IN_ONE_LAYER_MAX: usize = 12;
 
+/// Adjusts a picture before it is painted. It gets the last picture of the same run, if there is
+/// one, then the next picture and the outlines of its nodes.
+type Transition = Box<dyn Fn(Option<&Picture>, &mut Picture, &[Rect])>;
+
 /// The elements of the diagram, and the picture that they show.
 pub(crate) struct Painter {
     svg: Element,
     layers: [Layer; 4],
     joined_dots: Vec<KeptElement>,
     pub(crate) picture: Picture,
-    /// The outline of each node in the picture; empty for one that is not drawn.
+    /// Whether `picture` belongs to the run that is open.
+    is_of_this_run: bool,
+    pub(crate) transition: Option<Transition>,
+    /// The outline of each node as it was laid out; empty for one that is not drawn.
     pub(crate) outlines: Vec<Rect>,
     pub(crate) viewport: Viewport,
     shown_viewport: Option<Viewport>,
@@ -46,6 +53,8 @@ impl Painter {
                 .map(|name| Layer::new(add_element(svg, "g", &["layer-", name].concat()))),
             joined_dots: Vec::new(),
             picture: Picture::default(),
+            is_of_this_run: false,
+            transition: None,
             outlines: Vec::new(),
             viewport: Viewport::new(Point::default()),
             shown_viewport: None,
@@ -72,21 +81,23 @@ impl Painter {
     pub(crate) fn clear(&mut self) {
         self.viewport = Viewport::new(self.viewport.size);
         self.picture.awaits_figure = false;
+        self.is_of_this_run = false;
         self.button_places.clear();
     }
 
-    /// Takes the size of the element around the diagram. In another size all is in sight again.
+    /// Takes the size of the element around the diagram.
     pub(crate) fn measure(&mut self) {
         let Some(frame) = self.svg.parent_element() else { return };
-        let whole =
-            Viewport::new(Point::new(frame.client_width() as f32, frame.client_height() as f32));
-        if whole.size != self.viewport.size {
-            self.viewport = whole;
-        }
+        self.viewport.resize(Point::new(frame.client_width() as f32, frame.client_height() as f32));
     }
 
     /// Shows a picture that was laid out for the viewport.
-    pub(crate) fn draw(&mut self, picture: Picture) {
+    pub(crate) fn draw(&mut self, mut picture: Picture) {
+        let count = std::mem::replace(&mut self.outlines, outlines(&picture.marks)).len();
+        let before = std::mem::replace(&mut self.is_of_this_run, true).then_some(&self.picture);
+        if let Some(transition) = &self.transition {
+            transition(before, &mut picture, &self.outlines);
+        }
         if self.shown_viewport.replace(self.viewport) != Some(self.viewport) {
             let part = self.viewport.in_sight();
             let numbers = [part.left, part.top, part.size().x, part.size().y];
@@ -104,7 +115,6 @@ impl Painter {
             layer.update(marks);
         }
         keep_all(&mut self.joined_dots, &self.layers[1].group, shapes::join_dots(joined));
-        let count = std::mem::replace(&mut self.outlines, outlines(nodes)).len();
         if count != self.outlines.len() {
             toggle(&self.svg, "layered", self.outlines.len() > NODES_IN_ONE_LAYER_MAX);
         }

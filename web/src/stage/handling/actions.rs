@@ -21,7 +21,10 @@ pub(super) fn view(props: &Props, frame: NodeRef) -> Html {
     let content =
         props.selection.and_then(|selection| props.lab.read(|session| content(session, selection)));
     let hidden = content.is_none();
-    let (title, actions, why) = content.unwrap_or_default();
+    let (title, mut actions, why) = content.unwrap_or_default();
+    if let Some(Selection::Node(node)) = props.selection {
+        actions.extend(super::sides::actions(&props.lab, node));
+    }
     let actions = if props.editable { actions } else { vec![] };
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     html! {
@@ -49,6 +52,7 @@ type ActionsContent = (String, Vec<Action>, Option<u32>);
 
 fn content(session: &Session, selection: Selection) -> Option<ActionsContent> {
     match selection {
+        Selection::Node(node) if session.absent_nodes().contains(&node) => None,
         Selection::Node(node) => {
             let panel = session.node_panel(node)?;
             Some((panel.title, panel.actions, panel.last_event))
@@ -143,5 +147,6 @@ fn best_place(own: Rect, size: Point, area: Rect, drawn: &[Rect]) -> Rect {
     let anywhere = anywhere.map(|(row, column)| {
         at(area.left + spare.x * f32::from(column), area.top + spare.y * f32::from(row))
     });
-    places.chain(anywhere).min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or(area)
+    let costs = places.chain(anywhere).map(|frame| (cost(&frame), frame));
+    costs.min_by(|a, b| a.0.total_cmp(&b.0)).map_or(area, |(_, frame)| frame)
 }

@@ -1,10 +1,10 @@
 //! What a pointer does between being pressed and released: it clicks, draws a stroke, drags a node,
 //! pans, or pinches with a second one.
 
-use super::{Handling, HandlingProps, closest, lit_names, strokes};
+use super::{Handling, HandlingProps, closest, inboxes, lit_names, sides, strokes};
 use crate::actions::user_actions::{Selection, Tool, UserAction};
 use crate::base::lab::{Command, Input, NodeId, RequestState, Session};
-use crate::diagram::geometry::Point;
+use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::hit_test::mark_at;
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::stroke_effect::{CLICK_MAX_PX, TAP_MAX_PX};
@@ -15,6 +15,10 @@ use web_sys::PointerEvent;
 /// How far from a mark a mouse and a finger still hit it, in pixels of the screen.
 const MOUSE_REACH: f32 = 9.0;
 const FINGER_REACH: f32 = 20.0;
+
+/// The parts of the stage on which no gesture begins.
+const CONTROLS: &str = ".tools button, .tool-hint button, .actions, .view-menu, .heal-here, \
+    .inboxes";
 
 /// A pointer that is pressed. Places are those on the screen.
 pub(super) struct Press {
@@ -32,14 +36,46 @@ pub(super) struct Press {
 enum Purpose {
     /// It draws a stroke through these points of the picture.
     Stroke(Vec<Point>),
-    /// It drags a node, whose centre was at this point.
-    Drag(NodeId, Point),
+    Drag(Drag),
     Pan,
     /// It zooms and pans with this other pointer, which is at this place.
     Pinch(i32, Point),
 }
 
+/// A node that is being dragged.
+#[derive(Clone, Copy)]
+pub(super) struct Drag {
+    pub(super) node: NodeId,
+    /// Its centre at the start, and the place that was stored for it then.
+    origin: Point,
+    stored: Option<[u16; 2]>,
+    /// Where it is held while that is outside its side of a partition.
+    pub(super) outside: Option<Point>,
+}
+
+impl Drag {
+    /// Within its side the node follows. Outside it only a ghost does, and no place is stored.
+    fn move_to(&mut self, props: &HandlingProps, centre: Point) {
+        let lab = &props.stage.lab;
+        if lab.with_painter(|it| sides::is_outside_own(it, self.node, centre)) != Some(true) {
+            self.outside = None;
+            props.place_node(self.node, centre);
+        } else if self.outside.replace(centre).is_none() {
+            lab.place_node(self.node, self.stored);
+            props.stage.send.emit(UserAction::Redraw);
+        }
+    }
+}
+
 impl Press {
+    /// The drag that is under way.
+    pub(super) fn drag(&self) -> Option<Drag> {
+        match self.purpose {
+            Purpose::Drag(drag) if self.has_moved => Some(drag),
+            _ => None,
+        }
+    }
+
     /// The stroke that is being drawn.
     pub(super) fn stroke(&self) -> Option<&[Point]> {
         match &self.purpose {
@@ -74,9 +110,7 @@ impl Handling {
 
     fn begin_press(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
         self.ignores_click = false;
-        if event.button() != 0
-            || closest(event, ".tools, .hint, .actions, .zoom-buttons, .view-tabs").is_some()
-        {
+        if event.button() != 0 || closest(event, CONTROLS).is_some() {
             return;
         }
         let (viewport, node) = (props.viewport(), lit_names::node_of(event));
@@ -87,7 +121,10 @@ impl Handling {
             _ if props.stage.editable && (has_cut_tool || mouse_cuts) => {
                 Purpose::Stroke(vec![viewport.in_picture(place)])
             }
-            Some((node, outline)) => Purpose::Drag(node, outline.centre()),
+            Some((node, outline)) => {
+                let stored = props.stage.lab.read(|session| session.node_place(node));
+                Purpose::Drag(Drag { node, origin: outline.centre(), stored, outside: None })
+            }
             None => Purpose::Pan,
         };
         let (pointer, is_on_node) = (event.pointer_id(), node.is_some());
@@ -137,8 +174,10 @@ impl Handling {
                 self.stroke_effect = Some(strokes::interpret(&props.stage.lab, points));
                 return true;
             }
-            Purpose::Drag(node, centre) => {
-                props.place_node(*node, *centre + (place - press.start) * (1.0 / viewport.scale()));
+            Purpose::Drag(drag) => {
+                drag.move_to(props, drag.origin + (place - press.start) * (1.0 / viewport.scale()));
+                self.draw_rings(props);
+                return false;
             }
             Purpose::Pan => _ = props.change_viewport(1.0, press.last, place),
             Purpose::Pinch(_, other) => {
@@ -162,11 +201,31 @@ impl Handling {
         let Some(press) = &self.press else { return false };
         self.ignores_click = press.has_moved;
         if let Some(effect) = self.stroke_effect.take() {
-            strokes::carry_out(effect, &props.stage.send);
+            strokes::carry_out(effect, &props.stage);
+        } else if let Some(Drag { node, outside: Some(centre), .. }) = press.drag() {
+            self.drop_node(props, node, centre);
         } else if !press.has_moved && !press.is_on_node && !is_picking(event) {
-            click(props, props.subject_at(press.start, event));
+            match props.subject_at(press.start, event) {
+                Some(Subject::Node(node) | Subject::InFigure(node)) if self.pick(props, node) => {}
+                subject => click(props, subject, event),
+            }
         }
         self.end_press(props)
+    }
+
+    /// Moves a node to the side on which it was dropped.
+    fn drop_node(&self, props: &HandlingProps, node: NodeId, centre: Point) {
+        let stage = &props.stage;
+        let targets =
+            stage.lab.with_painter(|it| sides::drop_targets(it, node)).unwrap_or_default();
+        let target = targets.into_iter().find(|(_, area)| distance_to_rect(centre, *area) <= 0.0);
+        if let Some((companion, _)) = target
+            && stage.editable
+        {
+            self.motion.borrow_mut().glide.drop_at(node, centre);
+            let input = sides::move_to(sides::current(&stage.lab), node, companion);
+            stage.send.emit(UserAction::Do(Command::Intervene(input)));
+        }
     }
 
     pub(super) fn end_press(&mut self, props: &HandlingProps) -> bool {
@@ -205,6 +264,10 @@ impl HandlingProps {
         let (point, reach) = (self.viewport().in_picture(place), self.reach(event));
         self.stage.lab.with_painter(|painter| {
             let mark = mark_at(&painter.picture, point, reach).map(|mark| mark.subject);
+            // A click on the heading of a side must not heal the network.
+            let mut areas = painter.picture.sides.iter().map(|(_, area)| area.grown(-MOUSE_REACH));
+            let is_in_side = areas.any(|area| distance_to_rect(point, area) <= 0.0);
+            let mark = mark.filter(|subject| *subject != Subject::Partition || !is_in_side);
             mark.or_else(|| super::rings::offered_link_at(&self.stage, painter, point, reach))
         })?
     }
@@ -231,7 +294,14 @@ fn is_picking(event: &PointerEvent) -> bool {
     closest(event, ".page:has(.pointing.picking)").is_some()
 }
 
-fn click(props: &HandlingProps, subject: Option<Subject>) {
+fn click(props: &HandlingProps, subject: Option<Subject>, event: &PointerEvent) {
+    if let Some(Subject::Message(id)) = subject
+        && props.stage.editable
+        && !event.shift_key()
+        && let Some(input) = props.stage.lab.read(|session| inboxes::delivery(session, id))
+    {
+        return props.stage.send.emit(UserAction::Do(Command::Intervene(input)));
+    }
     let action = props.stage.lab.read(|session| match subject {
         Some(Subject::Node(node) | Subject::InFigure(node)) => UserAction::ClickNode(node),
         Some(Subject::Message(name)) if session.message_panel(&name).is_some() => {

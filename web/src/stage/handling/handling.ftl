@@ -1,7 +1,8 @@
 # The texts for handling the stage. They are loaded with it.
 
-page-zoom-group = View
-page-focus = Picture
+page-view-menu = View
+page-view-named = View: { $view }
+page-view-algorithm = Algorithm
 page-magnify = Zoom in on the diagram
 page-reduce = Zoom out of the diagram
 page-show-all = Show the whole diagram
@@ -15,6 +16,36 @@ page-link-cut = Cut both directions
 page-link-cut-one = Cut { $from } → { $to }
 page-link-heal = Heal both directions
 page-link-heal-one = Heal { $from } → { $to }
+
+# Partitions
+page-stroke-nodes = { $count } nodes
+page-split-in-half = Split in half
+page-choose-sides = Choose the sides in a list
+page-cut-off = Cut off { $count ->
+    [one] 1 node
+   *[other] { $count } nodes
+}
+page-picked = Chosen: { $nodes }
+page-side-other = Move to the other side
+page-side-of = Move to the side of { $node }
+page-heal-here = Heal the partition
+
+# Step by step
+page-inboxes = Inboxes
+page-inboxes-about = Time stands still. Click a message to deliver it, or a timer to fire it.
+page-inboxes-held = Messages wait until you click them. Timers keep running.
+page-inboxes-more = { $count ->
+    [one] One more node is waiting.
+   *[other] { $count } more nodes are waiting.
+} Click a node to see its inbox.
+page-inboxes-deliver = Deliver all
+page-inboxes-drop = Drop all
+page-inbox = Inbox of { $node }
+page-inbox-from = from { $from }
+page-inbox-deliver = Deliver { $message } from { $from }
+page-inbox-drop = Drop { $message } from { $from }
+page-inbox-fire = Fire the timer: { $timer }
+page-inbox-blocked = The receiver is down, paused or cut off.
 
 # The picture as text
 page-picture-words = What the diagram says

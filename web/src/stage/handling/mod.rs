@@ -1,22 +1,26 @@
 //! Handling the stage: what pointers, the wheel and keys do there, the actions for the selection,
-//! the tooltip, and the picture as text.
+//! the menu *View*, the inboxes, the tooltip, motion, and the picture as text.
 //!
 //! The first picture needs none of it, so it is a chunk. That is loaded soon after the page is
 //! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
 
 mod actions;
-mod focus_choice;
 mod gestures;
+mod hint;
+mod inboxes;
 mod keys;
 mod lit_names;
 pub(crate) mod mark_meanings;
+mod motion;
 mod picture_text;
 mod rings;
+mod sides;
 mod strokes;
 mod tooltip;
+mod view_menu;
 mod zoom;
 
-use crate::base::lab::NodeId;
+use crate::base::lab::{NodeId, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::clock::now_ms;
@@ -24,9 +28,13 @@ use crate::browser::mount_page;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::highlights::Highlights;
 use crate::diagram::stroke_effect::StrokeEffect;
+use crate::diagram::svg_element::{move_html, toggle};
 use crate::diagram::viewport::Viewport;
 use gestures::Press;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo::render::AnimationFrame;
+use inboxes::Inboxes;
+use motion::Motion;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Once;
@@ -57,7 +65,7 @@ fn add_styles_and_texts() {
     ADDED.call_once(|| {
         // Without its styles all is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("handling.css"));
-        let _ = mount_page::add_styles(include_str!("view-tabs.css"));
+        let _ = mount_page::add_styles(include_str!("controls.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
     });
 }
@@ -68,6 +76,7 @@ pub(super) struct HandlingProps {
     pub(super) stage: super::Props,
     /// The element around the diagram.
     pub(super) scene: NodeRef,
+    pub(super) slots: super::Slots,
     /// What the pointer did before the chunk was loaded.
     pub(super) early_events: Rc<RefCell<Vec<PointerEvent>>>,
 }
@@ -88,6 +97,15 @@ struct Handling {
     actions_beside: Option<Rect>,
     /// The zoom that the buttons were drawn for.
     zoom: f32,
+    /// The nodes that were clicked with the tool *Partition*, in order of their ids.
+    picked: Vec<NodeId>,
+    /// The button on the partition, and its centre while it is shown.
+    heal_button: NodeRef,
+    heal_position: Option<Point>,
+    /// How many inboxes fit side by side.
+    inbox_capacity: usize,
+    motion: Rc<RefCell<Motion>>,
+    frame: Option<AnimationFrame>,
     listeners: Vec<EventListener>,
 }
 
@@ -95,6 +113,8 @@ enum Msg {
     Event(Event),
     /// The painter has drawn a picture.
     Drawn,
+    /// A glide needs its next picture.
+    Frame,
     /// The pointer has rested at this place.
     Rested(Point),
     /// A button zooms by this factor.
@@ -113,6 +133,15 @@ impl Component for Handling {
         match msg {
             Msg::Event(event) => self.handle(ctx, &event),
             Msg::Drawn => self.follow_picture(ctx),
+            Msg::Frame => {
+                self.frame = None;
+                let lab = &ctx.props().stage.lab;
+                // After a jump, the page draws when the run has caught up.
+                if !lab.read(Session::is_catching_up) {
+                    lab.draw();
+                }
+                false
+            }
             Msg::Rested(place) => self.tooltip.show(ctx.props(), place),
             Msg::Zoom(factor) => ctx.props().zoom_by(factor),
         }
@@ -125,12 +154,20 @@ impl Component for Handling {
         {
             self.end_press(ctx.props());
         }
+        if (stage.tool, stage.view_version.epoch) != (old.tool, old.view_version.epoch) {
+            self.picked.clear();
+        }
         true
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
+            self.start_motion(ctx.props());
             self.listen(ctx);
+        }
+        if let Some(scene) = ctx.props().scene() {
+            toggle(&scene, "zoomed", self.zoom > 1.0);
+            toggle(&scene, "alone", ctx.props().is_alone());
         }
         self.actions_beside = None;
         ctx.link().send_message(Msg::Drawn);
@@ -141,14 +178,33 @@ impl Component for Handling {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let stage = &ctx.props().stage;
+        let HandlingProps { stage, slots, .. } = ctx.props();
         let effect =
             self.stroke_effect.as_ref().map(|it| strokes::describe(it, &stage.lab.names()));
+        let fill = |slot: &NodeRef, content: Html| {
+            slot.cast().map(|slot| create_portal(content, slot)).unwrap_or_default()
+        };
+        let mut controls = self.view_menu(ctx);
+        if stage.editable {
+            let inboxes = html! {
+                <Inboxes lab={stage.lab.clone()} view_version={stage.view_version}
+                    selection={stage.selection} capacity={self.inbox_capacity}
+                    send={stage.send.clone()} />
+            };
+            controls = html! {
+                <>
+                    { fill(&slots.view_menu, controls) }
+                    { fill(&slots.hint, self.view_hint(stage)) }
+                    { fill(&slots.inboxes, inboxes) }
+                </>
+            };
+        }
+        let can_heal = self.heal_position.is_some();
         html! {
             <>
                 { actions::view(stage, self.actions.clone()) }
-                { zoom::view_buttons(ctx, self.zoom) }
-                { focus_choice::view_tabs(ctx.props()) }
+                { ctx.props().view_heal_button(self.heal_button.clone(), can_heal) }
+                { controls }
                 <p class="stroke-effect" hidden={effect.is_none()}>{ effect }</p>
                 { self.tooltip.view() }
                 <picture_text::PictureText lab={stage.lab.clone()}
@@ -203,11 +259,13 @@ impl Handling {
             "click" => {
                 // A key that presses a button is no click of a pointer.
                 let is_of_pointer = event.dyn_ref::<UiEvent>().is_some_and(|it| it.detail() > 0);
-                let is_on_node = closest(event, ".node-button").is_some();
-                if std::mem::take(&mut self.ignores_click) && is_of_pointer && is_on_node {
+                let ends_drag = std::mem::take(&mut self.ignores_click) && is_of_pointer;
+                let node = closest(event, ".node-button").and_then(|_| lit_names::node_of(event));
+                let is_taken = node.is_some_and(|node| ends_drag || self.pick(props, node));
+                if is_taken {
                     event.stop_propagation();
                 }
-                false
+                is_taken
             }
             "pointerover" => self.light(props, lit_names::node_of(event)),
             "focusin" => {
@@ -232,15 +290,25 @@ impl Handling {
         false
     }
 
-    /// Rings and actions go where the marks are now.
+    /// Rings and buttons go where the marks are now.
     fn follow_picture(&mut self, ctx: &Context<Self>) -> bool {
         let props = ctx.props();
         self.draw_rings(props);
         if let Some(frame) = self.actions.cast::<HtmlElement>() {
             actions::move_beside_selection(&props.stage, &frame, &mut self.actions_beside);
         }
-        let zoom = props.viewport().zoom;
-        std::mem::replace(&mut self.zoom, zoom).to_bits() != zoom.to_bits()
+        self.continue_glide(ctx);
+        let heal_position = props.heal_position();
+        if let Some((position, button)) = heal_position.zip(self.heal_button.cast())
+            && heal_position != self.heal_position
+        {
+            move_html(&button, position);
+        }
+        let shown = |it: &Self| (it.zoom.to_bits(), it.heal_position.is_some(), it.inbox_capacity);
+        let (before, viewport) = (shown(self), props.viewport());
+        (self.zoom, self.heal_position) = (viewport.zoom, heal_position);
+        self.inbox_capacity = (viewport.size.x / inboxes::COLUMN_WIDTH) as usize;
+        shown(self) != before
     }
 }
 

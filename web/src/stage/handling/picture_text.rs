@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The stage for which the texts are laid out: on the screen, a small one leaves rows out.
 const SIZE: Point = Point::new(1_400.0, 900.0);
-/// How many requests are told, and how many rows of the table.
+/// How many requests are told, and how many nodes and rows of the table.
 const REQUESTS_MAX: usize = 3;
 const ROWS_MAX: usize = 120;
 /// For how many milliseconds a moment is shown before it is put into words.
@@ -46,7 +46,15 @@ pub(super) fn PictureText(props: &Props) -> Html {
 }
 
 fn view(session: &Session) -> Html {
-    let lines: Vec<String> = session.picture(SIZE).marks.iter().filter_map(line).collect();
+    let picture = session.picture(SIZE);
+    let mut nodes = 0;
+    // The other nodes have their buttons, which say enough.
+    let is_listed = |mark: &&Mark| {
+        let is_node = matches!(mark.subject, Subject::Node(_));
+        nodes += usize::from(is_node);
+        !is_node || nodes <= ROWS_MAX
+    };
+    let lines: Vec<String> = picture.marks.iter().filter(is_listed).filter_map(line).collect();
     let requests = session.latest_requests(REQUESTS_MAX);
     html! {
         <>
@@ -57,11 +65,12 @@ fn view(session: &Session) -> Html {
     }
 }
 
-/// The words of a card, of a violation, or at what a step points at. A disc has only its id.
+/// The texts of a card, a partition, a violation or a callout. A disc has only its id.
 fn line(mark: &Mark) -> Option<String> {
     let (separator, texts_min) = match mark.subject {
         Subject::Node(_) => (", ", 2),
         Subject::Violation | Subject::Pointer => (" ", 1),
+        Subject::Partition => (", ", 1),
         _ => return None,
     };
     let texts = mark.shapes.iter().filter_map(|shape| match shape {

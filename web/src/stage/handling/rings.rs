@@ -1,11 +1,11 @@
-//! The rings around what is selected or lit, and the preview of a stroke.
+//! The rings around what is selected or lit, and the preview of a stroke or a drag.
 
-use super::gestures::Press;
+use super::gestures::{Drag, Press};
 use super::strokes::id;
-use super::{Handling, HandlingProps};
+use super::{Handling, HandlingProps, sides};
 use crate::actions::user_actions::Selection;
 use crate::base::lab::{NodeId, Session};
-use crate::diagram::geometry::{Point, distance_to_line};
+use crate::diagram::geometry::{Point, Rect, distance_to_line, distance_to_rect};
 use crate::diagram::highlights::{line, ring};
 use crate::diagram::hit_test::{drawn_ways, extent, straight_way, way};
 use crate::diagram::link_state::is_linked;
@@ -34,12 +34,30 @@ impl Handling {
                 .extend(self.lit.and_then(|node| Some(ring("lit", *outlines.get(node.index())?))));
             wanted.extend(self.stroke_effect.iter().flat_map(|effect| preview(painter, effect)));
             wanted.extend(self.press.as_ref().and_then(Press::stroke).map(|it| line("stroke", it)));
+            let picked = self.picked.iter().filter_map(|node| outlines.get(node.index()));
+            wanted.extend(picked.map(|outline| ring("side side-1", *outline)));
+            if let Some(drag) = self.press.as_ref().and_then(Press::drag)
+                && props.stage.editable
+            {
+                wanted.extend(drag_preview(painter, drag));
+            }
             wanted
         });
         if let Some(highlights) = &mut self.highlights {
             highlights.show(wanted.unwrap_or_default());
         }
     }
+}
+
+/// The sides on which a node can be dropped, and its ghost once it has left its own.
+fn drag_preview(painter: &Painter, drag: Drag) -> Vec<Description> {
+    let target = |(_, area): (NodeId, Rect)| {
+        let is_reached = drag.outside.is_some_and(|centre| distance_to_rect(centre, area) <= 0.0);
+        ring(if is_reached { "drop-target reached" } else { "drop-target" }, area.grown(-8.0))
+    };
+    let held = drag.outside.zip(painter.outlines.get(drag.node.index()));
+    let ghost = held.map(|(centre, outline)| ring("ghost", Rect::around(centre, outline.size())));
+    sides::drop_targets(painter, drag.node).into_iter().map(target).chain(ghost).collect()
 }
 
 fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
@@ -70,7 +88,8 @@ fn offered_links(stage: &Props, painter: &Painter) -> Vec<(Subject, Vec<Point>)>
     }
     let (scene, drawn) = (stage.lab.read(Session::scene), drawn_ways(picture, outlines));
     let is_missing = |other: &NodeId| {
-        is_linked(&scene, node.index(), other.index())
+        outlines.get(other.index()).is_some_and(|outline| *outline != Rect::default())
+            && is_linked(&scene, node.index(), other.index())
             && !scene.is_partitioned(node, *other)
             && !drawn.iter().any(|it| [(node, *other), (*other, node)].contains(&(it.0, it.1)))
     };

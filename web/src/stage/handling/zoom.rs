@@ -1,8 +1,7 @@
 //! Zooming and panning: the wheel and the buttons. Within another page or a text, the stage leaves
 //! the plain wheel and a finger's way up and down to the scrolling of that page.
 
-use super::{Handling, HandlingProps, Msg};
-use crate::actions::keyboard_shortcuts::focus;
+use super::{Handling, HandlingProps, Msg, view_menu};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{NodeId, Session};
 use crate::base::words;
@@ -51,7 +50,7 @@ impl HandlingProps {
         let unit =
             if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { WHEEL_LINE_PX };
         let delta = Point::new(event.delta_x() as f32, event.delta_y() as f32) * unit;
-        let is_on_list = super::closest(event, ".actions").is_some();
+        let is_on_list = super::closest(event, ".actions, .view-menu, .inboxes").is_some();
         if event.ctrl_key() || event.meta_key() {
             event.prevent_default();
             let share = delta.y.clamp(-WHEEL_PX_MAX, WHEEL_PX_MAX) / WHEEL_PX_PER_DOUBLING;
@@ -65,7 +64,7 @@ impl HandlingProps {
     }
 
     /// Whether there is nothing around the page that could be scrolled.
-    fn is_alone(&self) -> bool {
+    pub(super) fn is_alone(&self) -> bool {
         let window = gloo::utils::window();
         self.stage.is_main && window.top().is_ok_and(|top| top.as_ref() == Some(&window))
     }
@@ -75,53 +74,42 @@ fn has_placed_nodes(session: &Session, count: usize) -> bool {
     (0..).map(NodeId).take(count).any(|node| session.node_place(node) != session.home_place(node))
 }
 
-/// The button that zooms in; the others appear when they have something to take back.
+/// The last items of the menu *View*. It stays open while the reader zooms in and out.
 pub(super) fn view_buttons(ctx: &Context<Handling>, zoom: f32) -> Html {
     let props = ctx.props();
     let (lab, send) = (props.stage.lab.clone(), props.stage.send.clone());
     let count = lab.with_painter(|painter| painter.outlines.len()).unwrap_or(0);
     let has_placed = lab.read(|session| has_placed_nodes(session, count));
-    let button = |word: &str, path: &'static str, is_shown: bool, act: Callback<()>| {
-        let onclick = Callback::from(move |event: MouseEvent| {
-            // A button that is about to disappear hands the focus of the keyboard to the first one.
-            if event.detail() == 0 && (path != MINUS || zoom <= ZOOM_STEP + 0.01) {
-                focus(
-                    super::closest(&event, ".zoom-buttons").and_then(|it| it.first_element_child()),
-                );
-            }
-            act.emit(());
+    let zoom_by = |label: &str, factor: f32, is_at_limit: bool| {
+        let onclick = ctx.link().callback(move |event: MouseEvent| {
+            event.stop_propagation();
+            Msg::Zoom(factor)
         });
         html! {
-            <button type="button" title={words::plain(word)} aria-label={words::plain(word)}
-                hidden={!is_shown} {onclick}>
-                <svg class="icon stroked" viewBox="0 0 18 18" width="18" height="18"
-                    aria-hidden="true"><path d={path} /></svg>
+            <button type="button" aria-disabled={is_at_limit.then_some("true")} {onclick}>
+                { words::plain(label) }
             </button>
         }
     };
-    let zoom_by = |factor: f32| ctx.link().callback(move |()| Msg::Zoom(factor));
-    let put_back = Callback::from(move |()| {
+    let show_all = ctx.link().callback(|event: MouseEvent| {
+        view_menu::close(&event);
+        Msg::Zoom(0.0)
+    });
+    let put_back = move |event: MouseEvent| {
+        view_menu::close(&event);
         (0..).map(NodeId).take(count).for_each(|node| lab.put_node_back(node));
         send.emit(UserAction::Redraw);
-    });
-    let class = classes!(
-        "zoom-buttons",
-        (zoom > 1.0).then_some("zoomed"),
-        (zoom >= ZOOM_MAX).then_some("at-most"),
-        props.is_alone().then_some("alone"),
-    );
+    };
     html! {
-        <div {class} role="group" aria-label={words::plain("page-zoom-group")}>
-            { button("page-magnify", PLUS, true, zoom_by(ZOOM_STEP)) }
-            { button("page-reduce", MINUS, zoom > 1.0, zoom_by(1.0 / ZOOM_STEP)) }
-            { button("page-show-all", CORNERS, zoom > 1.0, zoom_by(0.0)) }
-            { button("page-put-back", BACK, has_placed, put_back) }
-            { super::focus_choice::view(props) }
+        <div class="zoom-buttons">
+            { zoom_by("page-magnify", ZOOM_STEP, zoom >= ZOOM_MAX) }
+            { zoom_by("page-reduce", 1.0 / ZOOM_STEP, zoom <= 1.0) }
+            <button type="button" hidden={zoom <= 1.0} onclick={show_all}>
+                { words::plain("page-show-all") }
+            </button>
+            <button type="button" hidden={!has_placed} onclick={put_back}>
+                { words::plain("page-put-back") }
+            </button>
         </div>
     }
 }
-
-const PLUS: &str = "M8 2.5a5.5 5.5 0 1 0 .01 0M12 12l4 4M5.5 8h5M8 5.5v5";
-const MINUS: &str = "M8 2.5a5.5 5.5 0 1 0 .01 0M12 12l4 4M5.5 8h5";
-const CORNERS: &str = "M7 3v4H3M11 3v4h4M15 11h-4v4M3 11h4v4";
-const BACK: &str = "M3 3v4h4M3.3 7a6 6 0 1 1 .2 4.5";

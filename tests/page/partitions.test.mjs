@@ -1,0 +1,174 @@
+// The toolbar, the ways to make, change and heal a partition, and the motion that shows it.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+const RAFT = "p=raft&scene=sandbox&t=100000";
+const open = async (t, options) =>
+  PageUser.open(t, browser, await servePage(t), { fragment: RAFT, story: true, ...options });
+
+/** The ids of the nodes to the left and right of the wall of the partition. */
+async function sides(user) {
+  await user.page.locator(".tool.heal").waitFor();
+  await user.waitUntilStill();
+  return user.page.locator(".node-button").evaluateAll((buttons) => {
+    const centre = (element) => {
+      const box = element.getBoundingClientRect();
+      return box.x + box.width / 2;
+    };
+    const wall = centre(document.querySelector(".partition > polyline[stroke-dasharray]"));
+    return [true, false].map((isBefore) =>
+      buttons.filter((it) => centre(it) < wall === isBefore).map((it) => it.dataset.node));
+  });
+}
+
+async function cutOff(user, nodes) {
+  await user.press("Partition");
+  for (const node of nodes) await user.node(node).click();
+  await user.press(/^Cut off/);
+}
+
+const boxes = (user, selector) => user.page.locator(selector).evaluateAll((all) =>
+  all.map((it) => it.getBoundingClientRect().toJSON()));
+
+test("clicked nodes are cut off, change sides by a drag, and are healed in place", async (t) => {
+  const user = await open(t);
+  assert.equal(await user.nodeButtons().count(), 5, "spare nodes have no buttons");
+  await cutOff(user, ["n1", "n2", "n5", "n2"]);
+  assert.deepEqual(await sides(user), [["n1", "n5"], ["n2", "n3", "n4"]]);
+  const { n2, n5 } = await user.nodePositions();
+  const { mouse } = user.page;
+  await mouse.move(n2.x, n2.y);
+  await mouse.down();
+  await mouse.move(n5.x, n5.y - 60, { steps: 8 });
+  await user.page.locator(".drop-target.reached").waitFor();
+  await mouse.up();
+  assert.deepEqual(await sides(user), [["n1", "n2", "n5"], ["n3", "n4"]]);
+  assert.equal(await user.hasMovedNodes(), false, "the drag has stored no place");
+  await user.press("Undo");
+  assert.deepEqual(await sides(user), [["n1", "n5"], ["n2", "n3", "n4"]]);
+  await user.actOnNode("n1", "Move to the other side");
+  assert.deepEqual(await sides(user), [["n5"], ["n1", "n2", "n3", "n4"]], "the sides do not swap");
+  await user.page.keyboard.press("Escape");
+  await user.press("Heal the partition");
+  await user.button("Heal").waitFor({ state: "hidden" });
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("keys cut a node off and move it back, which heals the network", async (t) => {
+  const user = await open(t);
+  await user.button("Partition").press("Enter");
+  await user.node("n1").press("ArrowLeft");
+  await user.page.keyboard.press("Enter");
+  assert.deepEqual(await axeViolations(user.page), []);
+  await user.button("Cut off 1 node").press("Enter");
+  assert.deepEqual(await sides(user), [["n5"], ["n1", "n2", "n3", "n4"]]);
+  await user.page.keyboard.press("Enter");
+  await user.button("Move to the other side").press("Enter");
+  await user.button("Heal").waitFor({ state: "hidden" });
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a finger drags a node across a partition", async (t) => {
+  const user = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
+  await cutOff(user, ["n1"]);
+  const { n1, n3 } = await user.nodePositions();
+  const debug = await user.page.context().newCDPSession(user.page);
+  for (const [type, ...touchPoints] of [["touchStart", n1], ["touchMove", n3], ["touchEnd"]]) {
+    assert.ok(await user.button("Heal").isVisible());
+    await debug.send("Input.dispatchTouchEvent", { type, touchPoints });
+  }
+  await user.button("Heal").waitFor({ state: "hidden" });
+});
+
+test("where editing is not allowed, a drag changes no side", async (t) => {
+  const author = await open(t);
+  await cutOff(author, ["n1", "n5"]);
+  const fragment = (await author.link()).split("#")[1];
+  const user = await open(t, { fragment, query: "autoplay=0&edit=0&t=110" });
+  await user.page.locator(".picture .partition").first().waitFor();
+  const before = await user.nodePositions();
+  await user.stroke(before.n2, before.n5);
+  assert.deepEqual(await user.nodePositions(), before);
+  assert.equal(await user.button("Heal the partition").count(), 0);
+  assert.equal(await user.page.getByRole("alert").count(), 0);
+});
+
+test("200 nodes are split in half by a button, or in two by a short stroke", async (t) => {
+  const user = await open(t, { fragment: "p=rumour&scene=sandbox&n=200&t=1000" });
+  const nodes = await boxes(user, ".node-button");
+  const [x, y] = ["x", "y"].map((axis) => nodes.reduce((sum, it) => sum + it[axis], 0) / 200);
+  await user.press("Partition");
+  await user.press("Split in half");
+  assert.deepEqual((await sides(user)).map((side) => side.length), [100, 100]);
+  await user.press("Heal");
+  await user.press("Partition");
+  await user.stroke({ x: x - 60, y: y - 40 }, { x: x - 60, y: y + 40 });
+  const left = nodes.filter((it) => it.x + it.width / 2 < x - 60).length;
+  assert.ok(Math.abs((await sides(user))[0].length - left) <= 2, `${left} are on the left`);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+/** Runs in the page: how far each end of these links is from the edge of the nearest node. */
+function endGaps(lines) {
+  const discs =
+    [...document.querySelectorAll(".node > rect:first-child")].map((it) => it.getBBox());
+  const gap = (end) => Math.min(...discs.map(({ x, y, width }) =>
+    Math.hypot(end.x - x - width / 2, end.y - y - width / 2) - width / 2));
+  return lines.flatMap(({ points }) => [points[0], points[points.length - 1]].map(gap));
+}
+
+for (const motion of ["full", "reduced"]) {
+  test(`gliding nodes and flashing texts of a paused run: ${motion} motion`, async (t) => {
+    const prepare = (page) => page.clock.install();
+    const user = await open(t, { query: `autoplay=0&motion=${motion}`, prepare });
+    const { page } = user;
+    await user.press("Partition");
+    await user.node("n1").click();
+    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000));
+    await user.press("Cut off 1 node");
+    const positions = new Set();
+    for (let frame = 0; frame < 6; frame += 1) {
+      await page.clock.runFor(100);
+      positions.add(await page.locator(".node[data-of=n1] > rect").first().getAttribute("x"));
+      const gaps = await page.locator(".picture .link > polyline:only-child").evaluateAll(endGaps);
+      assert.ok(gaps.length > 0 && Math.max(...gaps) < 12, `links hang in the air: ${gaps}`);
+    }
+    assert.equal(positions.size, motion === "full" ? 5 : 1);
+    assert.equal(await page.locator(".gliding, .flash").count(), 0);
+    await user.press("Crash");
+    await user.node("n3").click();
+    await page.clock.runFor(100);
+    assert.equal(await page.locator(".picture .flash").count() > 0, motion === "full");
+    await page.clock.runFor(1_000);
+    assert.equal(await page.locator(".picture .flash").count(), 0);
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+for (const [lang, width] of [["en", 1280], ["es", 700], ["es", 320], ["zh", 320]]) {
+  test(`no tool moves, hides or is clipped: ${lang} at ${width} pixels`, async (t) => {
+    const viewport = { width, height: 800 };
+    const fragment = "p=raft&scene=first-leader";
+    const user = await open(t, { fragment, viewport, query: `autoplay=0&lang=${lang}` });
+    const controls = ".tools > .tool, .view-menu > summary";
+    const before = await boxes(user, controls);
+    assert.equal(before.length, 5);
+    const tools = user.page.locator(".tools > .tool");
+    const split = user.page.locator(".tool-hint .split");
+    for (const button of [tools.nth(1), tools.nth(0), split, tools.nth(2)]) {
+      await button.click();
+      await user.waitUntilStill();
+      assert.deepEqual(await boxes(user, controls), before);
+      const clipped = await user.page.locator(".tools-area :is(button, summary):visible")
+        .evaluateAll((all) => all.filter((it) => {
+          const { left, right } = it.getBoundingClientRect();
+          return left < 0 || right > innerWidth || it.scrollWidth > it.clientWidth;
+        }).map((it) => it.textContent));
+      assert.deepEqual(clipped, []);
+    }
+  });
+}

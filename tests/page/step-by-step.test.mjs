@@ -1,0 +1,90 @@
+// Step by step: the reader delivers and drops messages, and fires timers, in the nodes' inboxes.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+/** Raft before its first election. */
+const RAFT = "p=raft&scene=first-leader&t=1000";
+const open = async (t, options) =>
+  PageUser.open(t, browser, await servePage(t), { fragment: RAFT, story: true, ...options });
+
+/** The buttons with this name in a node's inbox that are not done yet. */
+const waiting = (user, node, name) =>
+  user.page.getByRole("group", { name: `Inbox of ${node}`, exact: true })
+    .getByRole("button", { name, disabled: false });
+
+for (const [width, height] of [[1280, 800], [390, 844], [320, 568]]) {
+  test(`the reader elects a leader by hand, and no button moves: ${width} pixels`, async (t) => {
+    const user = await open(t, { viewport: { width, height } });
+    await user.press("Step by step");
+    await waiting(user, "n3", /^Fire the timer/).click();
+    assert.equal(await user.page.locator(".inbox").count(), 5);
+    await waiting(user, "n1", /^Drop .* from n3/).click();
+    for (const node of ["n2", "n4"]) await waiting(user, node, /^Deliver .* from n3/).click();
+    await waiting(user, "n3", /^Deliver .* from n4/).waitFor();
+    assert.equal(await waiting(user, "n3", /^Deliver/).count(), 2);
+    assert.equal(await waiting(user, "n1", /^Deliver/).count(), 0);
+    // The second click must not hit the next message.
+    await waiting(user, "n3", /^Deliver .* from n2/).dblclick();
+    await user.waitUntilStill();
+    assert.deepEqual(await user.nodesInRole("leader"), []);
+    for (const key of ["Tab", "Tab", "Enter"]) await user.page.keyboard.press(key);
+    await user.waitUntilStill();
+    assert.deepEqual(await user.nodesInRole("leader"), ["n3"]);
+    if (width === 1280) assert.deepEqual(await axeViolations(user.page), []);
+    const seconds = await user.seconds();
+    await user.press("Step by step");
+    await user.page.locator(".inboxes").waitFor({ state: "detached" });
+    await user.waitUntilAfter(seconds);
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+test("a click on a message in the picture delivers it, and one button delivers all", async (t) => {
+  const user = await open(t);
+  await user.press("Step by step");
+  await waiting(user, "n3", /^Fire the timer/).click();
+  const message = user.page.locator(".picture .message[data-to=n5] polyline").last();
+  const { x, y, width, height } = await message.boundingBox();
+  await user.page.mouse.click(x + width / 2, y + height / 2);
+  await waiting(user, "n3", /^Deliver .* from n5/).waitFor();
+  await user.press("Deliver all");
+  await user.press("Deliver all");
+  await user.waitUntilStill();
+  assert.deepEqual(await user.nodesInRole("leader"), ["n3"]);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("of 200 nodes, the busy ones and the selected one have a column", async (t) => {
+  const user = await open(t, { fragment: "p=rumour&scene=sandbox&n=200&t=1000" });
+  await user.actOnNode("n7", "Request");
+  await user.press("Step by step");
+  await waiting(user, "n7", /^Fire the timer/).click();
+  await user.page.locator(".inbox-deliver").first().waitFor();
+  await user.node("n150").press("Enter");
+  await user.page.getByRole("group", { name: "Inbox of n150" }).waitFor();
+  assert.ok(await user.page.locator(".inbox").count() < 10);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the messages of a scenario with the input hold are handled and released", async (t) => {
+  const user = await open(t, { fragment: "p=raft&n=3" });
+  await user.dropFile(JSON.stringify({
+    format: 1, protocol: "raft", version: 3, seed: 1, inputs: [
+      { at_us: 0, do: "hold", on: true },
+      { at_us: 0, do: "fire", node: "n1", timer: "election" },
+    ],
+  }));
+  await user.node("n5").waitFor();
+  await user.seekUntil(() => waiting(user, "n2", /^Deliver .* from n1/).count(), "l");
+  await user.page.getByText("Timers keep running.").waitFor();
+  await waiting(user, "n2", /^Deliver .* from n1/).click();
+  await user.seekUntil(() => waiting(user, "n1", /^Deliver .* from n2/).count(), "l");
+  await user.press("Step by step");
+  await user.page.locator(".inboxes").waitFor({ state: "detached" });
+  await user.leader();
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -1,0 +1,61 @@
+//! The line below the toolbar that says how to use the active tool.
+
+use super::{Handling, HandlingProps, sides, strokes};
+use crate::actions::user_actions::{Dialog, Tool, UserAction};
+use crate::base::lab::NodeId;
+use crate::base::words;
+use crate::stage::{Props, tools};
+use yew::prelude::*;
+
+impl Handling {
+    /// Adds a node to those that *Partition* will cut off, or takes it out again. Returns whether
+    /// that tool is active.
+    pub(super) fn pick(&mut self, props: &HandlingProps, node: NodeId) -> bool {
+        let is_active = props.stage.tool == Some(Tool::Cut);
+        if is_active && !props.stage.lab.read(|session| session.is_bystander(node)) {
+            match self.picked.binary_search(&node) {
+                Ok(index) => _ = self.picked.remove(index),
+                Err(index) => self.picked.insert(index, node),
+            }
+        }
+        is_active
+    }
+
+    pub(super) fn view_hint(&self, stage: &Props) -> Html {
+        let Some(tool) = stage.tool else { return Html::default() };
+        if tool != Tool::Cut {
+            return html! { <p class="tool-hint">{ words::plain(tools::hint(tool)) }</p> };
+        }
+        let (props, picked) = (stage.clone(), self.picked.clone());
+        let count = picked.len();
+        let names = strokes::describe_side(&picked, &stage.lab.names());
+        let members: usize = sides::current(&stage.lab).iter().map(Vec::len).sum();
+        let (class, label) = match count {
+            0 => ("split", words::plain("page-split-in-half")),
+            _ => ("split primary-button", words::say("page-cut-off", &[("count", count.into())])),
+        };
+        let onclick = move |event: MouseEvent| {
+            sides::focus_nodes(&event);
+            match count {
+                0 => sides::split_in_half(&props),
+                _ => sides::cut_off(&props, &picked),
+            }
+        };
+        let list =
+            stage.send.reform(|_: MouseEvent| UserAction::ShowDialog(Some(Dialog::Partition)));
+        html! {
+            <p class="tool-hint">
+                <span>{ words::plain(tools::hint(tool)) }</span>
+                <button type="button" {class} disabled={count.max(1) >= members} {onclick}>
+                    { label }
+                </button>
+                <button type="button" class="text-button" onclick={list}>
+                    { words::plain("page-choose-sides") }
+                </button>
+                <span class="visually-hidden" aria-live="polite">
+                    { (count > 0).then(|| words::say("page-picked", &[("nodes", names.into())])) }
+                </span>
+            </p>
+        }
+    }
+}
