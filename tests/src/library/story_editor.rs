@@ -4,7 +4,7 @@ use crate::support::random_commands::{apply, open};
 use faultline_lab::authoring::{
     Presentation, Targets, adopt_shown_view, choose_condition, condition_choices, point_at, preview,
 };
-use faultline_lab::picture::{Point, Shape};
+use faultline_lab::picture::{Point, Shape, Subject};
 use faultline_lab::{
     Command, Expectation, Fact, Input, NodeId, OpenView, PossibleOutcome, Question, Scenario,
     Session, StoryDraft, Time, library, library_scenario, link,
@@ -206,6 +206,36 @@ fn what_is_clicked_in_the_picture_of_any_protocol_is_found_again_by_its_id() {
         }
     }
     assert!(missed.is_empty() && labelled > 3 * rows.len(), "{labelled}: {missed:#?}");
+}
+
+#[test]
+fn a_click_on_one_log_entry_points_at_that_entry_alone() {
+    let mut run = library_scenario("raft", "leader-leaves").expect("it is there");
+    run.remove_descriptions();
+    let (time, row) = (Time(400_000), Subject::InFigure(NodeId(0)));
+    let mut author = told_until(&run, time);
+    let mut draft = with_steps(&author, &[time]);
+    preview(&mut author, Some(&draft));
+    let shapes_of = |session: &Session, subject| {
+        let marks = session.picture(STAGE).marks.into_iter().filter(|it| it.subject == subject);
+        marks.flat_map(|mark| mark.shapes).collect::<Vec<Shape>>()
+    };
+    let terms = |session: &Session| {
+        let mut shapes = shapes_of(session, row);
+        shapes.retain(|shape| matches!(shape, Shape::Text(_, text, ..) if text == "term 1"));
+        shapes
+    };
+    let choices = Targets::of(&author, STAGE).of_shape(row, &terms(&author)[1]);
+    point_at(&mut author, &mut draft, 0, &choices, STAGE);
+    assert_eq!(draft.pointer(0).expect("it points").on, ["figure.n1#column(2)"]);
+    let outlines = shapes_of(&author, Subject::Pointer);
+    let is_outlined = |term: &Shape| {
+        outlines.iter().any(|outline| match (outline, term) {
+            (Shape::Box(outline, ..), Shape::Text(text, ..)) => outline.encloses(*text),
+            _ => false,
+        })
+    };
+    assert_eq!(Vec::from_iter(terms(&author).iter().map(is_outlined)), [false, true]);
 }
 
 #[test]
