@@ -12,7 +12,8 @@ async function open(t, options = {}) {
   const usual = { scene: "playground", story: true, query: "t=300" };
   const user = await PageUser.open(t, browser, site, { ...usual, ...options });
   const situation = user.page.getByRole("region", { name: "What is going on" });
-  return { user, page: user.page, site, situation };
+  const journal = user.page.getByRole("region", { name: "What happened" });
+  return { user, page: user.page, site, situation, journal };
 }
 
 test("a crash is explained and ticks a goal, and no control moves meanwhile", async (t) => {
@@ -23,12 +24,13 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await situation.getByText("n1", { exact: true }).first().hover();
   await page.locator(".highlights .lit").waitFor({ state: "attached" });
   await user.actOnNode("n1", "Crash");
-  assert.match(await situation.innerText(), /n1 crashes.*n1, the leader of term 1, is down/s);
+  assert.match(await situation.innerText(), /n1, the leader of term 1, is down/);
   await page.getByText("Now send a request").waitFor();
   assert.equal(await page.title(), "Raft · Faultline");
   await page.locator(".going-on [aria-live]").getByText(/is down/).waitFor();
   const leader = await user.leader("n1");
-  assert.match(await situation.innerText(), new RegExp(`${leader} has won the election`));
+  assert.match(await situation.innerText(), new RegExp(`${leader} won the election`));
+  await page.getByText("Have two leaders").click();
   await page.getByText("Any majority can elect a leader").waitFor();
   assert.deepEqual(await slider.boundingBox(), place);
   await situation.getByRole("link", { name: /^More about/ }).waitFor();
@@ -36,7 +38,7 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await page.getByRole("region", { name: "Why?" }).waitFor();
   await page.keyboard.press("Home");
   await user.waitForRedraw();
-  assert.doesNotMatch(await situation.innerText(), /crashes|has won/);
+  assert.doesNotMatch(await situation.innerText(), /is down|won the election/);
   await user.press("Start again");
   await user.button("Pause").waitFor();
   assert.ok(await user.button("Undo").isDisabled());
@@ -51,19 +53,21 @@ test("a slider keeps the focus and the playing state, and a button plays the run
   await page.keyboard.press("ArrowRight");
   await user.node("n7").waitFor();
   assert.ok(await user.button("Play").isVisible());
+  await slider.blur();
+  await user.leader();
   await user.press(/^Write x/);
-  await situation.getByRole("listitem").getByText(/asks.*write x/).waitFor();
+  await user.button(/^You asked n1 to write x/).waitFor();
   await situation.locator("p").getByText(/x = \d/).waitFor();
   await slider.press("ArrowLeft");
   await user.node("n7").waitFor({ state: "detached" });
   assert.equal(await slider.inputValue(), "6");
-  await page.getByText("“Servers” changed from 7 to 6").waitFor();
+  await page.getByText("“Servers” set to 6").waitFor();
   await user.press("Pause");
-  await page.getByRole("tab", { selected: true }).press("ArrowRight");
-  await page.keyboard.press("Enter");
-  assert.equal(await page.getByRole("tab").nth(1).getAttribute("aria-selected"), "true");
+  await user.leader();
+  await user.chooseView("Leaders and writes over time");
+  await page.getByLabel("View: Leaders and writes over time").waitFor();
   await user.actOnNode("n2", "Request");
-  await user.press("All settings and details");
+  await user.press("All settings");
   await user.press("Run");
   assert.match((await user.events()).at(-1), /n2 answers c\d+: .*leader/);
   await user.press("Can this break?");
@@ -71,9 +75,50 @@ test("a slider keeps the focus and the playing state, and a button plays the run
   assert.deepEqual(user.pageErrors, []);
 });
 
+test("the journal names a lost write, and leads back to it and to its rule", async (t) => {
+  const { user, page, situation, journal } = await open(t, { scene: "sandbox" });
+  await user.press("Partition");
+  for (const node of ["n1", "n5"]) await user.node(node).click();
+  await user.press("Cut off 2 nodes");
+  await user.press(/^Write x = 1/);
+  await situation.locator("strong").getByText("cannot commit x = 1.").waitFor();
+  const why = situation.getByRole("button", { name: "Why?" });
+  await why.hover();
+  const place = await why.boundingBox();
+  const skipUntil = (line) => user.seekUntil(() => line.count());
+  await skipUntil(journal.getByText(/won the election for term [^1]/));
+  assert.deepEqual(await why.boundingBox(), place, "a new line moves nothing under the pointer");
+  await user.press("Heal");
+  const lost = journal.getByRole("button", { name: "n1 and n5 deleted your write x = 1." });
+  await skipUntil(lost);
+  await user.actOnNode("n5", "Crash");
+  const lines = await journal.innerText();
+  await user.button("You crashed n5.").press("ArrowUp");
+  await page.keyboard.press("Enter");
+  await situation.getByText("It was never committed").waitFor();
+  assert.equal(await lost.getAttribute("aria-current"), "true");
+  assert.equal(await journal.innerText(), lines);
+  await why.click();
+  await page.locator(".why-rule [aria-current]").getByText(/delete/).first().waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a phone has the journal and the sliders in a drawer", async (t) => {
+  const { user, page, situation, journal } = await open(t);
+  await page.setViewportSize({ width: 320, height: 568 });
+  await journal.waitFor({ state: "hidden" });
+  const place = await situation.boundingBox();
+  await user.press("More");
+  await journal.getByText("n1 won the election for term 1.").waitFor();
+  assert.deepEqual([await situation.boundingBox(), await axeViolations(page)], [place, []]);
+  await page.getByRole("slider", { name: "Servers" }).press("Escape");
+  await journal.waitFor({ state: "hidden" });
+  assert.equal(await page.locator(":focus").innerText(), "More");
+});
+
 test("quorums that need not overlap are accepted, with a caution", async (t) => {
   const { user, page } = await open(t, { fragment: scenarioFragment("none", "leaderless") });
-  await user.press("All settings and details");
+  await user.press("All settings");
   const fields = page.getByRole("group", { name: "Protocol" }).getByRole("spinbutton");
   const enter = async (place, value) => {
     await fields.nth(place).fill(value);
@@ -95,11 +140,11 @@ test("an intervention in a story opens the playground, but a task stays in sight
   const { user, page, site, situation } = await open(t, { fragment: "", query: "autoplay=0" });
   const stage = await page.locator(".stage").boundingBox();
   await user.actOnNode("n1", "Crash");
-  await situation.getByText(/crashes/).waitFor();
+  await user.button("You crashed n1.").waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
-  await page.getByRole("slider", { name: "Servers" }).press("ArrowRight");
+  await page.getByRole("slider", { name: "Servers" }).fill("6");
   await user.actOnNode("n2", "Crash");
-  await page.getByRole("slider", { name: "Servers" }).press("ArrowRight");
+  await page.getByRole("slider", { name: "Servers" }).fill("7");
   await user.press("Back to the story");
   await user.button("Continue").waitFor();
   assert.equal(await situation.count(), 0);
@@ -114,7 +159,7 @@ test("an intervention in a story opens the playground, but a task stays in sight
 test("the first screen, the library, Find and a concept lead to a playground", async (t) => {
   const { user, page, site, situation } =
     await open(t, { fragment: "", query: "", reducedMotion: "reduce" });
-  await user.press("Open the playground");
+  await user.press("Playground");
   await situation.waitFor();
   assert.ok(await user.button("Play").isVisible(), "with reduced motion it waits");
   await user.press(/^Find/);
@@ -123,11 +168,11 @@ test("the first screen, the library, Find and a concept lead to a playground", a
   await page.waitForURL(/p=echo&scene=playground/);
   await page.goto(`${site}?#c=raft`);
   await page.locator(".concept-text").getByRole("button", { name: "Open the playground" }).click();
-  await page.waitForURL(/p=raft&scene=playground/);
+  await page.waitForURL(/p=raft&scene=sandbox/);
   await user.actOnNode("n1", "Crash");
   await user.press("Stories");
   await user.press(/^Open the playground/);
-  await situation.getByText(/crashes/).waitFor({ state: "detached" });
+  await user.button("You crashed n1.").waitFor({ state: "detached" });
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -135,7 +180,8 @@ test("the sentences, the picture and the buttons are in sight at every size", as
   const { user, page, situation } = await open(t, { colorScheme: "dark" });
   for (const [width, height] of [[1280, 800], [760, 600], [844, 390], [390, 844], [320, 568]]) {
     await page.setViewportSize({ width, height });
-    const parts = [[situation, 90], [page.locator(".stage"), 200], [user.button(/^Read x/), 24]];
+    const text = [situation, height < 520 ? 56 : 90];
+    const parts = [text, [page.locator(".stage"), 200], [user.button(/^Read x/), 24]];
     for (const [part, least] of parts) {
       const box = await part.boundingBox();
       const fits = box.x + box.width <= width && box.y + box.height <= height;

@@ -1,7 +1,7 @@
 //! The trait that every protocol implements, and the trait through which its nodes act.
 
 use crate::illustration::{Illustrated, Illustration};
-use crate::playground::{Playground, Situation};
+use crate::playground::{Playground, Sentence, Situation};
 use crate::questions::Question;
 use crate::{
     Detail, EXPONENTIAL_DRAWS, EarlierOperation, KeyedRng, Metric, NodeId, NodeSpec, NodeView,
@@ -134,9 +134,27 @@ pub trait Protocol: Sized + 'static {
         Self::illustrate(moment)
     }
 
+    /// The input `members` asks for so many [`Cx::listed_members`]. The first running node handles
+    /// it, if the protocol has started such a list.
+    fn on_members(_count: u32, _cx: &mut impl Cx<Self>) {}
+
+    /// The nodes that are not part of the system at a moment, in order: spares that have yet to
+    /// join, and nodes that have left. They are neither shown nor counted. It must not depend on
+    /// the messages in flight.
+    fn absent_nodes(_moment: &Illustrated<'_, Self>) -> Vec<NodeId> {
+        Vec::new()
+    }
+
     /// What is going on at a moment, and what the reader can set, do and try there.
     fn playground(_situation: &Situation<'_, Self>) -> Playground {
         Playground::default()
+    }
+
+    /// The results that the journal of a run lists, in any order. Each must report a note or an
+    /// answered request, and must follow from the past alone, so that it stays as the run goes on.
+    /// With `None` the journal lists the answers and the notes that are marked on the timeline.
+    fn outcomes(_situation: &Situation<'_, Self>) -> Option<Vec<Sentence>> {
+        None
     }
 
     /// The request of this number in a random run. `mood` is a random number that all requests of a
@@ -162,6 +180,15 @@ pub trait Cx<P: Protocol> {
     fn config(&self) -> &P::Config;
     /// The members of the cluster.
     fn members(&self) -> &[NodeSpec];
+    /// For protocols that take a membership service for granted: how many of the first members it
+    /// lists. `None` until [`Self::list_members`] is called.
+    #[inline(always)]
+    fn listed_members(&self) -> Option<u32> {
+        None
+    }
+    /// Changes that list for all nodes at once. Swarms and exhaustive searches have no such
+    /// service, and there this does nothing.
+    fn list_members(&mut self, _count: u32) {}
     /// Sends a message to another node. The network may delay, lose or duplicate it. A message to
     /// the node itself does not cross the network: the node receives it right after this handler.
     fn send(&mut self, to: NodeId, message: P::Message);

@@ -15,12 +15,12 @@ thread_local! {
     static FOLLOWED: RefCell<Followed> = RefCell::default();
 }
 
-/// The part of a playground that only a change of settings changes.
+/// The part of a playground that rarely changes while the run plays.
 #[derive(PartialEq)]
-pub(super) struct Setup {
-    pub(super) epoch: u32,
-    pub(super) controls: Vec<ControlRow>,
-    pub(super) caution: Option<String>,
+pub(crate) struct Setup {
+    pub(crate) epoch: u32,
+    pub(crate) controls: Vec<ControlRow>,
+    pub(crate) caution: Option<String>,
 }
 
 /// What is known of the run that is open.
@@ -56,7 +56,7 @@ pub(super) fn follow(lab: &LabHandle, epoch: u32) -> bool {
 }
 
 /// What [`follow`] has read last.
-pub(super) fn shown() -> Option<(Rc<Narration>, Rc<Setup>)> {
+pub(crate) fn shown() -> Option<(Rc<Narration>, Rc<Setup>)> {
     FOLLOWED.with_borrow(|followed| followed.narration.clone().zip(followed.setup.clone()))
 }
 
@@ -91,15 +91,17 @@ impl Followed {
         let narration = if is_pending { None } else { lab.follow(&mut self.follower) };
         let Some(mut narration) = narration else { return self.fall_silent() };
         for goal in &mut narration.goals {
-            if goal.is_reached && lab.is_readers_work() && !self.reached.contains(&goal.id) {
+            let holds = narration.reached_now.contains(&goal.id);
+            if holds && lab.is_readers_work() && !self.reached.contains(&goal.id) {
                 self.reached.push(goal.id);
                 reached_goals::note(lab, goal.id);
             }
             goal.is_reached |= self.ticked.contains(&goal.id);
         }
-        let is_new = self.setup.as_ref().is_none_or(|setup| setup.epoch != epoch);
+        let is_outdated = |it: &Rc<Setup>| it.epoch != epoch || it.controls != narration.controls;
+        let is_new = self.setup.as_ref().is_none_or(is_outdated);
         if is_new {
-            let (controls, caution) = lab.read(|session| (session.controls(), session.caution()));
+            let (controls, caution) = (narration.controls.clone(), lab.read(Session::caution));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
         }
         let has_changed = is_new || self.narration.as_deref() != Some(&narration);
@@ -107,11 +109,9 @@ impl Followed {
         has_changed
     }
 
-    /// Removes the sentences, which are about another moment. Buttons and goals stay in place.
+    /// Removes the explanation, which is about another moment. Everything else stays in place.
     fn fall_silent(&mut self) -> bool {
         let Some(narration) = self.narration.as_mut().map(Rc::make_mut) else { return false };
-        narration.faults.clear();
-        narration.request = None;
-        !std::mem::take(&mut narration.sentences).is_empty()
+        narration.explanation.take().is_some()
     }
 }

@@ -1,53 +1,57 @@
-//! *Things to try*. Each opens to a hint, and once it is reached, to what it shows.
+//! *Try next*: the first goal that is not reached. It unfolds to its hint and to the other goals.
 
 use crate::base::words;
+use crate::widgets::icons::{Icon, icon};
 use faultline_lab::playground::GoalRow;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) goals: Vec<GoalRow>,
+    /// Whether it takes a request to see what the last fault has done.
+    pub(super) needs_request: bool,
 }
 
 #[component]
 pub(super) fn Goals(props: &Props) -> Html {
-    // Only the goal that was reached last opens by itself, so that the others stay in sight.
-    let order = use_mut_ref(Vec::<&'static str>::new);
-    let mut order = order.borrow_mut();
-    order.retain(|id| props.goals.iter().any(|goal| goal.id == *id && goal.is_reached));
-    for goal in &props.goals {
-        if goal.is_reached && !order.contains(&goal.id) {
-            order.push(goal.id);
-        }
-    }
-    let (reached, latest) = (order.len(), order.last().copied());
-    let count = [("done", reached.into()), ("count", props.goals.len().into())];
+    let goals = &props.goals;
+    let Some(next) = goals.iter().find(|goal| !goal.is_reached).or(goals.last()) else {
+        return Html::default();
+    };
+    let reached = goals.iter().filter(|goal| goal.is_reached).count();
+    let count = [("done", reached.into()), ("count", goals.len().into())];
+    let count = (reached > 0).then(|| words::say("page-playground-reached", &count));
+    let others = goals.iter().filter(|goal| goal.id != next.id);
+    let others = others.map(|goal| html! { <li>{ view_goal(goal) }{ view_more(goal) }</li> });
     html! {
         <section class="things-to-try" aria-labelledby="things-to-try-title">
             <h2 id="things-to-try-title">{ words::plain("page-playground-goals") }</h2>
-            <p aria-live="polite">{ words::say("page-playground-reached", &count) }</p>
-            <ul>{ for props.goals.iter().map(|goal| view_goal(goal, latest == Some(goal.id))) }</ul>
+            <p aria-live="polite">{ count }</p>
+            <details>
+                <summary>{ view_goal(next) }{ icon(Icon::Chevron) }</summary>
+                { view_more(next) }
+                <ul>{ for others }</ul>
+            </details>
+            <p class="needs-request" hidden={!props.needs_request}>
+                { words::plain("page-playground-needs-request") }
+            </p>
         </section>
     }
 }
 
-fn view_goal(goal: &GoalRow, open: bool) -> Html {
-    let (state, more) = match goal.is_reached {
-        true => ("page-playground-done", goal.shows.clone()),
-        false => (
-            "page-playground-open",
-            words::say("page-task-hint", &[("hint", goal.hint.as_str().into())]),
-        ),
-    };
+fn view_goal(goal: &GoalRow) -> Html {
+    let state = if goal.is_reached { "page-playground-done" } else { "page-playground-open" };
     html! {
-        <li key={goal.id} class={classes!(goal.is_reached.then_some("is-reached"))}>
-            <details {open}>
-                <summary>
-                    <span class="goal-tick" role="img" aria-label={words::plain(state)}></span>
-                    { &goal.text }
-                </summary>
-                <p>{ more }</p>
-            </details>
-        </li>
+        <span class={classes!("goal-line", goal.is_reached.then_some("is-reached"))}>
+            <span class="goal-tick" role="img" aria-label={words::plain(state)}></span>
+            { &goal.text }
+        </span>
     }
+}
+
+/// The hint, or once the goal is reached, what it shows.
+fn view_more(goal: &GoalRow) -> Html {
+    let hint = || words::say("page-task-hint", &[("hint", goal.hint.as_str().into())]);
+    let text = if goal.is_reached { goal.shows.clone() } else { hint() };
+    html! { <p>{ text }</p> }
 }

@@ -2,11 +2,13 @@
 //!
 //! All of it is a chunk of the program. This file is the border: the first load calls nothing else.
 
-mod controls;
-mod following;
+pub(crate) mod column;
+mod explanation;
+pub(crate) mod journal;
+pub(crate) mod controls;
+pub(crate) mod following;
 mod goals;
-mod panel;
-mod sentences;
+pub(crate) mod panel;
 
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Session, StoryPhase, load_protocol};
@@ -26,7 +28,7 @@ thread_local! {
 pub(crate) enum Extent {
     /// All of it, in the place of the story.
     Whole,
-    /// Only what is going on, because the reader still needs the story or the text around the run.
+    /// Only the explanation, because the reader still needs the story or the text around the run.
     Sentences,
 }
 
@@ -46,12 +48,15 @@ pub(crate) struct PlaygroundChunk {
     /// Reads the current moment of the run with this epoch. Returns whether the view has changed.
     pub(crate) follow: fn(&LabHandle, u32) -> bool,
     pub(crate) view: fn(&Props<'_>) -> Html,
+    /// The protocol's buttons, for the toolbar of the stage.
+    pub(crate) buttons: fn(&Callback<UserAction>) -> Html,
 }
 
 static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     prepare: panel::add_styles_and_texts,
     follow: following::follow,
     view: panel::view,
+    buttons: panel::view_buttons,
 };
 
 chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::PlaygroundChunk);

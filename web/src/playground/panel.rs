@@ -1,22 +1,25 @@
-//! Puts the playground together: its column, and the bar with the protocol's buttons.
+//! Puts the playground together: its column, and the protocol's buttons.
 
+use super::column::Column;
 use super::controls::Controls;
+use super::explanation::ExplanationCard;
 use super::goals::Goals;
-use super::sentences::Sentences;
+use super::journal::Journal;
 use super::{Extent, Props, following};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
-use crate::base::lab::{Command, Session};
+use crate::base::lab::{Command, Input, Session};
 use crate::base::words;
 use crate::browser::mount_page;
 use crate::panel::settings;
-use crate::state::lab_handle::opened_runs;
-use faultline_lab::playground::ButtonRow;
+use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::widgets::icons::{Icon, icon};
+use faultline_lab::playground::{ButtonRow, Narration};
 use gloo::timers::callback::Timeout;
 use std::sync::Once;
 use yew::prelude::*;
 
-pub(super) fn add_styles_and_texts() {
+pub(crate) fn add_styles_and_texts() {
     static ADDED: Once = Once::new();
     ADDED.call_once(|| {
         settings::add_styles_and_texts();
@@ -29,84 +32,114 @@ pub(super) fn add_styles_and_texts() {
 
 pub(super) fn view(props: &Props<'_>) -> Html {
     let Props { lab, send, options, .. } = *props;
-    let shown = following::shown();
-    let sentences = shown.clone().map(|(narration, _)| {
-        let actions = (opened_runs(), lab.read(Session::intervention_count));
-        html! { <Sentences {narration} names={lab.names()} {actions} send={send.clone()} /> }
-    });
+    let explanation = view_explanation(lab, send);
     if props.extent == Extent::Sentences {
-        return html! { <div class="playground-strip">{ sentences }</div> };
+        return html! { <div class="playground-strip">{ explanation }</div> };
     }
-    let shown = shown.filter(|_| options.has_tools());
-    let buttons = shown.iter().flat_map(|(narration, _)| &narration.buttons);
-    let buttons: Html = buttons.map(|button| view_button(props, button)).collect();
-    let needs_request = shown.as_ref().is_some_and(|(narration, _)| narration.needs_request);
-    let experiments = shown.map(|(narration, setup)| {
+    let parts = following::shown().map(|(narration, setup)| {
+        let (lines, current) = (narration.journal.clone(), current_line(lab, &narration));
         html! {
-            <div class="experiments">
-                <Controls lab={lab.clone()} {setup} send={send.clone()} />
-                <Goals goals={narration.goals.clone()} />
-            </div>
+            <>
+                <Journal {lines} {current} send={send.clone()} />
+                if options.has_tools() {
+                    <Goals goals={narration.goals.clone()}
+                        needs_request={narration.needs_request} />
+                    <Controls lab={lab.clone()} {setup} send={send.clone()} />
+                }
+            </>
         }
     });
     html! {
-        <>
-            <section class="playground" aria-label={words::plain("page-playground")}>
-                { sentences }
-                { experiments.unwrap_or_default() }
-                { view_footer(props) }
-            </section>
-            <section class="playground-buttons" hidden={!options.has_tools()}
-                aria-label={words::plain("page-playground-buttons")}>
-                { buttons }
-                <p hidden={!needs_request}>{ words::plain("page-playground-needs-request") }</p>
-            </section>
-        </>
+        <Column {explanation} way_back={view_way_back(props)} footer={view_footer(props)}>
+            { parts.unwrap_or_default() }
+        </Column>
     }
 }
 
-fn view_button(props: &Props<'_>, button: &ButtonRow) -> Html {
-    let (send, input) = (props.send.clone(), button.input.clone());
+/// The card with the current explanation.
+pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
+    let Some((narration, _)) = following::shown() else { return Html::default() };
+    let interventions = lab.read(Session::intervention_count);
+    let actions = (opened_runs(), interventions, current_line(lab, &narration));
+    let sentence = narration.explanation.clone();
+    html! { <ExplanationCard {sentence} names={lab.names()} {actions} send={send.clone()} /> }
+}
+
+/// The event of the line of the journal to whose moment the reader has gone back.
+fn current_line(lab: &LabHandle, narration: &Narration) -> Option<u32> {
+    let moment =
+        lab.read(|session| (session.moment() != session.end()).then(|| session.moment()))?;
+    narration.journal.iter().rfind(|line| line.moment == moment).map(|line| line.event)
+}
+
+pub(super) fn view_buttons(send: &Callback<UserAction>) -> Html {
+    let Some((narration, _)) = following::shown() else { return Html::default() };
+    html! {
+        <div class="playground-buttons" role="group"
+            aria-label={words::plain("page-playground-buttons")}>
+            { for narration.buttons.iter().map(|button| view_button(send, button)) }
+        </div>
+    }
+}
+
+/// One of the protocol's buttons. It also resumes a paused run.
+pub(crate) fn view_button(send: &Callback<UserAction>, button: &ButtonRow) -> Html {
+    let (send, input) = (send.clone(), button.input.clone());
+    let icon = icon(match input {
+        Input::Crash { .. } => Icon::Crash,
+        Input::Restart { .. } => Icon::Heal,
+        _ if button.id.starts_with("read") => Icon::Eye,
+        _ => Icon::Pencil,
+    });
     let onclick = move |_: MouseEvent| {
         send.emit(UserAction::Do(Command::Intervene(input.clone())));
         send.emit(UserAction::Do(Command::Play));
     };
-    html! { <button type="button" class="primary-button" {onclick}>{ &button.label }</button> }
+    html! {
+        <button type="button" class="tool action" {onclick} title={button.label.clone()}
+            aria-label={button.label.clone()}>
+            { icon }<span>{ button.short.as_ref().unwrap_or(&button.label) }</span>
+        </button>
+    }
 }
 
-/// The buttons that lead to the search, back to the start or the story, and to the other panels.
+fn view_way_back(props: &Props<'_>) -> Html {
+    let onclick = props.send.reform(|_: MouseEvent| {
+        // This button is about to go, and the story's takes over the focus.
+        let next = || gloo::utils::document().query_selector(".story-continue").ok().flatten();
+        Timeout::new(0, move || focus(next())).forget();
+        UserAction::Do(Command::ReturnToStory)
+    });
+    html! {
+        <button type="button" class="to-story" hidden={!props.lab.has_story()} {onclick}>
+            { words::plain("page-story-return") }
+        </button>
+    }
+}
+
+/// The buttons that lead to the other panels, back to the start, and to the search.
 fn view_footer(props: &Props<'_>) -> Html {
     let Props { lab, send, options, details, .. } = *props;
-    let (has_story, has_tools) = (lab.has_story(), options.has_tools());
+    let has_tools = options.has_tools();
     let search = send.reform(|_: MouseEvent| UserAction::ShowDialog(Some(Dialog::Search)));
-    let go_back = send.reform(move |_: MouseEvent| match has_story {
-        true => {
-            // This button is about to go, and the story's takes over the focus.
-            let next = || gloo::utils::document().query_selector(".story-continue").ok().flatten();
-            Timeout::new(0, move || focus(next())).forget();
-            UserAction::Do(Command::ReturnToStory)
-        }
-        false => following::start_again(),
-    });
-    let back = if has_story { "page-story-return" } else { "page-playground-again" };
+    let start_again = send.reform(|_: MouseEvent| following::start_again());
     let send = send.clone();
     let toggle_details = move |_: MouseEvent| {
         send.emit(UserAction::ShowDetails(!details));
         send.emit(UserAction::OpenTab((!details && has_tools).then_some(Tab::Settings)));
     };
     html! {
-        <div class="playground-footer">
-            <button type="button" class={classes!(has_story.then_some("to-story"))}
-                hidden={!has_story && !has_tools} onclick={go_back}>
-                { words::plain(back) }
-            </button>
-            <button type="button" class="to-search" hidden={!has_tools} onclick={search}>
-                { words::plain("page-playground-search") }
-            </button>
+        <>
             <button type="button" class="to-details" hidden={!options.panels.has_column()}
                 aria-expanded={details.to_string()} onclick={toggle_details}>
                 { words::plain("page-playground-details") }
             </button>
-        </div>
+            <button type="button" hidden={lab.has_story() || !has_tools} onclick={start_again}>
+                { words::plain("page-playground-again") }
+            </button>
+            <button type="button" class="to-search" hidden={!has_tools} onclick={search}>
+                { words::plain("page-playground-search") }
+            </button>
+        </>
     }
 }

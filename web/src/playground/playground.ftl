@@ -1,13 +1,19 @@
 # The playground. Its sentences, controls, buttons and goals come from the protocol.
 
 page-playground-going-on = What is going on
+page-playground-journal = What happened
+page-playground-repeats = ({ $count } more like this)
+page-playground-drawer = More
 page-playground-buttons = Make something happen
-page-playground-goals = Things to try
+page-playground-goals = Try next
 page-playground-reached = { $done } of { $count } done
 page-playground-done = Done
 page-playground-open = Not done yet
 page-playground-again = Start again
 page-playground-search = Can this break?
-page-playground-details = All settings and details
+page-playground-details = All settings
 page-playground-needs-request = Now send a request to see what has changed.
-page-playground-replayed = The run was replayed from its start, with “{ $name }” changed from { $before } to { $after }.
+page-playground-restarts = Changing “{ $name }” restarts the run.
+page-playground-replays = Changing “{ $name }” replays the run from its start.
+page-playground-restarted = The run restarted with “{ $name }” set to { $value }. Undo brings the earlier run back.
+page-playground-replayed = The run was replayed from its start with “{ $name }” set to { $value }.

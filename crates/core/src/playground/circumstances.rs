@@ -6,17 +6,20 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject::witnesses;
 use faultline_kernel::illustration::{Past, PastRequest, ViewSubject};
-use faultline_kernel::playground::{Circumstances, Fault, PastViolation, Playground};
+use faultline_kernel::playground::{Circumstances, Fault, PastViolation, Playground, Sentence};
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_sim::{Condition, EventKind, Input, Record, RequestFate};
+use faultline_sim::{
+    AnswerFate, Condition, EventKind, Input, Narrator, Record, RequestFate, World,
+};
 
 /// How many of the latest inputs are read.
-const INPUTS_READ_MAX: usize = 256;
+pub(super) const INPUTS_READ_MAX: usize = 256;
 
-/// A run whose view is at a moment.
+/// A run, and its world at a moment.
 #[derive(Clone, Copy)]
 pub(super) struct RunAt<'a> {
     pub(super) play: &'a ScenarioRun,
+    pub(super) world: &'a World,
     pub(super) moment: Moment,
     pub(super) selected: Option<NodeId>,
 }
@@ -24,8 +27,21 @@ pub(super) struct RunAt<'a> {
 impl<'a> RunAt<'a> {
     /// What the protocol says; `None` if it has no playground, or that is not loaded.
     pub(super) fn playground(self) -> Option<Playground> {
+        let Self { world, moment, .. } = self;
+        self.ask(|narrator, past, around| narrator.playground(world, moment.time, past, around))
+    }
+
+    /// The protocol's lines for the journal, if it has its own.
+    pub(super) fn outcomes(self) -> Option<Vec<Sentence>> {
+        self.ask(|narrator, past, around| narrator.outcomes(self.world, past, around))
+    }
+
+    fn ask<T>(
+        self,
+        question: impl FnOnce(Narrator, &dyn Past, &Circumstances<'_>) -> Option<T>,
+    ) -> Option<T> {
         let narrator = protocol_catalogue::entry(self.play.protocol.about.id)?.bundle()?.narrator?;
-        let world = self.play.run.view();
+        let world = self.world;
         let subject = &ViewSubject::default();
         let past = PastOfRun { play: self.play, events: self.moment.events, subject };
         let nodes = || world.members().iter().map(|member| member.id);
@@ -46,7 +62,34 @@ impl<'a> RunAt<'a> {
         around.last_request = past.requests().pop().filter(|_| self.failed_request().is_none());
         around.violations = self.violations().into_iter().map(|(_, violation)| violation).collect();
         around.selected = self.selected;
-        narrator.playground(world, self.moment.time, &past, &around)
+        around.has_clean_sides = world.network().cuts().is_empty();
+        around.readers_requests = self.readers_requests();
+        question(narrator, &past, &around)
+    }
+
+    /// The times and nodes of the latest requests that the reader made. Unlike those of a file,
+    /// they have a position in the log.
+    pub(super) fn readers_requests(self) -> Vec<(Time, NodeId)> {
+        let done = &self.play.run.inputs()[..self.world.inputs_done()];
+        let latest = done[done.len().saturating_sub(INPUTS_READ_MAX)..].iter();
+        let requests = latest.filter_map(|scheduled| match scheduled.input {
+            Input::Request { node, .. } => scheduled.after.and(Some((scheduled.at, node))),
+            _ => None,
+        });
+        requests.collect()
+    }
+
+    /// The event in which the client heard the answer to the request of this event.
+    pub(super) fn answer_to(self, request: u32) -> Option<u32> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let [number, ..] = log.note(log.get(request)?)?.args;
+        let answers = index.events(EventKind::Answer, 0, self.moment.events);
+        let later = &answers[answers.partition_point(|answer| *answer < request)..];
+        later.iter().copied().take(INPUTS_READ_MAX).find(|answer| {
+            log.get(*answer).is_some_and(|answer| {
+                Value::from(answer.other) == number && answer.answer_fate() == AnswerFate::Heard
+            })
+        })
     }
 
     /// The latest events of a kind with their records, the oldest first.
@@ -113,6 +156,7 @@ impl<'a> RunAt<'a> {
 /// An input is no fault if it only makes happen what could have happened anyway.
 fn fault_of<R>(input: &Input<R>) -> Option<Fault> {
     Some(match *input {
+        _ if input.last_member().is_some() => return None,
         Input::Request { .. } | Input::Fire { .. } | Input::Deliver { .. } => return None,
         Input::Crash { node } => Fault::Crash(node),
         Input::Restart { node } => Fault::Restart(node),

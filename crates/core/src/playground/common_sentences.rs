@@ -53,7 +53,7 @@ fn led_by_last_fault(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
     sentences
 }
 
-fn tells_of_fault(sentence: &Sentence) -> bool {
+pub(super) fn tells_of_fault(sentence: &Sentence) -> bool {
     sentence.tone == Tone::Trouble
         || sentence.claims.iter().any(|claim| match claim {
             Claim::Down(_) | Claim::Paused(_) | Claim::HasCrashed(_) => true,
@@ -65,8 +65,8 @@ fn tells_of_fault(sentence: &Sentence) -> bool {
 
 /// Names the node that is cut off from most others.
 fn unexplained_cut(run: RunAt<'_>) -> Option<Sentence> {
-    let world = run.play.run.view();
-    let nodes = || world.members().iter().map(|member| member.id);
+    let (world, absent) = (run.world, run.play.absent_nodes());
+    let nodes = || world.members().iter().map(|it| it.id).filter(|node| !absent.contains(node));
     let beyond = |from| nodes().filter(move |to| world.network().is_cut(from, *to));
     let node = nodes().take(SEARCHED_MAX).max_by_key(|node| beyond(*node).count())?;
     let others: Vec<_> = beyond(node).collect();
@@ -120,9 +120,13 @@ fn unexplained_refusal(run: RunAt<'_>, own: &[Sentence]) -> Option<Sentence> {
 }
 
 fn nothing_runs(run: RunAt<'_>) -> Option<Sentence> {
-    let world = run.play.run.view();
+    let world = run.world;
+    if world.members().iter().all(|member| world.condition(member.id) == Condition::Up) {
+        return None;
+    }
+    let absent = run.play.absent_nodes();
     let mut sentence = Sentence::trouble("no-node-runs");
-    for member in world.members() {
+    for member in world.members().iter().filter(|member| !absent.contains(&member.id)) {
         sentence = sentence.claim(match world.condition(member.id) {
             Condition::Up => return None,
             Condition::Paused => Claim::Paused(member.id),

@@ -4,19 +4,27 @@
 //! folder tells it the faults, adds the sentences that suit every protocol, and finds the words.
 //! The page has none of this in its first load.
 
+mod actions;
 mod circumstances;
 mod common_sentences;
+mod control_changes;
 mod controls;
 mod following;
 mod goals;
+mod inboxes;
+mod journal;
+mod moves;
 mod narration;
 mod wording;
 
-pub use crate::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
-pub use controls::ControlRow;
+pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, start_scene};
+pub use control_changes::{ControlChange, knob_controls, size_control, with_size};
+pub use controls::{ControlEffect, ControlRow};
+pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
 pub use faultline_kernel::playground::{Claim, Tone};
 pub use following::Follower;
 pub use goals::{GoalRow, goals_of};
+pub use journal::{JournalIcon, JournalLine};
 pub use narration::{ButtonRow, Narration, SentenceRow};
 
 /// Why a user's program or a recording is not explained.

@@ -2,19 +2,25 @@
 
 use super::circumstances::RunAt;
 use super::common_sentences;
+use super::controls::ControlRow;
 use super::goals::{GoalRow, goals_of};
-use super::wording::{attribute, say};
+use super::journal::JournalLine;
+use super::wording::{attribute, message, say};
 use crate::base::scene::Moment;
+use crate::picture::Explanation;
 use crate::run::event_text::EventFormatter;
 use crate::{EventRow, HeadlessRun, Input, Session};
-use faultline_kernel::playground::{Action, Button, Claim, Playground, Sentence, Tone};
+use faultline_kernel::playground::{Action, Button, Claim, Control, Playground, Sentence, Tone};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::EventKind;
+use std::sync::Arc;
 
-/// How many sentences are shown at once.
+/// How many sentences a narration has.
 const SENTENCES_MAX: usize = 3;
-/// How many of the latest faults are shown with them.
+/// How many of the latest faults it has.
 const FAULTS_MAX: usize = 2;
+/// How many of the latest milestones are searched for one that a sentence is about.
+const MILESTONES_SEARCHED_MAX: usize = 64;
 
 /// The part of a playground that changes while its run plays.
 #[derive(Clone, PartialEq, Debug)]
@@ -29,10 +35,19 @@ pub struct Narration {
     pub needs_request: bool,
     /// One to three sentences about the situation and its reason, the most important first.
     pub sentences: Vec<SentenceRow>,
+    /// The one that the page shows and the picture points at. It is the first sentence, unless the
+    /// reader has just made a move by hand, or the run rests at a line of the journal.
+    pub explanation: Option<SentenceRow>,
+    /// [`Session::journal`]. Only [`Session::point_at_narration`] and a follower fill it in.
+    pub journal: Arc<[JournalLine]>,
     /// What the reader can do with one click.
     pub buttons: Vec<ButtonRow>,
+    /// [`Session::controls`], with the values of this moment. A run without a session has none.
+    pub controls: Vec<ControlRow>,
     /// The things to try.
     pub goals: Vec<GoalRow>,
+    /// The ids of the goals that this very moment shows, as the receipt of a course needs.
+    pub reached_now: Vec<&'static str>,
 }
 
 /// A sentence that is true at its moment.
@@ -55,6 +70,8 @@ pub struct SentenceRow {
     pub event: Option<u32>,
     /// What it asserts.
     pub claims: Vec<Claim>,
+    /// The events that it reports, or else the latest that has to do with it.
+    pub(super) events: Vec<u32>,
 }
 
 /// An intervention with a name of its own.
@@ -65,6 +82,8 @@ pub struct ButtonRow {
     pub id: &'static str,
     /// Its label.
     pub label: String,
+    /// A shorter label that stays the same while the run plays, if it has one.
+    pub short: Option<String>,
     /// What it does, for [`crate::Command::Intervene`].
     pub input: Input,
 }
@@ -77,17 +96,49 @@ impl Narration {
     }
 }
 
+impl SentenceRow {
+    /// What the graph, the sequence diagram and the algorithm have to show for it.
+    #[must_use]
+    pub fn explanation(&self) -> Explanation {
+        Explanation::new(self.nodes.clone(), self.events.clone()).with_claims(&self.claims)
+    }
+
+    /// Its text up to the first full stop, and the rest with its leading space.
+    #[must_use]
+    pub fn headline_and_reason(&self) -> (&str, &str) {
+        let end = |stop: &str| Some(self.text.find(stop)? + stop.trim_end().len());
+        self.text.split_at(end("。").or_else(|| end(". ")).unwrap_or(self.text.len()))
+    }
+
+    /// An event in the words of the event list.
+    pub(super) fn of_event(row: EventRow) -> Self {
+        Self {
+            id: "event",
+            text: row.text,
+            short: None,
+            tone: Tone::Normal,
+            nodes: row.node.into_iter().collect(),
+            concept: None,
+            event: Some(row.event),
+            claims: Vec::new(),
+            events: vec![row.event],
+        }
+    }
+}
+
 impl Session {
     /// What is going on at this moment. It is `None` while the session is on its way to another
     /// moment, and if the protocol has no playground. In the page, [`crate::load_protocol`] must
     /// have loaded even the first protocol.
     #[must_use]
     pub fn narration(&self) -> Option<Narration> {
-        self.branch_run().play.run.is_seek_done().then(|| self.run_at().narration())?
+        let narration = || self.run_at().narration(&|controls| self.control_rows(controls));
+        self.branch_run().play.run.is_seek_done().then(narration)?
     }
 
     pub(super) fn run_at(&self) -> RunAt<'_> {
-        RunAt { play: &self.branch_run().play, moment: self.moment(), selected: self.selected() }
+        let play = &self.branch_run().play;
+        RunAt { play, world: play.run.view(), moment: self.moment(), selected: self.selected() }
     }
 }
 
@@ -95,7 +146,7 @@ impl HeadlessRun {
     /// What is going on at the end of what was played; `None` if the protocol has no playground.
     #[must_use]
     pub fn narration(&self) -> Option<Narration> {
-        self.run_at().narration()
+        self.run_at().narration(&|_| Vec::new())
     }
 
     /// The same as the protocol gives it, with all sentences and their arguments, for tests.
@@ -114,15 +165,14 @@ impl HeadlessRun {
 
     fn run_at(&self) -> RunAt<'_> {
         let moment = Moment { events: self.play.head_events(), time: self.play.head_time() };
-        RunAt { play: &self.play, moment, selected: None }
+        RunAt { play: &self.play, world: self.play.run.view(), moment, selected: None }
     }
 }
 
 impl RunAt<'_> {
     fn with_common_sentences(self) -> Option<Playground> {
         let mut playground = self.playground()?;
-        // Nodes start one after the other, and one that has yet to start would count as down.
-        if self.moment.time == Time::ZERO && self.started_nodes() < self.play.members() {
+        if self.is_starting() {
             playground.sentences.clear();
             playground.reached.clear();
             return Some(playground);
@@ -131,31 +181,51 @@ impl RunAt<'_> {
         Some(playground)
     }
 
+    pub(super) fn reached_goals(self) -> Vec<&'static str> {
+        if self.is_starting() { Vec::new() } else { self.playground().unwrap_or_default().reached }
+    }
+
+    /// Nodes start one after the other, and one that has yet to start would count as down.
+    fn is_starting(self) -> bool {
+        self.moment.time == Time::ZERO && self.started_nodes() < self.play.members()
+    }
+
     fn started_nodes(self) -> usize {
         let events = self.play.run.log().iter_from(0).take(self.moment.events as usize);
         events.filter(|record| record.kind() == EventKind::Boot).count()
     }
 
-    fn narration(self) -> Option<Narration> {
+    fn narration(self, rows: &dyn Fn(&[Control]) -> Vec<ControlRow>) -> Option<Narration> {
         let about = self.play.protocol.about;
-        let Playground { sentences, buttons, reached, .. } = self.with_common_sentences()?;
+        let Playground { sentences, controls, buttons, reached, .. } =
+            self.with_common_sentences()?;
         let mut goals = goals_of(about.id);
         goals.iter_mut().for_each(|goal| goal.is_reached = reached.contains(&goal.id));
         let (faults, formatter) = (self.faults(), EventFormatter { about, play: self.play });
         let faults = faults[faults.len().saturating_sub(FAULTS_MAX)..].iter();
+        let of_move = self.explain_move(&sentences);
         let sentences = sentences.into_iter().take(SENTENCES_MAX);
+        let sentences: Vec<_> = sentences.map(|sentence| self.sentence_row(sentence)).collect();
         let offers_work = buttons.iter().any(|button| button.is_work);
         Some(Narration {
             request: self.request_since_fault().and_then(|event| formatter.row(event)),
             needs_request: offers_work && self.is_idle_since_fault(),
             faults: faults.filter_map(|(event, ..)| formatter.row(*event)).collect(),
-            sentences: sentences.map(|sentence| self.sentence_row(sentence)).collect(),
+            explanation: of_move.or_else(|| sentences.first().cloned()),
+            journal: Arc::default(),
+            sentences,
             buttons: buttons.into_iter().filter_map(|button| self.button_row(button)).collect(),
+            controls: rows(&controls),
             goals,
+            reached_now: reached,
         })
     }
 
-    fn sentence_row(self, sentence: Sentence) -> SentenceRow {
+    pub(super) fn sentence_row(self, sentence: Sentence) -> SentenceRow {
+        let mut events = self.reported_events(&sentence);
+        if events.is_empty() {
+            events.extend(self.related_event(&sentence));
+        }
         let Sentence { phrase, tone, points_at, claims, .. } = sentence;
         SentenceRow {
             id: phrase.id.unwrap_or_default(),
@@ -166,7 +236,45 @@ impl RunAt<'_> {
             concept: attribute(self.play, &phrase, "concept"),
             event: claims.iter().find_map(|claim| self.event_of(claim)),
             claims,
+            events,
         }
+    }
+
+    /// The notes and violations that a sentence claims, or else its request.
+    pub(super) fn reported_events(self, sentence: &Sentence) -> Vec<u32> {
+        let mut claims = sentence.claims.iter();
+        let mut events: Vec<u32> = claims.clone().filter_map(|it| self.event_of(it)).collect();
+        if events.is_empty() {
+            events.extend(claims.find_map(|claim| self.event_of_request(claim)));
+        }
+        events
+    }
+
+    /// The answer to a claimed request, or while it has none, the request itself.
+    pub(super) fn event_of_request(self, claim: &Claim) -> Option<u32> {
+        let Claim::Request(request) = claim else { return None };
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let (kind, time) = match request.answer {
+            Some((time, ..)) => (EventKind::Answer, time),
+            None => (EventKind::Request, request.asked),
+        };
+        let events = index.events(kind, 0, log.count_until(time).min(self.moment.events));
+        let records = events.iter().rev().filter_map(|event| Some((*event, log.get(*event)?)));
+        let mut then = records.take_while(|(_, record)| record.time == time);
+        then.find(|(_, record)| record.node == request.node.0).map(|(event, _)| event)
+    }
+
+    /// The latest milestone of the nodes of a sentence, or the fault that it tells of.
+    fn related_event(self, sentence: &Sentence) -> Option<u32> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let milestones = index.milestones(self.moment.events).iter().rev().copied();
+        let mut milestones = milestones.take(MILESTONES_SEARCHED_MAX);
+        let latest = milestones.clone().next();
+        let of_nodes = milestones.find(|event| {
+            log.get(*event).is_some_and(|it| sentence.points_at.contains(&NodeId(it.node)))
+        });
+        let fault = common_sentences::tells_of_fault(sentence).then(|| self.faults().pop());
+        of_nodes.max(fault.flatten().map(|(event, ..)| event)).or(latest)
     }
 
     fn event_of(self, claim: &Claim) -> Option<u32> {
@@ -196,6 +304,7 @@ impl RunAt<'_> {
             Action::Restart => Input::Restart { node },
             _ => return None,
         };
-        Some(ButtonRow { id: label.id?, label: say(self.play, "button", &label), input })
+        let short = message(self.play, &["button", label.id?, "short"].join("-"), &label);
+        Some(ButtonRow { id: label.id?, label: say(self.play, "button", &label), short, input })
     }
 }

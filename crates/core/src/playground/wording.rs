@@ -3,12 +3,15 @@
 use crate::catalogue::words::{self, MessageTable, TextArgument};
 use crate::run::input_sentences::list;
 use crate::run::scenario_run::ScenarioRun;
+use faultline_kernel::Value;
 use faultline_kernel::illustration::{Argument, Phrase};
 use std::sync::LazyLock;
 
 /// A longer list names its first three items, and counts the others.
 const LISTED_MAX: usize = 5;
 const LISTED_OF_MANY: usize = 3;
+/// From so many nodes on, sentences count nodes instead of listing them.
+const COUNTED_FROM: usize = 20;
 
 static COMMON: LazyLock<MessageTable> =
     LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/playground.txt"))));
@@ -24,7 +27,8 @@ pub(super) fn attribute(play: &ScenarioRun, phrase: &Phrase, name: &str) -> Opti
     message(play, &["says", phrase.id?, name].join("-"), phrase)
 }
 
-fn message(play: &ScenarioRun, id: &str, phrase: &Phrase) -> Option<String> {
+/// The message with this id, of the protocol or else of all playgrounds.
+pub(super) fn message(play: &ScenarioRun, id: &str, phrase: &Phrase) -> Option<String> {
     let named = phrase.args.iter().map(|(name, value)| (*name, argument(play, value)));
     let arguments: Vec<_> = named.collect();
     words::say_if_known(&[play.protocol.about.id, id], &arguments)
@@ -36,6 +40,11 @@ fn argument(play: &ScenarioRun, given: &Argument) -> TextArgument {
     match given {
         Argument::Value(value) => play.names().argument(protocol, *value),
         Argument::Text(text) => text.as_str().into(),
+        Argument::Phrase(items) if is_counted(play, items) => {
+            let count = Phrase::default().with("count", items.args.len() as u64);
+            let counted = message(play, "list-of-nodes", &count).unwrap_or_default();
+            TextArgument::from(items.args.len()).shown_as(counted)
+        }
         Argument::Phrase(items) if items.id.is_none() => {
             let shown = items.args.iter().map(|(_, item)| argument(play, item).shown().to_owned());
             TextArgument::from(items.args.len()).shown_as(short_list(&shown.collect::<Vec<_>>()))
@@ -43,6 +52,12 @@ fn argument(play: &ScenarioRun, given: &Argument) -> TextArgument {
         Argument::Phrase(label) => play.names().say(protocol, label).into(),
         _ => "".into(),
     }
+}
+
+fn is_counted(play: &ScenarioRun, list: &Phrase) -> bool {
+    let Some((_, Argument::Phrase(item))) = list.args.get(LISTED_OF_MANY) else { return false };
+    let is_node = matches!(item.args[..], [("", Argument::Value(Value::Node(_)))]);
+    list.id.is_none() && is_node && play.members() >= COUNTED_FROM
 }
 
 fn short_list(items: &[String]) -> String {

@@ -1,7 +1,7 @@
 //! What a session does for the playground, whose code the page loads later.
 
 use super::Session;
-use crate::picture::Remark;
+use crate::picture::{Explanation, Remark};
 use faultline_kernel::NodeId;
 
 impl Session {
@@ -9,6 +9,21 @@ impl Session {
     #[doc(hidden)]
     pub fn selected(&self) -> Option<NodeId> {
         self.selected
+    }
+
+    /// What the reader is being told about: the playground's explanation, or else what the step of
+    /// the story points at, or else the selected node.
+    #[must_use]
+    pub fn explanation(&self) -> Option<Explanation> {
+        let told = if self.follows_story() {
+            let pointer = self.scenario.pointer(self.current_step());
+            // Once the run has moved on, the step no longer says what matters.
+            let pointer = if self.is_between_stops() { None } else { pointer };
+            pointer.map(|pointer| Explanation::of_targets(&Vec::from_iter(pointer.targets())))
+        } else {
+            self.remark().map(|remark| remark.explanation.clone())
+        };
+        told.or_else(|| Some(Explanation::new(vec![self.selected?], Vec::new())))
     }
 
     /// Makes the picture of this moment point, unless a story does.

@@ -39,6 +39,8 @@ pub enum Claim {
     Field(NodeId, &'static str, Value),
     /// The same for a field that is about the second node.
     FieldAbout(NodeId, &'static str, NodeId, Value),
+    /// The node's log, [`crate::NodeView::strip`], has an entry at this index, counted from 1.
+    Entry(NodeId, u64),
     /// The node has the [`crate::StatusWord`] with this id, about this node if one is given.
     Mark(NodeId, &'static str, Option<NodeId>),
     /// The knob with this id has this value.

@@ -9,7 +9,7 @@ mod sentence;
 mod situation;
 
 pub use claim::Claim;
-pub use controls::{Action, Button, Control, Controlled};
+pub use controls::{Action, Button, Control, Controlled, Resize};
 pub use sentence::{Sentence, Tone};
 pub use situation::{Circumstances, Fault, PastViolation, Situation};
 
@@ -20,7 +20,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Playground {
-    /// What is going on and why, the most important first. Only the first three are shown.
+    /// What is going on and why, the most important first. The page shows only the first.
     pub sentences: Vec<Sentence>,
     /// Two to four settings that teach something.
     pub controls: Vec<Control>,

@@ -23,6 +23,8 @@ pub struct Circumstances<'a> {
     pub paused: Vec<NodeId>,
     /// Whether the link from one node to another is cut: see [`Self::is_cut`].
     pub cuts: Option<&'a dyn Fn(NodeId, NodeId) -> bool>,
+    /// Whether no single link is cut, so that only a partition can separate nodes.
+    pub has_clean_sides: bool,
     /// Whether some link loses messages by chance.
     pub loses_messages: bool,
     /// Whether messages wait until the reader delivers them.
@@ -34,6 +36,8 @@ pub struct Circumstances<'a> {
     pub faults: Vec<(Time, Fault)>,
     /// The latest request of a client, unless it did not reach its node.
     pub last_request: Option<PastRequest>,
+    /// The times and nodes of the latest requests that the reader made, the oldest first.
+    pub readers_requests: Vec<(Time, NodeId)>,
     /// The violations so far, the oldest first. Each property is violated at most once.
     pub violations: Vec<PastViolation>,
     /// The node that the reader has selected.

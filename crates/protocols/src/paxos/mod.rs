@@ -56,8 +56,9 @@ pub use node_state::{Acceptor, ClientAnswer, Learner, Node, Phase, Proposer, Req
 pub use properties::CheckerState;
 pub use role_assignment::RoleAssignment;
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::playground::{Playground, Situation};
+use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::{
     Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
 };
@@ -133,6 +134,10 @@ impl faultline_kernel::Protocol for Paxos {
 
     fn playground(situation: &Situation<'_, Self>) -> Playground {
         playground::playground(situation)
+    }
+
+    fn outcomes(situation: &Situation<'_, Self>) -> Option<Vec<Sentence>> {
+        Some(presentation::outcomes::outcomes(situation))
     }
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

@@ -98,7 +98,7 @@ pub use state_machine::{Session, StateMachine};
 
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::playground::{Playground, Situation};
+use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
 };
@@ -202,8 +202,16 @@ impl faultline_kernel::Protocol for Raft {
         earlier_operations::on_disks(disks)
     }
 
+    fn absent_nodes(moment: &Illustrated<'_, Self>) -> Vec<NodeId> {
+        presentation::spare::absent_nodes(moment)
+    }
+
     fn playground(situation: &Situation<'_, Self>) -> Playground {
         playground::playground(situation)
+    }
+
+    fn outcomes(situation: &Situation<'_, Self>) -> Option<Vec<Sentence>> {
+        Some(playground::outcomes(situation))
     }
 
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {

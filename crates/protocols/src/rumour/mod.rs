@@ -38,6 +38,7 @@ mod former_names;
 mod protocol_info;
 mod config;
 mod losing_interest;
+mod membership;
 mod message;
 mod node_state;
 #[cfg(test)]
@@ -58,8 +59,9 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::playground::{Playground, Situation};
+use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, SwarmMetric,
 };
@@ -99,12 +101,14 @@ impl faultline_kernel::Protocol for Rumour {
     }
 
     fn boot(disk: &Disk, _member: &NodeSpec, cx: &mut impl Cx<Self>) -> Node {
+        membership::start_list(cx);
         learn_rumour::boot(disk, cx)
     }
 
     #[inline(always)]
     fn on_message(node: &mut Node, from: NodeId, message: Message, cx: &mut impl Cx<Self>) {
         match message {
+            _ if membership::is_unlisted(cx) => {}
             Message::Push | Message::PullReply => learn_rumour::on_rumour(node, from, cx),
             Message::Pull => rounds::on_pull(node, from, cx),
             Message::WasNew => losing_interest::on_was_new(node, from, cx),
@@ -115,12 +119,17 @@ impl faultline_kernel::Protocol for Rumour {
     #[inline(always)]
     fn on_timer(node: &mut Node, timer: Timer, cx: &mut impl Cx<Self>) {
         match timer {
+            Timer::Round if membership::is_unlisted(cx) => membership::skip_round(node, cx),
             Timer::Round => rounds::on_round(node, cx),
         }
     }
 
     fn on_request(node: &mut Node, id: RequestId, _request: Request, cx: &mut impl Cx<Self>) {
         learn_rumour::on_request(node, id, cx);
+    }
+
+    fn on_members(count: u32, cx: &mut impl Cx<Self>) {
+        membership::on_members(count, cx);
     }
 
     #[inline]
@@ -132,8 +141,16 @@ impl faultline_kernel::Protocol for Rumour {
         picture::illustrate(moment)
     }
 
+    fn absent_nodes(moment: &Illustrated<'_, Self>) -> Vec<NodeId> {
+        presentation::spare::absent_nodes(moment)
+    }
+
     fn playground(situation: &Situation<'_, Self>) -> Playground {
         playground::playground(situation)
+    }
+
+    fn outcomes(situation: &Situation<'_, Self>) -> Option<Vec<Sentence>> {
+        Some(presentation::outcomes::outcomes(situation))
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

@@ -51,6 +51,10 @@ impl<'a> Facts<'a> {
             Claim::FieldAbout(node, id, of, value) => {
                 view(node).fields.iter().any(|it| (it.id, it.of, it.value) == (id, Some(of), value))
             }
+            Claim::Entry(node, index) => {
+                let last = view(node).strip_before + view(node).strip.len() as u64;
+                index <= last && last - index < world.full_strip(node).len() as u64
+            }
             Claim::Mark(node, id, about) => {
                 let mut marks = view(node).marks.into_iter();
                 marks.any(|mark| mark.id == id && (about.is_none() || mark.about == about))
@@ -156,7 +160,7 @@ fn nodes_in(claim: &Claim) -> Vec<Value> {
     use Claim::*;
     match *claim {
         Running(node) | Down(node) | Paused(node) | HasCrashed(node) => vec![node.into()],
-        Role(node, _) | Badge(node, _) | WillNotServe(node) => vec![node.into()],
+        Role(node, _) | Badge(node, _) | Entry(node, _) | WillNotServe(node) => vec![node.into()],
         Connected(a, b) | Disconnected(a, b) | Cut(a, b) | InFlight(a, b, _) => {
             vec![a.into(), b.into()]
         }
@@ -188,6 +192,7 @@ fn false_claims_about_the_present_the_past_and_the_future_are_found() {
         (Claim::Connected(sender, other), Claim::Cut(sender, other)),
         (Claim::InFlight(sender, other, "ask"), Claim::InFlight(other, sender, "reply")),
         (promised(1), promised(2)),
+        (Claim::Running(other), Claim::Entry(other, 1)),
         (asked(1), asked(2)),
         (Claim::NothingViolated, Claim::Violated(0)),
         (Claim::WillNote(Some(sender), ECHOED), Claim::WillNotNote(None, ECHOED)),

@@ -1,6 +1,8 @@
 //! Every protocol has a playground whose sentences are true, and whose goals a reader can reach.
 
 mod claims;
+#[cfg(not(feature = "selection"))]
+mod journal;
 mod reading;
 mod sessions;
 mod settings;

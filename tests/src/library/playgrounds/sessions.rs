@@ -81,7 +81,10 @@ fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), 
         times.push(session.moment().time);
     }
     auditor.check_run("a session", &session.scenario(), times);
-    session.point_at_narration();
+    let journal = session.point_at_narration().expect("the protocol has a playground").journal;
+    if journal.is_empty() && session.can_undo() {
+        return Err("the journal is empty".to_owned());
+    }
     for picture in STAGES.map(|size| session.picture(size)) {
         if let Some(flaw) = [text_flaws(&picture), shape_flaws(&picture)].concat().first() {
             return Err(format!("on a stage {} wide: {flaw}", picture.size.x));

@@ -1,30 +1,34 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
+use super::controls::{buttons, controls};
+use super::outcomes::{adoption, gives_up_wish, voters};
 use crate::paxos::protocol_info::{note, property, role};
-use crate::paxos::{Decree, Paxos, Phase, Request};
+use crate::paxos::{Paxos, Phase};
 use crate::shared::declare::role_groups::nodes;
 use crate::shared::presentation::fault_sentences::{
     Reach, first_violation, fresh_request, restarted, stopped,
 };
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Noted, Phrase};
-use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
+use faultline_kernel::illustration::Noted;
+use faultline_kernel::playground::{Claim, Playground, Sentence, Situation};
 use faultline_kernel::{NodeId, Time, Value};
 
 type Now<'a> = Situation<'a, Paxos>;
 
 /// The notes with which a proposer begins phase 2.
 const PROPOSALS: &[u8] = &[note::PROPOSES, note::ADOPTS, note::IGNORES];
-/// What the buttons of the first proposers ask for.
-const VALUES: [&str; 3] = ["blue", "green", "amber"];
 
 pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let (config, around, roles) = (now.config, now.around, now.config.roles);
     let [proposers, acceptors, learners]: [Vec<NodeId>; 3] =
         [roles.proposers(), roles.acceptors(), roles.learners()].map(|ids| nodes(ids).collect());
     let mut sentences = vec![violation(now), answer(now), duel(now)];
-    sentences.extend(proposers.iter().map(|id| ballot(now, &Reach::of(around, *id, &acceptors))));
+    let mut newest_first = proposers.clone();
+    let newest = now.last_note(&[note::PREPARES]).map(|prepares| prepares.node);
+    newest_first.rotate_left(proposers.iter().position(|id| Some(*id) == newest).unwrap_or(0));
+    sentences
+        .extend(newest_first.iter().map(|id| ballot(now, &Reach::of(around, *id, &acceptors))));
     if !config.sabotage.forget_promise {
         sentences.push(restarted(around, &acceptors, "acceptor-restarted"));
     }
@@ -41,29 +45,48 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         Some(choice(now, &acceptors)),
         Some(quorums(now)),
         proposers.iter().find_map(|id| unaware(now, *id)),
+        reply(now),
     ]);
-    let all = u64::from(roles.acceptors);
-    let controls = vec![
-        Control::slider("acceptors", 1..=7),
-        Control::slider("phase1_quorum", 1..=all).showing(config.phase1_quorum.enough),
-        Control::slider("phase2_quorum", 1..=all).showing(config.phase2_quorum.enough),
-        Control::knob("ignore_accepted"),
-    ];
-    let button = |(node, id): (&NodeId, &'static str)| {
-        let propose = Decree::one_of(&VALUES, node.0);
-        Button::request::<Paxos>(Phrase::new(id).with("value", propose), *node, Request { propose })
-    };
+    let sentences = sentences.into_iter().flatten().map(|it| with_present_fields(now, it));
     let goals = [
         ("adopt", now.notes(&[note::ADOPTS]).iter().any(gives_up_wish)),
         ("block", now.last_note(&[note::LACKS_PROMISES, note::LACKS_ACCEPTANCES]).is_some()),
         ("two-values", around.violation_of(property::ONE_VALUE_CHOSEN).is_some()),
     ];
-    let buttons = proposers.iter().zip(VALUES).map(button).collect();
-    Playground::new(sentences.into_iter().flatten().collect(), controls, buttons, &goals)
+    Playground::new(sentences.collect(), controls(now), buttons(now), &goals)
 }
 
-fn gives_up_wish(noted: &Noted) -> bool {
-    ![Value::Nothing, noted.value("value")].contains(&noted.value("wish"))
+/// Removes the claims about promises and votes that a disk does not have yet, or any more.
+fn with_present_fields(now: &Now<'_>, mut sentence: Sentence) -> Sentence {
+    sentence.claims.retain(|claim| {
+        let Claim::Field(node, id, value) = *claim else { return true };
+        let disk = &now.storages[node.index()].disk;
+        match id {
+            "promised" => value == disk.promised.into(),
+            "accepted-value" => value == disk.accepted.map(|vote| vote.value).into(),
+            _ => true,
+        }
+    });
+    sentence
+}
+
+/// How an acceptor has replied to the last message that the reader delivered.
+fn reply(now: &Now<'_>) -> Option<Sentence> {
+    let reply = now.last_note(&[
+        note::PROMISES,
+        note::PROMISES_AND_REPORTS,
+        note::ACCEPTS,
+        note::REFUSES_PREPARE,
+        note::REFUSES_ACCEPT,
+    ])?;
+    let (id, field, argument) = match reply.kind {
+        note::PROMISES => ("promises", "promised", "ballot"),
+        note::PROMISES_AND_REPORTS => ("reports", "accepted-value", "value"),
+        note::ACCEPTS => ("accepts", "accepted-value", "value"),
+        _ => ("refuses", "promised", "promised"),
+    };
+    let field = Claim::Field(reply.node, field, reply.value(argument));
+    now.around.holds_messages.then(|| Sentence::normal(id).reporting(reply).claim(field))
 }
 
 fn last_note_of(now: &Now<'_>, node: NodeId, kinds: &[u8]) -> Option<Noted> {
@@ -107,7 +130,10 @@ fn answer(now: &Now<'_>) -> Option<Sentence> {
         _ if reason.time < request.asked => return None,
         note::KNOWS_ALREADY => "knows-already",
         note::REFERS => "not-a-proposer",
-        _ if gives_up_wish(&reason) && reason.value("value") == told => "adopted",
+        _ if reason.value("value") == told => {
+            let reports = now.notes(&[note::PROMISES_AND_REPORTS]);
+            return Some(adoption("adopted", reason, &reports)?.claim(Claim::Request(request)));
+        }
         _ => return None,
     };
     Some(Sentence::normal(id).reporting(reason).claim(Claim::Request(request)))
@@ -134,7 +160,11 @@ fn ballot(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
             .about(id)
             .with("leader", to)
             .claim(Claim::Mark(id, "defers-to", Some(to))),
-        Phase::Preempted { .. } => report(Sentence::trouble("preempted"), note::IS_PREEMPTED)?,
+        Phase::Preempted { by } => {
+            let refusal = last_note_of(now, id, &[note::IS_PREEMPTED])?;
+            let sentence = Sentence::trouble("preempted").reporting(refusal);
+            sentence.claim(Claim::Field(by, "promised", refusal.value("promised")))
+        }
         Phase::Preparing { .. } | Phase::Proposing { .. } if !reach.has(needed(now)) => {
             let sentence = reach.tell(Sentence::trouble("blocked")).with("enough", needed(now));
             // An older ballot may have collected its promises before the fault.
@@ -145,17 +175,27 @@ fn ballot(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
                 false => sentence,
             }
         }
-        Phase::Preparing { quorum, .. } => report(Sentence::normal("prepares"), note::PREPARES)?
-            .with("enough", quorum.enough)
-            .claim(Claim::Role(id, role::PREPARING)),
-        Phase::Proposing { quorum, value, .. } => {
+        Phase::Preparing { quorum, promised, .. } => {
+            report(Sentence::normal("prepares"), note::PREPARES)?
+                .with("enough", quorum.enough)
+                .with_count("count", promised.iter().count())
+                .claim_each(&Vec::from_iter(promised.iter()), &|node| {
+                    Claim::Field(node, "promised", proposer.tried.into())
+                })
+                .claim(Claim::Role(id, role::PREPARING))
+        }
+        Phase::Proposing { quorum, value, accepted } => {
             let proposal = last_note_of(now, id, PROPOSALS)?;
             let sentence = match proposal.kind {
-                note::ADOPTS => Sentence::normal("adopts"),
-                note::IGNORES => Sentence::trouble("ignores"),
-                _ => Sentence::normal("proposes"),
+                note::ADOPTS => {
+                    adoption("adopts", proposal, &now.notes(&[note::PROMISES_AND_REPORTS]))
+                        .unwrap_or_else(|| Sentence::normal("repeats").reporting(proposal))
+                }
+                note::IGNORES => Sentence::trouble("ignores").reporting(proposal),
+                _ => Sentence::normal("proposes").reporting(proposal),
             };
-            let sentence = sentence.reporting(proposal).with("enough", quorum.enough);
+            let sentence =
+                sentence.with("enough", quorum.enough).with_count("count", accepted.iter().count());
             sentence.claim(Claim::Field(id, "proposal", value.into()))
         }
     })
@@ -165,7 +205,7 @@ fn ballot(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
 fn contact(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
     let is_idle = now.memory(reach.node)?.proposer.as_ref()?.phase == Phase::Idle;
     let sentence = match reach.has(needed(now)) {
-        true if !reach.away.is_empty() => Sentence::normal("enough-left").pointing_at(&reach.away),
+        true if !reach.away.is_empty() => Sentence::normal("enough-left"),
         false if is_idle => Sentence::trouble("too-few"),
         true | false => return None,
     };
@@ -175,12 +215,28 @@ fn contact(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
 /// Whether a value is chosen, which it may be before any node has learned so.
 fn choice(now: &Now<'_>, acceptors: &[NodeId]) -> Sentence {
     if let Some(learned) = now.notes(&[note::LEARNS]).first() {
-        let mut sentence = Sentence::normal("chosen").reporting(*learned);
-        sentence.points_at = acceptors.to_vec();
+        let mut voters = voters(now, &now.notes_made_known(&[note::ACCEPTS]), learned);
+        // A scenario can put a vote on a disk, and then there is no note of it.
+        let has_vote = |node: &NodeId| {
+            let ballot = now.storages[node.index()].disk.accepted.map(|vote| vote.ballot);
+            voters.contains(node) || learned.value("ballot") == ballot.into()
+        };
+        voters = acceptors.iter().copied().filter(has_vote).collect();
+        let mut sentence = Sentence::normal("chosen")
+            .reporting(*learned)
+            .with_count("voters", voters.len())
+            .claim_each(&voters, &|node| {
+                Claim::Field(node, "accepted-value", learned.value("value"))
+            });
+        sentence.points_at = voters;
         return sentence;
     }
     let vote_of = |node: &NodeId| now.storages[node.index()].disk.accepted;
     let Some(vote) = acceptors.iter().filter_map(vote_of).max() else {
+        if now.last_note(&[note::PREPARES]).is_none() {
+            let no_ballot = Claim::NoteCount(None, &[note::PREPARES], Time::ZERO, 0);
+            return Sentence::normal("nothing-proposed").claim(no_ballot);
+        }
         return Sentence::normal("nothing-accepted")
             .claim_each(acceptors, &|node| Claim::Field(node, "accepted-value", Value::Nothing));
     };

@@ -1,5 +1,8 @@
 //! How the protocol is shown: its pictures, its playground, and the fields of its nodes.
 
+mod deleted;
+mod controls;
 pub(super) mod picture;
 pub(super) mod playground;
 pub(super) mod show;
+pub(super) mod spare;

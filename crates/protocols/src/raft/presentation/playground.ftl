@@ -1,117 +1,176 @@
-# The texts of the playground.
+# The texts of the playground. An explanation is a headline and one sentence with its reason.
 
 ## Leaders and elections
 
-raft-says-no-leader = There is no leader at the moment. Each server waits for a random election timeout, and the first whose timeout runs out will ask the others for their votes.
+raft-says-no-leader = There is no leader. The first server whose election timeout runs out will ask the others for their votes.
     .concept = leader-election
-raft-says-leader-is-down = { $node }, the leader of term { $term }, is down. The others can only notice that its heartbeats have stopped, so no write is accepted until an election timeout runs out and a new leader is elected.
-    .short = No more heartbeats
+raft-says-leader-is-down = { $node }, the leader of term { $term }, is down. The others will only notice when an election timeout runs out.
+    .short = no more heartbeats
     .concept = heartbeat
-raft-says-election = { $node }'s election timeout ran out, so it has started an election for term { $term }. It needs { $needed } of { $servers } votes, including its own, to become the leader.
-    .short = Needs { $needed } of { $servers } votes
+raft-says-election = { $node } is asking for votes in term { $term }. Its election timeout ran out, and it needs { $needed } of { $servers } votes to become the leader.
+    .short = needs { $needed } votes
     .concept = leader-election
-raft-says-takes-over = The leader has asked { $node } to take over, so { $node } has started an election for term { $term } without waiting for its timeout.
+raft-says-takes-over = { $node } is asking for votes in term { $term }. The leader told it to take over without waiting for its timeout.
+    .short = needs { $needed } votes
     .concept = leader-election
-raft-says-asks-before-election = { $node }'s election timeout ran out. Before it starts an election, it asks the others whether they would vote for it (PreVote).
+raft-says-asks-before-election = { $node } is checking whether it could win. It starts an election only if a majority would vote for it (PreVote).
     .concept = leader-election
-raft-says-candidate-is-behind = { $node } is asking for votes in term { $term }, but { $voter } has refused, because its own log is more up to date. This rule keeps committed entries from being lost.
-    .short = Its log is out of date
+raft-says-candidate-is-behind = { $voter } refuses to vote for { $node }. Its own log is more up to date, so { $node } might lack a committed entry.
+    .short = its log is behind
     .concept = leader-election
-raft-says-candidate-in-minority = { $node } is trying to become the leader, but it needs { $needed } votes and reaches only { $reached } of { $servers } servers, counting itself.
-    .short = Reaches { $reached }, needs { $needed }
+raft-says-candidate-in-minority = { $node } cannot reach enough voters. It needs { $needed } votes, but reaches only { $reached } of the { $servers } servers.
+    .short = reaches { $reached }, needs { $needed }
     .concept = quorum
-raft-says-no-majority = No leader can be elected, so no write is accepted. A leader needs { $needed } of { $servers } votes, but no server reaches more than { $reached }, counting itself.
+raft-says-no-majority = No leader can be elected. That takes { $needed } of { $servers } votes, but no server reaches more than { $reached }, counting itself.
     .concept = quorum
-raft-says-leads = { $node } is the leader of term { $term }, so every write goes through it. It sends regular heartbeats to keep the other servers from starting an election.
+raft-says-won-election = { $node } won the election for term { $term }. It had the votes of { $votes } of { $servers } servers, which is a majority.
+    .short = won with { $votes } of { $servers }
+    .concept = leader-election
+raft-says-leads = { $node } is the leader of term { $term }. Every write goes through it, and its heartbeats keep the others from starting an election.
     .concept = raft
-raft-says-leads-alone = { $node } is the only server, so it is a majority by itself. If it crashes, nobody can take over.
+raft-says-leads-alone = { $node } leads alone. It is a majority by itself, but nobody can take over if it crashes.
     .concept = fault-tolerance
-raft-says-leads-despite-loss = { $node } is the leader of term { $term }. The network is losing messages, so it repeats whatever is not acknowledged. A follower that misses too many heartbeats in a row will try to replace it.
+raft-says-leads-despite-loss = { $node } leads although messages are being lost. It sends each entry again until the follower acknowledges it.
     .concept = heartbeat
-raft-says-heartbeats-are-rare = { $node } is the leader of term { $term }, but it sends a heartbeat only every { $heartbeat }, and a follower may give up on it after { $timeout }. So it can be replaced although it is healthy.
-    .short = Heartbeats are too rare
+raft-says-heartbeats-are-rare = { $node } may be replaced although it is healthy. It sends a heartbeat every { $heartbeat }, but a follower may give up after { $timeout }.
+    .short = heartbeats are too rare
     .concept = heartbeat
-raft-says-leader-with-majority = The leader { $node } has lost contact with { $missing }. It still reaches { $reached } of { $servers } servers, counting itself, and a majority is enough to commit writes.
+raft-says-leader-with-majority = { $node } can still commit writes. It has lost contact with { $missing }, but { $reached } of { $servers } servers are a majority.
     .short = { $reached } of { $servers } are enough
     .concept = quorum
-raft-says-took-over = { $node } has won the election for term { $term }. It has no contact with { $missing }, but it reaches { $reached } of { $servers } servers, counting itself, and a majority is enough to commit writes.
-    .short = New leader, with { $reached } of { $servers }
+raft-says-took-over = { $node } has taken over as leader. It has no contact with { $missing }, but { $reached } of { $servers } servers are enough to commit writes.
+    .short = { $reached } of { $servers } are enough
     .concept = leader-election
-raft-says-leader-in-minority = { $node } still thinks it is the leader, but it reaches only { $reached } of { $servers } servers, counting itself. It needs { $needed }, so it cannot commit a new write.
-    .short = Reaches { $reached }, needs { $needed }
+raft-says-leader-in-minority = { $node } cannot commit new writes. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } servers.
+    .short = reaches { $reached }, needs { $needed }
     .concept = quorum
-raft-says-leader-is-paused = { $node }, the leader of term { $term }, is paused and sends no heartbeats. To the other servers, that looks just like a crash.
-    .short = No more heartbeats
+raft-says-leader-is-paused = The leader { $node } is paused. It sends no heartbeats, so to the others it looks as if it had crashed.
+    .short = no more heartbeats
     .concept = partial-failure
-raft-says-leader-is-outdated = { $node } still thinks it leads term { $term }, but { $others } { $others ->
-        [one] has
-       *[other] have
-    } moved on to a later term. It will step down when it learns of that term.
-    .short = Its term is over
+raft-says-leader-is-outdated = { $node } still thinks it leads term { $term }. It has not heard that { $others } { $others ->
+        [one] is
+       *[other] are
+    } in a later term.
+    .short = its term is over
     .concept = term
-raft-says-two-leaders = There are two leaders: { $node } in term { $term } and { $new } in term { $newer }. This is safe, because { $others } now { $others ->
+raft-says-two-leaders = There are two leaders, { $node } and { $new }. This is safe, because { $others } now { $others ->
         [one] rejects
        *[other] reject
-    } term { $term }, which leaves { $node } without a majority.
-    .short = Old leader, without a majority
+    } { $node }'s old term.
+    .short = has no majority
     .concept = term
-raft-says-stepped-down = { $node } stepped down as leader when it learned from { $from } that term { $term } had begun.
-    .short = Stepped down
+raft-says-stepped-down = { $node } stepped down as leader. It learned from { $from } that term { $term } had begun.
+    .short = stepped down
     .concept = term
 
 ## Requests and logs
 
-raft-says-not-the-leader = { $node } turned the client away, because it was not the leader when the request arrived. The client has to ask again.
-    .short = Refused the request
+raft-says-not-the-leader = { $node } turned the client away. Only the leader takes requests, so the client has to ask again.
+    .short = refused the request
     .concept = raft
-raft-says-write-is-copied = { $node } has added { $key } = { $value } to its log. It answers the client only once it knows that { $needed } of { $servers } servers have stored the entry.
-    .short = Waits for { $needed } copies
+raft-says-write-is-copied = { $node } is copying { $key } = { $value } to the others. It answers the client once { $needed } of { $servers } servers have stored the entry.
+    .short = { $copies ->
+        [one] has 1 copy
+       *[other] has { $copies } copies
+    }, needs { $needed }
     .concept = replicated-log
-raft-says-write-waits = The write { $key } = { $value } is in { $node }'s log, but the client has had no answer, because the entry must be confirmed by { $needed } servers.
-    .short = Reaches { $reached }, needs { $needed }
+raft-says-write-waits = { $node } cannot commit { $key } = { $value }. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } servers.
+    .short = { $copies ->
+        [one] has 1 copy
+       *[other] has { $copies } copies
+    }, needs { $needed }
     .concept = commit
-raft-says-write-is-committed = The write { $key } = { $value } is committed: a majority stored it, and then { $node } answered the client.
-    .short = { $key } = { $value } is committed
+raft-says-write-is-committed = { $node } committed { $yours ->
+        [1] your write
+       *[0] the write
+    } { $key } = { $value }. A majority had stored it, so the client got its answer.
+    .short = stored by a majority
     .concept = commit
-raft-says-read-waits = Before { $node } answers the read, { $needed } of { $servers } servers must confirm that it is still the leader. Otherwise its value of { $key } might be out of date.
-    .short = The read waits for a majority
+raft-says-read-waits = { $node } cannot answer the read yet. First { $needed } of { $servers } servers must confirm that it is still the leader.
+    .short = waits for a majority
     .concept = linearizability
 raft-says-read-is-answered = { $found ->
-        [none] { $node } answered the read: none of the entries that it had applied sets { $key }.
-       *[other] { $node } answered the read with { $key } = { $found }, the result of the entries that it had applied.
+        [none] { $node } answered that { $key } is not set. None of the entries that it had applied sets it.
+       *[other] { $node } answered the read with { $key } = { $found }. That is the result of the entries that it had applied.
     }
     .concept = state-machine
-raft-says-entries-are-replaced = { $count ->
-        [one] { $node } has deleted an entry that conflicted with the log of the leader { $leader }. It was never committed, so no client was told that it had succeeded.
-       *[other] { $node } has deleted { $count } entries that conflicted with the log of the leader { $leader }. They were never committed, so no client was told that they had succeeded.
-    }
-    .short = Its log was overwritten
+raft-says-write-is-deleted = { $nodes } deleted { $yours ->
+        [1] your
+       *[0] the
+    } { $writes ->
+        [one] write { $writes }. It was
+       *[other] writes { $writes }. They were
+    } never committed, and conflicted with the log of the leader { $leader }.
+    .short = deleted { $writes }
     .concept = replicated-log
-raft-says-restarted = { $node } restarted as a follower, with the term and the log that it found on its disk. It relies on the leader for any entries that it missed.
+raft-says-entries-are-replaced = { $nodes } deleted { $count ->
+        [one] a log entry
+       *[other] { $count } log entries
+    }. A follower makes its log match what the leader sends, and the leader was { $leader }.
+    .short = its log was overwritten
+    .concept = replicated-log
+raft-says-restarted = { $node } restarted as a follower. It found its term and log on disk, and relies on the leader for anything that it missed.
+    .short = its disk survived
     .concept = crash-recovery
-raft-says-falls-behind = { $node } is out of contact with { $leader }, and its log ends { $count ->
-        [one] one entry
-       *[other] { $count } entries
-    } short of what has been committed.
+raft-says-falls-behind = { $node } is falling behind. It is out of contact with { $leader }, and lacks { $count ->
+        [one] one committed entry
+       *[other] { $count } committed entries
+    }.
+    .short = misses new entries
     .concept = replicated-log
+
+## Membership
+
+raft-says-changes-members = { $node } is changing the cluster's membership. The new list of servers is a log entry, which must be committed like a write.
+    .short = changes the membership
+    .concept = raft
+raft-says-server-joined = { $server } joined the cluster. The leader { $node } committed the new list of servers, so { $server } now counts towards a majority.
+    .short = the new server
+    .concept = raft
+raft-says-server-left = { $server } left the cluster. The new list of servers is committed, so only the others count towards a majority.
+    .concept = raft
+raft-says-members-changed = The cluster changed to { $server }. The leader committed the new list of servers, so only these count towards a majority.
+    .concept = raft
 
 ## Violations
 
-raft-says-two-leaders-in-one-term = { $node } became the second leader of term { $place }. Raft must never allow that, because both could commit different entries at the same index.
+raft-says-two-leaders-in-one-term = { $node } became the second leader of term { $place }. Both leaders could now commit different entries at the same index.
+    .short = a second leader
     .concept = term
-raft-says-leader-lacks-entry = { $node } became the leader although its log lacked a committed entry. A leader overwrites the other logs with its own, so a committed write can be lost.
+raft-says-leader-lacks-entry = { $node } was elected without a committed entry. A leader overwrites the other logs, so a committed write can be lost.
+    .short = lacked a committed entry
     .concept = commit
-raft-says-stale-read = { $node } answered a read with an old value, although a newer write had been confirmed before the read began.
+raft-says-stale-read = { $node } answered a read with an old value. A newer write had been confirmed before the read began.
+    .short = returned an old value
     .concept = linearizability
+
+## Requests in the journal
+
+raft-you-asked-write = You asked { $node } to write { $key } = { $value }.
+raft-you-asked-read = You asked { $node } to read { $key }.
+raft-you-resized-add = You asked { $node } to add { $server }.
+raft-you-resized-remove = You asked { $node } to remove { $server }.
+raft-you-resized-voters = You asked { $node } to change the cluster to { $voters }.
 
 ## Controls, buttons and goals
 
 raft-control-servers = Servers
-raft-control-heartbeat_ms = Time between heartbeats
+raft-control-heartbeat_ms = Heartbeat
+raft-control-no-leader = Only a leader can add or remove servers. Wait until one is elected.
+raft-control-no-majority = The leader cannot reach a majority, so it cannot add or remove servers.
+raft-control-change-under-way = The previous change is not committed yet. Let the run go on, then try again.
+raft-control-leader-is-new = The new leader must commit an entry first. Let the run go on, then try again.
+raft-control-too-many-leave = Remove fewer servers at once: a majority must stay to commit the change.
+raft-control-one-at-a-time = Without joint consensus, servers join and leave one at a time.
 
 raft-button-write = Write x = { $value } at { $node }
+    .short = Write
 raft-button-write-at-old-leader = Write x = { $value } at old leader { $node }
+    .short = Write at old leader
+raft-button-write-at-new-leader = Write x = { $value } at new leader { $node }
+    .short = Write at new leader
 raft-button-read = Read x at { $node }
+    .short = Read
 
 raft-goal-new-leader = Get another server elected
     .hint = Crash the leader, and watch the election timeouts of the others.

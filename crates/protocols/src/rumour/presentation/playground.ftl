@@ -1,145 +1,206 @@
-# The texts of the playground.
+# The texts of the playground. An explanation is a headline and one sentence with its reason.
 
-rumour-says-untold = No site knows the rumour, so there is nothing to spread until a client tells one of them.
+## Spreading
+
+rumour-says-untold = No site knows the rumour yet. There is nothing to spread until a client tells one of them.
     .concept = rumour-mongering
-rumour-says-told = A client has told { $node } the rumour. It was news to { $node }, which therefore began to spread it.
-    .short = Told by a client
+rumour-says-told = { $node } has started to spread the rumour. It heard the news from a client.
+    .short = told by a client
     .concept = rumour-mongering
-rumour-says-knew-already = A client has told { $node } the rumour, but { $node } knew it already, so nothing has changed.
-    .short = Knew it already
+rumour-says-knew-already = { $node } knew the rumour already. Hearing it again from a client changes nothing.
+    .short = knew it already
     .concept = rumour-mongering
-rumour-says-pushes = In every round, each site that is spreading the rumour sends it to { $fanout ->
-        [one] one random partner
-       *[other] { $fanout } random partners
-    }. A site that hears it for the first time starts spreading it too.
+rumour-says-heard = { $nodes } heard the rumour. { $node } got it from { $from }, and started to spread it too.
+    .short = heard it from { $from }
     .concept = gossip
-rumour-says-pulls = In every round, each site asks { $fanout ->
+rumour-says-pushes = { $knowing } of { $sites } sites { $knowing ->
+        [one] knows
+       *[other] know
+    } the rumour. In every round, each site that is spreading it tells { $fanout ->
         [one] one random partner
        *[other] { $fanout } random partners
-    } for news. This is slow while few sites are spreading the rumour, and fast once many are.
+    }.
     .concept = gossip
-rumour-says-pushes-and-pulls = In every round, each site contacts { $fanout ->
+rumour-says-pulls = { $knowing } of { $sites } sites { $knowing ->
+        [one] knows
+       *[other] know
+    } the rumour. In every round, each site asks { $fanout ->
         [one] one random partner
        *[other] { $fanout } random partners
-    }. Those that are spreading the rumour send it, and all others ask for it, so they need not wait to be picked.
+    } for news.
+    .concept = gossip
+rumour-says-pushes-and-pulls = { $knowing } of { $sites } sites { $knowing ->
+        [one] knows
+       *[other] know
+    } the rumour. In every round, each site tells or asks { $fanout ->
+        [one] one random partner
+       *[other] { $fanout } random partners
+    }.
     .concept = gossip
 rumour-says-last-sites-wait = Only { $nodes } { $nodes ->
         [one] has
        *[other] have
-    } yet to hear the rumour. Partners are picked at random, so most messages now go to sites that know it already.
-    .short = Still waiting to hear it
+    } yet to hear the rumour. Partners are random, so most messages go to sites that know it.
+    .short = has not heard it
     .concept = rumour-mongering
 rumour-says-last-sites-ask = Only { $nodes } { $nodes ->
         [one] has
        *[other] have
-    } yet to hear the rumour. Sites ask for news in every round, so it is enough to ask one partner that is still spreading it.
-    .short = Still asking for news
+    } yet to hear the rumour. It is enough to ask one partner that is still spreading it.
+    .short = still asking for news
     .concept = rumour-mongering
-rumour-says-all-know = All { $sites } sites know the rumour. But no site can see that, so not all of them have stopped spreading it yet.
+rumour-says-all-know = All { $sites } sites know the rumour. No site can see that, so some are still spreading it.
     .concept = rumour-mongering
-rumour-says-over = All { $sites } sites know the rumour, and none is spreading it any more. To interfere while it spreads, go back to an earlier moment of the run.
+rumour-says-counts-down = All { $sites } sites know the rumour. { $node } cannot see that, and goes on until { $k ->
+        [one] a partner replies
+       *[other] { $k } partners in a row reply
+    } “I knew that”.
+    .short = counted { $count }, stops at { $k }
     .concept = rumour-mongering
-rumour-says-died-out = The rumour has died out: no site is spreading it any more, although { $nodes } { $nodes ->
-        [one] does
-       *[other] do
-    } not know it. Nobody keeps track of who was missed.
-    .short = Missed by the rumour
+rumour-says-over = All { $sites } sites know the rumour. They have stopped spreading it, so go back to an earlier moment to interfere.
     .concept = rumour-mongering
-rumour-says-stops-by-counter = A site stops spreading the rumour once { $k ->
-        [one] a single partner has
+rumour-says-died-out = The rumour died out without reaching { $nodes }. Nobody is spreading it any more, or keeps track of who was missed.
+    .short = missed the rumour
+    .concept = rumour-mongering
+
+## Stopping
+
+rumour-says-counts-contact = { $partner } knew the rumour already. { $node } counts such useless contacts, and stops after { $k } in a row.
+    .short = counted { $count }, stops at { $k }
+    .concept = rumour-mongering
+rumour-says-last-stopped = The last site stopped spreading the rumour. { $node } lost interest, without knowing whether everyone had heard it.
+    .short = the last to stop
+    .concept = rumour-mongering
+rumour-says-stops-by-counter = Sites lose interest in old news. Each stops once { $k ->
+        [one] a partner has
        *[other] { $k } partners in a row have
-    } replied “I knew that”. Stopping early saves messages, but makes it more likely that a site is missed.
+    } replied “I knew that”.
     .concept = rumour-mongering
 rumour-says-stops-after-rounds = A site spreads the rumour for { $k ->
         [one] one round
        *[other] { $k } rounds
-    } and then stops, whether or not it has reached anyone new.
+    }. Then it stops, whether or not it has reached anyone new.
     .concept = rumour-mongering
-rumour-says-stops-by-coin = After each { $blind ->
+rumour-says-stops-by-coin = Sites lose interest by chance. After each { $blind ->
         [0] partner that knew the rumour already
        *[1] round
-    }, a site stops spreading it with a chance of 1 in { $k }.
+    }, a site stops with a chance of 1 in { $k }.
     .concept = rumour-mongering
-rumour-says-never-stops = With these settings, a site never loses interest, so it keeps spreading the rumour even when everyone knows it.
+rumour-says-never-stops = Sites never lose interest. With these settings, they keep spreading the rumour even when everyone knows it.
     .concept = rumour-mongering
-rumour-says-no-harm = { $nodes } { $nodes ->
+
+## Faults
+
+rumour-says-no-harm = Every site already has the rumour. So it does no harm that { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $cause ->
         [0] down
         [1] paused
        *[2] cut off
-    }, but nobody misses the rumour because of that: every site already has it.
-    .short = Already has the rumour
+    }.
+    .short = already has the rumour
     .concept = fault-tolerance
 rumour-says-down-unaware = { $nodes } { $nodes ->
-        [one] is down and does
-       *[other] are down and do
-    } not have the rumour. Messages to a crashed site are lost, so it hears the rumour only if it restarts while another site is still spreading it.
-    .short = Down, without the rumour
+        [one] is
+       *[other] are
+    } down without the rumour. A site can still hear it if it restarts while others are spreading it.
+    .short = misses the rumour
     .concept = partial-failure
 rumour-says-down-replaced = { $nodes } { $nodes ->
-        [one] is down and passes
-       *[other] are down and pass
-    } the rumour to nobody. The rumour lives on, because at least one other site is still spreading it.
-    .short = The others carry on
+        [one] is
+       *[other] are
+    } down, but the rumour lives on. At least one other site is still spreading it.
+    .short = the others carry on
     .concept = fault-tolerance
-rumour-says-down-silent = { $nodes } { $nodes ->
-        [one] has the rumour on disk, but is
-       *[other] have the rumour on disk, but are
-    } down, and no other site is spreading it. A restart does not help, because a crash makes a site forget that it was spreading the rumour.
-    .short = Cannot pass the rumour on
+rumour-says-down-silent = Nobody is spreading the rumour. { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } down, and a crash makes a site forget that it was spreading it.
+    .short = cannot pass it on
     .concept = rumour-mongering
 rumour-says-paused = { $nodes } { $nodes ->
         [one] is
        *[other] are
-    } paused. A paused site neither hears the rumour nor passes it on, and its messages wait until it resumes.
-    .short = Its messages wait
+    } paused. A paused site neither hears the rumour nor passes it on.
+    .short = its messages wait
     .concept = partial-failure
-rumour-says-behind-the-cut = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } cut off from every site that knows the rumour. It can get across only if the network heals while some site is still spreading it.
-    .short = Out of the rumour's reach
+rumour-says-behind-the-cut = { $here } of { $side } { $here ->
+        [one] knows
+       *[other] know
+    } on one side, and { $there } of { $rest } on the { $sides ->
+        [2] other
+       *[other] others
+    }. The rumour can cross only if the network heals while it is still spreading.
+    .short = out of the rumour's reach
     .concept = partition
-rumour-says-on-every-side = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } cut off, but the rumour is already known on each side. It can now spread only within a side, because messages across the cut are lost.
+rumour-says-on-every-side = { $here } of { $side } { $here ->
+        [one] knows
+       *[other] know
+    } on one side, and { $there } of { $rest } on the { $sides ->
+        [2] other
+       *[other] others
+    }. Messages across the partition are lost, so each side is on its own.
     .concept = partition
 rumour-says-no-feedback = { $nodes } { $nodes ->
         [one] keeps
        *[other] keep
-    } trying to spread the rumour. A site stops only when partners reply that they knew it, and no reply gets through the cut.
+    } trying to spread the rumour. A site stops only when partners reply, and no reply gets through.
+    .short = gets no replies
     .concept = rumour-mongering
-rumour-says-link-is-cut = Messages from { $node } to { $other } are lost. Gossip depends on no single link, because sites pick new partners in every round.
+rumour-says-link-is-cut = Messages from { $node } to { $other } are lost. Gossip depends on no single link, because partners change in every round.
     .concept = gossip
-rumour-says-messages-are-lost = The network loses some messages, and nobody resends them. That slows a rumour down, but every round gives a site another chance to hear it.
+rumour-says-messages-are-lost = Lost messages slow the rumour down. Nobody resends them, but every round is another chance to hear it.
     .concept = unreliable-network
-rumour-says-found-on-disk = { $node } has restarted and found the rumour on its disk. It does not spread it, because the disk does not say whether it had already stopped.
-    .short = Knows it, but stays quiet
+rumour-says-found-on-disk = { $node } restarted and found the rumour on its disk. It stays quiet, because it cannot tell whether it had already stopped.
+    .short = knows, but stays quiet
     .concept = crash-recovery
-rumour-says-restarted = { $node } came back from its crash without the rumour. Nobody resends what a site has missed, so it depends on meeting a site that is still spreading.
+rumour-says-restarted = { $node } came back without the rumour. Nobody resends what it missed, so it has to meet a site that is still spreading it.
     .concept = crash-recovery
-rumour-says-resumed = { $node } has resumed with its memory intact, and has received any messages that were waiting for it.
+rumour-says-resumed = { $node } has resumed. Its memory is intact, and it receives the messages that were waiting for it.
     .concept = partial-failure
-rumour-says-healed = The network has healed. The rumour can cross the former cut, but only as long as some site is still spreading it.
+rumour-says-healed = The network has healed. The rumour can cross the former partition as long as some site is still spreading it.
     .concept = partition
-rumour-says-forgot = { $node } forgot the rumour when it restarted, because with these settings a site ignores what is on its disk.
-    .short = Ignored its disk
+
+## Membership
+
+rumour-says-sites-joined = { $nodes } joined. A newcomer hears the rumour only if some site is still spreading it.
+    .short = a newcomer
+    .concept = gossip
+rumour-says-sites-left = { $count ->
+        [one] One site
+       *[other] { $count } sites
+    } left. The remaining sites choose their partners among themselves.
+    .concept = gossip
+
+## Violations
+
+rumour-says-forgot = { $node } forgot the rumour when it restarted. With these settings, a site ignores what is on its disk.
+    .short = ignored its disk
     .concept = crash-recovery
-rumour-says-kept-interest = { $node } went on spreading the rumour when it should have stopped, because the rule that sites lose interest is switched off.
-    .short = Should have stopped
+rumour-says-kept-interest = { $node } should have stopped spreading the rumour. The rule that sites lose interest is switched off.
+    .short = should have stopped
     .concept = rumour-mongering
 
-rumour-control-k = Useless contacts before a site stops
-rumour-control-fanout = Partners per round
-rumour-control-pull = Sites also ask for news (pull)
-rumour-control-push = Sites also send unasked (push)
+## Requests in the journal
+
+rumour-you-asked-tell = You told { $node } the rumour.
+rumour-you-resized = You changed the number of sites to { $sites }.
+rumour-list-of-nodes = { $count } sites
+
+## Controls, buttons and goals
+
+rumour-control-nodes = Nodes
+rumour-control-fanout = Fan-out
+rumour-control-k = Patience (k)
+rumour-control-none-runs = None of the sites that would stay is running. Restart one first.
 
 rumour-button-tell = Tell { $node } the rumour
+    .short = Tell
 rumour-button-crash = Crash { $node }, the source
+    .short = Crash the source
 rumour-button-restart = Restart { $node }
+    .short = Restart the source
 
 rumour-goal-lose-origin = Get the rumour to everyone although its source has crashed
     .hint = Wait until two or three sites know it, then crash the first one.

@@ -1,16 +1,16 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
+use super::controls::{buttons, controls};
 use crate::rumour::protocol_info::{note, property};
-use crate::rumour::{Message, Request, Rumour, State};
+use crate::rumour::{Message, Rumour, State};
 use crate::shared::presentation::outages::{
-    Cause, Outage, Reason, crash_or_restart, has_healed, naming, network_trouble, repair, sides,
+    Cause, Outage, Reason, has_healed, naming, network_trouble, repair, sides,
     those, violations, with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::{
-    Button, Claim, Control, Controlled, Fault, Playground, Sentence, Situation,
+    Claim, Fault, Playground, Sentence, Situation,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -38,8 +38,20 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let epidemic = Epidemic::of(now);
     let mut sentences = violations(now, REASONS);
     sentences.extend(request(now, &epidemic));
-    sentences.extend(restart(now).or_else(|| repair(now.around, &epidemic.sites)));
-    for outage in Outage::all(now.around, &epidemic.sites) {
+    let (mut progress, outages) =
+        (progress(now, &epidemic), Outage::all(now.around, &epidemic.sites));
+    // Once the rumour has moved on, its progress says more than a repair does.
+    if outages.is_empty() && now.note_since_fault(&[note::LEARNS]).is_some() {
+        sentences.extend(progress.take());
+    }
+    sentences.extend(restart(now));
+    if outages.is_empty() && !epidemic.is_alive {
+        sentences.extend(progress.take());
+    }
+    if restart(now).is_none() {
+        sentences.extend(repair(now.around, &epidemic.sites));
+    }
+    for outage in outages {
         sentences.extend(match outage.cause {
             Cause::Down => crashes(now, &epidemic, &outage),
             Cause::Paused if epidemic.unaware.is_empty() => vec![harmless(now, &outage)],
@@ -47,27 +59,18 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
             Cause::CutOff => partition(now, &epidemic, &outage),
         });
     }
-    sentences.extend(progress(now, &epidemic));
+    sentences.extend(progress);
     sentences.extend(network_trouble(now.around, &epidemic.sites));
     sentences.push(stopping_rule(now));
-    let controls = vec![
-        Control::slider("k", 1..=6),
-        Control::slider("fanout", 1..=4),
-        Control::knob(if now.config.push { "pull" } else { "push" }),
-        Control::of(Controlled::Loss, 0..=80),
-    ];
-    let listener = now.around.target_among(&[&epidemic.unaware[..], &epidemic.sites].concat());
+    sentences.extend(useless_contact(now));
     let origin = now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node);
-    let buttons = vec![
-        Button::request::<Rumour>(Phrase::new("tell"), listener, Request {}),
-        crash_or_restart(now.around, origin),
-    ];
-    Playground::new(sentences, controls, buttons, &goals(now, &epidemic, origin))
+    Playground::new(sentences, controls(now), buttons(now), &goals(now, &epidemic, origin))
 }
 
 impl Epidemic {
     fn of(now: &Now<'_>) -> Self {
-        let sites = now.node_ids();
+        let absent = super::spare::absent_nodes(now);
+        let sites = those(&now.node_ids(), &|site| absent.binary_search(&site).is_err());
         let unaware = those(&sites, &|site| !knows(now, site));
         let spreaders = those(&sites, &|site| now.memory(site).is_some_and(|it| it.is_infective()));
         let mut messages = now.in_flight.iter().map(|(.., message)| message);
@@ -98,13 +101,29 @@ fn state_of(now: &Now<'_>, site: NodeId) -> Claim {
 
 /// What has come of telling the rumour to one more site.
 fn request(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
-    let told = now.note_since_fault(&[note::BEGINS, note::KNOWS_ALREADY])?;
-    if told.kind == note::KNOWS_ALREADY {
-        return Some(Sentence::normal("knew-already").reporting(told));
-    }
-    let is_news = now.notes(&[note::BEGINS]).len() > 1
-        || epidemic.is_alive && epidemic.unaware.len() + 1 == epidemic.sites.len();
-    is_news.then(|| Sentence::normal("told").reporting(told))
+    let kinds = [note::BEGINS, note::KNOWS_ALREADY, note::LEARNS, note::RESIZES];
+    let last = now.note_since_fault(&kinds)?;
+    let id = match last.kind {
+        note::KNOWS_ALREADY => "knew-already",
+        note::BEGINS if epidemic.is_alive => "told",
+        _ => return None,
+    };
+    Some(Sentence::normal(id).reporting(last))
+}
+
+/// Adds the `$count` of a site's useless contacts, if that is what will stop it.
+fn with_counter(now: &Now<'_>, sentence: Sentence, site: NodeId) -> Option<Sentence> {
+    let count = now.memory(site).filter(|node| node.is_infective())?.unnecessary_contacts();
+    let sentence = with_knob(sentence.about(site).with("count", count), "k", now.config.k);
+    (!now.config.coin && !now.config.blind && !now.config.sabotage.keep_interest)
+        .then(|| sentence.claim(Claim::Field(site, "useless", count.into())))
+}
+
+/// What a site makes of the last feedback that the reader delivered.
+fn useless_contact(now: &Now<'_>) -> Option<Sentence> {
+    let contact = now.around.holds_messages.then(|| now.last_note(&[note::WAS_UNNECESSARY]))??;
+    let sentence = Sentence::normal("counts-contact").with("partner", contact.value("partner"));
+    with_counter(now, sentence.claim(Claim::Noted(contact)), contact.node)
 }
 
 fn restart(now: &Now<'_>) -> Option<Sentence> {
@@ -135,14 +154,25 @@ fn partition(now: &Now<'_>, epidemic: &Epidemic, cut_off: &Outage) -> Vec<Senten
     let state = |site| state_of(now, site);
     let ignorant = all.iter().find(|side| side.iter().all(|site| !knows(now, *site)));
     let informed = epidemic.sites.iter().find(|site| knows(now, **site));
+    let knowing = |sites: &[NodeId]| sites.iter().filter(|site| knows(now, **site)).count();
+    let counted = |sentence: Sentence| {
+        sentence
+            .with_count("sides", all.len())
+            .with_count("here", knowing(&all[0]))
+            .with_count("side", all[0].len())
+            .with_count("there", knowing(&epidemic.sites) - knowing(&all[0]))
+            .with_count("rest", epidemic.sites.len() - all[0].len())
+            .claim_each(&epidemic.sites, &state)
+    };
     let mut sentences = vec![match (ignorant, informed) {
         (_, None) => return Vec::new(),
-        (Some(side), Some(&informed)) => naming(Sentence::trouble("behind-the-cut"), side, &state)
+        (Some(side), Some(&informed)) => counted(Sentence::trouble("behind-the-cut"))
+            .pointing_at(side)
             .claim_each(side, &|site| Claim::Cut(informed, site)),
         _ if epidemic.unaware.is_empty() => harmless(now, cut_off),
-        _ => cut_off.sentence("on-every-side").claim_each(&epidemic.sites, &state),
+        _ => counted(cut_off.sentence("on-every-side")),
     }];
-    let is_lone_spreader = |site| epidemic.spreaders.contains(&site) && all.contains(&vec![site]);
+    let is_lone_spreader = |site| all.contains(&vec![site]) && epidemic.spreaders.contains(&site);
     if let Some(lone) = cut_off.only(&is_lone_spreader).filter(|_| !now.config.blind) {
         sentences.push(lone.sentence("no-feedback").claim_each(&lone.nodes, &state));
     }
@@ -157,7 +187,11 @@ fn progress(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
     let sentence = if !epidemic.has_begun() {
         Sentence::normal("untold")
     } else if unaware.is_empty() {
-        Sentence::normal(if spreaders.is_empty() { "over" } else { "all-know" })
+        match spreaders.first() {
+            Some(site) => with_counter(now, Sentence::normal("counts-down"), *site)
+                .unwrap_or_else(|| Sentence::normal("all-know")),
+            None => Sentence::normal("over"),
+        }
     } else if !is_alive && !unaware.iter().any(|site| now.around.paused.contains(site)) {
         naming(Sentence::trouble("died-out"), unaware, &state)
     } else if !is_spreading {
@@ -173,6 +207,7 @@ fn progress(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
         };
         with_knob(Sentence::normal(id), "fanout", now.config.fanout)
     };
+    let sentence = sentence.with_count("knowing", sites.len() - unaware.len());
     Some(sentence.with_count("sites", sites.len()).claim_each(sites, &state))
 }
 
@@ -192,7 +227,10 @@ fn goals(now: &Now<'_>, epidemic: &Epidemic, origin: NodeId) -> [(&'static str, 
     let has_spread_since = now.note_since_fault(&[note::LEARNS]).is_some();
     [
         ("lose-origin", all_know && has_spread_since && now.around.down.contains(&origin)),
-        ("die-out", has_died && now.around.faults.is_empty()),
+        (
+            "die-out",
+            has_died && now.around.faults.is_empty() && now.last_note(&[note::RESIZES]).is_none(),
+        ),
         ("cross-partition", all_know && has_spread_since && has_healed(now.around)),
     ]
 }

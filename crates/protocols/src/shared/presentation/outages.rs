@@ -45,8 +45,8 @@ impl Outage {
         let cut_off = those(nodes, &|other| around.is_running(other) && !own.contains(&other));
         let outage = |cause, nodes| Self { nodes, cause, seen_from: node };
         let mut all = vec![
-            outage(Cause::Down, around.down.clone()),
-            outage(Cause::Paused, around.paused.clone()),
+            outage(Cause::Down, those(&around.down, &|other| nodes.contains(&other))),
+            outage(Cause::Paused, those(&around.paused, &|other| nodes.contains(&other))),
             outage(Cause::CutOff, cut_off),
         ];
         match around.faults.last() {
@@ -89,7 +89,8 @@ pub(crate) fn sides(around: &Circumstances<'_>, nodes: &[NodeId]) -> Vec<Vec<Nod
             let is_apart = |other| around.is_cut(node, other) && around.is_cut(other, node);
             side.extend(those(&rest, &|other| !is_apart(other)));
             rest = those(&rest, &is_apart);
-            visited += 1;
+            // The nodes on one side of a partition all reach the same others.
+            visited = if around.has_clean_sides { side.len() } else { visited + 1 };
         }
         sides.push(side);
     }

@@ -1,17 +1,18 @@
 //! Sentences about who leads, and why a leader can or cannot be elected.
 
 use super::{Now, Server, servers};
+use crate::raft::presentation::spare::is_absent;
 use crate::raft::protocol_info::{note, role};
 use crate::raft::quorum::majority;
 use crate::raft::{Role, ServerSet};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::playground::{Claim, Sentence};
+use faultline_kernel::playground::{Claim, Sentence, Tone};
 
 /// Whom a server reaches among the voters of its configuration.
 pub(super) struct Reach {
     server: NodeId,
-    voters: Vec<NodeId>,
+    pub(super) voters: Vec<NodeId>,
     missing: Vec<NodeId>,
     pub(super) needed: u32,
 }
@@ -61,6 +62,24 @@ pub(super) fn leaders<'a>(now: &Now<'a>) -> Vec<Server<'a>> {
     leaders
 }
 
+/// Whether a server has ever been elected while another one still thought that it led.
+pub(super) fn has_had_two_leaders(now: &Now<'_>) -> bool {
+    let kinds = [note::BECOMES_LEADER, note::STEPS_DOWN, note::LOSES_QUORUM, note::LEAVES];
+    let (notes, crashes) = (now.notes(&kinds), now.past.crashes());
+    notes.iter().zip(notes.iter().skip(1)).any(|(old, new)| {
+        let mut meanwhile = crashes.iter().filter(|(time, _)| (old.time..=new.time).contains(time));
+        [old.kind, new.kind] == [note::BECOMES_LEADER; 2]
+            && old.node != new.node
+            && meanwhile.all(|(_, node)| *node != old.node)
+    })
+}
+
+/// Adds the election that made a server the leader, at which *Why?* begins.
+fn with_election(now: &Now<'_>, sentence: Sentence, leader: NodeId) -> Sentence {
+    let won = now.notes(&[note::BECOMES_LEADER]).into_iter().rfind(|won| won.node == leader);
+    won.map(Claim::Noted).into_iter().fold(sentence, Sentence::claim)
+}
+
 pub(super) fn sentences(now: &Now<'_>, leaders: &[Server<'_>]) -> Vec<Sentence> {
     let stepped_down = now.note_since_fault(&[note::STEPS_DOWN]);
     let stepped_down = stepped_down.map(|it| Sentence::normal("stepped-down").reporting(it));
@@ -68,7 +87,15 @@ pub(super) fn sentences(now: &Now<'_>, leaders: &[Server<'_>]) -> Vec<Sentence> 
         [] => {
             [no_majority(now).or_else(|| election(now)).or(Some(waiting(now))), stepped_down, None]
         }
-        [only] => [stepped_down, Some(leader(now, only)), election(now)],
+        [only] => match election(now) {
+            Some(rival) if rival.tone == Tone::Normal => {
+                [Some(rival), Some(leader(now, only)), None]
+            }
+            hopeless => {
+                let is_news = |_: &Sentence| now.config.heartbeat < now.config.election_timeout.min;
+                [stepped_down.filter(is_news), Some(leader(now, only)), hopeless]
+            }
+        },
         [new, old, ..] => {
             let about_old = two_leaders(now, new, old).unwrap_or_else(|| leader(now, old));
             [Some(about_old), Some(leader(now, new)), None]
@@ -112,7 +139,7 @@ fn two_leaders(now: &Now<'_>, (new, memory): Server<'_>, old: Server<'_>) -> Opt
         .claim(Claim::Role(new, role::LEADER))
         .claim(Claim::Badge(new, memory.current_term.into()))
         .claim(Claim::NothingViolated);
-    Some(with_later(sentence, &later))
+    Some(with_later(with_election(now, sentence, new), &later))
 }
 
 fn leader(now: &Now<'_>, leader @ (id, node): Server<'_>) -> Sentence {
@@ -134,7 +161,7 @@ fn leader(now: &Now<'_>, leader @ (id, node): Server<'_>) -> Sentence {
     } else if let Some(later) = moved_on(now, leader) {
         with_later(Sentence::trouble("leader-is-outdated"), &later)
     } else if reach.missing.is_empty() {
-        undisturbed_leader(now).claim(reach.claim())
+        with_election(now, undisturbed_leader(now, &reach), id).claim(reach.claim())
     } else {
         let sentence = match now.note_since_fault(&[note::BECOMES_LEADER]) {
             Some(won) if won.node == id => Sentence::normal("took-over").claim(Claim::Noted(won)),
@@ -147,9 +174,9 @@ fn leader(now: &Now<'_>, leader @ (id, node): Server<'_>) -> Sentence {
     in_term(sentence, leader)
 }
 
-fn undisturbed_leader(now: &Now<'_>) -> Sentence {
+fn undisturbed_leader(now: &Now<'_>, reach: &Reach) -> Sentence {
     let (heartbeat, timeout) = (now.config.heartbeat, now.config.election_timeout.min);
-    if now.members.len() == 1 {
+    if reach.voters == [reach.server] {
         Sentence::normal("leads-alone")
     } else if heartbeat >= timeout {
         Sentence::trouble("heartbeats-are-rare")
@@ -219,11 +246,12 @@ fn election(now: &Now<'_>) -> Option<Sentence> {
 
 fn waiting(now: &Now<'_>) -> Sentence {
     let last = now.last_note(&[note::BECOMES_LEADER]);
-    let sentence = match last.filter(|won| now.memory(won.node).is_none()) {
-        Some(won) => {
-            Sentence::trouble("leader-is-down").reporting(won).claim(Claim::Down(won.node))
-        }
-        None => Sentence::normal("no-leader"),
-    };
+    let sentence =
+        match last.filter(|won| now.memory(won.node).is_none() && !is_absent(now, won.node)) {
+            Some(won) => {
+                Sentence::trouble("leader-is-down").reporting(won).claim(Claim::Down(won.node))
+            }
+            None => Sentence::normal("no-leader"),
+        };
     sentence.claim(no_leader())
 }

@@ -1,78 +1,93 @@
-//! Sentences about the last request of a client, and about logs that are repaired.
+//! Sentences about requests that wait, and about logs that lag behind.
 
 use super::leadership::Reach;
 use super::{Now, Server, servers};
-use crate::raft::ClientAnswer;
 use crate::raft::client_api::request;
 use crate::raft::protocol_info::{note, role};
-use faultline_kernel::illustration::PastRequest;
-use faultline_kernel::playground::{Claim, Fault, Sentence};
-use faultline_kernel::{ProtocolAnswer, Value};
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Noted, PastRequest};
+use faultline_kernel::playground::{Claim, Fault, Sentence, Tone};
 
-/// A value that no recent write has had.
-pub(super) fn next_value(now: &Now<'_>) -> u32 {
-    let written = now.past.requests().into_iter().filter_map(|asked| match asked.args {
-        [_, Value::Number(value), _] => u32::try_from(value).ok(),
-        _ => None,
-    });
-    written.max().unwrap_or(0).saturating_add(1)
+/// What the last request is waiting for.
+pub(super) fn waiting(now: &Now<'_>) -> Option<Sentence> {
+    waiting_request(now, now.around.last_request?)
 }
 
-/// What has become of the last read or write. An answer is news until the next fault.
-pub(super) fn request(now: &Now<'_>) -> Option<Sentence> {
-    let asked = now.around.last_request?;
-    let [key, value, _] = asked.args;
-    let sentence = match (asked.kind, asked.answer) {
-        (_, Some((time, ..))) if time <= now.around.last_fault_at() => return None,
-        (_, Some((_, answer, _))) if answer == (ClientAnswer::NotLeader { hint: None }).kind() => {
-            Sentence::trouble("not-the-leader")
-        }
-        (request::WRITE, Some((_, answer, _))) if answer == ClientAnswer::Done.kind() => {
-            now.around.violations.is_empty().then_some(())?;
-            Sentence::normal("write-is-committed").claim(Claim::NothingViolated)
-        }
-        (request::READ, Some((_, answer, found))) if answer == ClientAnswer::Value(None).kind() => {
-            Sentence::normal("read-is-answered").with("found", found)
-        }
-        (request::WRITE | request::READ, None) => waiting(now, asked)?,
-        _ => return None,
-    };
-    let sentence = sentence.about(asked.node).with("key", key).with("value", value);
-    Some(sentence.claim(Claim::Request(asked)))
+/// An earlier write that a leader cannot commit, which matters more than what has succeeded since.
+pub(super) fn blocked_write(now: &Now<'_>, leaders: &[Server<'_>]) -> Option<Sentence> {
+    let (leader, _) = leaders.iter().find(|leader| !Reach::of(now, **leader).is_majority())?;
+    let mut requests = now.past.requests().into_iter();
+    let asked = requests.rfind(|asked| (asked.node, asked.kind) == (*leader, request::WRITE))?;
+    let sentence = waiting_request(now, asked)?;
+    (Some(asked) != now.around.last_request && sentence.tone == Tone::Trouble).then_some(sentence)
 }
 
-fn waiting(now: &Now<'_>, asked: PastRequest) -> Option<Sentence> {
-    let node = now.memory(asked.node).filter(|_| now.around.is_running(asked.node))?;
-    let leader = node.leader_state()?;
-    if leader.waiting_clients.is_empty() && leader.reads.waiting_count() == 0 {
+fn waiting_request(now: &Now<'_>, asked: PastRequest) -> Option<Sentence> {
+    if asked.answer.is_some() || !now.around.is_running(asked.node) {
         return None;
     }
-    let reach = Reach::of(now, (asked.node, node));
-    let sentence = match (asked.kind == request::WRITE, reach.is_majority()) {
-        (true, true) => Sentence::normal("write-is-copied"),
-        (true, false) => Sentence::trouble("write-waits"),
-        (false, true) => Sentence::normal("read-waits"),
-        (false, false) => Sentence::trouble("read-waits"),
+    let server @ (id, node) = (asked.node, now.memory(asked.node)?);
+    let (leader, reach) = (node.leader_state()?, Reach::of(now, server));
+    let is_serving = !leader.waiting_clients.is_empty() || leader.reads.waiting_count() > 0;
+    let sentence = match asked.kind {
+        request::WRITE => waiting_write(now, server, &reach, appended(now, asked)?)?,
+        request::READ if is_serving && reach.is_majority() => Sentence::normal("read-waits"),
+        request::READ if is_serving => Sentence::trouble("read-waits"),
+        request::ADD | request::REMOVE | request::CHANGE_VOTERS if reach.is_majority() => {
+            let change = now.last_note(&[note::CHANGES_JOINTLY, note::CHANGES_CONFIGURATION])?;
+            let index = open_index(server, change)?;
+            let sentence = Sentence::normal("changes-members").claim(Claim::Noted(change));
+            sentence.claim(Claim::Entry(id, index))
+        }
+        _ => return None,
     };
-    Some(reach.tell(sentence).claim(Claim::Role(asked.node, role::LEADER)))
+    let [key, value, _] = asked.args;
+    let sentence = reach.tell(sentence).about(id).with("key", key).with("value", value);
+    Some(sentence.claim(Claim::Role(id, role::LEADER)).claim(Claim::Request(asked)))
 }
 
-/// Entries that were never committed have been replaced since the last fault and request.
-pub(super) fn replacement(now: &Now<'_>) -> Option<Sentence> {
-    let replaced = now.note_since_fault(&[note::REPLACES_ENTRIES])?;
-    let is_news = now.around.last_request.is_none_or(|asked| asked.asked < replaced.time);
-    (is_news && now.around.violations.is_empty()).then(|| {
-        Sentence::normal("entries-are-replaced").reporting(replaced).claim(Claim::NothingViolated)
-    })
+fn appended(now: &Now<'_>, asked: PastRequest) -> Option<Noted> {
+    let mut appends = now.notes(&[note::APPENDS_ENTRY]).into_iter();
+    appends.rfind(|append| super::outcomes::is_entry_of(append, asked))
 }
 
-/// About a server that has just restarted, or else one that lacks committed entries.
-pub(super) fn catching_up(now: &Now<'_>, (leader, memory): Server<'_>) -> Option<Sentence> {
-    if let Some(&(_, Fault::Restart(restarted))) = now.around.faults.last() {
-        let started =
-            now.note_since_fault(&[note::READS_DISK]).filter(|it| it.node == restarted)?;
-        return Some(Sentence::normal("restarted").reporting(started));
-    }
+/// The index of an entry that a leader has appended in its present term and not committed.
+fn open_index((id, node): Server<'_>, appended: Noted) -> Option<u64> {
+    let is_own = appended.node == id && appended.number("term") == Some(node.current_term.into());
+    let open = node.commit_index + 1..=node.log.last_index();
+    appended.number("index").filter(|index| is_own && open.contains(index))
+}
+
+/// The leader counts its own copy, and those that followers have confirmed.
+fn waiting_write(
+    now: &Now<'_>,
+    server @ (id, node): Server<'_>,
+    reach: &Reach,
+    appended: Noted,
+) -> Option<Sentence> {
+    let (index, peers) = (open_index(server, appended)?, &node.leader_state()?.peers);
+    let has_copy = |voter: &&NodeId| **voter == id || peers[voter.index()].match_index >= index;
+    let may_confirm = |voter: &&NodeId| has_copy(voter) || now.around.connected(id, **voter);
+    let sentence = if reach.voters.iter().filter(may_confirm).count() < reach.needed as usize {
+        Sentence::trouble("write-waits")
+    } else {
+        Sentence::normal("write-is-copied")
+    };
+    let sentence = sentence.with_count("copies", reach.voters.iter().filter(has_copy).count());
+    Some(sentence.claim(Claim::Noted(appended)).claim(Claim::Entry(id, index)))
+}
+
+/// About a server that has just come back to a cluster whose leadership is settled.
+pub(super) fn restart(now: &Now<'_>, leaders: &[Server<'_>]) -> Option<Sentence> {
+    let &(_, Fault::Restart(restarted)) = now.around.faults.last()? else { return None };
+    let last = now.note_since_fault(&[note::READS_DISK, note::STARTS_ELECTION])?;
+    let is_settled = matches!(leaders, [only] if Reach::of(now, *only).is_majority());
+    (is_settled && (last.node, last.kind) == (restarted, note::READS_DISK))
+        .then(|| Sentence::normal("restarted").reporting(last))
+}
+
+/// About a server that lacks committed entries.
+pub(super) fn falling_behind(now: &Now<'_>, (leader, memory): Server<'_>) -> Option<Sentence> {
     let length_of = |(id, _): &Server<'_>| now.storages[id.index()].disk.log.last_index();
     let behind @ (id, _) = servers(now).into_iter().find(|server @ (id, _)| {
         !now.around.connected(leader, *id) && length_of(server) < memory.commit_index

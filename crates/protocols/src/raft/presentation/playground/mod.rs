@@ -2,14 +2,16 @@
 
 mod leadership;
 mod logs;
+mod outcomes;
 
+pub(crate) use outcomes::outcomes;
+
+use super::controls::{buttons, controls};
 use crate::raft::protocol_info::{note, property};
-use crate::raft::{Command, Key, Node, Raft, Request};
-use alloc::vec;
+use crate::raft::{Node, Raft};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::Phrase;
-use faultline_kernel::playground::{Button, Control, Controlled, Playground, Sentence, Situation};
+use faultline_kernel::playground::{Playground, Sentence, Situation};
 
 type Now<'a> = Situation<'a, Raft>;
 
@@ -18,42 +20,29 @@ type Server<'a> = (NodeId, &'a Node);
 
 pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let leaders = leadership::leaders(now);
-    let news = [violation(now), logs::request(now), logs::replacement(now)];
+    let news = [
+        violation(now),
+        logs::waiting(now),
+        logs::blocked_write(now, &leaders),
+        outcomes::news(now),
+        logs::restart(now, &leaders),
+    ];
     let mut sentences: Vec<Sentence> = news.into_iter().flatten().collect();
     sentences.extend(leadership::sentences(now, &leaders));
-    sentences.extend(leaders.first().and_then(|leader| logs::catching_up(now, *leader)));
-    let controls = vec![
-        Control::slider("servers", 1..=9),
-        Control::slider("heartbeat_ms", 10..=400),
-        Control::of(Controlled::Loss, 0..=80),
-    ];
+    sentences.extend(leaders.first().and_then(|leader| logs::falling_behind(now, *leader)));
     let elected = now.notes(&[note::BECOMES_LEADER]);
     let goals = [
         ("new-leader", elected.iter().any(|later| later.node != elected[0].node)),
-        ("two-leaders", leaders.len() > 1),
+        ("two-leaders", leaders.len() > 1 || leadership::has_had_two_leaders(now)),
         ("overwrite", now.last_note(&[note::REPLACES_ENTRIES]).is_some()),
     ];
-    Playground::new(sentences, controls, buttons(now, &leaders), &goals)
+    Playground::new(sentences, controls(now), buttons(now), &goals)
 }
 
 fn servers<'a>(now: &Now<'a>) -> Vec<Server<'a>> {
-    now.nodes().filter_map(|(member, node, _)| Some((member.id, node?))).collect()
-}
-
-/// Clients ask the selected server, or else the newest leader. If there are two leaders, the
-/// reader will want to write at the old one too.
-fn buttons(now: &Now<'_>, leaders: &[Server<'_>]) -> Vec<Button> {
-    let leaders: Vec<NodeId> = leaders.iter().map(|(id, _)| *id).collect();
-    let server = now.around.target_among(&[&leaders[..], &now.node_ids()].concat());
-    let key = Key::sample(0);
-    let value = logs::next_value(now);
-    let put = Request::Execute { command: Command::Put { key, value }, command_id: None };
-    let write = |id, node| Button::request::<Raft>(Phrase::new(id).with("value", value), node, put);
-    let read = Button::request::<Raft>(Phrase::new("read"), server, Request::Get { key });
-    let mut buttons = vec![write("write", server), read];
-    let old = leaders.get(1).filter(|old| **old != server);
-    buttons.extend(old.map(|old| write("write-at-old-leader", *old)));
-    buttons
+    let absent = super::spare::absent_nodes(now);
+    let present = now.nodes().filter(|(member, ..)| !absent.contains(&member.id));
+    present.filter_map(|(member, node, _)| Some((member.id, node?))).collect()
 }
 
 fn violation(now: &Now<'_>) -> Option<Sentence> {

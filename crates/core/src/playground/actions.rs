@@ -1,0 +1,159 @@
+//! What was done to a run, as the journal tells it.
+
+use super::circumstances::{INPUTS_READ_MAX, RunAt};
+use super::journal::JournalIcon;
+use super::wording::message;
+use crate::base::panels_and_rows::{MarkLevel, TimelineMark};
+use crate::catalogue::words::{self, word};
+use crate::run::input_sentences::percent;
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{EventKind, Input, Party, Record, RequestFate};
+
+/// The message for an action that adds or removes nodes.
+const RESIZED: &str = "resized";
+
+/// An input, or a request that is not part of a steady load.
+pub(super) struct Action {
+    pub(super) event: u32,
+    pub(super) time: Time,
+    pub(super) icon: JournalIcon,
+    /// The message `you-ID`, if the reader did it. Without one it is told as in the event list.
+    phrase: Option<Phrase>,
+    /// The id of its kind of request, with which the id of the message ends.
+    request: Option<&'static str>,
+}
+
+impl Action {
+    /// Whether one line tells it together with the action before it.
+    pub(super) fn continues(&self, before: &Self) -> bool {
+        self.id() == before.id() && matches!(self.id(), Some("delivered" | "dropped" | "set-loss"))
+    }
+
+    /// Its line as the last of so many actions, if it has words of its own.
+    pub(super) fn text(&self, run: RunAt<'_>, count: u32) -> Option<String> {
+        let id: Vec<&str> = ["you", self.id()?].into_iter().chain(self.request).collect();
+        message(run.play, &id.join("-"), &self.phrase.clone()?.with("count", count))
+    }
+
+    fn id(&self) -> Option<&'static str> {
+        self.phrase.as_ref()?.id
+    }
+}
+
+impl RunAt<'_> {
+    /// The latest actions among the marks of a branch, the oldest first.
+    pub(super) fn actions(self, marks: &[(u32, TimelineMark)]) -> Vec<Action> {
+        let readers = self.readers_requests();
+        let action = |(event, _): &(u32, TimelineMark)| {
+            let record = self.play.run.log().get(*event)?;
+            match record.kind() {
+                EventKind::Input => self.input_action(*event, record),
+                EventKind::Request => self.request_action(*event, record, &readers),
+                _ => None,
+            }
+        };
+        let latest = marks.iter().rev().filter(|(_, mark)| mark.kind == MarkLevel::Intervention);
+        let latest: Vec<Action> = latest.take(INPUTS_READ_MAX).filter_map(action).collect();
+        without_parts_of_resizes(latest.into_iter().rev())
+    }
+
+    fn request_action(
+        self,
+        event: u32,
+        record: &Record,
+        readers: &[(Time, NodeId)],
+    ) -> Option<Action> {
+        let (about, note) = (self.play.protocol.about, self.play.run.log().note(record)?);
+        let (kind, node) = (&about.requests[usize::from(note.kind)], record.node_id()?);
+        let has_own_words =
+            readers.contains(&(record.time, node)) && record.request_fate() == RequestFate::Arrived;
+        let phrase = has_own_words.then(|| {
+            let id = words::id(&[about.id, "you", RESIZED, kind.id]).map_or("asked", |_| RESIZED);
+            let arguments = kind.args.iter().zip(&note.args[1..]);
+            let phrase = Phrase::new(id).with("node", node);
+            arguments.fold(phrase, |phrase, (name, value)| phrase.with(name, *value))
+        });
+        let (icon, request) = (JournalIcon::Request, Some(kind.id));
+        Some(Action { event, time: record.time, icon, phrase, request })
+    }
+
+    fn input_action(self, event: u32, record: &Record) -> Option<Action> {
+        use JournalIcon::{Crash, Cut, Hand, Repair};
+        let scheduled = self.play.run.inputs().get(record.other as usize)?;
+        let at = |id, node: &NodeId| Some(Phrase::new(id).with("node", *node));
+        let (icon, phrase) = match &scheduled.input {
+            input if input.last_member().is_some() => {
+                let sites = input.last_member()?.0 + 1;
+                (Hand, Some(Phrase::new(RESIZED).with("sites", sites)))
+            }
+            input if input.is_step_by_step() => (Hand, Some(Phrase::new("stopped-time"))),
+            // A scenario uses these to arrange what could have happened anyway.
+            Input::Fire { .. } | Input::Deliver { .. } if scheduled.after.is_none() => return None,
+            Input::Crash { node } => (Crash, at("crashed", node)),
+            Input::Pause { node } => (Crash, at("paused", node)),
+            Input::LoseDisk { node } => (Crash, at("erased-disk", node)),
+            Input::Restart { node } => (Repair, at("restarted", node)),
+            Input::Resume { node } => (Repair, at("resumed", node)),
+            Input::Cut { groups } => (Cut, cut(groups)),
+            Input::CutLink { .. } => (Cut, None),
+            Input::Heal => (Repair, Some(Phrase::new("healed"))),
+            Input::HealLink { .. } => (Repair, None),
+            Input::Hold { on: false } => (Hand, Some(Phrase::new("let-run"))),
+            Input::Deliver { message } => (Hand, at("delivered", &message.to)),
+            Input::Drop { message } => (Hand, at("dropped", &message.to)),
+            Input::Fire { node, timer, .. } => {
+                let timer = Phrase::text(word(&[self.play.protocol.about.id, "timer", timer]));
+                (Hand, at("fired", node).map(|phrase| phrase.with_phrase("timer", timer)))
+            }
+            Input::Loss { ppm } => {
+                let percent = Phrase::text(percent(*ppm));
+                (Hand, Some(Phrase::new("set-loss").with_phrase("percent", percent)))
+            }
+            _ => (Hand, None),
+        };
+        let phrase = scheduled.after.and(phrase);
+        Some(Action { event, time: record.time, icon, phrase, request: None })
+    }
+}
+
+/// A partition of nodes into two sides, with the smaller side first.
+fn cut(groups: &[Vec<Party>]) -> Option<Phrase> {
+    let list = |group: &[Party]| {
+        let names = group.iter().map(|party| match party {
+            Party::Node(node) => Some(Phrase::of(*node)),
+            Party::Client(_) => None,
+        });
+        names.collect::<Option<Vec<_>>>().map(Phrase::list)
+    };
+    let (phrase, nodes) = match groups {
+        [only] => (Phrase::new("cut-off"), only),
+        [one, other] => {
+            let (nodes, others) = if other.len() < one.len() { (other, one) } else { (one, other) };
+            (Phrase::new("separated").with_phrase("others", list(others)?), nodes)
+        }
+        _ => return None,
+    };
+    Some(phrase.with_phrase("nodes", list(nodes)?))
+}
+
+/// A change of size is one action for the reader. It starts its newcomers and puts them on a side
+/// of the partition before its request, and switches the removed nodes off after it.
+fn without_parts_of_resizes(actions: impl Iterator<Item = Action>) -> Vec<Action> {
+    let mut kept: Vec<Action> = Vec::new();
+    for action in actions {
+        let is_beside = |other: &Action, id| other.time == action.time && other.id() == Some(id);
+        if action.id() == Some(RESIZED) {
+            let unhealed = kept.iter().rev().take_while(|other| other.id() != Some("healed"));
+            if unhealed.filter(|other| other.icon == JournalIcon::Cut).count() > 1 {
+                kept.pop_if(|last| last.time == action.time && last.icon == JournalIcon::Cut);
+            }
+            while kept.pop_if(|last| is_beside(last, "restarted")).is_some() {}
+        }
+        let follows_resize = kept.last().is_some_and(|last| is_beside(last, RESIZED));
+        if !(follows_resize && action.id() == Some("crashed")) {
+            kept.push(action);
+        }
+    }
+    kept
+}

@@ -1,0 +1,232 @@
+//! The journal: what was done to a run and what came of it. It follows from the log alone.
+
+use super::actions::Action;
+use super::circumstances::RunAt;
+use super::narration::SentenceRow;
+use crate::Session;
+use crate::base::scene::Moment;
+use crate::run::event_text::EventFormatter;
+use faultline_kernel::RoleShape;
+use faultline_kernel::playground::{Claim, Sentence, Tone};
+use faultline_sim::{EventKind, MarkLevel};
+
+/// How many of the latest lines a journal has.
+const JOURNAL_LINES_MAX: usize = 100;
+/// How many outcomes of one kind get a line between two actions. The last line counts the rest.
+const SIMILAR_LINES_MAX: usize = 3;
+
+/// An action or an outcome.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct JournalLine {
+    /// One short sentence.
+    pub text: String,
+    /// What kind of line it is.
+    pub icon: JournalIcon,
+    /// The event that it reports.
+    pub event: u32,
+    /// The moment that shows it, for [`crate::Command::Seek`].
+    pub moment: Moment,
+    /// How many more of its kind followed before the next action, without a line of their own.
+    pub repeats: usize,
+    /// Its explanation. An action has none, since the situation after it explains it.
+    pub(super) sentence: Option<SentenceRow>,
+}
+
+/// The kind of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum JournalIcon {
+    /// A client made a request.
+    Request,
+    /// The network was cut.
+    Cut,
+    /// A node was stopped.
+    Crash,
+    /// A fault was repaired.
+    Repair,
+    /// Any other action, such as a move by hand.
+    Hand,
+    /// A node became the leader.
+    Leader,
+    /// The system did its job.
+    Success,
+    /// Something failed or was undone.
+    Setback,
+    /// A property was violated.
+    Violation,
+}
+
+/// A line before it is put into words.
+struct Entry<'a> {
+    event: u32,
+    repeats: usize,
+    subject: Subject<'a>,
+}
+
+enum Subject<'a> {
+    /// The last of so many actions that share a line.
+    Action(&'a Action, u32),
+    Outcome(Sentence),
+    /// An event in the words of the event list.
+    Event(JournalIcon),
+}
+
+impl Session {
+    /// The latest actions and outcomes of all that was played of this branch, the oldest first.
+    /// Going back to an earlier moment does not change it.
+    #[must_use]
+    pub fn journal(&self) -> Vec<JournalLine> {
+        let play = &self.branch_run().play;
+        let run = RunAt { play, world: play.run.head(), moment: self.end(), selected: None };
+        let actions = run.actions(self.branch_run().marks());
+        let outcomes = run.outcomes();
+        let mut entries = run.answers(&actions, outcomes.as_deref());
+        entries.extend(match outcomes {
+            Some(outcomes) => run.outcome_entries(outcomes),
+            None => run.milestones(&actions),
+        });
+        entries.extend(actions.iter().map(|it| Entry::new(it.event, Subject::Action(it, 1))));
+        let violation = |(event, _)| Entry::new(event, Subject::Event(JournalIcon::Violation));
+        entries.extend(run.violations().into_iter().map(violation));
+        entries.sort_by_key(|entry| entry.event);
+        let entries = folded(entries);
+        let dropped = entries.len().saturating_sub(JOURNAL_LINES_MAX);
+        entries.into_iter().skip(dropped).filter_map(|entry| run.line(entry, &actions)).collect()
+    }
+}
+
+impl<'a> Entry<'a> {
+    fn new(event: u32, subject: Subject<'a>) -> Self {
+        Self { event, repeats: 0, subject }
+    }
+}
+
+impl RunAt<'_> {
+    fn outcome_entries(self, outcomes: Vec<Sentence>) -> Vec<Entry<'static>> {
+        let entry = |sentence| {
+            Some(Entry::new(*self.reported_events(&sentence).first()?, Subject::Outcome(sentence)))
+        };
+        outcomes.into_iter().filter_map(entry).collect()
+    }
+
+    /// The answers to these requests. A protocol that has outcomes leaves only some refusals.
+    fn answers<'a>(self, actions: &[Action], outcomes: Option<&[Sentence]>) -> Vec<Entry<'a>> {
+        let claims = outcomes.into_iter().flatten().flat_map(|outcome| &outcome.claims);
+        let told: Vec<u32> = claims.filter_map(|claim| self.event_of_request(claim)).collect();
+        let entry = |request: &Action| {
+            let event = self.answer_to(request.event)?;
+            let kind = usize::from(self.play.run.log().get(event)?.subkind());
+            let is_done = self.play.protocol.about.answers[kind].done;
+            let icon = if is_done { JournalIcon::Success } else { JournalIcon::Setback };
+            let is_told = outcomes.is_some() && (is_done || told.contains(&event));
+            (!is_told).then(|| Entry::new(event, Subject::Event(icon)))
+        };
+        actions.iter().filter(|it| it.icon == JournalIcon::Request).filter_map(entry).collect()
+    }
+
+    /// The first milestone of each kind after each action.
+    fn milestones(self, actions: &[Action]) -> Vec<Entry<'static>> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let mut entries = Vec::new();
+        for kind in (0..=u8::MAX).take(self.play.protocol.about.notes.len()) {
+            let mut notes = index.events(EventKind::Note, kind, self.moment.events);
+            while let Some(&event) = notes.first()
+                && let Some(mark) = log.get(event).and_then(|note| note.mark())
+            {
+                let icon = match mark {
+                    MarkLevel::Disturbance => JournalIcon::Setback,
+                    _ => JournalIcon::Success,
+                };
+                let end = next_action(actions, event);
+                let count = notes.partition_point(|note| *note < end);
+                entries.push(Entry { event, repeats: count - 1, subject: Subject::Event(icon) });
+                notes = &notes[count..];
+            }
+        }
+        entries
+    }
+
+    fn line(self, entry: Entry<'_>, actions: &[Action]) -> Option<JournalLine> {
+        let Entry { event, repeats, subject } = entry;
+        let formatter = EventFormatter { about: self.play.protocol.about, play: self.play };
+        let listed = || formatter.row(event);
+        let explained =
+            |icon, row: SentenceRow| (icon, row.headline_and_reason().0.into(), Some(row));
+        let (icon, text, sentence) = match subject {
+            Subject::Action(action, count) => {
+                (action.icon, action.text(self, count).or_else(|| Some(listed()?.text))?, None)
+            }
+            Subject::Event(icon @ JournalIcon::Violation) => (icon, listed()?.text, None),
+            Subject::Event(icon) => explained(icon, SentenceRow::of_event(listed()?)),
+            Subject::Outcome(outcome) => explained(self.icon(&outcome), self.sentence_row(outcome)),
+        };
+        // What a node has decided is on its disk only once it tells another node.
+        let record = self.play.run.log().get(event)?;
+        let sent = self.play.log_index().first_send_caused_by(record.cause);
+        let is_told = record.kind() == EventKind::Note && sent < next_action(actions, event);
+        let moment = formatter.row_without_text(if is_told { sent } else { event })?.moment;
+        Some(JournalLine { text, icon, event, moment, repeats, sentence })
+    }
+
+    fn icon(self, outcome: &Sentence) -> JournalIcon {
+        let roles = self.play.protocol.about.roles;
+        let crowns = |claim: &Claim| match claim {
+            Claim::Role(_, role) => roles[usize::from(*role)].shape == RoleShape::Crowned,
+            _ => false,
+        };
+        match outcome.tone {
+            Tone::Normal if outcome.claims.iter().any(crowns) => JournalIcon::Leader,
+            Tone::Normal => JournalIcon::Success,
+            _ => JournalIcon::Setback,
+        }
+    }
+
+    /// The explanation of the line that belongs to this moment. An outcome is derived from notes,
+    /// so a field that it speaks of may have changed again, and is then not highlighted.
+    pub(super) fn explain_line(self, journal: &[JournalLine]) -> Option<SentenceRow> {
+        let line = journal.iter().rfind(|line| line.moment == self.moment)?;
+        let mut sentence = line.sentence.clone()?;
+        sentence.claims.retain(|claim| {
+            let Claim::Field(node, id, value) = *claim else { return true };
+            self.world.node_view(node).fields.iter().any(|it| (it.id, it.value) == (id, value))
+        });
+        Some(sentence)
+    }
+}
+
+/// The event of the first action after this event; `u32::MAX` if there is none.
+fn next_action(actions: &[Action], event: u32) -> u32 {
+    let next = actions.partition_point(|action| action.event <= event);
+    actions.get(next).map_or(u32::MAX, |action| action.event)
+}
+
+fn folded(entries: Vec<Entry<'_>>) -> Vec<Entry<'_>> {
+    let (mut kept, mut since_action) = (Vec::<Entry<'_>>::new(), 0);
+    for mut entry in entries {
+        match &mut entry.subject {
+            Subject::Action(action, count) => {
+                if let Some(Entry { subject: Subject::Action(before, earlier), .. }) = kept.last()
+                    && action.continues(before)
+                {
+                    *count += earlier;
+                    kept.pop();
+                }
+                since_action = kept.len();
+            }
+            Subject::Outcome(outcome) => {
+                let id = outcome.phrase.id;
+                let mut similar = kept[since_action..].iter_mut().filter(
+                    |other| matches!(&other.subject, Subject::Outcome(it) if it.phrase.id == id),
+                );
+                if let Some(last) = similar.nth(SIMILAR_LINES_MAX - 1) {
+                    last.repeats += 1;
+                    continue;
+                }
+            }
+            Subject::Event(_) => {}
+        }
+        kept.push(entry);
+    }
+    kept
+}

@@ -1,0 +1,93 @@
+//! What has come of the ballots: the lines of the journal.
+
+use crate::paxos::Paxos;
+use crate::paxos::protocol_info::note;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::Noted;
+use faultline_kernel::playground::{Claim, Sentence, Situation};
+use faultline_kernel::{NodeId, Value};
+
+type Now<'a> = Situation<'a, Paxos>;
+
+const TOLD: &[u8] = &[
+    note::ADOPTS,
+    note::IGNORES,
+    note::IS_PREEMPTED,
+    note::LACKS_PROMISES,
+    note::LACKS_ACCEPTANCES,
+    note::KNOWS_ALREADY,
+];
+
+pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
+    let reports = now.notes(&[note::PROMISES_AND_REPORTS]);
+    let outcome = |noted: Noted| {
+        let sentence = match noted.kind {
+            note::ADOPTS => {
+                let proposal = Claim::Field(noted.node, "proposal", noted.value("value"));
+                return Some(adoption("adopted", noted, &reports)?.claim(proposal));
+            }
+            note::IGNORES => Sentence::trouble("ignores"),
+            note::IS_PREEMPTED => Sentence::trouble("preempted"),
+            note::KNOWS_ALREADY => Sentence::normal("knows-already"),
+            _ => Sentence::trouble("timed-out"),
+        };
+        Some(sentence.reporting(noted))
+    };
+    now.notes(TOLD).into_iter().filter_map(outcome).chain(choices(now)).collect()
+}
+
+pub(super) fn gives_up_wish(adopts: &Noted) -> bool {
+    ![Value::Nothing, adopts.value("value")].contains(&adopts.value("wish"))
+}
+
+/// A sentence about a proposer that gives up its own value, with the `$acceptor` that reported the
+/// other one. It claims the vote that this acceptor had then.
+pub(super) fn adoption(id: &'static str, adopts: Noted, reports: &[Noted]) -> Option<Sentence> {
+    let is_cause = |report: &&Noted| {
+        ["ballot", "accepted"].iter().all(|name| report.value(name) == adopts.value(name))
+    };
+    let report = reports.iter().find(is_cause)?;
+    gives_up_wish(&adopts).then(|| {
+        Sentence::normal(id)
+            .reporting(adopts)
+            .with("acceptor", report.node)
+            .pointing_at(&[report.node])
+            .claim(Claim::Noted(*report))
+            .claim(Claim::Field(report.node, "accepted-value", adopts.value("value")))
+    })
+}
+
+/// The acceptors that have cast the same vote as this note has, by their numbers.
+pub(super) fn voters(now: &Now<'_>, votes: &[Noted], vote: &Noted) -> Vec<NodeId> {
+    let is_same = |other: &&Noted| {
+        ["ballot", "value"].iter().all(|name| other.value(name) == vote.value(name))
+    };
+    let same: Vec<NodeId> = votes.iter().filter(is_same).map(|other| other.node).collect();
+    now.node_ids().into_iter().filter(|node| same.contains(node)).collect()
+}
+
+/// For each value, the vote that first completed a quorum.
+fn choices(now: &Now<'_>) -> Vec<Sentence> {
+    /// How many votes before the last one of a quorum are searched for the others.
+    const SEARCHED_MAX: usize = 64;
+    let votes = now.notes_made_known(&[note::ACCEPTS]);
+    let (mut chosen, mut sentences) = (Vec::new(), Vec::new());
+    for (index, vote) in votes.iter().enumerate() {
+        let value = vote.value("value");
+        if chosen.contains(&value) {
+            continue;
+        }
+        let voters = voters(now, &votes[index.saturating_sub(SEARCHED_MAX)..=index], vote);
+        if voters.len() >= now.config.phase2_quorum.enough as usize {
+            chosen.push(value);
+            let sentence = Sentence::normal("quorum-accepted")
+                .with("value", value)
+                .with_nodes("nodes", &voters)
+                .pointing_at(&voters)
+                .claim(Claim::Noted(*vote))
+                .claim_each(&voters, &|node| Claim::Field(node, "accepted-value", value));
+            sentences.push(sentence);
+        }
+    }
+    sentences
+}

@@ -1,0 +1,92 @@
+//! The entries that servers have deleted. No log has them, so they are traced in the notes.
+
+use crate::raft::{Raft, note};
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Illustrated, Noted, Phrase};
+use faultline_kernel::{NodeId, Time};
+
+/// How many of the latest deleted entries are traced, and how many of a single deletion.
+const TRACED_MAX: usize = 128;
+const TRACED_AT_ONCE_MAX: u64 = 16;
+
+/// The notes that tell how an entry came into a log.
+const TRAIL: &[u8] = &[
+    note::BECOMES_LEADER,
+    note::APPENDS_ENTRY,
+    note::APPENDS_NO_OP,
+    note::CHANGES_CONFIGURATION,
+    note::CHANGES_JOINTLY,
+    note::STORES_ENTRIES,
+    note::REPLACES_ENTRIES,
+];
+
+/// An entry that a server has deleted from its log.
+pub(crate) struct Deleted {
+    pub(crate) node: NodeId,
+    pub(crate) time: Time,
+    pub(crate) index: u64,
+    pub(crate) term: Option<u32>,
+    /// Its command, or a question mark if that is not known.
+    pub(crate) label: Phrase,
+    /// The note with which a leader created it. An entry that a scenario puts on a disk has none.
+    pub(crate) origin: Option<Noted>,
+}
+
+/// The latest deleted entries, the oldest first.
+pub(crate) fn deleted_entries(moment: &Illustrated<'_, Raft>) -> Vec<Deleted> {
+    let mut deleted = Vec::new();
+    if moment.notes(&[note::REPLACES_ENTRIES]).is_empty() {
+        return deleted;
+    }
+    let mut notes = moment.notes(TRAIL);
+    while deleted.len() < TRACED_MAX
+        && let Some(noted @ Noted { node, time, kind, .. }) = notes.pop()
+    {
+        if kind != note::REPLACES_ENTRIES {
+            continue;
+        }
+        let first = number(&noted, "first");
+        for index in (first..first + number(&noted, "count").min(TRACED_AT_ONCE_MAX)).rev() {
+            let origin = origin(&notes, node, index);
+            let term = origin.and_then(|origin| u32::try_from(number(&origin, "term")).ok());
+            let label = origin.map_or_else(|| Phrase::text("?".into()), |origin| label(&origin));
+            deleted.push(Deleted { node, time, index, term, label, origin });
+        }
+    }
+    deleted.reverse();
+    deleted
+}
+
+/// Follows the entry that a server has after these notes back to the leader that created it.
+fn origin(notes: &[Noted], mut holder: NodeId, index: u64) -> Option<Noted> {
+    // A leader's message can arrive after it has stepped down and replaced its own entries.
+    let mut seeks_leadership = false;
+    for noted in notes.iter().rev() {
+        let is_copy = match noted.kind {
+            _ if noted.node != holder => false,
+            note::REPLACES_ENTRIES => number(noted, "first") <= index,
+            note::STORES_ENTRIES => number(noted, "last") < index + number(noted, "count"),
+            _ if number(noted, "index") == index => return Some(*noted),
+            _ => {
+                seeks_leadership = false;
+                false
+            }
+        };
+        if is_copy && !seeks_leadership {
+            (holder, seeks_leadership) = (noted.node_id("leader")?, true);
+        }
+    }
+    None
+}
+
+fn label(origin: &Noted) -> Phrase {
+    Phrase::of(origin.value(match origin.kind {
+        note::CHANGES_CONFIGURATION => "group",
+        note::CHANGES_JOINTLY => "new",
+        _ => "command",
+    }))
+}
+
+fn number(noted: &Noted, name: &str) -> u64 {
+    noted.number(name).unwrap_or(0)
+}

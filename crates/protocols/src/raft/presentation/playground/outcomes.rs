@@ -1,0 +1,148 @@
+//! What has come of elections and requests: the lines of the journal, and the latest news.
+
+use super::Now;
+use crate::raft::ClientAnswer;
+use crate::raft::client_api::request;
+use crate::raft::presentation::deleted::{Deleted, deleted_entries};
+use crate::raft::protocol_info::{note, role};
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{Noted, PastRequest, Phrase};
+use faultline_kernel::playground::{Claim, Sentence};
+use faultline_kernel::{NodeId, ProtocolAnswer, Time, Value};
+
+/// The notes that tell of a write at its leader.
+const WRITES: &[u8] = &[note::APPENDS_ENTRY, note::COMMITS];
+
+pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
+    let change = |noted: Noted| match noted.kind {
+        note::STEPS_DOWN => Sentence::normal("stepped-down").reporting(noted),
+        _ => Sentence::normal("won-election")
+            .reporting(noted)
+            .claim(Claim::Role(noted.node, role::LEADER)),
+    };
+    let changes = now.notes(&[note::BECOMES_LEADER, note::STEPS_DOWN]).into_iter().map(change);
+    let (requests, writes) = (now.past.requests(), now.notes(WRITES));
+    let requests = requests.into_iter().filter(|asked| is_readers(now, asked.asked, asked.node));
+    let answers = requests.filter_map(|asked| answer(now, asked, &writes));
+    changes.chain(answers).chain(deletions(now)).collect()
+}
+
+/// The last answer or deletion. It is news until the next fault, request or change of leader.
+pub(super) fn news(now: &Now<'_>) -> Option<Sentence> {
+    let elected = now.last_note(&[note::BECOMES_LEADER]).map_or(Time::ZERO, |won| won.time);
+    let (since, asked) = (elected.max(now.around.last_fault_at()), now.around.last_request);
+    if let Some(deletion) = now.last_note(&[note::REPLACES_ENTRIES])
+        && deletion.time >= since
+        && asked.is_none_or(|asked| asked.asked < deletion.time)
+    {
+        return deletions(now).pop();
+    }
+    let asked = asked.filter(|asked| asked.answer.is_some_and(|(time, ..)| time > since))?;
+    let mut sentence = answer(now, asked, &now.notes(WRITES))?;
+    // A snapshot may have taken the place of the entry.
+    sentence.claims.retain(|claim| {
+        let Claim::Entry(server, index) = *claim else { return true };
+        now.memory(server).is_some_and(|node| node.log.entry(index).is_some())
+    });
+    Some(sentence)
+}
+
+fn is_readers(now: &Now<'_>, time: Time, node: NodeId) -> bool {
+    let requests = &now.around.readers_requests;
+    let later = &requests[requests.partition_point(|(asked, _)| *asked < time)..];
+    later.iter().take_while(|(asked, _)| *asked == time).any(|(_, asked)| *asked == node)
+}
+
+fn was_safe_at(now: &Now<'_>, time: Time) -> bool {
+    now.around.violations.iter().all(|violation| violation.time > time)
+}
+
+/// Whether this note appends the entry for a write. Several writes can arrive at the same time.
+pub(super) fn is_entry_of(noted: &Noted, write: PastRequest) -> bool {
+    if noted.kind != note::APPENDS_ENTRY || noted.node != write.node || noted.time < write.asked {
+        return false;
+    }
+    let [Value::Label(key), Value::Number(value), _] = write.args else { return false };
+    let Value::Label(command) = noted.value("command") else { return false };
+    command.as_str().split(['=', ' ']).take(2).eq([key.as_str(), &value.to_string()])
+}
+
+fn answer(now: &Now<'_>, asked: PastRequest, writes: &[Noted]) -> Option<Sentence> {
+    let ((time, answer, found), [first, value, _]) = (asked.answer?, asked.args);
+    let sentence = match (asked.kind, first) {
+        _ if answer == (ClientAnswer::NotLeader { hint: None }).kind() => {
+            Sentence::trouble("not-the-leader").about(asked.node)
+        }
+        (request::READ, _) if answer == ClientAnswer::Value(None).kind() => {
+            Sentence::normal("read-is-answered").about(asked.node).with("found", found)
+        }
+        _ if answer != ClientAnswer::Done.kind() || !was_safe_at(now, time) => return None,
+        (request::WRITE, _) => committed(asked, writes)?
+            .with("value", value)
+            .with("yours", u32::from(is_readers(now, asked.asked, asked.node))),
+        (request::ADD, Value::Node(server)) => {
+            Sentence::normal("server-joined").pointing_at(&[server]).with("node", asked.node)
+        }
+        (request::REMOVE, _) => Sentence::normal("server-left"),
+        (request::CHANGE_VOTERS, _) => Sentence::normal("members-changed"),
+        _ => return None,
+    };
+    Some(sentence.with("key", first).with("server", first).claim(Claim::Request(asked)))
+}
+
+fn committed(write: PastRequest, notes: &[Noted]) -> Option<Sentence> {
+    let mut later = notes[notes.partition_point(|noted| noted.time < write.asked)..].iter();
+    let index = later.find(|noted| is_entry_of(noted, write))?.number("index")?;
+    let commit = later.find(|noted| {
+        (noted.node, noted.kind) == (write.node, note::COMMITS)
+            && noted.number("index") >= Some(index)
+    })?;
+    let sentence = Sentence::normal("write-is-committed").reporting(*commit);
+    Some(sentence.claim(Claim::Entry(write.node, index)))
+}
+
+/// Servers that delete the same entries without a fault in between share one sentence.
+fn deletions(now: &Now<'_>) -> Vec<Sentence> {
+    let (deleted, notes) = (deleted_entries(now), now.notes(&[note::REPLACES_ENTRIES]));
+    let at_once = deleted.chunk_by(|one, next| (one.node, one.time) == (next.node, next.time));
+    let at_once: Vec<&[Deleted]> = at_once.collect();
+    let identity = |entry: &Deleted| (entry.index, entry.term);
+    let faults_before = |end| now.around.faults.partition_point(|(time, _)| *time < end);
+    let groups = at_once.chunk_by(|one, next| {
+        one.iter().map(identity).eq(next.iter().map(identity))
+            && faults_before(one[0].time) == faults_before(next[0].time)
+    });
+    groups.filter_map(|group| deletion(now, group, &notes)).collect()
+}
+
+fn deletion(now: &Now<'_>, group: &[&[Deleted]], notes: &[Noted]) -> Option<Sentence> {
+    let note_of = |entries: &&[Deleted]| {
+        notes.iter().rfind(|noted| (noted.node, noted.time) == (entries[0].node, entries[0].time))
+    };
+    let notes: Vec<Noted> = group.iter().filter_map(note_of).copied().collect();
+    let (last, earlier) = notes.split_last()?;
+    let origins = group[0].iter().filter_map(|entry| entry.origin);
+    let writes: Vec<Noted> = origins.filter(|origin| origin.kind == note::APPENDS_ENTRY).collect();
+    let is_conflict = was_safe_at(now, last.time) && !now.config.sabotage.truncate_always;
+    let sentence = if is_conflict && !writes.is_empty() {
+        let are_readers = writes.iter().all(|write| is_readers(now, write.time, write.node));
+        Sentence::trouble("write-is-deleted")
+            .with_phrase("writes", Phrase::list(writes.iter().filter_map(command)))
+            .with("yours", u32::from(are_readers))
+    } else {
+        Sentence::trouble("entries-are-replaced")
+    };
+    let mut nodes = now.node_ids();
+    nodes.retain(|node| notes.iter().any(|noted| noted.node == *node));
+    let sentence = sentence.reporting(*last).with_nodes("nodes", &nodes);
+    Some(earlier.iter().fold(sentence, |sentence, noted| {
+        sentence.pointing_at(&[noted.node]).claim(Claim::Noted(*noted))
+    }))
+}
+
+/// The command of an entry as sentences write it.
+fn command(appended: &Noted) -> Option<Phrase> {
+    let Value::Label(command) = appended.value("command") else { return None };
+    Some(Phrase::text(command.as_str().replace('=', " = ")))
+}

@@ -1,0 +1,232 @@
+//! The journal keeps what has happened, and one explanation tells what is going on.
+
+use crate::library::pictures::go_to;
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_lab::chaos::chaos;
+use faultline_lab::playground::{ControlChange, Follower, JournalLine, SentenceRow, start_scene};
+use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario, link};
+
+const N1: NodeId = NodeId(0);
+
+/// A reader who follows a playground as the page does.
+struct Reader {
+    session: Session,
+    follower: Follower,
+}
+
+impl Reader {
+    fn of(protocol: &str) -> Self {
+        let start = library_scenario(protocol, start_scene(protocol)).expect("it is listed");
+        Self { session: open(&start), follower: Follower::default() }
+    }
+
+    fn apply(&mut self, command: Command) -> &mut Self {
+        self.session.apply(command).expect("it is possible");
+        while self.session.work(100_000) {}
+        self.follower.follow(&mut self.session);
+        self
+    }
+
+    fn act(&mut self, input: Input) -> &mut Self {
+        self.apply(Command::Intervene(input))
+    }
+
+    fn wait(&mut self, milliseconds: u64) -> &mut Self {
+        self.apply(Command::RunTo(self.session.moment().time + Span::millis(milliseconds)))
+    }
+
+    fn press(&mut self, id: &str) -> &mut Self {
+        let buttons = self.session.narration().expect("it has a playground").buttons;
+        self.act(buttons.into_iter().find(|button| button.id == id).expect(id).input)
+    }
+
+    fn set(&mut self, id: &str, value: u64) -> &mut Self {
+        let control = self.session.controls().into_iter().find(|it| it.id == id).expect(id);
+        if let Ok(ControlChange::Inputs(inputs)) = self.session.control_change(&control, value) {
+            return self.apply(Command::InterveneAll(inputs));
+        }
+        self.session = open(&self.session.with_setting(&control.row, value).expect(id));
+        self
+    }
+
+    /// Delivers the newest message in the inbox of the node with this number.
+    fn deliver(&mut self, node: usize) -> &mut Self {
+        let message = self.session.inboxes().swap_remove(node - 1).messages.pop();
+        self.act(message.and_then(|message| message.deliver).expect("a message waits"))
+    }
+
+    fn explanation(&mut self) -> SentenceRow {
+        self.follower.follow(&mut self.session).and_then(|it| it.explanation).expect("it has one")
+    }
+
+    #[track_caller]
+    fn reads(&mut self, part: &str) -> &mut Self {
+        let text = self.explanation().text;
+        assert!(text.contains(part), "{text}");
+        self
+    }
+
+    fn texts(&self) -> Vec<String> {
+        self.session.journal().into_iter().map(|line| line.text).collect()
+    }
+
+    #[track_caller]
+    fn line(&self, part: &str) -> JournalLine {
+        let line = self.session.journal().into_iter().find(|line| line.text.contains(part));
+        line.unwrap_or_else(|| panic!("{part}: {:#?}", self.texts()))
+    }
+
+    /// Checks that a link gives the same journal and goals, and returns the goals that are reached.
+    fn share(&mut self) -> Vec<&'static str> {
+        let mut other = open(&link::decode(&self.session.fragment()).expect("it is a link"));
+        go_to(&mut other, self.session.moment().time);
+        let own = self.follower.follow(&mut self.session).expect("it has a playground");
+        let shared = Follower::default().follow(&mut other).expect("it has a playground");
+        assert_eq!((&own.journal, &own.goals), (&shared.journal, &shared.goals));
+        shared.goals.iter().filter(|goal| goal.is_reached).map(|goal| goal.id).collect()
+    }
+}
+
+/// Raft with n1 and n5 cut off, and a write on each side.
+fn two_leaders() -> Reader {
+    let mut reader = Reader::of("raft");
+    reader.wait(100).act(Input::cut(&[vec![N1, NodeId(4)]])).press("write");
+    reader.wait(700).press("write").wait(100);
+    reader
+}
+
+#[test]
+fn a_blocked_write_is_explained_before_a_later_one_that_succeeded() {
+    let mut reader = two_leaders();
+    let sentence = reader.explanation();
+    assert_eq!(sentence.headline_and_reason().0, "n1 cannot commit x = 1.");
+    assert_eq!(sentence.short.as_deref(), Some("has 2 copies, needs 3"));
+    assert_eq!(reader.session.explanation().map(|it| it.entries), Some(vec![(N1, 2)]));
+    let actions = ["You cut n1 and n5 off from the others.", "You asked n1 to write x = 1."];
+    assert_eq!(reader.texts()[1..3], actions);
+    assert!(reader.texts()[3].contains("won the election"));
+    reader.line("committed your write x = 2");
+}
+
+#[test]
+fn a_lost_write_is_named_a_minute_later_and_leads_back_to_its_rule() {
+    let mut reader = two_leaders();
+    reader.act(Input::Heal).wait(500).press("write").wait(60_000);
+    assert_eq!(reader.share(), ["new-leader", "two-leaders", "overwrite"]);
+    let (before, lost) = (reader.texts(), reader.line("n1 and n5 deleted your write x = 1."));
+    reader.apply(Command::Seek(lost.moment)).reads("x = 1. It was never committed");
+    assert_eq!(reader.texts(), before);
+    let explanation = reader.session.explanation().expect("the line is explained");
+    assert_eq!(explanation.events[0], lost.event);
+    assert!(reader.session.algorithm(&explanation).is_some_and(|it| it.applied.is_some()));
+}
+
+#[test]
+fn a_write_that_is_said_to_be_deleted_was_in_that_log() {
+    let start = library_scenario("raft", "playground").expect("it is listed");
+    let (until, mut checked) = (Time(3_000_000), 0);
+    for seed in 0..30 {
+        let scenario = chaos(&start, seed, until).expect("the start is sound");
+        let mut session = open(&scenario);
+        go_to(&mut session, until);
+        let played = HeadlessRun::of(&scenario, until).expect("it runs");
+        for line in session.journal() {
+            let Some((_, write)) = line.text.split_once("deleted the write ") else { continue };
+            let (run, write) = (played.run(), write.trim_end_matches('.').replace(" = ", "="));
+            let node = run.log().get(line.event).and_then(|it| it.node_id()).expect("a note");
+            let before = run.log().step_begin(line.event);
+            let log = run.with_world_at(before, u32::MAX, |world| world.full_strip(node));
+            assert!(log.iter().flatten().any(|it| it.text.as_str() == write), "{seed}: {write}");
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
+}
+
+#[test]
+fn a_link_has_a_goal_that_a_later_action_has_undone() {
+    let mut reader = Reader::of("rumour");
+    reader.set("k", 6).wait(150).act(Input::Crash { node: N1 }).wait(3_000);
+    assert_eq!(reader.act(Input::Restart { node: N1 }).wait(10).share(), ["lose-origin"]);
+}
+
+#[test]
+fn undo_takes_its_lines_back() {
+    let mut reader = Reader::of("raft");
+    reader.wait(100).act(Input::Crash { node: N1 }).wait(700).line("You crashed n1.");
+    assert_eq!(reader.apply(Command::Undo).texts(), ["n1 won the election for term 1."]);
+}
+
+#[test]
+fn repeats_are_folded_and_old_lines_go() {
+    let mut reader = Reader::of("raft");
+    let journal = reader.set("heartbeat_ms", 400).wait(20_000).session.journal();
+    assert!(journal.len() <= 6 && journal.iter().any(|line| line.repeats > 20), "{journal:#?}");
+    for _ in 0..60 {
+        reader.act(Input::Crash { node: N1 }).act(Input::Restart { node: N1 });
+    }
+    assert_eq!(reader.texts().len(), 100);
+}
+
+#[test]
+fn joining_and_leaving_are_told_and_spare_servers_are_not() {
+    let mut reader = Reader::of("raft");
+    reader.wait(100).set("servers", 6).wait(300).reads("n6 joined the cluster.");
+    reader.set("servers", 5).wait(300);
+    let joining = ["You asked n1 to add n6.", "n6 joined the cluster."];
+    let leaving = ["You asked n1 to remove n6.", "n6 left the cluster."];
+    assert_eq!(reader.texts()[1..], [joining, leaving].concat());
+    for node in (0..5).map(NodeId) {
+        reader.act(Input::Crash { node });
+    }
+    reader.reads("Every node is down");
+}
+
+#[test]
+fn every_move_is_explained_until_a_proposer_adopts_its_rivals_value() {
+    let mut reader = Reader::of("paxos");
+    reader.wait(1).reads("Nothing has been proposed").act(Input::STEP_BY_STEP).press("blue");
+    reader.deliver(3).reads("Acceptor 1 promises ballot 1.");
+    reader.deliver(1).reads("Proposer A receives Promise");
+    reader.deliver(4).deliver(1).reads("Proposer A proposes blue.");
+    reader.deliver(3).reads("Acceptor 1 accepts blue");
+    reader.deliver(4).reads("Acceptor 1 and Acceptor 2 accepted blue, so blue was chosen.");
+    reader.line("You delivered 6 messages.");
+    let drop = reader.session.inboxes()[4].messages[0].drop.clone();
+    reader.act(drop).reads("The sender is not told");
+    reader.press("green").deliver(4).reads("and reports blue").deliver(2).deliver(5).deliver(2);
+    let fields =
+        reader.reads("green for blue. Acceptor 2 reported").explanation().explanation().fields;
+    let fields: Vec<_> = fields.iter().map(|(node, id, _)| (node.0, *id)).collect();
+    assert_eq!(fields, [(3, "accepted-value"), (1, "proposal")]);
+    let fire = reader.session.inboxes()[0].timers[0].fire.clone();
+    reader.act(fire).reads("Proposer A gave up waiting for ballot 1.");
+}
+
+#[test]
+fn many_sites_are_counted_on_each_side() {
+    let mut reader = Reader::of("rumour");
+    reader.set("nodes", 200).wait(2).act(Input::cut(&[(100..200).map(NodeId).collect()]));
+    reader.wait(800).reads("of 100 know on one side, and 0 of 100 on the other.");
+    reader.line("You cut 100 sites off from the others.");
+    reader.line(" sites heard the rumour.");
+    assert!(reader.texts().len() <= 4, "{:#?}", reader.texts());
+}
+
+#[test]
+fn a_newcomer_takes_no_earlier_line_with_it() {
+    let mut reader = Reader::of("rumour");
+    let before = reader.wait(150).texts();
+    reader.set("nodes", 31).reads("n31 joined.").wait(500);
+    assert!(reader.texts().starts_with(&before), "{:#?}", reader.texts());
+}
+
+#[test]
+fn a_protocol_without_outcomes_lists_its_milestones() {
+    let mut reader = Reader::of("swim");
+    reader.wait(40).act(Input::Crash { node: N1 }).wait(2_000);
+    let suspicion = reader.line("suspect");
+    assert!(reader.line("You crashed n1.").event < suspicion.event);
+    reader.apply(Command::Seek(suspicion.moment)).reads(&suspicion.text);
+}

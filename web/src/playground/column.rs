@@ -1,0 +1,87 @@
+//! The playground's column. On a narrow page, all but the explanation is in a drawer.
+
+use crate::actions::keyboard_shortcuts::focus;
+use crate::base::words;
+use crate::widgets::icons::{Icon, icon};
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) explanation: Html,
+    /// The button that returns to the story, which is never in the drawer.
+    pub(crate) way_back: Html,
+    pub(crate) footer: Html,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn Column(props: &Props) -> Html {
+    let (is_open, column, toggle) = (use_state_eq(|| false), use_node_ref(), use_node_ref());
+    let close = {
+        let (is_open, toggle) = (is_open.clone(), toggle.clone());
+        Callback::from(move |()| {
+            if *is_open {
+                focus(toggle.cast());
+                is_open.set(false);
+            }
+        })
+    };
+    let onkeydown = {
+        let close = close.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                close.emit(());
+            }
+        }
+    };
+    let onclick = {
+        let is_open = is_open.clone();
+        move |_: MouseEvent| is_open.set(!*is_open)
+    };
+    // The drawer would cover what its buttons lead to.
+    let close_after_button = move |event: MouseEvent| {
+        if let Ok(Some(_)) = event.target_unchecked_into::<Element>().closest("button") {
+            close.emit(());
+        }
+    };
+    let on_pointer = {
+        let column = column.clone();
+        Callback::from(move |event: PointerEvent| {
+            hold_heights(&column, &event.target_unchecked_into());
+        })
+    };
+    html! {
+        <section class="playground" aria-label={words::plain("page-playground")} ref={column}
+            {onkeydown} onpointerover={on_pointer.clone()} onpointerleave={on_pointer}>
+            { props.explanation.clone() }
+            <div class="playground-bar">
+                { props.way_back.clone() }
+                <button type="button" class="quiet-button drawer-toggle" ref={toggle} {onclick}
+                    aria-expanded={is_open.to_string()}>
+                    { words::plain("page-playground-drawer") }{ icon(Icon::Chevron) }
+                </button>
+            </div>
+            <div class={classes!("playground-drawer", is_open.then_some("is-open"))}
+                onclick={close_after_button}>
+                { props.children.clone() }
+                <div class="playground-footer">
+                    { props.footer.clone() }
+                </div>
+            </div>
+        </section>
+    }
+}
+
+/// The journal and the explanation grow with their texts, but not while that would move *Why?* or a
+/// goal away from under the pointer.
+fn hold_heights(column: &NodeRef, pointed_at: &Element) -> Option<()> {
+    let column: HtmlElement = column.cast()?;
+    let holds = pointed_at.closest(".going-on, .things-to-try").ok()?.is_some();
+    for (part, name) in [(".journal", "--journal-height"), (".going-on", "--explanation-height")] {
+        let height = column.query_selector(part).ok()??.get_bounding_client_rect().height();
+        let value = if holds { format!("{height}px") } else { String::new() };
+        column.style().set_property(name, &value).ok()?;
+    }
+    Some(())
+}

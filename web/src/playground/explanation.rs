@@ -1,0 +1,115 @@
+//! The card with the one current explanation.
+
+use crate::actions::concepts_page::link;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, NodeId};
+use crate::base::node_names::NodeNames;
+use crate::base::words;
+use crate::glossary::{self, split_at_names};
+use faultline_lab::playground::{SentenceRow, Tone};
+use gloo::timers::callback::Timeout;
+use std::cell::RefCell;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// How long a situation must last before a screen reader is told of it, in milliseconds.
+const SETTLED_MS: u32 = 1_200;
+/// A first sentence with more characters is too long to be set in bold.
+const HEADLINE_CHARS_MAX: usize = 90;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    /// There is none while the run is on its way to another moment.
+    pub(super) sentence: Option<SentenceRow>,
+    pub(super) names: NodeNames,
+    /// The numbers of the run and of its interventions, and the line of the journal at which it
+    /// rests. They change when the reader acts.
+    pub(super) actions: Actions,
+    pub(super) send: Callback<UserAction>,
+}
+
+type Actions = (u32, usize, Option<u32>);
+
+#[component]
+pub(super) fn ExplanationCard(props: &Props) -> Html {
+    let redraw = use_force_update();
+    // The titles of concepts come with the glossary.
+    use_effect_with((), |()| {
+        spawn_local(async move {
+            if glossary::fetch().await {
+                redraw.force_update();
+            }
+        });
+    });
+    let sentence = props.sentence.as_ref();
+    let announced = use_announcement(sentence.map(|it| (it.id, it.text.clone())), props.actions);
+    let is_broken = sentence.is_some_and(|sentence| sentence.tone == Tone::Broken);
+    let event = sentence.and_then(|sentence| sentence.explanation().events.first().copied());
+    let send = props.send.clone();
+    let onclick = move |_: MouseEvent| {
+        send.emit(UserAction::Do(Command::Pause));
+        send.emit(event.map_or(UserAction::ExplainCurrent, |it| UserAction::Explain(Some(it))));
+    };
+    let concept = sentence.and_then(|it| glossary::map()?.get(it.concept.as_deref()?));
+    let concept = concept.map(|concept| {
+        let name = words::say("page-more-about", &[("concept", concept.title.as_str().into())]);
+        html! { <a href={link(&concept.id)} aria-label={name}>{ concept.title.clone() }</a> }
+    });
+    html! {
+        <div class="going-on">
+            <section class={classes!("explanation", is_broken.then_some("is-broken"))}
+                aria-label={words::plain("page-playground-going-on")}>
+                <p data-sentence={sentence.map(|sentence| sentence.id)} tabindex="0">
+                    { sentence.map(|it| view_text(it, &props.names)).unwrap_or_default() }
+                </p>
+                <div class="explanation-links">
+                    <button type="button" class="explain-button" {onclick}>
+                        { words::plain("page-why") }
+                    </button>
+                    { concept.unwrap_or_default() }
+                </div>
+            </section>
+            <p class="visually-hidden" aria-live="polite">{ announced }</p>
+        </div>
+    }
+}
+
+fn view_text(sentence: &SentenceRow, names: &NodeNames) -> Html {
+    let (headline, reason) = sentence.headline_and_reason();
+    if headline.chars().count() > HEADLINE_CHARS_MAX {
+        return with_names(&sentence.text, names);
+    }
+    html! { <><strong>{ with_names(headline, names) }</strong>{ with_names(reason, names) }</> }
+}
+
+/// A text in which each name lights its node when the reader points at it.
+fn with_names(text: &str, names: &NodeNames) -> Html {
+    let part = |(text, node): (&str, Option<NodeId>)| match node {
+        Some(node) => html! { <b class="node-name" data-node={node.to_string()}>{ text }</b> },
+        None => html! { text },
+    };
+    split_at_names(text, names).into_iter().map(part).collect()
+}
+
+/// The text for screen readers. They get each kind of sentence once after each action of the
+/// reader, and only if it lasts: a run that repeats itself stays quiet.
+#[hook]
+fn use_announcement(sentence: Option<(&'static str, String)>, actions: Actions) -> String {
+    let announced = use_state_eq(String::new);
+    let heard = use_memo(actions, |_| RefCell::new(Vec::<&'static str>::new()));
+    let (id, text) = sentence.unwrap_or_default();
+    let latest = use_mut_ref(String::new);
+    latest.replace(text);
+    let announce = announced.setter();
+    use_effect_with((id, actions), move |_| {
+        announce.set(String::new());
+        let timer = Timeout::new(SETTLED_MS, move || {
+            if !heard.borrow().contains(&id) {
+                heard.borrow_mut().push(id);
+                announce.set(latest.take());
+            }
+        });
+        move || drop(timer)
+    });
+    (*announced).clone()
+}

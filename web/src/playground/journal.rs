@@ -1,0 +1,86 @@
+//! *What happened*: the journal, whose lines lead back to their moments.
+
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::Command;
+use crate::base::words;
+use crate::widgets::icons::{Icon, icon};
+use faultline_lab::playground::{JournalIcon, JournalLine};
+use std::sync::Arc;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) lines: Arc<[JournalLine]>,
+    /// The event of the line to whose moment the run has gone back.
+    pub(super) current: Option<u32>,
+    pub(super) send: Callback<UserAction>,
+}
+
+#[component]
+pub(super) fn Journal(props: &Props) -> Html {
+    // A new line would push the others up, so it waits while the mouse is about to click on one.
+    let pointed_at = use_state(|| None::<Arc<[JournalLine]>>);
+    let is_of_this_run = |lines: &&Arc<[JournalLine]>| lines.len() <= props.lines.len();
+    let lines = pointed_at.as_ref().filter(is_of_this_run).unwrap_or(&props.lines);
+    let hold = |lines: Option<Arc<[JournalLine]>>| {
+        let pointed_at = pointed_at.setter();
+        move |_: PointerEvent| pointed_at.set(lines.clone())
+    };
+    let tab_stop = props.current.or(lines.last().map(|line| line.event));
+    let line = |line: &JournalLine| {
+        let moment = line.moment;
+        let onclick = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::Seek(moment)));
+        let repeats = (line.repeats > 0).then(|| {
+            let count = words::say("page-playground-repeats", &[("count", line.repeats.into())]);
+            html! { <small>{ " " }{ count }</small> }
+        });
+        html! {
+            <li>
+                <button type="button" {onclick} onkeydown={move_focus}
+                    class={classes!((line.icon == JournalIcon::Violation).then_some("is-broken"))}
+                    tabindex={if tab_stop == Some(line.event) { "0" } else { "-1" }}
+                    aria-current={(props.current == Some(line.event)).then_some("true")}>
+                    { view_icon(line.icon) }
+                    <span>{ &line.text }{ repeats.unwrap_or_default() }</span>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <section class="journal" aria-labelledby="journal-title">
+            <h2 id="journal-title">{ words::plain("page-playground-journal") }</h2>
+            <div onpointerenter={hold(Some(props.lines.clone()))} onpointerleave={hold(None)}>
+                <ol>{ for lines.iter().map(line) }</ol>
+            </div>
+        </section>
+    }
+}
+
+/// The journal is one stop of the tab key, and the arrow keys lead through its lines.
+pub(crate) fn move_focus(event: KeyboardEvent) {
+    let neighbour = match event.key().as_str() {
+        "ArrowUp" => Element::previous_element_sibling,
+        "ArrowDown" => Element::next_element_sibling,
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let line = event.target_unchecked_into::<Element>().parent_element();
+    focus(line.and_then(|line| neighbour(&line)?.first_element_child()));
+}
+
+/// An action has the icon of its tool.
+fn view_icon(kind: JournalIcon) -> Html {
+    icon(match kind {
+        JournalIcon::Request => Icon::Pencil,
+        JournalIcon::Cut => Icon::Cut,
+        JournalIcon::Crash => Icon::Crash,
+        JournalIcon::Repair => Icon::Heal,
+        JournalIcon::Hand => Icon::Hold,
+        JournalIcon::Leader => Icon::Crown,
+        JournalIcon::Success => Icon::Check,
+        _ => Icon::Warning,
+    })
+}
