@@ -1,15 +1,21 @@
 //! Reads what the folder of a protocol has for its playground.
 
 use crate::words::rerun_if_changed;
+use faultline_catalogue::Entry;
 use std::fs;
 use std::path::Path;
 
 /// The file with the texts of a playground.
 pub(crate) const TEXTS: &str = "presentation/playground.ftl";
 
-/// The scenario with which a playground starts, as JSON.
-pub(crate) fn start(folder: &Path) -> String {
-    let file = folder.join("presentation/playground.toml");
+/// The file of the scenario with which every playground was released.
+pub(crate) const START: &str = "presentation/playground.toml";
+/// The file of the scenario that the page opens instead, if a protocol has one.
+pub(crate) const SANDBOX: &str = "presentation/sandbox.toml";
+
+/// A scenario with which a playground starts, as JSON.
+pub(crate) fn start(folder: &Path, name: &str) -> String {
+    let file = folder.join(name);
     rerun_if_changed(&file);
     let text = fs::read_to_string(&file).unwrap_or_default();
     let scenario: toml::Table =
@@ -26,4 +32,10 @@ pub(crate) fn goals(protocol: &str, folder: &Path) -> String {
         Some(format!("{protocol}\t{id}\t{text}\n"))
     };
     fs::read_to_string(&file).unwrap_or_default().lines().filter_map(line).collect()
+}
+
+/// A line with the id of each protocol that has a sandbox.
+pub(crate) fn sandboxes(entries: &[Entry], protocols: &Path) -> String {
+    let ids = entries.iter().map(|entry| entry.id.as_str());
+    ids.filter(|id| protocols.join(id).join(SANDBOX).exists()).collect::<Vec<_>>().join("\n")
 }

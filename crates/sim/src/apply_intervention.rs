@@ -40,6 +40,10 @@ impl World {
         let condition = |node: &NodeId| self.state.runtimes[node.index()].condition;
         let network = &self.state.network;
         match input {
+            _ if input.is_step_by_step() => !self.state.is_step_by_step,
+            _ if input.last_member().is_some() => {
+                self.state.listed_members.is_some() && self.first_running().is_some()
+            }
             _ if input.node().is_some_and(|node| network.is_bystander(node)) => false,
             Input::CutLink { from, to, .. } if network.is_bystander(*from.max(to)) => false,
             Input::Crash { node } => condition(node) != Condition::Down,
@@ -97,9 +101,13 @@ impl World {
     }
 
     fn carry_out(&mut self, input: &Input<ErasedValue>, event: u32, recorder: &mut Recorder<'_>) {
+        if let Some(last) = input.last_member() {
+            return self.change_members(last.0 + 1, event, recorder);
+        }
         let members = self.state.members.len();
         let network = &mut self.state.network;
         match input {
+            _ if input.is_step_by_step() => self.state.begin_step_by_step(),
             Input::Crash { node } => self.crash(*node, event, recorder),
             Input::CrashSome { ppm } => self.crash_some(*ppm, event, recorder),
             Input::Restart { node } => self.boot(*node, event, recorder),
@@ -147,10 +155,23 @@ impl World {
             Input::Hold { on } => {
                 network.holding = *on;
                 if !on {
+                    self.state.end_step_by_step();
                     self.release_held();
                 }
             }
         }
+    }
+
+    fn first_running(&self) -> Option<NodeId> {
+        let mut nodes = self.state.members.iter().map(|member| member.id);
+        nodes.find(|node| self.condition(*node) == Condition::Up)
+    }
+
+    fn change_members(&mut self, count: u32, event: u32, recorder: &mut Recorder<'_>) {
+        let Some(node) = self.first_running() else { return };
+        self.handle(node, event, recorder, |protocol, effects| {
+            protocol.change_members(count, effects)
+        });
     }
 
     /// A node loses its memory, its timers and its unfinished writes.
@@ -252,7 +273,7 @@ impl World {
         self.state.queue.push(QueueEntry::message(flight.arrives, to, from, tiebreak, slot));
     }
 
-    /// The messages that the network held arrive now.
+    /// The messages that the network held arrive now, or when their latency is over.
     fn release_held(&mut self) {
         let flights = &self.state.flights;
         let held: Vec<_> = flights
@@ -266,7 +287,8 @@ impl World {
             };
             flight.transit = FlightStatus::OnTime;
             let (to, from, tiebreak) = (flight.to, flight.from, flight.tiebreak());
-            self.state.queue.push(QueueEntry::message(self.state.now, to, from, tiebreak, slot));
+            let arrives = flight.arrives.max(self.state.now);
+            self.state.queue.push(QueueEntry::message(arrives, to, from, tiebreak, slot));
         }
     }
 }

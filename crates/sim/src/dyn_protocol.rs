@@ -30,6 +30,8 @@ pub(crate) trait DynProtocol: Any {
 
     /// Starts the node of `effects` from its disk.
     fn boot(&mut self, effects: &mut ErasedCx<'_, '_>);
+    /// Asks it to list so many members.
+    fn change_members(&mut self, count: u32, effects: &mut ErasedCx<'_, '_>);
     /// Lets it receive the message in this slot.
     fn deliver(&mut self, slot: u32, from: NodeId, effects: &mut ErasedCx<'_, '_>);
     /// Lets its timer with this key run out.
@@ -72,6 +74,8 @@ pub(crate) trait DynProtocol: Any {
     fn node_view(&self, member: &NodeSpec) -> NodeView;
     /// What the picture of this moment shows; in the page's chunks, what the usual one shows.
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration;
+    /// The nodes that are not part of the system now.
+    fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId>;
     /// All cells of its strip.
     fn full_strip(&self, node: NodeId) -> Vec<StripCell>;
     /// The contents of the message in this slot.

@@ -184,7 +184,38 @@ pub struct ScheduledInput<R> {
     pub input: Input<R>,
 }
 
+/// Stands for all messages. No real one is sent at this time.
+const ALL_MESSAGES: MessageId =
+    MessageId { from: NodeId(0), to: NodeId(0), sent_us: Time(u64::MAX), ordinal: 0, copy: false };
+
 impl<R> Input<R> {
+    /// From now on every message waits for [`Self::Deliver`] or [`Self::Drop`], and every timer for
+    /// [`Self::Fire`]. Writes to disk finish at once. `Hold { on: false }` ends this.
+    ///
+    /// Released programs match this enum exhaustively, so this is not a variant. It is an endless
+    /// delay of all messages, which no release has accepted, and files call it `step-by-step`.
+    pub const STEP_BY_STEP: Self = Self::Delay { message: ALL_MESSAGES, by_us: u64::MAX };
+
+    /// Whether it is [`Self::STEP_BY_STEP`]. Test this before you match [`Self::Delay`].
+    #[must_use]
+    pub fn is_step_by_step(&self) -> bool {
+        matches!(self, Self::Delay { message: ALL_MESSAGES, by_us: u64::MAX })
+    }
+
+    /// From now on the [membership service](faultline_kernel::Cx::listed_members) lists the nodes
+    /// up to `last`. Like [`Self::STEP_BY_STEP`] it is a reserved value, `members` in files.
+    #[must_use]
+    pub const fn members(last: NodeId) -> Self {
+        Self::Delay { message: MessageId { to: last, ordinal: 1, ..ALL_MESSAGES }, by_us: u64::MAX }
+    }
+
+    /// The last node, if it is [`Self::members`]. Test this before you match [`Self::Delay`].
+    #[must_use]
+    pub fn last_member(&self) -> Option<NodeId> {
+        let Self::Delay { message, by_us: u64::MAX } = *self else { return None };
+        (message == MessageId { to: message.to, ordinal: 1, ..ALL_MESSAGES }).then_some(message.to)
+    }
+
     /// A request of the first client that waits for nothing.
     #[must_use]
     pub const fn request(node: NodeId, request: Option<R>) -> Self {
@@ -256,6 +287,7 @@ impl<R> Input<R> {
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {
         match self {
+            _ if self.is_step_by_step() => Vec::new(),
             Self::Cut { groups } => node_groups(groups).concat(),
             Self::CutLink { from, to, .. } | Self::HealLink { from, to, .. } => vec![*from, *to],
             Self::Override(setting) => setting.nodes(),
@@ -282,7 +314,7 @@ impl<R> ScheduledInput<R> {
                 | Input::LoseDisk { .. }
                 | Input::Fire { .. }
                 | Input::Request { .. }
-        );
+        ) || self.input.last_member().is_some();
         to_nodes && self.at == Time::ZERO && self.after.is_none()
     }
 }

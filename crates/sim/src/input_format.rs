@@ -35,6 +35,8 @@ enum InputKind {
     Deliver,
     Delay,
     Hold,
+    StepByStep,
+    Members,
 }
 
 /// All keys that an intervention may have.
@@ -118,10 +120,7 @@ impl<R> Flat<R> {
         let node = || self.node.ok_or("it needs node, such as \"n3\"");
         let message = || self.message.ok_or("it needs message");
         let ppm = || self.ppm.ok_or("it needs ppm");
-        let range = || match (self.min_us, self.max_us) {
-            (Some(min), Some(max)) => Ok((min, max)),
-            _ => Err("it needs min_us and max_us"),
-        };
+        let range = || self.min_us.zip(self.max_us).ok_or("it needs min_us and max_us");
         let link = || match (self.from, self.to) {
             (Some(from), Some(to)) => Ok((from, to, self.both.unwrap_or(false))),
             _ => Err("it needs from and to"),
@@ -179,6 +178,8 @@ impl<R> Flat<R> {
             InputKind::Delay => {
                 Input::Delay { message: message()?, by_us: self.by_us.ok_or("it needs by_us")? }
             }
+            InputKind::StepByStep => Input::STEP_BY_STEP,
+            InputKind::Members => Input::members(node()?),
             InputKind::Hold => Input::Hold { on: self.on.ok_or("it needs on")? },
         })
     }
@@ -286,7 +287,11 @@ impl<R> From<ScheduledInput<R>> for Flat<R> {
         let share = |act, ppm| Self { ppm: Some(ppm), ..bare(act) };
         let range = |act, min, max| Self { min_us: Some(min), max_us: Some(max), ..bare(act) };
         let on_message = |act, message| Self { message: Some(message), ..bare(act) };
+        if let Some(last) = positioned.input.last_member() {
+            return at(InputKind::Members, last);
+        }
         match positioned.input {
+            input if input.is_step_by_step() => bare(InputKind::StepByStep),
             Input::Crash { node } => at(InputKind::Crash, node),
             Input::CrashSome { ppm } => share(InputKind::CrashSome, ppm),
             Input::Restart { node } => at(InputKind::Restart, node),

@@ -42,6 +42,7 @@ mod run;
 mod snapshots;
 mod node_hardware;
 mod step;
+mod step_by_step;
 pub mod swarm;
 mod input_format;
 mod recipe;

@@ -65,9 +65,11 @@ impl World {
         let Some(flight) = self.state.flights.remove(slot) else { return };
         self.protocol.forget_message(slot);
         let now = self.state.now;
+        // Step by step, messages spend no time on their way.
+        let progress = if self.state.is_step_by_step { u8::MAX / 2 } else { flight.progress(now) };
         let record = Record::new(EventKind::Lost, now, flight.sent_by, flight.from, flight.to.0)
             .with_subkind(flight.kind)
-            .lost(loss_reason, flight.progress(now));
+            .lost(loss_reason, progress);
         let record = if begins_step { record.as_step_start() } else { record };
         recorder.record(&mut self.state, record);
         self.state.touched = None;

@@ -89,6 +89,15 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
         &self.effects.world.members
     }
 
+    fn listed_members(&self) -> Option<u32> {
+        self.effects.world.listed_members
+    }
+
+    fn list_members(&mut self, count: u32) {
+        self.before_effect();
+        self.effects.world.listed_members = Some(count);
+    }
+
     fn send(&mut self, to: NodeId, message: P::Message) {
         self.before_effect();
         let kind = message.kind();

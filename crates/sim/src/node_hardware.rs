@@ -173,6 +173,21 @@ impl NodeHardware {
         }
     }
 
+    /// Notes that an entry has left the queue although its timer has not run out.
+    pub(crate) fn unqueue(&mut self, entry: QueueEntry) {
+        if let Some(timer) = self.timers.iter_mut().find(|timer| timer.key == entry.about()) {
+            timer.queued.take_if(|queued| *queued == entry.time);
+        }
+    }
+
+    /// Makes all timers run out later.
+    pub(crate) fn postpone_timers(&mut self, now: Time, by: Span) {
+        for timer in &mut self.timers {
+            timer.set_at = timer.set_at + by;
+            timer.deadline = timer.deadline.map(|deadline| deadline.max(now) + by);
+        }
+    }
+
     /// Makes a timer run out now, if it is set, because of `event`.
     pub(crate) fn fire(
         &mut self,

@@ -193,6 +193,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         });
     }
 
+    fn change_members(&mut self, count: u32, effects: &mut ErasedCx<'_, '_>) {
+        self.handle(effects, |_, cx| P::on_members(count, cx));
+    }
+
     fn fire_timer(&mut self, key: u32, effects: &mut ErasedCx<'_, '_>) {
         self.handle(effects, |node, cx| P::on_timer(node, P::Timer::from_key(key), cx));
     }
@@ -301,6 +305,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
 
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
         P::illustrate(&self.illustrated(around, flights))
+    }
+
+    fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId> {
+        P::absent_nodes(&self.illustrated(around, &[]))
     }
 
     fn full_strip(&self, node: NodeId) -> Vec<StripCell> {

@@ -38,7 +38,7 @@ const REDIRECTS_MAX: u8 = 4;
 const REDIRECT_DELAY: Span = Span::millis(1);
 
 /// How a queue entry for a request is to be taken, by its tiebreak.
-const LOAD: u64 = 0;
+pub(crate) const LOAD: u64 = 0;
 const REDIRECTED: u64 = 1;
 const FROM_BACKLOG: u64 = 2;
 

@@ -37,6 +37,9 @@ impl World {
                 if input.at > until {
                     return false;
                 }
+                if self.state.is_step_by_step && input.at > self.state.now {
+                    self.state.postpone_deadlines(input.at.since(self.state.now));
+                }
                 self.state.now = self.state.now.max(input.at);
                 self.state.inputs_done += 1;
                 self.intervene(&input.input, recorder);
@@ -49,6 +52,9 @@ impl World {
             let entry = self.state.queue.pop().expect("peek found it");
             self.state.now = self.state.now.max(entry.time);
             self.dispatch(entry, recorder);
+        }
+        if self.state.is_step_by_step {
+            self.state.set_waiting_entries_aside();
         }
         self.clear_stale();
         true

@@ -71,6 +71,12 @@ pub(crate) struct Environment {
     pub(crate) has_silent_timers: bool,
     /// Whether the next event begins a step, in the place of such a timer.
     pub(crate) owes_step_start: bool,
+    /// Whether messages and timers wait for interventions.
+    pub(crate) is_step_by_step: bool,
+    /// The next request of the load, while it waits for the same reason.
+    pub(crate) waiting_load: Option<QueueEntry>,
+    /// See [`faultline_kernel::Cx::listed_members`].
+    pub(crate) listed_members: Option<u32>,
 }
 
 /// A cluster and its network at one moment.
@@ -122,6 +128,9 @@ impl World {
             is_halting: false,
             has_silent_timers: false,
             owes_step_start: false,
+            is_step_by_step: false,
+            waiting_load: None,
+            listed_members: None,
             setup: Rc::new(setup),
             members: members.into(),
         };
@@ -260,6 +269,13 @@ impl World {
         let around = (&self.state.members[..], now, &clocks[..], past, focus);
         let by_illustrator = illustrator.and_then(|it| it.0(self.protocol.any(), around, &flights));
         by_illustrator.unwrap_or_else(|| self.protocol.illustrate(around, &flights))
+    }
+
+    /// See [`Protocol::absent_nodes`].
+    #[must_use]
+    pub fn absent_nodes(&self, past: &dyn Past) -> Vec<NodeId> {
+        let now = self.state.now;
+        self.protocol.absent_nodes((&self.state.members, now, &self.clocks_at(now), past, ""))
     }
 
     /// What the clock of each node shows at a time.

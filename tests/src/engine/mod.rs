@@ -4,6 +4,8 @@
 #[cfg(feature = "full")]
 mod assignments;
 mod client_failover;
+#[cfg(not(feature = "selection"))]
+mod controls;
 mod crash_keeps_only_disk;
 #[cfg(feature = "full")]
 mod exercises;
@@ -22,5 +24,7 @@ mod replay_determinism;
 #[cfg(not(feature = "selection"))]
 mod rng_isolation;
 mod seek_in_long_runs;
+#[cfg(not(feature = "selection"))]
+mod step_by_step;
 #[cfg(not(feature = "selection"))]
 mod unequal_balances;

@@ -46,7 +46,7 @@ fn a_goal_stays_the_same_item_in_files_and_links() {
     let course = course();
     let item = &course.items()[0];
     assert_eq!((item.kind(), item.key(), item.points()), (ItemKind::Goal, KEY, 1));
-    assert_eq!((item.protocol(), &*item.fragment()), (Some("raft"), "p=raft&scene=playground"));
+    assert_eq!((item.protocol(), &*item.fragment()), (Some("raft"), "p=raft&scene=sandbox"));
     assert_eq!(Item::from_link(&item.link()).as_ref(), Ok(item));
     for text in [course.to_toml(), course.to_json(), format!("#{}", course.link(None))] {
         assert_eq!(read(&text).as_ref(), Ok(&course), "{text}");
@@ -134,4 +134,17 @@ fn a_run_that_is_too_long_for_a_platform_keeps_its_point_there_but_not_in_a_rece
     let mut whole = noted(&two_leaders());
     assert!(!whole.merge(&cut), "a run that was kept stays");
     assert!(cut.merge(&whole) && cut == whole);
+}
+
+#[test]
+fn a_goal_that_is_reached_in_the_sandbox_is_graded() {
+    let mut session = open(&library_scenario("raft", "sandbox").expect("it is there"));
+    go_to(&mut session, Time(100_000));
+    let add = Input::request(NodeId(0), Some(json!({ "add": "n6" })));
+    apply(&mut session, Command::Intervene(add));
+    go_to(&mut session, Time(300_000));
+    apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(0)]])));
+    go_to(&mut session, Time(1_500_000));
+    let graded = grade(&course(), &receipt(&course(), "Ann", &noted(&session)));
+    assert_eq!((graded.score, graded.done, graded.notes), (1, 1, Vec::new()));
 }

@@ -1,42 +1,66 @@
 //! The sliders, switches and choices of a playground, and what their values give up.
 
 use super::following::Setup;
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
+use crate::base::lab::{Scenario, Session, link};
 use crate::base::words;
+use crate::browser::mount_page;
 use crate::panel::setting_field::{self, SettingFieldProps};
 use crate::panel::side_effects;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::playground::ControlRow;
-use faultline_lab::settings::{SettingRow, SettingUnit};
+use faultline_lab::playground::{ControlChange, ControlEffect, ControlRow};
+use faultline_lab::settings::SettingUnit;
 use gloo::timers::callback::Timeout;
+use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::Once;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A slider acts when it is released, or has rested for so many milliseconds. The values that it
-/// only passes must not act, because a smaller cluster loses the faults of its missing nodes.
-const REST_MS: u32 = 180;
+/// The values that a slider only passes must not act. It acts when it is released, or so many
+/// milliseconds after the last key.
+pub(crate) const KEY_REST_MS: u32 = 400;
+/// How long the outcome of a change is shown.
+const OUTCOME_MS: u32 = 8_000;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct Props {
-    pub(super) lab: LabHandle,
-    pub(super) setup: Rc<Setup>,
-    pub(super) send: Callback<UserAction>,
+pub(crate) struct Props {
+    pub(crate) lab: LabHandle,
+    pub(crate) setup: Rc<Setup>,
+    /// Whether a note says what a change has done, and how to undo it. A figure has no *Undo*.
+    #[prop_or(true)]
+    pub(crate) reports_changes: bool,
+    pub(crate) send: Callback<UserAction>,
 }
 
 #[derive(Default)]
-pub(super) struct Controls {
+pub(crate) struct Controls {
+    /// The id of the control that has the pointer or the focus.
+    pointed: Option<&'static str>,
     /// The slider that is being moved, with a value that the run does not have yet.
-    moved: Option<(SettingRow, u64)>,
+    moved: Option<(&'static str, u64)>,
+    is_key_down: bool,
     rest: Option<Timeout>,
-    /// What the last change has changed, and the epoch of the run that it led to.
-    side_effects: (u32, Vec<String>),
+    outcome: Option<Outcome>,
 }
 
-pub(super) enum Msg {
-    Move(SettingRow, u64),
-    Set(SettingRow, u64),
+/// What the last change has done, or why it was refused.
+struct Outcome {
+    /// The epoch of the run that it is about.
+    epoch: u32,
+    text: String,
+    _expiry: Timeout,
+}
+
+pub(crate) enum Msg {
+    Point(Option<&'static str>),
+    Key(bool),
+    Move(&'static str, u64),
+    Release(&'static str, u64),
+    Set(&'static str, u64),
+    Expire,
 }
 
 impl Component for Controls {
@@ -44,40 +68,48 @@ impl Component for Controls {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
+        add_styles();
         Self::default()
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        if is_first {
+            restore_focus();
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Move(row, value) => {
-                self.moved = Some((row.clone(), value));
+            Msg::Point(id) => self.pointed = id,
+            Msg::Key(is_down) => self.is_key_down = is_down,
+            Msg::Move(id, value) => {
+                if let Some((other, value)) = self.moved.filter(|(other, _)| *other != id) {
+                    self.set(ctx, other, value);
+                }
+                let is_new = find(ctx, id).is_some_and(|control| control.row.value != value);
+                (self.moved, self.outcome) = (is_new.then_some((id, value)), None);
+            }
+            Msg::Release(id, value) if self.is_key_down => {
                 let link = ctx.link().clone();
-                let set = move || link.send_message(Msg::Set(row, value));
-                self.rest = Some(Timeout::new(REST_MS, set));
+                let set = move || link.send_message(Msg::Set(id, value));
+                self.rest = Some(Timeout::new(KEY_REST_MS, set));
             }
-            Msg::Set(row, value) => {
-                self.rest = None;
-                self.set(ctx.props(), &row, value);
-            }
+            Msg::Release(id, value) | Msg::Set(id, value) => self.set(ctx, id, value),
+            Msg::Expire => self.outcome = None,
         }
-        true
-    }
-
-    fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
-        self.moved.take_if(|_| self.rest.is_none());
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Setup { epoch, controls, caution } = &*ctx.props().setup;
-        let (changed_in, side_effects) = &self.side_effects;
-        let side_effects = side_effects.iter().filter(|_| changed_in == epoch);
+        let outcome = self.outcome.as_ref().filter(|outcome| outcome.epoch == *epoch);
+        let note = outcome.map(|outcome| outcome.text.clone()).or_else(|| self.warning(ctx));
         html! {
             <div class="playground-controls">
                 <div>{ for controls.iter().map(|control| self.view_control(ctx, control)) }</div>
                 <div aria-live="polite">
                     <p class="caution" hidden={caution.is_none()}>{ caution.clone() }</p>
-                    <>{ for side_effects.map(|text| html! { <p>{ text }</p> }) }</>
+                    <p class="control-note" hidden={note.is_none()}>{ note.clone() }</p>
                 </div>
             </div>
         }
@@ -85,28 +117,51 @@ impl Component for Controls {
 }
 
 impl Controls {
-    fn set(&mut self, Props { lab, setup, send }: &Props, row: &SettingRow, value: u64) {
-        if value == row.value && !lab.read(Session::pending) {
-            return;
-        }
-        match lab.read(|session| session.with_setting(row, value)) {
-            Ok(scenario) => {
-                let in_sight: Vec<_> = setup.controls.iter().map(|it| it.row.setting).collect();
-                let mut texts = vec![lab.read(|session| describe_replay(session, row, value))];
-                texts.extend(lab.read(|it| side_effects::describe(it, &scenario, &in_sight)));
-                self.side_effects = (setup.epoch + 1, texts);
-                send.emit(UserAction::PlayInstead(Box::new(scenario)));
+    fn set(&mut self, ctx: &Context<Self>, id: &str, value: u64) {
+        let Props { lab, setup, send, reports_changes } = ctx.props();
+        (self.moved, self.rest, self.pointed) = (None, None, None);
+        let is_new = |it: &&ControlRow| it.row.value != value || lab.read(Session::pending);
+        let Some(control) = find(ctx, id).filter(is_new) else { return };
+        match lab.read(|session| session.control_change(control, value)) {
+            Ok(ControlChange::Inputs(inputs)) => send.emit(UserAction::DoAll(inputs)),
+            Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
+                send.emit(open_resized(control, &scenario));
             }
-            Err(reason) => {
-                self.moved = None;
-                self.side_effects = (setup.epoch, vec![reason.to_string()]);
+            Ok(ControlChange::Scenario(scenario)) => {
+                if *reports_changes {
+                    let text = describe(ctx.props(), control, value, &scenario);
+                    self.tell(ctx, setup.epoch + 1, text);
+                }
+                send.emit(UserAction::PlayInstead(scenario));
             }
+            Err(reason) => self.tell(ctx, setup.epoch, reason.to_string()),
         }
     }
 
+    fn tell(&mut self, ctx: &Context<Self>, epoch: u32, text: String) {
+        let link = ctx.link().clone();
+        let expiry = Timeout::new(OUTCOME_MS, move || link.send_message(Msg::Expire));
+        self.outcome = Some(Outcome { epoch, text, _expiry: expiry });
+    }
+
+    /// Says beforehand that the control in the reader's hand will not keep the run.
+    fn warning(&self, ctx: &Context<Self>) -> Option<String> {
+        let control = find(ctx, self.moved.map(|(id, _)| id).or(self.pointed)?)?;
+        let id = match control.effect(self.shown_value(control)) {
+            ControlEffect::Restarts => "page-playground-restarts",
+            ControlEffect::Replays => "page-playground-replays",
+            _ => return None,
+        };
+        Some(words::say(id, &[("name", control.row.name.as_str().into())]))
+    }
+
+    fn shown_value(&self, control: &ControlRow) -> u64 {
+        self.moved.filter(|(id, _)| *id == control.id).map_or(control.row.value, |(_, value)| value)
+    }
+
     fn view_control(&self, ctx: &Context<Self>, control: &ControlRow) -> Html {
-        let row = &control.row;
-        let change = ctx.link().callback(|(row, value)| Msg::Set(row, value));
+        let (id, row, link) = (control.id, &control.row, ctx.link());
+        let change = link.callback(move |(_, value)| Msg::Set(id, value));
         let field = yew::props!(SettingFieldProps { row: row.clone(), change });
         let field = match (control.choice.clone(), row.unit) {
             (Some(mut choice), _) => {
@@ -114,39 +169,88 @@ impl Controls {
                 setting_field::select(&field, &choice)
             }
             (None, SettingUnit::Switch) => setting_field::switch(&field),
-            (None, _) => self.view_slider(ctx, row),
+            (None, _) => self.view_slider(ctx, control),
         };
-        html! { <div key={control.id} class="playground-control">{ field }</div> }
+        html! {
+            <div key={id} class="playground-control" data-control={id}
+                onpointerover={link.callback(move |_| Msg::Point(Some(id)))}
+                onpointerout={link.callback(|_| Msg::Point(None))}
+                onfocusin={link.callback(move |_| Msg::Point(Some(id)))}
+                onfocusout={link.batch_callback(|_| vec![Msg::Point(None), Msg::Key(false)])}>
+                { field }
+            </div>
+        }
     }
 
-    fn view_slider(&self, ctx: &Context<Self>, row: &SettingRow) -> Html {
-        let moved = self.moved.as_ref().filter(|(moved, _)| moved.setting == row.setting);
-        let value = moved.map_or(row.value, |(_, value)| *value);
+    fn view_slider(&self, ctx: &Context<Self>, control: &ControlRow) -> Html {
+        let (row, value) = (&control.row, self.shown_value(control));
         let text = side_effects::value_text(row, None, value);
-        let when = |msg: fn(SettingRow, u64) -> Msg| {
-            let row = row.clone();
+        // With steps, the position of the slider is an index.
+        let [min, position, max] = match control.steps.iter().position(|step| *step == value) {
+            Some(index) => [0, index as u64, control.steps.len() as u64 - 1],
+            None => [row.min, value, row.max],
+        };
+        let when = |msg: fn(&'static str, u64) -> Msg| {
+            let (id, steps) = (control.id, control.steps.clone());
             ctx.link().callback(move |event: Event| {
-                let slider: HtmlInputElement = event.target_unchecked_into();
-                msg(row.clone(), slider.value_as_number() as u64)
+                let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+                msg(id, steps.get(position as usize).copied().unwrap_or(position as u64))
             })
         };
         let oninput = when(Msg::Move).reform(<Event as From<InputEvent>>::from);
         html! {
-            <label>
+            <label class="slider">
                 <span>{ &row.name }</span>
-                <b aria-hidden="true">{ text.clone() }</b>
-                <input type="range" min={row.min.to_string()} max={row.max.to_string()}
-                    value={value.to_string()} aria-valuetext={text} {oninput}
-                    onchange={when(Msg::Set)} />
+                <input type="range" min={min.to_string()} max={max.to_string()}
+                    value={position.to_string()} aria-valuetext={text.clone()} {oninput}
+                    onchange={when(Msg::Release)}
+                    onkeydown={ctx.link().callback(|_| Msg::Key(true))}
+                    onkeyup={ctx.link().callback(|_| Msg::Key(false))} />
+                <b aria-hidden="true">{ text }</b>
             </label>
         }
     }
 }
 
-fn describe_replay(session: &Session, row: &SettingRow, value: u64) -> String {
-    let choice = session.setting_choice(row.setting);
-    let text = |value| side_effects::value_text(row, choice.as_ref(), value).into();
-    let name = row.name.as_str().into();
-    let arguments = [("name", name), ("before", text(row.value)), ("after", text(value))];
-    words::say("page-playground-replayed", &arguments)
+pub(crate) fn add_styles() {
+    static ADDED: Once = Once::new();
+    // Without their styles the controls are ugly, and still work.
+    ADDED.call_once(|| drop(mount_page::add_styles(include_str!("controls.css"))));
+}
+
+thread_local! {
+    /// The id of a slider that leads to another page, where it gets the focus again.
+    static LEAVING: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// Opens the scenario to which a slider leads, from a graph to a swarm or back.
+pub(crate) fn open_resized(control: &ControlRow, scenario: &Scenario) -> UserAction {
+    LEAVING.set(Some(control.id));
+    UserAction::Request(ScenarioRequest::link(link::encode(scenario)))
+}
+
+/// Gives the focus back to that slider once it has been lost with the previous page.
+pub(crate) fn restore_focus() {
+    let Some(id) = LEAVING.take() else { return };
+    let document = gloo::utils::document();
+    if document.active_element().is_none_or(|element| element.tag_name() == "BODY") {
+        focus(document.query_selector(&format!("[data-control={id}] input")).ok().flatten());
+    }
+}
+
+fn find<'a>(ctx: &'a Context<Controls>, id: &str) -> Option<&'a ControlRow> {
+    ctx.props().setup.controls.iter().find(|control| control.id == id)
+}
+
+/// What has become of the run, and what else has changed with the control.
+fn describe(props: &Props, control: &ControlRow, value: u64, changed: &Scenario) -> String {
+    let text = side_effects::value_text(&control.row, control.choice.as_ref(), value);
+    let arguments = [("name", control.row.name.as_str().into()), ("value", text.into())];
+    if control.effect(value) == ControlEffect::Restarts {
+        return words::say("page-playground-restarted", &arguments);
+    }
+    let in_sight: Vec<_> = props.setup.controls.iter().map(|it| it.row.setting).collect();
+    let mut texts = vec![words::say("page-playground-replayed", &arguments)];
+    texts.extend(props.lab.read(|session| side_effects::describe(session, changed, &in_sight)));
+    texts.join(" ")
 }

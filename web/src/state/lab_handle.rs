@@ -1,5 +1,7 @@
 //! The page's access to the lab: one session and one diagram, shared by all parts of the page.
 
+mod restarts;
+
 use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft, StoryPhase, StoryView};
 use crate::base::node_names::NodeNames;
 use crate::diagram::painter::Painter;
@@ -33,6 +35,7 @@ struct LabState {
     planned: Cell<usize>,
     /// Whether the changed run is shown.
     shows_changed: Cell<bool>,
+    restarts: RefCell<restarts::Restarts>,
     /// Whether the last change to the run was made by the reader, and not by a link or a host.
     is_readers_work: Cell<bool>,
     painter: RefCell<Option<Painter>>,
@@ -70,6 +73,7 @@ impl LabHandle {
             earlier: RefCell::new(None),
             planned: Cell::new(0),
             shows_changed: Cell::new(false),
+            restarts: RefCell::default(),
             is_readers_work: Cell::new(false),
             painter: RefCell::new(None),
             after_drawing: RefCell::new(None),
@@ -110,6 +114,7 @@ impl LabHandle {
     fn note_intervention(&self, command: &Command) {
         if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
             self.0.is_readers_work.set(true);
+            self.0.restarts.borrow_mut().undone.clear();
         }
     }
 
@@ -191,24 +196,9 @@ impl LabHandle {
         OPENED.set(OPENED.get().wrapping_add(1));
         self.0.session.replace(session);
         self.0.earlier.take();
+        self.0.restarts.take();
         self.0.is_readers_work.set(false);
         self.0.shows_changed.set(false);
-        self.clear_picture();
-    }
-
-    /// Replaces the session by the same run with other settings, and keeps the run as it was: the
-    /// story that the reader has left, or else the last run that was not made by settings alone.
-    pub(crate) fn play_instead(&self, session: Session) {
-        self.0.is_readers_work.set(true);
-        let planned = self.0.planned.replace(session.intervention_count());
-        let before = self.0.session.replace(session);
-        let mut earlier = self.0.earlier.borrow_mut();
-        let keeps_story = earlier.as_ref().is_some_and(Session::has_story);
-        let is_new = before.intervention_count() > planned && !keeps_story;
-        if !self.0.shows_changed.replace(true) || is_new {
-            *earlier = Some(before);
-        }
-        drop(earlier);
         self.clear_picture();
     }
 
@@ -234,6 +224,7 @@ impl LabHandle {
         // The changed run is kept in its place: the same button leads back to it.
         std::mem::swap(&mut *self.0.session.borrow_mut(), other);
         drop(earlier);
+        self.0.restarts.take();
         self.0.shows_changed.set(!self.0.shows_changed.get());
         self.clear_picture();
         true

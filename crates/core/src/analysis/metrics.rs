@@ -221,7 +221,9 @@ impl MetricEvaluator<'_> {
             }
             MetricDefinition::RoleShare(role) => {
                 let node_views = self.recording.node_views();
-                let those = node_views.iter().filter(|node_view| node_view.role == role);
+                let absent = self.recording.play.absent_nodes();
+                let all = (0..).map(NodeId).zip(&node_views);
+                let those = all.filter(|(node, view)| view.role == role && !absent.contains(node));
                 Some(count(those) / self.nodes())
             }
             MetricDefinition::MessagesPerNode(subkind) => {
@@ -262,7 +264,7 @@ impl MetricEvaluator<'_> {
     }
 
     fn nodes(&self) -> f64 {
-        real(self.recording.members().len() as u64)
+        real((self.recording.members().len() - self.recording.play.absent_nodes().len()) as u64)
     }
 
     /// The value of a knob, in microseconds.

@@ -18,6 +18,16 @@ use wasm_split_helpers::SplitLoaderError;
 /// `scene=playground` is the scenario with which the playground of a protocol starts.
 pub const PLAYGROUND: &str = "playground";
 
+/// `scene=sandbox` is a newer start, which some protocols have. The older one keeps its run.
+pub const SANDBOX: &str = "sandbox";
+
+/// The scene with which the page starts the playground of a protocol, which need not be loaded.
+#[must_use]
+pub fn start_scene(protocol: &str) -> &'static str {
+    let mut with_sandbox = include_str!(concat!(env!("OUT_DIR"), "/sandboxes.txt")).lines();
+    if with_sandbox.any(|id| id == protocol) { SANDBOX } else { PLAYGROUND }
+}
+
 /// What belongs to one protocol.
 pub(crate) struct ProtocolBundle {
     protocol: &'static ProtocolEntry,
@@ -30,6 +40,8 @@ pub(crate) struct ProtocolBundle {
     pub(crate) narrator: Option<faultline_sim::Narrator>,
     /// The JSON of the scenario with which that starts; empty without one.
     pub(crate) playground: &'static str,
+    /// The JSON of its [`SANDBOX`]; empty without one.
+    pub(crate) sandbox: &'static str,
 }
 
 /// A scenario of the library.
@@ -81,7 +93,7 @@ impl LoadableProtocol {
     /// Whether all is there that the scenario with this id needs; without an id, the first one.
     pub(crate) fn has(&self, scenario: Option<&str>) -> bool {
         self.bundle().is_some_and(|bundle| {
-            if scenario == Some(PLAYGROUND) && bundle.playground.is_empty() {
+            if matches!(scenario, Some(PLAYGROUND | SANDBOX)) && bundle.playground.is_empty() {
                 return self.loaded.get().is_some();
             }
             let mut all = bundle.scenarios.iter();

@@ -16,16 +16,62 @@ pub struct ControlRow {
     pub row: SettingRow,
     /// The names of its values, if it is a choice.
     pub choice: Option<SettingChoice>,
+    /// The only values at which its slider stops, in order; empty if it stops at all of them.
+    pub steps: Vec<u64>,
+    pub(super) control: Control,
+}
+
+/// What a new value of a control does to the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ControlEffect {
+    /// It applies from this moment on.
+    FromNowOn,
+    /// The run starts again, without what the reader has done.
+    Restarts,
+    /// The run is replayed up to the same time, with what the reader has done.
+    Replays,
+}
+
+impl ControlRow {
+    /// What this value would do to the run.
+    #[must_use]
+    pub fn effect(&self, value: u64) -> ControlEffect {
+        let is_resize = self.control.resizes.iter().any(|(size, _)| *size == value);
+        if self.control.replays {
+            ControlEffect::Replays
+        } else if is_resize || matches!(self.row.setting, Setting::Network(..)) {
+            ControlEffect::FromNowOn
+        } else {
+            ControlEffect::Restarts
+        }
+    }
+
+    /// Shows a value, which a story or the form with all settings may have chosen freely.
+    pub(super) fn show(&mut self, value: u64) {
+        self.row.value = value;
+        self.row.min = self.row.min.min(value);
+        self.row.max = self.row.max.max(value);
+        self.steps = self.control.steps.to_vec();
+        if let Err(index) = self.steps.binary_search(&value)
+            && !self.steps.is_empty()
+        {
+            self.steps.insert(index, value);
+        }
+    }
 }
 
 impl Session {
     /// The controls of the playground; none if the protocol has no playground.
     #[must_use]
     pub fn controls(&self) -> Vec<ControlRow> {
+        self.control_rows(&self.run_at().playground().unwrap_or_default().controls)
+    }
+
+    pub(super) fn control_rows(&self, controls: &[Control]) -> Vec<ControlRow> {
         let knobs = self.knob_settings().into_iter().flatten();
         let others = [self.network_settings(SettingScope::All), self.other_settings()].concat();
         let rows: Vec<SettingRow> = knobs.chain(others).collect();
-        let controls = self.run_at().playground().unwrap_or_default().controls;
         controls.iter().filter_map(|control| self.control_row(control, &rows)).collect()
     }
 
@@ -59,12 +105,19 @@ impl Session {
         };
         let mut row = self.with_real_value(rows.iter().find(|row| row.setting == setting)?.clone());
         row.name = say(&self.branch_run().play, "control", &Phrase::new(id));
-        row.value = control.value.unwrap_or(row.value);
+        let in_force = match setting {
+            Setting::Network(scope, setting) if !control.replays => {
+                self.network_in_force().value(scope, setting)
+            }
+            _ => control.value.unwrap_or(row.value),
+        };
         if let Some(range) = &control.range {
-            // A story, or the form with all settings, may have chosen a value outside the range.
-            row.min = row.min.max(*range.start()).min(row.value);
-            row.max = row.max.min(*range.end()).max(row.value);
+            row.min = row.min.max(*range.start());
+            row.max = row.max.min(*range.end());
         }
-        Some(ControlRow { id, row, choice: self.setting_choice(setting) })
+        let (choice, control) = (self.setting_choice(setting), control.clone());
+        let mut shown = ControlRow { id, row, choice, steps: Vec::new(), control };
+        shown.show(in_force);
+        Some(shown)
     }
 }

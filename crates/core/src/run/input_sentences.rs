@@ -43,6 +43,10 @@ pub(crate) fn input_text(about: &ProtocolInfo, names: &NodeNames, input: &Input)
         Input::Drop { message: name } => ("input-drop", link(&name.from, &name.to)),
         Input::Duplicate { message } => ("input-duplicate", link(&message.from, &message.to)),
         Input::Deliver { message } => ("input-deliver", link(&message.from, &message.to)),
+        _ if input.is_step_by_step() => ("input-step-by-step", Vec::new()),
+        _ if input.last_member().is_some() => {
+            ("input-members", input.last_member().iter().map(node).collect())
+        }
         Input::Delay { message, by_us } => {
             let mut arguments = link(&message.from, &message.to);
             arguments.push(("by", span(Span(*by_us)).into()));

@@ -18,6 +18,12 @@ pub(crate) struct PastOfRun<'a> {
 }
 
 impl ScenarioRun {
+    /// The nodes that are not part of the system at the moment of the view, in order.
+    pub(crate) fn absent_nodes(&self) -> Vec<NodeId> {
+        let (world, subject) = (self.run.view(), &ViewSubject::default());
+        world.absent_nodes(&PastOfRun { play: self, events: world.events(), subject })
+    }
+
     /// The sentence for this event, if its property broke in an answer that was promised less.
     pub(crate) fn unpromised(&self, broken: &Record) -> Option<&'static str> {
         let sentence = words::id(&[self.protocol.about.id, "picture", "unpromised"])?;

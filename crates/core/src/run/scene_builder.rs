@@ -165,10 +165,12 @@ fn scene_message(
     network: &Network,
     now: Time,
 ) -> SceneMessage {
-    let fate = if is_held(facts, network, now) { MessageState::Held } else { MessageState::Flying };
+    if is_held(facts, network, now) {
+        return message(about, facts.kind, facts.name, 1.0, MessageState::Held);
+    }
     let sent = facts.name.sent_us;
     let progress = share(now.since(sent).0, facts.arrives.since(sent).0.max(1));
-    message(about, facts.kind, facts.name, progress, fate)
+    message(about, facts.kind, facts.name, progress, MessageState::Flying)
 }
 
 fn message(

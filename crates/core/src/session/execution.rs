@@ -65,6 +65,7 @@ impl Session {
             return Ok(());
         }
         match command {
+            Command::Play if !self.pending() && self.waits_for_move() => {}
             Command::Play => self.play(),
             Command::Pause => self.playing = false,
             Command::StepForward => self.step_forward(),
@@ -80,16 +81,20 @@ impl Session {
             Command::Tempo(tempo) => self.set_tempo(tempo),
             Command::Intervene(input) => {
                 let runs_out = matches!(input, Input::Fire { .. });
-                if runs_out || matches!(input, Input::Deliver { .. }) {
-                    self.let_a_moment_pass();
-                }
-                self.act(&[input])?;
-                if runs_out && !self.playing {
+                let inputs = [input];
+                self.begin_move(&inputs);
+                self.act(&inputs)?;
+                if runs_out && !self.playing && !self.is_step_by_step() {
                     // What the node does then is the next event.
                     self.step_forward();
                 }
             }
-            Command::InterveneAll(inputs) => self.act(&inputs)?,
+            Command::InterveneAll(inputs) => {
+                if self.is_step_by_step() {
+                    self.begin_move(&inputs);
+                }
+                self.act(&inputs)?;
+            }
             Command::Undo => self.undo()?,
             Command::Redo => self.redo()?,
             Command::Branch(id) => self.go_to_branch(id)?,

@@ -81,6 +81,7 @@ impl Session {
             }
         }
         self.redo_stack.clear();
+        self.finish_move();
         // Time stands still while the reader works on an exercise.
         self.playing &= !self.sets_exercise();
         Ok(())
@@ -192,6 +193,7 @@ impl Session {
         while self.redo_stack.last().is_some_and(|act| act.grouped) {
             self.redo_once()?;
         }
+        self.finish_move();
         Ok(())
     }
 

@@ -17,6 +17,7 @@ mod scenario_export;
 pub(crate) mod clients;
 mod session_link;
 mod session_views;
+mod step_by_step;
 pub(crate) mod story;
 
 use crate::base::scene::Moment;
@@ -213,6 +214,13 @@ impl Session {
     #[must_use]
     pub fn nodes(&self) -> usize {
         self.branch_run().play.run.head().members().len()
+    }
+
+    /// The nodes that are not part of the system at this moment, in order: spares that have yet to
+    /// join, and nodes that have left. The scene has them, but they are not shown.
+    #[must_use]
+    pub fn absent_nodes(&self) -> Vec<NodeId> {
+        self.branch_run().play.absent_nodes()
     }
 
     /// The node's condition in the simulator. Unlike in the scene, it is down until it has started.

@@ -6,7 +6,7 @@ use crate::run::scenario_run::mean_latency;
 use crate::scenario::TIME_MAX;
 use crate::session::command::Tempo;
 use crate::session::playback_clock::{TempoContext, TrafficLevel};
-use faultline_kernel::{Span, Time};
+use faultline_kernel::Time;
 use faultline_sim::{FlightStatus, FlightView};
 
 impl Session {
@@ -66,27 +66,10 @@ impl Session {
         if self.cursor.time >= stop {
             self.arrive_at_stop();
         }
-        if self.playing && self.ended() && !self.story.holds_a_step() {
+        if self.playing && (self.waits_for_move() || (self.ended() && !self.story.holds_a_step())) {
             self.playing = false;
             self.revision += 1;
         }
-    }
-
-    /// While messages are held, time stands still. A moment passes before each of them is
-    /// delivered, so that the timeline and the space-time diagram show their order. No timer runs
-    /// out in it.
-    pub(super) fn let_a_moment_pass(&mut self) {
-        const MOMENT: Span = Span::millis(1);
-        let (play, now) = (&self.branch_run().play, self.cursor.time);
-        if !play.network().holding() || !self.at_end() || self.follows_story() {
-            return;
-        }
-        let world = play.run.view();
-        let nodes = world.members().iter().map(|member| member.id);
-        let deadlines = nodes.flat_map(|node| world.armed_timers(node).map(|it| it.deadline));
-        let next = deadlines.filter(|deadline| *deadline > now).min();
-        let moment = next.map_or(MOMENT, |next| MOMENT.min(Span(next.since(now).0 / 2)));
-        self.advance_to((now + moment).min(self.time_limit()));
     }
 
     /// The time of the event after this moment, if there is one.

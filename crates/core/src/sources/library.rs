@@ -4,7 +4,7 @@ use crate::base::json_values::take_key;
 use crate::base::panels_and_rows::LibraryRow;
 use crate::base::typography::find_name;
 use crate::base::unknown_names::nearest_first;
-use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND};
+use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND, SANDBOX};
 use crate::catalogue::protocol_names::{self, ProtocolName};
 use crate::catalogue::words;
 use crate::sources::link;
@@ -140,12 +140,19 @@ pub fn protocol_count() -> usize {
 /// The ids of the scenarios of a protocol; none if it is not loaded.
 pub(crate) fn scenario_ids(protocol: &str) -> Vec<&'static str> {
     let stories = scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id);
-    stories.chain(playground_of(protocol).map(|_| PLAYGROUND)).collect()
+    let starts = [PLAYGROUND, SANDBOX].into_iter().filter(|id| start_of(protocol, id).is_some());
+    stories.chain(starts).collect()
 }
 
-/// The JSON of the scenario with which the playground of a protocol starts, if it is loaded.
-fn playground_of(protocol: &str) -> Option<&'static str> {
-    Some(protocol_catalogue::entry(protocol)?.bundle()?.playground).filter(|json| !json.is_empty())
+/// The JSON of a scenario with which the playground of a protocol starts, if it is loaded.
+fn start_of(protocol: &str, id: &str) -> Option<&'static str> {
+    let bundle = protocol_catalogue::entry(protocol)?.bundle()?;
+    let json = match id {
+        PLAYGROUND => bundle.playground,
+        SANDBOX => bundle.sandbox,
+        _ => return None,
+    };
+    (!json.is_empty()).then_some(json)
 }
 
 /// The id of the protocol that every program has.
@@ -189,7 +196,7 @@ pub(crate) fn changed_scenario(
 ) -> Result<Scenario, Error> {
     let all = scenarios_of(protocol)?;
     let story = all.iter().find(|scenario| scenario.id == id).map(|scenario| scenario.json);
-    let json = story.or(playground_of(protocol).filter(|_| id == PLAYGROUND)).ok_or_else(|| {
+    let json = story.or(start_of(protocol, id)).ok_or_else(|| {
         let ids = nearest_first(id, &scenario_ids(protocol));
         Error::new(format!("{protocol} has no scenario “{id}”; it has {ids}"))
     })?;
@@ -213,8 +220,8 @@ pub fn find(name: &str) -> Result<Scenario, Error> {
     let (protocol, id) = name.split_once('/').map_or((name, None), |it| (it.0, Some(it.1)));
     let Some(known) = protocol_names::find(protocol) else { return first_scenario_of(protocol) };
     match id.map(|id| find_name(id, &scenario_ids(known.id)).unwrap_or(id)).or(known.story) {
-        Some(PLAYGROUND) if known.story.is_some() => {
-            link::decode(&link::library_link(known.name, PLAYGROUND))
+        Some(start @ (PLAYGROUND | SANDBOX)) if known.story.is_some() => {
+            link::decode(&link::library_link(known.name, start))
         }
         Some(id) => scenario(known.id, id),
         None => first_scenario_of(known.id),

@@ -3,6 +3,8 @@
 use crate::illustration::Phrase;
 use crate::{NodeId, Protocol};
 use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
 use core::any::Any;
 use core::ops::RangeInclusive;
 
@@ -32,13 +34,49 @@ pub struct Control {
     pub range: Option<RangeInclusive<u64>>,
     /// The value that is in force, where a knob of 0 stands for one such as a majority.
     pub value: Option<u64>,
+    /// The only values at which the slider stops, in order; empty if it stops at all of them.
+    pub steps: &'static [u64],
+    /// Whether a change replays the run, with its interventions, up to the same time. Otherwise a
+    /// setting of the network applies from now on, and a knob restarts the run.
+    pub replays: bool,
+    /// The sizes that need no restart, each with how the cluster gets there, or with the reason
+    /// why it cannot now: the message `control-ID`.
+    pub resizes: Vec<(u64, Result<Resize, &'static str>)>,
+}
+
+/// A change of membership while the run goes on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Resize {
+    /// The node that is asked.
+    pub node: NodeId,
+    /// The request in JSON, as a scenario has it. Without one, [`Protocol::on_members`] is asked.
+    pub request: Option<String>,
+    /// The nodes that join. They are started first, on that node's side of a partition.
+    pub joining: Vec<NodeId>,
+    /// The nodes that are shut down afterwards.
+    pub shut_down: Vec<NodeId>,
+}
+
+impl Resize {
+    /// A change with these parts.
+    #[must_use]
+    pub fn new(
+        node: NodeId,
+        request: Option<String>,
+        joining: Vec<NodeId>,
+        shut_down: Vec<NodeId>,
+    ) -> Self {
+        Self { node, request, joining, shut_down }
+    }
 }
 
 impl Control {
     /// A control with these values.
     #[must_use]
     pub fn of(sets: Controlled, range: RangeInclusive<u64>) -> Self {
-        Self { sets, range: Some(range), value: None }
+        let range = Some(range);
+        Self { sets, range, value: None, steps: &[], replays: true, resizes: Vec::new() }
     }
 
     /// A slider for a knob.
@@ -50,7 +88,20 @@ impl Control {
     /// A switch or a choice, with all values of its knob.
     #[must_use]
     pub fn knob(knob: &'static str) -> Self {
-        Self { sets: Controlled::Knob(knob), range: None, value: None }
+        Self { range: None, ..Self::slider(knob, 0..=0) }
+    }
+
+    /// A slider for the number of nodes with these [`Self::steps`]. A size above the limit of the
+    /// knob makes the run a swarm.
+    #[must_use]
+    pub fn sizes(knob: &'static str, steps: &'static [u64]) -> Self {
+        Self { steps, ..Self::knob(knob) }
+    }
+
+    /// Keeps the control from rewriting the past: see [`Self::replays`].
+    #[must_use]
+    pub fn without_replay(self) -> Self {
+        Self { replays: false, ..self }
     }
 
     /// The same with the [`Self::value`] that is in force.

@@ -36,8 +36,9 @@ use faultline_kernel::{
     extreme(servers, batch, window, pre_vote, snapshot_every, clock_bound_percent)
 )]
 pub struct Config {
-    /// The number of servers.
+    /// The number of servers, with the spares.
     #[knob(count, 1..=SERVERS_MAX, default = 5, extreme = [1, 2, 3, 3, 7])]
+    #[computed(servers + spares)]
     pub servers: u32,
     /// How long a follower waits for a message of a leader before it starts an election.
     #[knob(millis, id = "election_min_ms", 1..=60_000, default = 150)]
@@ -88,6 +89,9 @@ pub struct Config {
     /// Whether a leader sends entries and heartbeats while it writes to its own disk.
     #[knob(switch, random = [false, false, true])]
     pub parallel_writes: bool,
+    /// How many of the servers are spares, which are hidden until they join the configuration.
+    #[knob(count, 0..=8, default = 0)]
+    pub spares: u32,
 }
 
 /// Rules that can be broken on purpose, to show why they are needed.
@@ -165,7 +169,8 @@ impl ProtocolConfig for Config {
 }
 
 fn check(config: &Config) -> Result<(), &'static str> {
-    require(config.group <= config.servers, "group is above servers")
+    require(config.servers <= SERVERS_MAX, "servers and spares are more than 101")?;
+    require(config.group + config.spares <= config.servers, "group is above servers")
 }
 
 fn election_timeout(min: Span, max: Span) -> Result<SpanRange, &'static str> {

@@ -9,7 +9,7 @@ use faultline_kernel::{KnobSet, NodeId, NodeSpec, ProtocolConfig, Span, derived_
 #[derive(Clone, Debug, KnobSet)]
 #[knobs(check, extreme(nodes, pull))]
 pub struct Config {
-    /// How many sites there are.
+    /// How many sites there are at first.
     #[knob(
         count, 2..=NODES_MAX, default = 16, max_in_swarm = NODES_MAX_IN_SWARM, extreme = [2, 3, 5],
     )]
@@ -42,6 +42,9 @@ pub struct Config {
     /// The rules that are broken on purpose.
     #[knob(flatten)]
     pub sabotage: Sabotage,
+    /// How many more sites may join later. They are hidden until then.
+    #[knob(count, 0..=20, default = 0)]
+    pub spares: u32,
 }
 
 /// Rules that can be broken on purpose, to show what each of them is for.
@@ -99,11 +102,11 @@ impl ProtocolConfig for Config {
     derived_knobs!();
 
     fn members(&self) -> Vec<NodeSpec> {
-        NodeSpec::peers(self.nodes, "site")
+        NodeSpec::peers(self.nodes + self.spares, "site")
     }
 
     fn population(&self) -> Option<(u32, &'static str)> {
-        Some((self.nodes, "site"))
+        Some((self.nodes + self.spares, "site"))
     }
 
     /// The site is susceptible again, and the epidemic may be over.
@@ -113,5 +116,7 @@ impl ProtocolConfig for Config {
 }
 
 fn check(config: &Config) -> Result<(), &'static str> {
+    let is_small = u64::from(config.nodes) <= NODES_MAX;
+    require(is_small || config.spares == 0, "spares must be 0 if nodes is above 1000")?;
     require(config.push || config.pull, "push and pull are both off")
 }

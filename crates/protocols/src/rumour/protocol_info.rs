@@ -37,6 +37,7 @@ table! { note: NoteKind {
     KNOWS_ALREADY = note("knows-already", &[], "Demers §1.4", Plain),
     FINDS_IT_ON_DISK = note("finds-it", &[], "Demers §1.4", Plain),
     IGNORES_DISK = note("forgets", &[], "Demers §1.4", Disturbance),
+    RESIZES = note("resizes", &["before", "sites"], "", Plain),
 } }
 
 table! { property: PropertyKind {

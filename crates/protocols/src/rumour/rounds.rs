@@ -3,7 +3,7 @@
 use super::config::Variant;
 use super::node_state::{Node, SameInstantEvent, State, Timer};
 use super::protocol_info::note;
-use super::{Message, Rumour, losing_interest};
+use super::{Message, Rumour, losing_interest, membership};
 use faultline_kernel::{Cx, NodeId, Note, SpanRange};
 
 /// A round begins. With push an infective site sends the rumour to its partners; with pull all
@@ -78,7 +78,7 @@ fn send_to_partners(message: Message, cx: &mut impl Cx<Rumour>) {
 
 #[inline(always)]
 fn send_to_random_partner(message: Message, cx: &mut impl Cx<Rumour>) {
-    let partner = cx.choose(cx.config().nodes - 1);
+    let partner = cx.choose(membership::site_count(cx) - 1);
     let partner = partner + u32::from(partner >= cx.me().0);
     cx.send(NodeId(partner), message);
 }

@@ -6,7 +6,7 @@ use crate::erased_cx::Recorder;
 use crate::log::{EventKind, Record, detail_note};
 use crate::queue::{EntryKind, QueueEntry};
 use crate::world::{Environment, World};
-use faultline_kernel::{KeyedRng, NodeId, OpKind, Operation, Outcome, RngPurpose, Time};
+use faultline_kernel::{KeyedRng, NodeId, OpKind, Operation, Outcome, RngPurpose, Span, Time};
 
 impl World {
     /// The first client whose time is up gives its request up.
@@ -75,13 +75,19 @@ impl Environment {
         self.pending.iter().position(is_over)
     }
 
-    fn next_deadline(&self) -> Option<Time> {
+    pub(crate) fn postpone_client_timeouts(&mut self, by: Span) {
+        for pending in &mut self.pending {
+            pending.deadline = pending.deadline.map(|deadline| deadline + by);
+        }
+    }
+
+    pub(crate) fn next_deadline(&self) -> Option<Time> {
         self.pending.iter().filter_map(|pending| pending.deadline).min()
     }
 
     /// Sees to it that the queue has an entry no later than this. There is one for all requests:
     /// most are answered in time, and need none.
-    pub(super) fn schedule_timeout(&mut self, deadline: Option<Time>) {
+    pub(crate) fn schedule_timeout(&mut self, deadline: Option<Time>) {
         let Some(deadline) = deadline else { return };
         if self.clients.next_timeout.is_none_or(|next| next > deadline) {
             self.clients.next_timeout = Some(deadline);

@@ -14,7 +14,7 @@ use faultline_core::internal::library;
 use faultline_core::internal::parse;
 use faultline_core::internal::quoted;
 use faultline_core::link;
-use faultline_core::playground::{SCENE, goals_of};
+use faultline_core::playground::{SANDBOX, SCENE, goals_of, start_scene};
 use faultline_core::{Error, Scenario, nearest_first};
 use std::sync::Arc;
 
@@ -209,10 +209,10 @@ impl Item {
         let value = |name: &str| parts.iter().find_map(|part| part.strip_prefix(name));
         match (parts.len(), value("c="), value("p=").zip(value("scene="))) {
             (1, Some(concept), _) => Some(Self::concept(concept)),
-            (3, _, Some((protocol, SCENE))) => {
+            (3, _, Some((protocol, SCENE | SANDBOX))) => {
                 value("goal=").map(|id| Self::goal(&format!("{protocol}/{id}")))
             }
-            (2, _, Some((protocol, id))) if ![link::NO_SCENE, SCENE].contains(&id) => {
+            (2, _, Some((protocol, id))) if ![link::NO_SCENE, SCENE, SANDBOX].contains(&id) => {
                 Some(Self::story(&format!("{protocol}/{id}")))
             }
             _ => None,
@@ -324,7 +324,10 @@ impl Item {
             (Some(own), _) => link::encode(own),
             (None, ItemKind::Concept) => format!("c={id}"),
             (None, ItemKind::Problem) => self.key.clone(),
-            (None, ItemKind::Goal) => link::library_link(self.protocol().unwrap_or(""), SCENE),
+            (None, ItemKind::Goal) => {
+                let protocol = self.protocol().unwrap_or("");
+                link::library_link(protocol, start_scene(protocol))
+            }
             (None, _) => link::library_link(protocol, id),
         }
     }
@@ -336,7 +339,9 @@ impl Item {
             return assignment.for_students().link();
         }
         match self.goal_id() {
-            Some(id) => format!("{}&goal={id}", self.fragment()),
+            Some(id) => {
+                format!("{}&goal={id}", link::library_link(self.protocol().unwrap_or(""), SCENE))
+            }
             None => self.short_link.clone().unwrap_or_else(|| self.fragment()),
         }
     }

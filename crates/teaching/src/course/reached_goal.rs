@@ -1,7 +1,8 @@
 //! A goal of a playground that a reader has reached: what is stored of the run, and its replay.
 //!
 //! Only what a reader can change in the page is stored. Everything else, such as the contents of
-//! disks, comes from the playground's start when the run is replayed.
+//! disks, comes from the playground's start when the run is replayed. A sandbox differs from
+//! that start only in such keys, so its runs are stored in the same way.
 
 use super::progress::INTERVENTION_BYTES;
 use super::{SOLUTION_INPUTS_MAX, TASK_EVENTS_MAX};

@@ -97,6 +97,8 @@ input-duplicate = A message from { $from } to { $to } is duplicated.
 input-deliver = A message from { $from } to { $to } is delivered at once.
 input-delay = A message from { $from } to { $to } is delayed by { $by }.
 input-hold-on = From now on a message arrives only when the user delivers it.
+input-step-by-step = From now on, messages and timers wait for the user.
+input-members = The list of members now ends with { $node }.
 input-hold-off = The network delivers messages by itself again.
 
 action-crash = Crash

@@ -140,12 +140,12 @@ impl Network {
         })
     }
 
-    pub(super) fn value(&self, part: SettingScope, setting: NetworkSetting) -> u64 {
+    pub(crate) fn value(&self, part: SettingScope, setting: NetworkSetting) -> u64 {
         let own = self.place_of(part).and_then(|place| setting.read(&self.overrides[place]));
         own.or_else(|| setting.read(&self.as_part())).unwrap_or_default()
     }
 
-    pub(super) fn set(&mut self, part: SettingScope, setting: NetworkSetting, value: u64) {
+    pub(crate) fn set(&mut self, part: SettingScope, setting: NetworkSetting, value: u64) {
         if part == SettingScope::All {
             let mut whole = self.as_part();
             setting.write(&mut whole, self, value);

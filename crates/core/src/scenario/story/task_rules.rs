@@ -74,6 +74,9 @@ impl TaskRules {
 
 fn kind_of<R>(input: &Input<R>) -> &'static str {
     match input {
+        // A task that allows holding messages allows the page's tool for it.
+        _ if input.is_step_by_step() => "hold",
+        _ if input.last_member().is_some() => "members",
         Input::Crash { .. } => "crash",
         Input::CrashSome { .. } => "crash-some",
         Input::Restart { .. } => "restart",

@@ -4,7 +4,7 @@ use super::unescape::unescape;
 use super::{NO_SCENE, PARAMETERS, READ_CHARS_MAX, library_link, unpack};
 use crate::Error;
 use crate::base::typography::{find_name, is_dash};
-use crate::catalogue::protocol_catalogue::PLAYGROUND;
+use crate::catalogue::protocol_catalogue::{PLAYGROUND, SANDBOX};
 use crate::catalogue::protocol_names;
 use crate::sources::library;
 
@@ -173,7 +173,7 @@ fn replace_alias(parts: &mut [String], protocol: &str) {
     let Some(name) = protocol_names::find(protocol) else { return };
     let value = |key: &str| parts.iter().find_map(|part| part.strip_prefix(key));
     let replacement = match (name.story, value("scene="), value("s1=")) {
-        (Some(_), Some(NO_SCENE | PLAYGROUND), None) => return,
+        (Some(_), Some(NO_SCENE | PLAYGROUND | SANDBOX), None) => return,
         (Some(story), None, None) => library_link(name.id, story),
         _ => ["p=", name.id].concat(),
     };

@@ -1,0 +1,191 @@
+//! What happens when the reader moves a control: inputs at this moment, or another run.
+
+use super::controls::{ControlEffect, ControlRow};
+use super::wording::say;
+use crate::catalogue::protocol_catalogue::{self, start_scene};
+use crate::scenario::Network;
+use crate::settings::{NetworkSetting, Setting, SettingScope};
+use crate::sources::library;
+use crate::{Error, Input, NodeId, Party, Scenario, Session};
+use faultline_kernel::Span;
+use faultline_kernel::illustration::Phrase;
+use faultline_kernel::playground::Resize;
+use faultline_sim::Condition;
+use faultline_sim::swarm::{TimeModel, check_inputs};
+
+/// The knob with which a protocol keeps nodes ready to join. None can join a swarm.
+const SPARES: &str = "spares";
+/// A playground that has become a swarm keeps its counts for slices of this length.
+const SWARM_SLICE: Span = Span::millis(50);
+
+/// How a control gets a new value.
+#[derive(Clone, PartialEq, Debug)]
+pub enum ControlChange {
+    /// By these inputs, for [`crate::Command::InterveneAll`].
+    Inputs(Vec<Input>),
+    /// By opening this scenario instead, which may be a swarm.
+    Scenario(Box<Scenario>),
+}
+
+impl Session {
+    /// How one of [`Session::controls`] gets this value. The session does not change.
+    ///
+    /// # Errors
+    /// Why that is impossible now, in words for the reader.
+    pub fn control_change(&self, control: &ControlRow, value: u64) -> Result<ControlChange, Error> {
+        let scenario = match (control.effect(value), control.row.setting) {
+            (ControlEffect::Replays, _) => self.with_setting(&control.row, value)?,
+            (ControlEffect::Restarts, _) => self.restarted_with(control, value)?,
+            (ControlEffect::FromNowOn, Setting::Network(_, setting)) => {
+                let value = value.clamp(control.row.min, control.row.max);
+                return Ok(ControlChange::Inputs(vec![self.network_input(setting, value)]));
+            }
+            (ControlEffect::FromNowOn, _) => {
+                let resize = control.control.resizes.iter().find(|(size, _)| *size == value);
+                return match &resize.expect("only a resize changes a knob during a run").1 {
+                    Ok(resize) => self.resize_inputs(resize, value).map(ControlChange::Inputs),
+                    Err(reason) => {
+                        let play = &self.branch_run().play;
+                        Err(Error::new(say(play, "control", &Phrase::new(reason))))
+                    }
+                };
+            }
+        };
+        Ok(ControlChange::Scenario(Box::new(scenario)))
+    }
+
+    /// The scenario's network with the loss, duplication and latency of this moment.
+    pub(super) fn network_in_force(&self) -> Network {
+        let config = self.branch_run().play.network().config;
+        Network {
+            latency_us: [config.latency.min.0, config.latency.max.0],
+            loss_ppm: config.loss_ppm,
+            duplicate_ppm: config.duplicate_ppm,
+            ..self.opened_scenario().network.clone()
+        }
+    }
+
+    fn network_input(&self, setting: NetworkSetting, value: u64) -> Input {
+        let mut network = self.opened_scenario().network.clone();
+        let [min, max] = network.latency_us;
+        network.set(SettingScope::All, setting, value);
+        match setting {
+            NetworkSetting::Loss => Input::Loss { ppm: network.loss_ppm },
+            NetworkSetting::Duplicates => Input::Duplication { ppm: network.duplicate_ppm },
+            _ => {
+                // The shortest latency keeps its proportion to the longest.
+                let max_us = network.latency_us[1];
+                Input::Latency { min_us: (max_us.saturating_mul(min) / max).max(1), max_us }
+            }
+        }
+    }
+
+    fn resize_inputs(&self, resize: &Resize, size: u64) -> Result<Vec<Input>, Error> {
+        let Resize { node: asked, request, joining, shut_down, .. } = resize;
+        let is_down = |node| self.simulated_condition(node) == Condition::Down;
+        let returning = joining.iter().copied().filter(|node| is_down(*node));
+        let mut inputs: Vec<Input> = returning.map(|node| Input::Restart { node }).collect();
+        let mut sides = self.sides_as_cut();
+        if let Some(own) = sides.iter().position(|side| side.contains(asked))
+            && joining.iter().any(|node| !sides[own].contains(node))
+        {
+            sides.iter_mut().for_each(|side| side.retain(|node| !joining.contains(node)));
+            sides[own].extend(joining);
+            sides.retain(|side| !side.is_empty());
+            inputs.push(if sides.len() > 1 { Input::cut(&sides) } else { Input::Heal });
+        }
+        inputs.push(match request {
+            Some(json) => Input::request(*asked, Some(crate::base::read_json::parse(json)?)),
+            None => Input::members(NodeId(u32::try_from(size - 1).expect("it counts nodes"))),
+        });
+        let running = shut_down.iter().copied().filter(|node| !is_down(*node));
+        inputs.extend(running.map(|node| Input::Crash { node }));
+        Ok(inputs)
+    }
+
+    /// The sides of the partition in the order of its input, which is their order in the picture.
+    fn sides_as_cut(&self) -> Vec<Vec<NodeId>> {
+        let run = &self.branch_run().play.run;
+        let mut done = run.inputs()[..run.view().inputs_done()].iter().rev();
+        let groups = done.find_map(|scheduled| match &scheduled.input {
+            faultline_sim::Input::Cut { groups } => Some(&groups[..]),
+            _ => None,
+        });
+        let mut sides = run.view().network().sides();
+        sides.sort_by_key(|side| {
+            let groups = groups.unwrap_or_default().iter();
+            groups.take_while(|group| !group.contains(&Party::Node(side[0]))).count()
+        });
+        sides
+    }
+
+    /// The run from its start, in which the other controls keep the values that they show.
+    fn restarted_with(&self, control: &ControlRow, value: u64) -> Result<Scenario, Error> {
+        let mut inputs = self.branch_run().play.inputs();
+        // The reader's own inputs have a position among the events.
+        inputs.retain(|scheduled| scheduled.after.is_none());
+        let network = self.network_in_force();
+        let mut scenario = Scenario { inputs, network, open_us: None, ..self.branch_as_scenario() };
+        if !control.steps.is_empty() && value > control.row.max {
+            return with_size(&scenario, value);
+        }
+        for size in self.controls().iter().filter(|other| !other.control.resizes.is_empty()) {
+            scenario.config.insert(size.id.to_owned(), size.row.value);
+        }
+        scenario.set(self.protocol_entry(), &control.row, value)?;
+        Ok(scenario)
+    }
+}
+
+/// The slider that takes a scenario from a few nodes to a swarm, if its protocol has one.
+#[must_use]
+pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
+    let controls = Session::open(start_of(scenario).ok()?).ok()?.controls();
+    let mut control = controls.into_iter().find(|control| !control.steps.is_empty())?;
+    control.control.resizes.clear();
+    control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
+    Some(control)
+}
+
+/// The playground's other controls that set a knob, with the values of this scenario. They serve a
+/// swarm, which has no session to ask.
+#[must_use]
+pub fn knob_controls(scenario: &Scenario) -> Vec<ControlRow> {
+    let Ok(session) = start_of(scenario).and_then(Session::open) else { return Vec::new() };
+    let mut controls = session.controls();
+    controls.retain(|it| it.steps.is_empty() && it.row.setting == Setting::Knob(it.id));
+    for control in &mut controls {
+        control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
+    }
+    controls
+}
+
+/// The start of the playground with the knobs and the network of a scenario, and this many nodes.
+/// It is a swarm if they are too many for a graph.
+///
+/// # Errors
+/// If the protocol has no [`size_control`], or cannot have so many nodes.
+pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
+    let id = size_control(scenario).map(|control| control.id);
+    let knobs = protocol_catalogue::protocol(&scenario.protocol)?.knobs;
+    let knob = knobs.iter().find(|knob| Some(knob.id) == id);
+    let knob = knob.ok_or_else(|| Error::new("this protocol has no slider for its size"))?;
+    let mut start = start_of(scenario)?;
+    let spares = start.config.remove_entry(SPARES);
+    start.config.clone_from(&scenario.config);
+    start.config.insert(knob.id.to_owned(), nodes);
+    start.network = scenario.network.clone();
+    if nodes > knob.max {
+        (start.time, start.slice_us) = (Some(TimeModel::EventDriven), Some(SWARM_SLICE));
+        start.config.remove(SPARES);
+        start.inputs.retain(|input| check_inputs(std::slice::from_ref(input)).is_ok());
+    } else {
+        start.config.extend(spares);
+    }
+    start.adapt_to_settings()?;
+    Ok(start)
+}
+
+fn start_of(scenario: &Scenario) -> Result<Scenario, Error> {
+    library::scenario(&scenario.protocol, start_scene(&scenario.protocol))
+}

@@ -1,0 +1,88 @@
+// The playground's sliders act from now on, or say beforehand that they restart the run.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { servePage } from "./harness.mjs";
+import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+/** Opens a sandbox, paused after 300 ms. */
+async function open(t, protocol) {
+  const options = { fragment: scenarioFragment("sandbox", protocol), story: true, query: "t=300" };
+  const user = await PageUser.open(t, browser, await servePage(t), options);
+  const { page } = user;
+  const slider = (name) => page.getByRole("slider", { name });
+  const shows = (id, text) =>
+    page.locator(`[data-control=${id}]`).getByText(text, { exact: true }).waitFor();
+  return { user, page, slider, shows };
+}
+
+test("a slow drag from 5 to 8 servers is one change of membership", async (t) => {
+  const { user, page, slider, shows } = await open(t, "raft");
+  const { x, y, width, height } = await slider("Servers").boundingBox();
+  const moveTo = (size) => page.mouse.move(x + 7 + ((width - 14) * (size - 2)) / 7, y + height / 2);
+  await moveTo(5);
+  await page.mouse.down();
+  await moveTo(7);
+  await shows("servers", "7");
+  await page.waitForTimeout(600);
+  assert.equal(await user.node("n6").count(), 0);
+  await moveTo(8);
+  await page.mouse.up();
+  await user.node("n8").waitFor();
+  assert.equal(await user.seconds(), 0.3);
+  await slider("Servers").press("ArrowRight");
+  await page.getByText("The previous change is not committed yet").waitFor();
+  assert.equal(await slider("Servers").inputValue(), "8");
+  await user.press("Undo");
+  await shows("servers", "5");
+  await user.node("n6").waitFor({ state: "detached" });
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a restart is announced, and is undone in order with the loss before it", async (t) => {
+  const { user, page, slider, shows } = await open(t, "raft");
+  await slider("Loss").fill("40");
+  const place = await slider("Heartbeat").boundingBox();
+  await slider("Heartbeat").hover();
+  await page.getByText("Changing “Heartbeat” restarts the run.").waitFor();
+  for (const value of ["80", "120"]) {
+    await slider("Heartbeat").fill(value);
+    await page.getByText(new RegExp(`“Heartbeat” set to ${value}`)).waitFor();
+  }
+  assert.deepEqual([await user.seconds(), await slider("Heartbeat").boundingBox()], [0, place]);
+  for (const [button, value] of [["Undo", 80], ["Undo", 50], ["Redo", 80], ["Undo", 50]]) {
+    await user.press(button);
+    await shows("heartbeat_ms", `${value} ms`);
+  }
+  await user.waitForRedraw();
+  assert.deepEqual([await user.seconds(), await slider("Loss").inputValue()], [0.3, "40"]);
+  await user.press("Undo");
+  await shows("loss", /^0/);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the size of gossip leads from a newcomer to a swarm", async (t) => {
+  const { user, page, slider, shows } = await open(t, "rumour");
+  await slider("Nodes").press("ArrowRight");
+  await user.node("n31").waitFor();
+  assert.equal(await user.seconds(), 0.3);
+  await slider("Nodes").fill("9");
+  await page.getByText("“Nodes” set to 200").waitFor();
+  await shows("nodes", "200");
+  await slider("Nodes").fill("12");
+  await page.locator(".page.swarm").first().waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("Play ends going step by step, but a proposal does not", async (t) => {
+  const { user, page } = await open(t, "paxos");
+  await user.press("Step by step");
+  await user.press(/blue/);
+  const inboxes = page.getByRole("region", { name: "Inboxes" });
+  await inboxes.getByRole("button", { name: /^Deliver Prepare/ }).nth(2).waitFor();
+  await user.press("Play");
+  await inboxes.waitFor({ state: "hidden" });
+  await user.waitUntilAfter(0.31);
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -1,0 +1,165 @@
+//! Controls that leave the past alone: they act from now on, or restart the run.
+
+use super::step_by_step::{act, apply, assert_is_shared, press, sandbox, wait};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::playground::{ControlChange, ControlRow, size_control, with_size};
+use faultline_lab::{Command, Input, Scenario, Session, library_scenario};
+
+fn started(protocol: &str) -> Session {
+    let mut session = open(&sandbox(protocol));
+    wait(&mut session, 100);
+    session
+}
+
+fn control(session: &Session, id: &str) -> ControlRow {
+    session.controls().into_iter().find(|control| control.id == id).expect(id)
+}
+
+fn change(session: &Session, id: &str, value: u64) -> Result<ControlChange, String> {
+    session.control_change(&control(session, id), value).map_err(|error| error.to_string())
+}
+
+/// Moves a slider, and checks that the past stays as it is.
+fn slide(session: &mut Session, id: &str, value: u64) {
+    let (past, change) = (session.csv(), change(session, id, value));
+    let Ok(ControlChange::Inputs(inputs)) = change else { panic!("{id} = {value}: {change:?}") };
+    apply(session, Command::InterveneAll(inputs));
+    assert!(session.csv().starts_with(&past));
+    assert_eq!(control(session, id).row.value, value);
+}
+
+fn restarted(session: &Session, id: &str, value: u64) -> Scenario {
+    match change(session, id, value) {
+        Ok(ControlChange::Scenario(scenario)) => *scenario,
+        other => panic!("{id} = {value}: {other:?}"),
+    }
+}
+
+fn present(session: &Session) -> u64 {
+    (session.nodes() - session.absent_nodes().len()) as u64
+}
+
+#[test]
+fn loss_and_latency_apply_from_now_on_and_show_the_value_of_the_moment() {
+    let mut session = started("raft");
+    let values = |session: &Session| ["loss", "latency"].map(|id| control(session, id).row.value);
+    slide(&mut session, "loss", 60);
+    slide(&mut session, "latency", 90);
+    wait(&mut session, 500);
+    assert_is_shared(&session);
+    assert_eq!(values(&open(&restarted(&session, "heartbeat_ms", 70))), [60, 90]);
+    apply(&mut session, Command::SeekTime(Time(50_000)));
+    assert_eq!(values(&session), [0, 15]);
+    apply(&mut session, Command::Undo);
+    assert_eq!(values(&session), [60, 15]);
+}
+
+#[test]
+fn servers_join_and_leave_without_a_new_election() {
+    let mut session = started("raft");
+    assert_eq!(present(&session), 5);
+    for size in [6, 9, 5, 3, 2, 8] {
+        slide(&mut session, "servers", size);
+        assert_eq!(present(&session), size);
+        wait(&mut session, 600);
+        let nodes = session.scene().nodes;
+        for node in nodes.iter().take(size as usize) {
+            assert_eq!((&node.strip, node.tentative_cells), (&nodes[0].strip, 0), "{size}");
+            assert_eq!(node.badge, Some(1), "the term stays");
+        }
+    }
+    assert_is_shared(&session);
+    assert_eq!(present(&open(&restarted(&session, "heartbeat_ms", 70))), 8);
+    apply(&mut session, Command::Undo);
+    assert_eq!(present(&session), 2);
+}
+
+#[test]
+fn a_change_that_raft_cannot_make_now_is_refused_with_its_reason() {
+    let assert_refused = |session: &Session, size, reason: &str| {
+        let said = change(session, "servers", size).expect_err(reason);
+        assert!(said.contains(reason), "{said}");
+    };
+    assert_refused(&open(&sandbox("raft")), 6, "Only a leader");
+    let mut session = started("raft");
+    assert_refused(&session, 2, "Remove fewer");
+    slide(&mut session, "servers", 6);
+    assert_refused(&session, 7, "not committed yet");
+    act(&mut session, Input::cut(&[vec![NodeId(0)]]));
+    assert_refused(&session, 7, "cannot reach a majority");
+}
+
+#[test]
+fn a_new_server_joins_the_leaders_side_of_a_partition() {
+    let mut session = started("raft");
+    act(&mut session, Input::cut(&[[0, 1, 2].map(NodeId).into()]));
+    slide(&mut session, "servers", 6);
+    assert_eq!(session.scene().sides[0], [0, 1, 2, 5].map(NodeId));
+}
+
+#[test]
+fn stories_hide_no_server() {
+    let story = library_scenario("raft", "newcomer").expect("it is in the library");
+    assert_eq!(open(&story).absent_nodes(), []);
+}
+
+#[test]
+fn only_sites_that_have_joined_gossip() {
+    for pull in [0, 1] {
+        let mut scenario = sandbox("rumour");
+        scenario.config.extend([("pull".to_owned(), pull), ("k".to_owned(), 12)]);
+        let mut session = open(&scenario);
+        wait(&mut session, 300);
+        slide(&mut session, "nodes", 32);
+        wait(&mut session, 500);
+        let knows = session.scene().nodes.into_iter().map(|node| node.role.id != "susceptible");
+        assert!(knows.eq((0..40).map(|site| site < 32)));
+        slide(&mut session, "nodes", 20);
+        wait(&mut session, 40);
+        let mut contacts = Vec::new();
+        for _ in 0..20 {
+            wait(&mut session, 10);
+            contacts.extend(session.scene().messages.iter().map(|it| it.name.from.max(it.name.to)));
+        }
+        assert_eq!(contacts.iter().max(), Some(&NodeId(19)));
+        assert_is_shared(&session);
+        apply(&mut session, Command::Undo);
+        assert_eq!(present(&session), 32);
+    }
+}
+
+#[test]
+fn one_slider_leads_from_five_sites_to_a_swarm_and_back() {
+    let session = open(&restarted(&started("rumour"), "fanout", 2));
+    for size in [5, 200, 1_000] {
+        let graph = open(&restarted(&session, "nodes", size));
+        assert_eq!((present(&graph), graph.moment().time), (size, Time::ZERO));
+    }
+    let swarm = restarted(&session, "nodes", 1_000_000);
+    assert!(swarm.is_swarm() && swarm.inputs.len() == 1);
+    assert_eq!(size_control(&swarm).map(|control| control.row.value), Some(1_000_000));
+    let back = with_size(&swarm, 30).expect("it is allowed");
+    assert_eq!((back.is_swarm(), back.config), (false, session.scenario().config));
+}
+
+#[test]
+fn more_acceptors_restart_paxos_without_the_readers_proposals() {
+    let mut session = started("paxos");
+    press(&mut session, "blue");
+    let larger = open(&restarted(&session, "acceptors", 5));
+    assert_eq!((present(&larger), larger.intervention_count()), (7, 0));
+}
+
+#[test]
+fn the_list_of_members_names_a_node_and_leaves_the_requests_as_they_were_released() {
+    use faultline_kernel::ProtocolAnswer;
+    use faultline_protocols::rumour::{ClientAnswer, Request};
+    assert_eq!(serde_json::json!(Request {}).to_string(), "{}");
+    assert_eq!(<ClientAnswer as ProtocolAnswer>::KINDS.len(), 2);
+    let mut session = started("rumour");
+    assert!(session.apply(Command::Intervene(Input::members(NodeId(40)))).is_err());
+    act(&mut session, Input::members(NodeId(39)));
+    assert!(session.scenario().to_json().contains(r#""do":"members","node":"n40""#));
+    assert_eq!(present(&session), 40);
+}

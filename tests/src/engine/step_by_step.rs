@@ -1,0 +1,146 @@
+//! Step by step, nothing happens but the reader's moves, which can be undone and shared.
+
+use crate::support::random_commands::open;
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
+use faultline_lab::playground::start_scene;
+use faultline_lab::{Command, Input, MessageState, Scenario, Session, library_scenario, link};
+use faultline_sim::Workload;
+
+pub(super) fn sandbox(protocol: &str) -> Scenario {
+    library_scenario(protocol, start_scene(protocol)).expect("it is in the library")
+}
+
+pub(super) fn apply(session: &mut Session, command: Command) {
+    session.apply(command).expect("the command is possible");
+    while session.work(100_000) {}
+}
+
+pub(super) fn act(session: &mut Session, input: Input) {
+    apply(session, Command::Intervene(input));
+}
+
+pub(super) fn wait(session: &mut Session, ms: u64) {
+    apply(session, Command::RunTo(session.moment().time + Span::millis(ms)));
+}
+
+pub(super) fn press(session: &mut Session, id: &str) {
+    let mut buttons = session.narration().expect("it has a playground").buttons.into_iter();
+    act(session, buttons.find(|button| button.id == id).expect(id).input);
+}
+
+/// Checks that a link and a file give the same run.
+pub(super) fn assert_is_shared(session: &Session) {
+    let file = Scenario::from_json(&session.scenario().to_json());
+    for scenario in [link::decode(&session.fragment()), file] {
+        let shared = open(&scenario.expect("it can be read"));
+        assert_eq!((shared.csv(), shared.notice()), (session.csv(), None));
+        assert_eq!(shared.inboxes(), session.inboxes());
+        assert_eq!(shared.absent_nodes(), session.absent_nodes());
+    }
+}
+
+fn switch(session: &mut Session) {
+    act(session, session.step_by_step_switch());
+}
+
+fn deliver(session: &mut Session, node: usize, label: &str) {
+    let messages = session.inboxes().swap_remove(node - 1).messages;
+    let message = messages.iter().rfind(|message| message.label.starts_with(label));
+    let message = message.unwrap_or_else(|| panic!("no {label} in {messages:?}"));
+    act(session, message.deliver.clone().expect("it can arrive"));
+}
+
+#[test]
+fn ten_moves_make_a_proposer_adopt_its_rivals_value_also_with_slow_disks() {
+    for disk_us in [[0, 0], [500_000, 900_000]] {
+        let mut scenario = sandbox("paxos");
+        scenario.network.disk_us = disk_us;
+        let mut session = open(&scenario);
+        wait(&mut session, 1_000);
+        assert_eq!(session.moment().events, 5, "the nodes start, and wait for a proposal");
+        switch(&mut session);
+        for (proposer, value) in [(1, "blue"), (2, "green")] {
+            press(&mut session, value);
+            for acceptor in [3, 4] {
+                deliver(&mut session, acceptor, "Prepare");
+                deliver(&mut session, proposer, "Promise");
+            }
+            deliver(&mut session, 3, "Accept");
+        }
+        let goals = session.narration().expect("it has a playground").goals;
+        assert!(goals.iter().any(|goal| goal.id == "adopt" && goal.is_reached));
+        assert!(session.scenario().to_json().contains(r#""do":"step-by-step"}"#));
+        assert_is_shared(&session);
+    }
+}
+
+#[test]
+fn timers_and_clients_wait_and_then_go_on_with_the_time_that_they_had_left() {
+    let workload = Workload::new(Span::millis(20), Time(40_000), u32::MAX);
+    let mut session = open(&Scenario { workload: Some(workload), ..sandbox("raft") });
+    wait(&mut session, 105);
+    switch(&mut session);
+    let remaining = |session: &Session| session.scene().nodes[1].countdowns[0].remaining;
+    let (moment, left) = (session.moment(), remaining(&session));
+    let messages = session.scene().messages;
+    assert!(!messages.is_empty() && messages.iter().all(|it| it.fate == MessageState::Held));
+    apply(&mut session, Command::Play);
+    session.tick(100.0);
+    assert_eq!((session.moment(), session.playing()), (moment, false));
+    wait(&mut session, 60_000);
+    assert_eq!(session.moment().events, moment.events);
+    switch(&mut session);
+    assert_eq!((session.is_step_by_step(), remaining(&session)), (false, left));
+    let requests = session.csv().matches(" asks ").count();
+    wait(&mut session, 1_000);
+    assert!(session.csv().matches(" asks ").count() >= requests + 49);
+    assert_eq!(session.scene().nodes[0].role.id, "leader");
+    act(&mut session, Input::Crash { node: NodeId(0) });
+    wait(&mut session, 2_000);
+    assert!(session.scene().nodes[1..].iter().any(|node| node.role.id == "leader"));
+}
+
+#[test]
+fn a_timer_fires_when_it_is_clicked_and_a_crashed_node_receives_nothing() {
+    let mut session = open(&sandbox("raft"));
+    wait(&mut session, 300);
+    switch(&mut session);
+    let fire = session.inboxes()[1].timers[0].fire.clone();
+    act(&mut session, fire);
+    assert_eq!(session.scene().nodes[1].role.id, "candidate");
+    act(&mut session, Input::Crash { node: NodeId(2) });
+    let inboxes = session.inboxes();
+    let can_arrive = |node: usize| inboxes[node].messages.last().map(|it| it.deliver.is_some());
+    assert_eq!((inboxes.len(), can_arrive(2), can_arrive(3)), (5, Some(false), Some(true)));
+}
+
+#[test]
+fn random_moves_in_every_protocol_are_undone_redone_and_shared() {
+    for (seed, (about, _)) in (0..).zip(faultline_lab::protocols()) {
+        let mut rng = KeyedRng::new(seed, RngPurpose::Choose, &[]);
+        let mut scenario = sandbox(about.id);
+        scenario.network.disk_us = [0, 3_000];
+        scenario.inputs.retain(|input| input.at < Time(20_000));
+        let mut session = open(&scenario);
+        wait(&mut session, 20);
+        switch(&mut session);
+        for _ in 0..25 {
+            let node = NodeId(rng.below_u32(2));
+            let mut moves = vec![session.step_by_step_switch(), Input::request(node, None)];
+            moves.extend([Input::Pause { node }, Input::Resume { node }]);
+            for inbox in session.inboxes() {
+                moves.extend(inbox.timers.into_iter().map(|timer| timer.fire));
+                moves.extend(inbox.messages.into_iter().map(|it| it.deliver.unwrap_or(it.drop)));
+            }
+            let state = |session: &Session| (session.moment().events, session.inboxes());
+            let before = state(&session);
+            act(&mut session, moves.swap_remove(rng.below(moves.len() as u64) as usize));
+            let after = state(&session);
+            apply(&mut session, Command::Undo);
+            assert_eq!(state(&session), before, "{}", about.id);
+            apply(&mut session, Command::Redo);
+            assert_eq!(state(&session), after, "{}", about.id);
+        }
+        assert_is_shared(&session);
+    }
+}

@@ -1,0 +1,89 @@
+//! Changes of settings, which replace the session. They can be undone like interventions.
+
+use super::LabHandle;
+use crate::base::lab::{Command, Session};
+
+/// How many changes can be undone. Each keeps a whole run in memory.
+const RESTARTS_MAX: usize = 8;
+
+/// The changes of settings in the open run.
+#[derive(Default)]
+pub(super) struct Restarts {
+    done: Vec<Restart>,
+    pub(super) undone: Vec<Session>,
+}
+
+/// What a change of settings has displaced.
+struct Restart {
+    /// Whether the session before it became the earlier run.
+    became_earlier: bool,
+    /// If so, the former earlier run; otherwise that session.
+    displaced: Option<Session>,
+    planned: usize,
+    showed_changed: bool,
+}
+
+impl LabHandle {
+    /// Replaces the session by the same run with other settings, and keeps the run as it was: the
+    /// story that the reader has left, or else the last run that was not made by settings alone.
+    pub(crate) fn play_instead(&self, session: Session) {
+        self.0.restarts.borrow_mut().undone.clear();
+        self.restart(session);
+        // The editor of a program or a diagram has its own undo, and must match the run.
+        if self.has_program() || self.read(Session::is_scripted) {
+            self.0.restarts.take();
+        }
+    }
+
+    /// Whether there is an intervention or a change of settings to undo.
+    pub(crate) fn can_undo(&self) -> bool {
+        self.read(Session::can_undo) || !self.0.restarts.borrow().done.is_empty()
+    }
+
+    /// Whether there is one to redo.
+    pub(crate) fn can_redo(&self) -> bool {
+        self.read(Session::can_redo) || !self.0.restarts.borrow().undone.is_empty()
+    }
+
+    /// Carries out a command if it undoes or redoes a change of settings. Returns whether it did.
+    pub(crate) fn undo_or_redo_restart(&self, command: &Command) -> bool {
+        match command {
+            Command::Undo if !self.read(Session::can_undo) => self.undo_restart().is_some(),
+            Command::Redo if !self.read(Session::can_redo) => {
+                let undone = self.0.restarts.borrow_mut().undone.pop();
+                undone.map(|session| self.restart(session)).is_some()
+            }
+            _ => false,
+        }
+    }
+
+    fn restart(&self, session: Session) {
+        let state = &self.0;
+        state.is_readers_work.set(true);
+        let planned = state.planned.replace(session.intervention_count());
+        let showed_changed = state.shows_changed.replace(true);
+        let before = state.session.replace(session);
+        let keeps_story = state.earlier.borrow().as_ref().is_some_and(Session::has_story);
+        let became_earlier =
+            !showed_changed || (before.intervention_count() > planned && !keeps_story);
+        let displaced =
+            if became_earlier { state.earlier.replace(Some(before)) } else { Some(before) };
+        let done = &mut state.restarts.borrow_mut().done;
+        if done.len() == RESTARTS_MAX {
+            done.remove(0);
+        }
+        done.push(Restart { became_earlier, displaced, planned, showed_changed });
+        self.clear_picture();
+    }
+
+    fn undo_restart(&self) -> Option<()> {
+        let (state, mut restarts) = (&self.0, self.0.restarts.borrow_mut());
+        let Restart { became_earlier, displaced, planned, showed_changed } = restarts.done.pop()?;
+        let before = if became_earlier { state.earlier.replace(displaced) } else { displaced };
+        restarts.undone.push(state.session.replace(before?));
+        state.planned.set(planned);
+        state.shows_changed.set(showed_changed);
+        self.clear_picture();
+        Some(())
+    }
+}
