@@ -3,6 +3,8 @@
 #[expect(unreachable_pub, reason = "the library exports these digests")]
 #[path = "src/results/outline.rs"]
 mod outline;
+#[path = "build/algorithms.rs"]
+mod algorithms;
 #[path = "build/playgrounds.rs"]
 mod playgrounds;
 #[path = "build/questions.rs"]
@@ -62,6 +64,7 @@ fn main() {
     write("export.txt", words::write(&words::read(&[here.join("src/export/en.ftl")], |_| true)));
     let goals = |entry: &Entry| playgrounds::goals(&entry.id, &protocols.join(&entry.id));
     write("goals.txt", library.entries().iter().map(goals).collect());
+    write("sandboxes.txt", playgrounds::sandboxes(library.entries(), &protocols));
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
@@ -72,6 +75,7 @@ fn main() {
     write("points.txt", library.entries().iter().map(|it| points(&it.id, &protocols)).collect());
     write("exercises.txt", exercises(&here.join("../code/src/exercises")));
     questions::write(&ids, &here, write);
+    algorithms::write(&ids, &here, write);
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
@@ -175,16 +179,21 @@ fn message_table(name: &str, file: &str) -> String {
 
 /// The source of the fields of a bundle that guests and the first load of the page do without.
 fn later_fields(protocol_type: &str, folder: &Path) -> String {
-    let start = playgrounds::start(folder);
+    let start = playgrounds::start(folder, playgrounds::START);
+    let sandbox = match folder.join(playgrounds::SANDBOX).exists() {
+        true => playgrounds::start(folder, playgrounds::SANDBOX),
+        false => String::new(),
+    };
     format!(
-        "narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), playground: {start:?}"
+        "narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), \
+         playground: {start:?}, sandbox: {sandbox:?}"
     )
 }
 
 /// The source of a static with what belongs to a protocol.
 fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
-    let kit = if name == "FIRST" { "GRID_ONLY" } else { "ALL_FIGURES" };
-    let later = later.as_deref().unwrap_or("narrator: None, playground: \"\"");
+    let kit = if name == "FIRST" { "GRAPH_ONLY" } else { "ALL_FIGURES" };
+    let later = later.as_deref().unwrap_or("narrator: None, playground: \"\", sandbox: \"\"");
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
          words: &{name}_WORDS, picture_kit: &crate::picture::{kit}, {later}, \

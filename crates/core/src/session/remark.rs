@@ -18,7 +18,7 @@ impl Session {
         let told = if self.follows_story() {
             let pointer = self.scenario.pointer(self.current_step());
             // Once the run has moved on, the step no longer says what matters.
-            let pointer = if self.is_between_stops() { None } else { pointer };
+            let pointer = if self.is_at_step() { pointer } else { None };
             pointer.map(|pointer| Explanation::of_targets(&Vec::from_iter(pointer.targets())))
         } else {
             self.remark().map(|remark| remark.explanation.clone())

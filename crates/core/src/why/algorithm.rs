@@ -1,0 +1,147 @@
+//! The pseudocode of a protocol, with the line that an event has applied.
+
+use super::past::Past;
+use super::pseudocode::{self, Line, has};
+use super::texts::say;
+use crate::catalogue::words;
+use crate::picture::Explanation;
+use crate::session::Session;
+use faultline_kernel::NodeId;
+use faultline_sim::{EventKind, RequestFate};
+use std::ops::Range;
+
+/// The algorithm of a protocol.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Algorithm {
+    /// Its lines. Each one that is not indented begins a rule.
+    pub lines: Vec<AlgorithmLine>,
+    /// The line that the explained event has applied.
+    pub applied: Option<AppliedLine>,
+    /// Whether that event belongs to an extension of the protocol, which has no lines.
+    pub is_extension: bool,
+}
+
+/// A line of pseudocode.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct AlgorithmLine {
+    /// Its id, which stays the same when the text changes.
+    pub id: &'static str,
+    /// How many levels it is indented.
+    pub depth: usize,
+    /// Its text, with `**` around keywords.
+    pub text: String,
+    /// How its rule can be broken.
+    pub switch: Option<RuleSwitch>,
+}
+
+/// The knob that switches a rule off.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct RuleSwitch {
+    /// The id of the knob.
+    pub knob: &'static str,
+    /// What nodes do without the rule.
+    pub effect: String,
+    /// Whether the rule is off in this run.
+    pub is_off: bool,
+}
+
+/// The application of a line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct AppliedLine {
+    /// The index of the line.
+    pub line: usize,
+    /// The indices of the lines of its rule.
+    pub rule: Range<usize>,
+    /// The node that applied it.
+    pub node: NodeId,
+    /// The values, such as "here: blue, from ballot 1".
+    pub values: Option<String>,
+    /// The section of the paper, or nothing.
+    pub source: &'static str,
+}
+
+impl Session {
+    /// Whether the protocol has pseudocode.
+    #[must_use]
+    pub fn has_algorithm(&self) -> bool {
+        pseudocode::position(self.protocol()).is_some()
+    }
+
+    /// The protocol's pseudocode, with the line that the main event of an explanation has applied.
+    #[must_use]
+    pub fn algorithm(&self, explanation: &Explanation) -> Option<Algorithm> {
+        let past = Past::new(self, explanation);
+        let code = past.pseudocode?;
+        let main = past.reported(explanation).first().copied();
+        let events = main.map_or_else(Vec::new, |event| stand_ins(&past, event));
+        let is_extension =
+            |event: u32| past.note_kind(event).is_some_and(|kind| has(&code.extensions, kind.id));
+        let mut of_core = events.iter().copied().take_while(|event| !is_extension(*event));
+        let applied = of_core.find_map(|event| applied_line(&past, &code.lines, event));
+        Some(Algorithm {
+            lines: code.lines.iter().map(|line| self.algorithm_line(line)).collect(),
+            is_extension: applied.is_none() && events.into_iter().any(is_extension),
+            applied,
+        })
+    }
+
+    fn algorithm_line(&self, line: &'static Line) -> AlgorithmLine {
+        let switch = |knob: &'static str| RuleSwitch {
+            knob,
+            effect: words::word(&[self.protocol(), "knob", knob]),
+            is_off: self.opened_scenario().config.get(knob).is_some_and(|value| *value > 0),
+        };
+        AlgorithmLine {
+            id: &line.id,
+            depth: line.depth,
+            text: say(&[self.protocol(), "-line-", &line.id].concat(), &[]),
+            switch: line.knob.as_deref().map(switch),
+        }
+    }
+}
+
+/// The events whose lines can stand for an event, the best first.
+fn stand_ins(past: &Past<'_>, event: u32) -> Vec<u32> {
+    let is_delivery = past.is(event, EventKind::Deliver);
+    let event = if is_delivery { event } else { past.sending(event).unwrap_or(event) };
+    let handler = past.handler(event);
+    let note = past.main_note(handler);
+    let mut events = Vec::new();
+    if event != handler {
+        events.push(event);
+    }
+    // A request that has started something has its own line, before that of the note.
+    if past.is(event, EventKind::Request) && note.is_some_and(|it| past.record(it).mark().is_some())
+    {
+        events.push(event);
+    }
+    events.extend(note.into_iter().chain([handler]).chain(past.sends(handler).next()));
+    events
+}
+
+fn applied_line(past: &Past<'_>, lines: &[Line], event: u32) -> Option<AppliedLine> {
+    let (record, note) = (past.record(event), past.note_kind(event));
+    let line = lines.iter().position(|line| match record.kind() {
+        EventKind::Send => has(&line.sends, past.message_kind(event).id),
+        EventKind::Deliver => has(&line.receives, past.message_kind(event).id),
+        EventKind::Request if record.request_fate() == RequestFate::Arrived => {
+            let kind = past.log.note(record).map(|it| &past.about.requests[usize::from(it.kind)]);
+            kind.is_some_and(|kind| has(&line.requests, kind.id))
+        }
+        _ => note.is_some_and(|kind| has(&line.notes, kind.id)),
+    })?;
+    let begins_rule = |index: &usize| lines[*index].depth == 0;
+    let start = (0..=line).rfind(begins_rule).unwrap_or(0);
+    let end = (line + 1..lines.len()).find(begins_rule).unwrap_or(lines.len());
+    Some(AppliedLine {
+        line,
+        rule: start..end,
+        node: record.node_id()?,
+        values: past.values(event),
+        source: note.map_or("", |kind| kind.source),
+    })
+}

@@ -1,0 +1,49 @@
+//! Answers *Why?* with a sequence diagram, and *By which rule?* with a line of pseudocode.
+//!
+//! Both are made from one [`Explanation`]. The page has none of this in its first load.
+
+mod pseudocode;
+mod past;
+mod selection;
+mod faults;
+mod texts;
+mod diagram;
+mod algorithm;
+
+pub use algorithm::{Algorithm, AlgorithmLine, AppliedLine, RuleSwitch};
+pub use diagram::SequenceDiagram;
+
+use crate::picture::Explanation;
+use crate::session::Session;
+use past::Past;
+
+impl Session {
+    /// What *Why?* explains: this event, or without one the current explanation. If that reports no
+    /// event, it gets the latest one that concerns its nodes.
+    #[must_use]
+    pub fn explanation_of(&self, event: Option<u32>) -> Explanation {
+        let mut current = self.explanation().unwrap_or_default();
+        match event {
+            Some(event) if current.events.first() == Some(&event) => {}
+            Some(event) => current = Explanation::new(Vec::new(), vec![event]),
+            None if current.events.is_empty() && current.request.is_none() => {
+                current.events.extend(self.latest_event_about(&current));
+            }
+            None => {}
+        }
+        current
+    }
+
+    /// Routine traffic counts only for a reader who steps through it.
+    fn latest_event_about(&self, explanation: &Explanation) -> Option<u32> {
+        let past = Past::new(self, explanation);
+        let is_stepping = !self.playing() && explanation.nodes.is_empty();
+        let latest = self.sentence().filter(|row| {
+            let is_concerned = explanation.nodes.is_empty()
+                || row.node.is_none_or(|node| explanation.nodes.contains(&node));
+            is_concerned && (is_stepping || !past.is_routine(row.event))
+        });
+        let event = latest.map(|row| row.event).filter(|event| !past.is_first_boot(*event));
+        event.or_else(|| past.latest_milestone(&explanation.nodes))
+    }
+}

@@ -1,0 +1,91 @@
+# The lines of the pseudocode in `algorithm.toml`. Keywords are between two asterisks.
+
+paxos-line-on-request = **when** a client asks me to propose a value:
+paxos-line-redirect = **if** I am not a proposer: name one
+paxos-line-answer = **else if** I know the chosen value: answer with it
+paxos-line-keep-value = **else if** I already have a value: let the client wait
+paxos-line-take-value = **else** make it my own value, and start a ballot
+
+paxos-line-start-ballot = **to** start a ballot:
+paxos-line-number = n = a higher number that no other proposer uses
+paxos-line-prepare = save n, and send Prepare(n) to the acceptors
+
+paxos-line-on-prepare = **when** Prepare(n) arrives:
+paxos-line-refuse-prepare = **if** I have promised a higher ballot: refuse
+paxos-line-promise = **else** save n as my promise, and reply Promise(n)
+paxos-line-report = with the last value that I accepted, and its ballot
+
+paxos-line-on-promises = **when** a quorum has promised ballot n:
+paxos-line-if-reported = **if** any of them has accepted a value:
+paxos-line-adopt = v = the one with the highest ballot
+paxos-line-own-value = **else** v = my own value
+paxos-line-propose = send Accept(n, v) to the acceptors
+
+paxos-line-on-accept = **when** Accept(n, v) arrives:
+paxos-line-refuse-accept = **if** I have promised a higher ballot: refuse
+paxos-line-accept = **else** promise n, accept v, and save both
+paxos-line-announce = send Accepted(n, v) to the proposer and the learners
+
+paxos-line-learning = **until** I know the chosen value:
+paxos-line-learn = **if** a quorum has accepted v in one ballot: v is chosen
+paxos-line-tell = as a learner, tell the proposers
+paxos-line-believe = **if** I am told that v is chosen: remember v
+paxos-line-ask = as a learner, ask the acceptors for what I may have missed
+
+paxos-line-in-ballot = **while** my ballot is under way:
+paxos-line-abandon = **if** an acceptor refuses: abandon the ballot
+paxos-line-back-off = wait for a random time, and start a new one
+paxos-line-retry = **if** no quorum replies in time: start a new ballot
+
+paxos-line-on-restart = **when** I restart, read from my disk:
+paxos-line-recover-ballot = the last ballot that I started
+paxos-line-recover-promise = the ballot that I promised
+paxos-line-recover-value = the last value that I accepted
+
+## What a node did, as a label in the sequence diagram. `.here` has the values for its line.
+
+paxos-did-refers = redirects the client
+    .here = { $proposer } is a proposer
+paxos-did-knows-already = answers { $value }
+    .here = { $value } is chosen
+paxos-did-has-a-wish = keeps { $wish }
+    .here = { $wish } came before { $value }
+paxos-did-prepares = starts ballot { $ballot }
+    .here = n = { $ballot }
+paxos-did-refuses-prepare = refuses ballot { $ballot }
+    .here = n = { $ballot }, but ballot { $promised } is promised
+paxos-did-promises = promises ballot { $ballot }
+    .here = n = { $ballot }, with no value to report
+paxos-did-promises-and-reports = reports { $value }
+    .here = { $value }, from ballot { $accepted }
+paxos-did-adopts = adopts { $value }
+    .here = { $value }, from ballot { $accepted }
+paxos-did-ignores = ignores { $told }
+    .here = proposes { $value }, although { $told } was reported
+paxos-did-proposes = proposes { $value }
+    .here = { $value }, in ballot { $ballot }
+paxos-did-refuses-accept = refuses { $value }
+    .here = n = { $ballot }, but ballot { $promised } is promised
+paxos-did-accepts = accepts { $value }
+    .here = { $value }, in ballot { $ballot }
+paxos-did-learns = learns { $value }
+    .here = { $count } of { $acceptors } accepted { $value } in ballot { $ballot }
+paxos-did-is-told = learns { $value }
+    .here = { $value }, from { $learner }
+paxos-did-asks = asks the acceptors
+paxos-did-is-beaten = abandons ballot { $ballot }
+    .here = { $acceptor } has promised ballot { $promised }
+paxos-did-backs-off = waits { $wait }
+    .here = waits { $wait }
+paxos-did-lacks-promises = times out
+    .here = too few promised ballot { $ballot } within { $waited }
+paxos-did-lacks-acceptances = times out
+    .here = too few accepted ballot { $ballot } within { $waited }
+paxos-did-has-tried = restarts
+    .here = ballot { $ballot }
+paxos-did-has-promised = restarts
+    .here = ballot { $promised }
+paxos-did-forgets = forgets its promise
+    .here = forgets ballot { $promised }
+paxos-did-has-accepted = restarts with { $value }
+    .here = { $value }, from ballot { $accepted }

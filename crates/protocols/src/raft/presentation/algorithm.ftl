@@ -1,0 +1,108 @@
+# The lines of the pseudocode in `algorithm.toml`. Keywords are between two asterisks.
+
+raft-line-on-timeout = **when** my election timeout runs out:
+raft-line-stand = term = term + 1; become a candidate and vote for myself
+raft-line-request-votes = send RequestVote to the other servers
+
+raft-line-on-request-vote = **when** a candidate asks for my vote:
+raft-line-vote-once = **if** I have voted for another in this term: refuse
+raft-line-compare-logs = **if** my log is more up to date than its log: refuse
+raft-line-vote = **else** save my vote, grant it, and reset my timeout
+
+raft-line-on-vote = **when** I am a candidate and get a vote:
+raft-line-lead = **if** a majority has voted for me: become the leader
+raft-line-no-op = append a no-op entry of my term
+
+raft-line-on-request = **when** a client sends a command:
+raft-line-redirect = **if** I am not the leader: name the leader, if I know it
+raft-line-append = **else** append it to my log; the client waits until it is committed
+
+raft-line-as-leader = **while** I am the leader:
+raft-line-replicate = send each follower the entries that it lacks (AppendEntries)
+raft-line-heartbeat = regularly send an empty AppendEntries as a heartbeat
+raft-line-back-up = **if** a follower refuses: try again from an earlier index
+
+raft-line-on-append = **when** AppendEntries arrives from the leader:
+raft-line-follow = be its follower, and reset my timeout
+raft-line-check-previous = **if** I lack the entry before the new ones: refuse
+raft-line-delete = **only if** an entry conflicts with a new one: delete it and all after it
+raft-line-store = append the entries that I do not have yet
+raft-line-acknowledge = wait until they are on disk before I reply OK
+raft-line-learn-commit = commit what the leader has committed, as far as our logs match
+
+raft-line-on-accepted = **when** I am the leader and a follower replies OK:
+raft-line-count-copies = **if** a majority has stored my log up to a new index i:
+raft-line-own-term = **if** entry i is from an earlier term: wait
+raft-line-commit = **else** commit all entries up to i
+
+raft-line-on-commit = **when** an entry is committed, apply it and answer its client:
+raft-line-apply-once = skip a command that was applied before
+raft-line-read = answer a read only once I know that my state is current
+
+raft-line-on-message = **before** I handle any message:
+raft-line-newer-term = **if** its term is higher than mine: adopt that term, as a follower with no vote cast
+raft-line-older-term = **if** its term is lower than mine: reject it
+
+raft-line-on-restart = **when** I restart, as a follower with my saved term and log:
+raft-line-recover = remember whom I voted for
+
+## What a node did, as a label in the sequence diagram. `.here` has the values for its line.
+
+raft-did-stands = times out
+    .here = term { $term }, after { $waited } without a leader
+raft-did-stands-again = times out again
+    .here = term { $term }, after { $waited } without a winner
+raft-did-refuses-vote-given = has already voted
+    .here = voted for { $other } in term { $term }
+raft-did-refuses-vote-log = has a newer log
+    .here = the log of { $candidate } is behind
+raft-did-votes = votes for { $candidate }
+    .here = { $candidate }, in term { $term }
+raft-did-leads = leads term { $term }
+    .here = { $votes } of { $servers } votes, in term { $term }
+raft-did-writes-no-op = appends a no-op
+    .here = index { $index }, term { $term }
+raft-did-refers = redirects to { $leader }
+    .here = the leader is { $leader }
+raft-did-knows-no-leader = knows no leader
+raft-did-writes = appends { $command }
+    .here = { $command }, at index { $index } in term { $term }
+raft-did-backs-up = goes back to { $next }
+    .here = index { $next }, for { $follower }
+raft-did-yields = follows { $leader }
+    .here = { $leader } leads term { $term }
+raft-did-refuses-gap = lacks entry { $index }
+    .here = no entry at index { $index }
+raft-did-refuses-conflict = entry { $index } differs
+    .here = entry { $index } is from term { $term }, not term { $other }
+raft-did-overwrites = { $count ->
+        [one] deletes entry { $first }
+       *[other] deletes { $count } entries
+    }
+    .here = entry { $first } conflicts with the log of { $leader }
+raft-did-stores = stores up to { $last }
+    .here = up to index { $last }, from { $leader }
+raft-did-learns-commit = commits up to { $index }
+    .here = up to index { $index }
+raft-did-holds-back = cannot commit { $index }
+    .here = entry { $index } is from term { $old }, and this is term { $term }
+raft-did-commits-old-term = commits up to { $index }
+    .here = commits entry { $index } of term { $old } in term { $term }
+raft-did-commits = commits up to { $index }
+    .here = i = { $index }
+raft-did-skips-duplicate = skips a duplicate
+    .here = command { $sequence } of client { $client }
+raft-did-repeats = applies a duplicate
+    .here = applies command { $sequence } of client { $client } again
+raft-did-reads = reads { $found }
+    .here = { $found }, at index { $index }
+raft-did-hears-of-term = adopts term { $term }
+    .here = term { $term }, from { $from }
+raft-did-gives-up = becomes a follower
+    .here = term { $term }, from { $from }
+raft-did-steps-down = steps down
+    .here = term { $term }, from { $from }
+raft-did-rejects-old-term = rejects term { $old }
+    .here = term { $old } is lower than term { $term }
+raft-did-starts = restarts
+    .here = term { $term }, with a log up to index { $last }

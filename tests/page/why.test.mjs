@@ -1,0 +1,78 @@
+// The panel that answers “Why?” with a sequence diagram and a line of pseudocode.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { axeViolations, servePage } from "./harness.mjs";
+import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+/** The step of a story at which the second proposer has adopted a value. */
+const ADOPTION = `${scenarioFragment("adopted-value", "paxos")}&t=179000`;
+
+async function ask(t, fragment, options = {}) {
+  const site = await servePage(t);
+  const user = await PageUser.open(t, browser, site, { fragment, story: true, ...options });
+  await user.page.keyboard.press("w");
+  const why = user.page.getByRole("region", { name: "Why?" });
+  await why.waitFor();
+  return { user, why, line: why.locator(".why-rule [aria-current]") };
+}
+
+for (const [width, height] of [[1280, 800], [360, 740]]) {
+  test(`the panel is below the graph, and follows the run: ${width} pixels`, async (t) => {
+    const { user, why, line } = await ask(t, ADOPTION, { viewport: { width, height } });
+    assert.match(await line.innerText(), /here: blue, from ballot 1/);
+    await why.getByRole("heading", { name: "The rule that Proposer B applied" }).waitFor();
+    const labels = await why.locator(".why-diagram text").allTextContents();
+    assert.match(labels.join(" "), /adopts blue/);
+
+    const [stage, panel, diagram, rule] = await Promise.all(
+      [".stage", ".why", ".why-diagram", ".why-rule"]
+        .map((selector) => user.page.locator(selector).boundingBox()));
+    assert.ok(stage.height > 150 && stage.y + stage.height <= panel.y + 1, "it covers nothing");
+    assert.ok(diagram.x + diagram.width <= (width > 700 ? rule.x : width), "the diagram fits");
+    assert.equal(rule.y >= diagram.y + diagram.height - 1, width < 700, "stacked on a phone");
+    assert.deepEqual(await axeViolations(user.page), []);
+
+    assert.equal(await why.getByRole("listitem").count(), 5);
+    await user.press("Whole algorithm");
+    await why.getByText("start a ballot:").waitFor();
+    await user.press("List of causes");
+    await why.getByText(/Proposer B has to propose blue/).waitFor();
+    // The step points at the proposer, and the next events happen at the acceptors.
+    await user.seekUntil(() => line.filter({ hasText: "accept v, and save" }).count(), "l");
+    await why.getByRole("button", { name: "Close" }).click();
+    await why.waitFor({ state: "detached" });
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+test("a rule is switched off at its line, and Undo brings it back", async (t) => {
+  const { user, why, line } = await ask(t, ADOPTION);
+  assert.match(await line.innerText(), /restarts the run/);
+  await line.getByRole("button", { name: "Switch this rule off" }).click();
+  await why.getByText("Switched off: proposers ignore the values").waitFor();
+  await line.getByText(/although blue was reported/).waitFor();
+  await user.press("Undo");
+  await line.getByText("here: blue, from ballot 1").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the algorithm is shown before anything has happened, without switches if editing is off",
+  async (t) => {
+    const fragment = scenarioFragment("sandbox", "paxos");
+    const { user, why, line } = await ask(t, fragment, { query: "autoplay=0&edit=0" });
+    await why.getByText("Nothing has happened yet").waitFor();
+    assert.ok(await why.getByRole("listitem").count() >= 15);
+    assert.equal(await line.count(), 0);
+    assert.equal(await why.getByRole("button", { name: /^Switch/ }).count(), 0);
+    assert.deepEqual(user.pageErrors, []);
+  });
+
+test("a protocol without pseudocode has the list of causes beside its diagram", async (t) => {
+  const { user, why } = await ask(t, `${scenarioFragment("there-and-back", "echo")}&t=300000`);
+  await why.getByRole("img", { name: /^A sequence diagram/ }).waitFor();
+  await why.locator(".cause-chain li").first().waitFor();
+  assert.equal(await why.locator(".why-rule").count(), 0);
+  assert.deepEqual(user.pageErrors, []);
+});

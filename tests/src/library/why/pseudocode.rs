@@ -1,0 +1,144 @@
+//! The pseudocode agrees with the protocol.
+
+use super::{Played, about, start, with_pseudocode};
+use faultline_lab::picture::Explanation;
+use faultline_lab::settings::Setting;
+use faultline_lab::{Session, library, protocols};
+use std::collections::BTreeSet;
+use toml::Value;
+
+fn file(protocol: &str, extension: &str) -> String {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/protocols/src");
+    let path = format!("{folder}/{protocol}/presentation/algorithm.{extension}");
+    std::fs::read_to_string(path).expect("the protocol has pseudocode")
+}
+
+fn read(protocol: &str) -> Value {
+    Value::Table(toml::from_str(&file(protocol, "toml")).expect("the build has read it"))
+}
+
+/// The values at a path of keys, through all arrays.
+fn at<'a>(value: &'a Value, path: &[&str]) -> Vec<&'a Value> {
+    match (value, path) {
+        (Value::Array(items), _) => items.iter().flat_map(|item| at(item, path)).collect(),
+        (_, []) => vec![value],
+        (_, [key, rest @ ..]) => value.get(*key).map_or(Vec::new(), |inner| at(inner, rest)),
+    }
+}
+
+fn ids<'a>(value: &'a Value, path: &[&str]) -> Vec<&'a str> {
+    at(value, path).into_iter().filter_map(Value::as_str).collect()
+}
+
+#[test]
+fn every_note_names_one_line_or_is_listed_as_an_extension() {
+    let wanted = with_pseudocode();
+    for (about, _) in protocols().filter(|(about, _)| wanted.contains(&about.id)) {
+        let (code, texts) = (read(about.id), file(about.id, "ftl"));
+        let of_lines = ids(&code, &["lines", "notes"]);
+        let mut listed = [of_lines.clone(), ids(&code, &["extensions"])].concat();
+        let mut notes: Vec<&str> = about.notes.iter().map(|note| note.id).collect();
+        listed.sort_unstable();
+        notes.sort_unstable();
+        assert_eq!(listed, notes, "{}", about.id);
+
+        let mut labelled = Vec::new();
+        for message in texts.split(&format!("\n{}-did-", about.id)).skip(1) {
+            let id = message.split(' ').next().unwrap_or_default();
+            let note = about.notes.iter().find(|note| note.id == id).expect("it is a note");
+            for name in message.split('$').skip(1).filter_map(|rest| rest.split(' ').next()) {
+                assert!(note.args.contains(&name), "{id} has no argument {name}");
+            }
+            labelled.push(id);
+        }
+        assert_eq!(BTreeSet::from_iter(labelled), BTreeSet::from_iter(of_lines));
+    }
+}
+
+#[test]
+fn every_message_knob_and_argument_that_is_named_exists() {
+    let wanted = with_pseudocode();
+    for (about, knobs) in protocols().filter(|(about, _)| wanted.contains(&about.id)) {
+        let code = read(about.id);
+        let paths = [["lines", "sends"], ["lines", "receives"], ["quorums", "replies"]];
+        for id in paths.iter().flat_map(|path| ids(&code, path)) {
+            assert!(about.messages.iter().any(|message| message.id == id), "{id}");
+        }
+        for id in ids(&code, &["lines", "knob"]) {
+            assert!(knobs.iter().any(|knob| knob.id == id && knob.breaks.is_some()), "{id}");
+        }
+        let paths: [&[&str]; 3] = [&["quorums"], &["state", "written_by"], &["state", "read_by"]];
+        for table in paths.iter().flat_map(|path| at(&code, path)) {
+            let names = ["equals", "at_least", "at", "count", "from"].map(|key| ids(table, &[key]));
+            for id in [ids(table, &["note"]), ids(table, &["notes"])].concat() {
+                let note = about.notes.iter().find(|note| note.id == id).expect("it is a note");
+                assert!(names.concat().iter().all(|name| note.args.contains(name)), "{table}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_line_is_reached_by_some_run() {
+    for protocol in with_pseudocode() {
+        let session = Session::open(start(protocol)).expect("it opens");
+        let algorithm = session.algorithm(&Explanation::default()).expect("it has pseudocode");
+        assert_eq!(algorithm.applied, None);
+        let lines = algorithm.lines;
+        assert!((15..=40).contains(&lines.len()), "{protocol} has {} lines", lines.len());
+        assert!(lines.iter().all(|line| line.depth <= 2 && !line.text.contains("-line-")));
+        let mut missing: BTreeSet<&str> = lines.iter().map(|line| line.id).collect();
+        assert_eq!(missing.len(), lines.len(), "two lines of {protocol} have the same id");
+
+        let rows = library().into_iter().filter(|row| row.protocol == protocol);
+        let scenarios =
+            rows.filter_map(|row| faultline_lab::library_scenario(protocol, row.id).ok());
+        let stories = scenarios.filter(|it| !it.is_swarm()).map(|it| Played::until(it, super::END));
+        for played in stories.chain((0..40).map(|seed| Played::random(protocol, seed))) {
+            let applied = |event| played.session.algorithm(&about(event))?.applied;
+            for applied in played.sample().into_iter().filter_map(applied) {
+                // A line is reached through the conditions around it.
+                let mut depth = usize::MAX;
+                for line in lines[applied.rule.start..=applied.line].iter().rev() {
+                    if line.depth < depth {
+                        depth = line.depth;
+                        missing.remove(line.id);
+                    }
+                }
+            }
+            if missing.is_empty() {
+                break;
+            }
+        }
+        assert!(missing.is_empty(), "no run of {protocol} reaches {missing:?}");
+    }
+}
+
+#[test]
+fn a_line_has_its_values_and_its_switch_breaks_its_rule() {
+    let line_of = |played: &Played, note| {
+        let explanation = about(played.notes(note)[0]);
+        let algorithm = played.session.algorithm(&explanation).expect("Paxos has pseudocode");
+        let applied = algorithm.applied.expect("the note has a line");
+        let line = &algorithm.lines[applied.line];
+        (line.id, applied.values, line.switch.clone().expect("the rule can be broken"))
+    };
+    let played = Played::story("paxos", "adopted-value");
+    let (id, values, switch) = line_of(&played, "adopts");
+    assert_eq!((id, switch.is_off), ("adopt", false));
+    assert_eq!(values.as_deref(), Some("here: blue, from ballot 1"));
+
+    let [_, rules] = played.session.knob_settings();
+    let row = rules.iter().find(|row| row.setting == Setting::Knob(switch.knob));
+    let broken = played.session.with_setting(row.expect("it is a rule"), 1).expect("it is valid");
+    let (id, _, switch) = line_of(&Played::until(broken, super::END), "ignores");
+    assert_eq!((id, switch.is_off), ("adopt", true));
+}
+
+#[test]
+fn a_note_of_an_extension_is_not_given_a_line_of_the_core() {
+    let played = Played::story("raft", "snapshot");
+    let explanation = about(played.notes("takes-snapshot")[0]);
+    let algorithm = played.session.algorithm(&explanation).expect("Raft has pseudocode");
+    assert_eq!((algorithm.applied, algorithm.is_extension), (None, true));
+}

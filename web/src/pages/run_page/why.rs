@@ -1,0 +1,34 @@
+//! Opens and closes the panel that answers *Why?*.
+
+use super::RunPage;
+use crate::actions::user_actions::Selection;
+use crate::base::lab::{Command, Session};
+use crate::why::{Props, Question, why_panel};
+use yew::prelude::*;
+
+impl RunPage {
+    /// Opens the panel on an event, or else on the selection, or else on what is going on.
+    pub(super) fn ask_why(&mut self, event: Option<u32>) {
+        let event = event.or_else(|| {
+            self.lab.read(|session| match self.selection? {
+                Selection::Node(node) => session.last_event_at(node),
+                Selection::Message(name) => session.sending_of(&name),
+                Selection::Link(..) => None,
+            })
+        });
+        // The panel follows the run, and would leave the event at once.
+        if event.is_some() && self.lab.read(Session::playing) {
+            self.command(Command::Pause);
+        }
+        // On a narrow window an open list would cover the panel.
+        self.common.open_tab.take_if(|tab| !tab.is_settings());
+        self.why = Some(Question { event, asked_at: self.lab.read(Session::event_count) });
+    }
+
+    /// The panel, if it is open. It takes the place of any other view below the graph.
+    pub(super) fn view_why(&self, editable: bool) -> Option<Html> {
+        let (chunk, question) = why_panel::loaded().zip(self.why)?;
+        let (lab, send) = (self.lab.clone(), self.common.send.clone());
+        Some((chunk.view)(Props { lab, view_version: self.view_version, question, editable, send }))
+    }
+}

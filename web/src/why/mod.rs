@@ -1,0 +1,59 @@
+//! The panel below the graph that answers *Why?* with a sequence diagram, and *By which rule?* with
+//! a line of pseudocode. All of it is the chunk `why_panel`.
+
+mod cause_chain;
+mod panel;
+mod rule;
+
+use crate::actions::user_actions::UserAction;
+use crate::base::words;
+use crate::browser::chunk::chunk;
+use crate::browser::mount_page;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
+use panel::WhyPanel;
+use std::sync::Once;
+use yew::prelude::*;
+
+/// What the reader has asked about.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(crate) struct Question {
+    /// An event, or with `None` whatever is being explained.
+    pub(crate) event: Option<u32>,
+    /// How many events had happened. At any other moment the panel follows the run.
+    pub(crate) asked_at: u32,
+}
+
+/// What the panel is given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) lab: LabHandle,
+    pub(crate) view_version: ViewVersion,
+    pub(crate) question: Question,
+    /// Whether the reader may switch rules off.
+    pub(crate) editable: bool,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The function of the chunk.
+pub(crate) struct WhyChunk {
+    pub(crate) view: fn(Props) -> Html,
+}
+
+static PANEL: WhyChunk = WhyChunk {
+    view: |page| {
+        static STYLES_AND_TEXTS: Once = Once::new();
+        STYLES_AND_TEXTS.call_once(|| {
+            // Without them the panel is ugly, and still there.
+            let _ = mount_page::add_styles(include_str!("why.css"));
+            words::add(include_str!(concat!(env!("OUT_DIR"), "/why.txt")));
+        });
+        // The explanation can change while the run stands still, so it is read with the page.
+        let Question { event, asked_at } = page.question;
+        let explanation = page.lab.read(|session| {
+            session.explanation_of(if session.event_count() == asked_at { event } else { None })
+        });
+        html! { <WhyPanel {page} {explanation} /> }
+    },
+};
+
+chunk!(why_panel, crate::why::PANEL, crate::why::WhyChunk);

@@ -1,0 +1,126 @@
+//! The rule that a node has applied, or the whole algorithm.
+
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::Session;
+use crate::base::words;
+use crate::state::lab_handle::LabHandle;
+use faultline_lab::settings::Setting;
+use faultline_lab::why::{Algorithm, RuleSwitch};
+use web_sys::Element;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct RuleProps {
+    pub(super) lab: LabHandle,
+    pub(super) algorithm: Algorithm,
+    pub(super) editable: bool,
+    pub(super) send: Callback<UserAction>,
+}
+
+#[component]
+pub(super) fn Rule(props: &RuleProps) -> Html {
+    let Algorithm { lines, applied, is_extension, .. } = &props.algorithm;
+    let (body, shows_whole) = (use_node_ref(), use_state_eq(|| false));
+    let is_whole = *shows_whole;
+    use_effect_with((body.clone(), applied.as_ref().map(|it| it.line), is_whole), |(body, ..)| {
+        body.cast().iter().for_each(scroll_to_applied_line);
+    });
+    let shown = match applied {
+        Some(applied) if !is_whole => applied.rule.clone(),
+        _ => 0..lines.len(),
+    };
+    let title = applied.as_ref().map_or_else(
+        || words::plain("page-why-algorithm"),
+        |applied| {
+            let node = props.lab.read(Session::node_names).swap_remove(applied.node.index());
+            words::say("page-why-rule", &[("node", node.into())])
+        },
+    );
+    // Beside the switch of the applied line, those of its neighbours would only distract.
+    let with_switch = applied.as_ref().map(|it| it.line).filter(|it| lines[*it].switch.is_some());
+    let offers_switch =
+        |index| props.editable && (is_whole || with_switch.is_none_or(|line| line == index));
+    let onclick = move |_: MouseEvent| shows_whole.set(!is_whole);
+    html! {
+        <div class="why-half why-rule">
+            <div class="why-heading"><h2 id="why-rule">{ title }</h2></div>
+            <div class="why-body" role="group" aria-labelledby="why-rule" tabindex="0" ref={body}>
+                <p class="secondary-text" hidden={!is_extension}>
+                    { words::plain("page-why-extension") }
+                </p>
+                <ol>{ for shown.map(|index| view_line(props, index, offers_switch(index))) }</ol>
+            </div>
+            if let Some(applied) = applied {
+                <div class="why-footer">
+                    <button type="button" class="why-link" aria-pressed={is_whole.to_string()}
+                        {onclick}>{ words::plain("page-why-whole") }</button>
+                    <cite lang="en">{ applied.source }</cite>
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Scrolls only the list, and not the page that embeds this one.
+fn scroll_to_applied_line(list: &Element) {
+    let Ok(Some(line)) = list.query_selector("[aria-current]") else { return };
+    let (seen, wanted) = (list.get_bounding_client_rect(), line.get_bounding_client_rect());
+    if wanted.top() < seen.top() || wanted.bottom() > seen.bottom() {
+        let distance = (wanted.top() + wanted.bottom() - seen.top() - seen.bottom()) / 2.0;
+        list.set_scroll_top(list.scroll_top() + distance as i32);
+    }
+}
+
+fn view_line(props: &RuleProps, index: usize, offers_switch: bool) -> Html {
+    let line = &props.algorithm.lines[index];
+    let applied = props.algorithm.applied.as_ref().filter(|applied| applied.line == index);
+    let off = line.switch.as_ref().filter(|switch| switch.is_off);
+    let parts = line.text.split("**").enumerate().map(|(position, part)| {
+        if position % 2 == 1 {
+            html! { <b>{ part }</b> }
+        } else {
+            Html::from(part)
+        }
+    });
+    let class = classes!(format!("depth-{}", line.depth), off.map(|_| "is-off"));
+    html! {
+        <li key={line.id} {class} aria-current={applied.map(|_| "step")}>
+            <p class="why-code">{ for parts }</p>
+            if let Some(switch) = off {
+                <p class="why-off">{ with_effect("page-why-is-off", switch) }</p>
+            }
+            if let Some(values) = applied.and_then(|applied| applied.values.as_ref()) {
+                <p class="why-values">{ values }</p>
+            }
+            if let (Some(switch), true) = (&line.switch, offers_switch) {
+                { view_switch(props, switch) }
+            }
+        </li>
+    }
+}
+
+fn with_effect(id: &str, switch: &RuleSwitch) -> String {
+    words::say(id, &[("effect", switch.effect.as_str().into())])
+}
+
+fn view_switch(props: &RuleProps, switch: &RuleSwitch) -> Html {
+    let (lab, knob, is_off) = (props.lab.clone(), switch.knob, switch.is_off);
+    let send = props.send.clone();
+    let onclick = move |_: MouseEvent| {
+        let [_, rules] = lab.read(Session::knob_settings);
+        let Some(row) = rules.iter().find(|row| row.setting == Setting::Knob(knob)) else { return };
+        send.emit(match lab.read(|session| session.with_setting(row, u64::from(!is_off))) {
+            Ok(scenario) => UserAction::PlayInstead(Box::new(scenario)),
+            Err(reason) => UserAction::Banner(Some(reason.to_string())),
+        });
+    };
+    html! {
+        <p class="why-switch">
+            <button type="button" class="why-link" {onclick}
+                title={with_effect("page-why-switch-hint", switch)}>
+                { words::plain(if is_off { "page-why-switch-on" } else { "page-why-switch-off" }) }
+            </button>
+            <span>{ words::plain("page-why-restarts") }</span>
+        </p>
+    }
+}

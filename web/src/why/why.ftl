@@ -1,0 +1,18 @@
+# The panel that answers “Why?”.
+
+page-why-how = How it came to this
+page-why-nothing = Nothing has happened yet. Play the run, or make something happen.
+page-why-diagram = A sequence diagram with lanes for { $nodes }. The list of causes describes it.
+page-why-causes = List of causes
+page-because = because{" "}
+page-before = before that:{" "}
+page-why-more = Earlier causes are not shown. Go to the last one and ask “Why?” again.
+page-why-rule = The rule that { $node } applied
+page-why-algorithm = The algorithm
+page-why-whole = Whole algorithm
+page-why-extension = This step belongs to an extension, which the pseudocode leaves out.
+page-why-switch-off = Switch this rule off
+page-why-switch-on = Switch this rule on
+page-why-restarts = restarts the run
+page-why-switch-hint = Without this rule: { $effect }. The run restarts and repeats your actions.
+page-why-is-off = Switched off: { $effect }.
