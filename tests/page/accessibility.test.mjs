@@ -51,7 +51,7 @@ for (const viewport of [WIDE, PHONE]) {
       const user = await open(t, { viewport });
       const check = async (what) => assert.deepEqual(await axeViolations(user.page), [], what);
       const leader = await user.leader();
-      await user.press("Cut");
+      await user.press("Partition");
       await user.press("Choose the sides in a list");
       await user.scope.getByRole("dialog").waitFor();
       await check("the partition dialog");
@@ -61,7 +61,7 @@ for (const viewport of [WIDE, PHONE]) {
       await check("a partition");
       await user.page.keyboard.press("w");
       await user.scope.getByRole("region", { name: "Why?" }).waitFor();
-      await check("the chain of causes");
+      await check("the answer to Why?");
       await user.dropFile("{");
       await user.scope.getByRole("alert").getByText("cannot be opened").waitFor();
       await check("an error message");

@@ -54,6 +54,7 @@ test("the space-time diagram says what is under the pointer, and why", async (t)
   assert.ok(causes.length > 20, "causes are lit");
   await user.page.mouse.click(...place);
   const why = user.page.getByRole("region", { name: "Why?" });
+  await user.press("List of causes");
   await why.getByText(/RequestVote reply \(granted\)/).first().waitFor();
   assert.deepEqual(user.pageErrors, []);
 });

@@ -91,7 +91,7 @@ test("a program asks too, and has its reminder where the browser cannot be asked
 
 test("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
   const { page } = await open(t, "grants", "p=raft&scene=none");
-  await button(page, "All settings and details").click();
+  await button(page, "All settings").click();
   await button(page, "Story").click();
   await page.getByText(REMINDER).waitFor();
   await page.getByRole("region", { name: "Story", exact: true }).getByLabel("Title").fill("Mine");

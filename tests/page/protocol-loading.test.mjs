@@ -79,7 +79,8 @@ test("a record loads what unpacks it, and a message says if that fails", async (
 test("another figure of the first protocol is loaded when it is chosen or linked", async (t) => {
   const { page, pageErrors, files } = await open(t);
   await page.locator(".scene").hover();
-  const choice = page.getByRole("tab", { name: "Leaders and writes over time" });
+  await page.locator(".view-menu > summary").click();
+  const choice = page.getByRole("button", { name: "Leaders and writes over time" });
   await choice.waitFor();
   assert.deepEqual(ownFiles(files), ["page"]);
   const loaded = page.waitForResponse(/\/raft-/);

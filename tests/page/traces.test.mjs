@@ -20,7 +20,7 @@ test("a log and a history open as recordings, which neither branch nor become li
   await sentence.getByText("shop logs: hears that there is no book").waitFor();
   assert.equal(await button(page, "Crash").isVisible(), false);
   await button(page.locator(".sentence-bar"), "Why?").click();
-  await page.locator(".cause-chain-place").getByText("store logs: has no copy left").waitFor();
+  await page.locator(".cause-chain").getByText("store logs: has no copy left").waitFor();
   await page.keyboard.press("Escape");
 
   await button(page, "Share").click();

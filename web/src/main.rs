@@ -17,6 +17,8 @@ mod stage;
 mod panel;
 mod code;
 mod playground;
+mod why;
+mod figure;
 mod dialog;
 mod search;
 mod problem;

@@ -16,6 +16,7 @@ pub mod picture;
 mod session;
 mod forms;
 pub mod playground;
+pub mod why;
 pub mod swarm;
 mod analysis;
 pub mod results;

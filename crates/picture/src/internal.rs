@@ -5,6 +5,7 @@ use crate::base::font::Font;
 use crate::base::geometry::Point;
 use crate::base::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 
+pub use crate::base::icons::all_icons;
 pub use crate::base::numbers::decimal;
 pub use crate::base::scripts::{count_words, is_ideographic};
 pub use crate::caption::with_caption;
@@ -25,8 +26,10 @@ pub use crate::input::source::{
 };
 pub use crate::input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 pub use crate::input::target::{Part, Place, Target};
+pub use crate::pointing::columns::{heading_above, heading_label};
 pub use crate::pointing::listing::possible_targets;
-pub use crate::stage::lay_out;
+pub use crate::present::table::graph_table;
+pub use crate::stage::{lay_out, lay_out_graph};
 
 /// The font of this size and weight.
 #[must_use]

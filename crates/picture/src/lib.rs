@@ -16,6 +16,7 @@ mod figure;
 mod pointing;
 mod premise;
 mod caption;
+mod present;
 mod grid;
 mod charts;
 mod key_ring;
@@ -23,6 +24,8 @@ mod lanes;
 mod tree;
 #[doc(hidden)]
 pub mod event_diagram;
+#[doc(hidden)]
+pub mod sequence;
 #[doc(hidden)]
 pub mod lower_views;
 mod stage;
@@ -32,5 +35,6 @@ pub mod internal;
 pub use base::font::{FONT_FAMILY, Font};
 pub use base::geometry::{Point, Rect};
 pub use base::shapes::{COLOUR_NAMES, CardPart, Colour, Mark, Paint, Picture, Shape, Subject};
+pub use input::explanation::Explanation;
 pub use pointing::listing::PossibleTarget;
 pub use stage::{SIZE_MAX, SIZE_MIN};

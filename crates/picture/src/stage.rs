@@ -30,7 +30,14 @@ const TALLY_HEIGHT: f32 = 22.0;
 /// How many times a sparse picture is magnified at most.
 const MAGNIFIED_MAX: f32 = 1.5;
 
-/// Lays a moment out on a stage of this size. `drawn` is the figure of its illustration.
+/// Lays a moment out as the graph of the present, if its illustration is one.
+#[must_use]
+pub fn lay_out_graph<'a>(run: &'a ShownRun<'a>, size: Point) -> Option<Picture> {
+    let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);
+    Some(crate::present::lay_out(run, run.illustration.graph.as_ref()?, size))
+}
+
+/// Lays a moment out as cards on a stage of this size. `drawn` is the figure of its illustration.
 #[must_use]
 pub fn lay_out(run: &ShownRun<'_>, drawn: Option<&dyn Drawn>, size: Point) -> Picture {
     let size = Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size);

@@ -75,6 +75,7 @@ fn open_and_play_swarm(scenario: Scenario) {
         swarm.work(budget);
     }
     drop((swarm.summary(), swarm.traffic_text(), swarm.input_sentences(), swarm.role_counts()));
+    drop((swarm.explanation(&swarm.sides()), swarm.journal()));
     drop((swarm.story(), swarm.cells().count(), swarm.counts_over_time(0).count()));
     assert!(swarm.heap_bytes() < 128 << 20, "{} bytes", swarm.heap_bytes());
     let canonical = swarm.scenario_here();

@@ -24,6 +24,8 @@ mod random_questions;
 mod reader_input;
 mod receipts;
 #[cfg(not(feature = "selection"))]
+mod said_is_drawn;
+#[cfg(not(feature = "selection"))]
 mod starting_nodes;
 mod stories;
 mod stories_in_motion;
@@ -31,3 +33,5 @@ mod stories_in_motion;
 mod story_editor;
 mod tasks;
 mod views;
+#[cfg(not(feature = "selection"))]
+mod why;

@@ -211,8 +211,8 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
         assert_eq!(session.moment().time, time, "{id}");
         for (size, first) in STAGES.iter().zip(&mut first_pictures) {
             let picture = session.picture(*size);
-            // The nodes move once, to make space for a figure that was blank at first.
-            if first.awaits_figure && !picture.awaits_figure {
+            // The nodes move only for a figure that was blank at first, and to their sides.
+            if (first.awaits_figure && !picture.awaits_figure) || first.sides != picture.sides {
                 first.clone_from(&picture);
             }
             let mut flaws =

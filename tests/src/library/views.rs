@@ -13,7 +13,8 @@ use crate::support::random_commands::{apply, open};
 fn every_protocol_has_three_to_five_views_that_are_named_for_no_node() {
     fn law<P: Protocol>() {
         let id = P::INFO.id;
-        assert!((3..=5).contains(&P::VIEWS.len()), "{id} has the views {:?}", P::VIEWS);
+        let beside_graph = P::VIEWS.iter().filter(|view| **view != "graph").count();
+        assert!((3..=5).contains(&beside_graph), "{id} has the views {:?}", P::VIEWS);
         let session = open(&Scenario::plain(id, 1).expect("it needs nothing else"));
         let mut named: Vec<&str> = session.focuses().into_iter().map(|(view, _)| view).collect();
         let mut declared = [&[""], &P::VIEWS[1..]].concat();
@@ -31,7 +32,8 @@ fn every_protocol_has_three_to_five_views_that_are_named_for_no_node() {
 #[test]
 fn no_story_of_the_library_has_a_former_focus() {
     for (id, story) in scenarios() {
-        assert_eq!(open(&story).focus(), story.staging.focus(), "{id}");
+        let view = if story.staging.focus() == "graph" { "" } else { story.staging.focus() };
+        assert_eq!(open(&story).focus(), view, "{id}");
     }
 }
 

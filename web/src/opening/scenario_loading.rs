@@ -202,9 +202,9 @@ impl Source {
         {
             scenario = Ok(nearest);
         }
-        // The first load has the figure of the usual picture only.
+        // The first load can draw only the usual view.
         if let Ok(scenario) = &scenario
-            && scenario.staging.has_focus()
+            && !scenario.has_only_usual_view()
             && !load_protocol(&scenario.protocol).await
         {
             return LoadOutcome::Unavailable;

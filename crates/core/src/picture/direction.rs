@@ -6,7 +6,7 @@ use crate::run::view_subject::SubjectHints;
 use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
 use faultline_kernel::{NodeId, Time};
-use faultline_picture::internal as layout;
+use faultline_picture::{Explanation, internal as layout};
 use std::cell::Cell;
 use std::cmp::Reverse;
 
@@ -15,13 +15,16 @@ pub(crate) struct Remark {
     pub(crate) pointer: Pointer,
     /// The event that the sentence reports.
     pub(crate) event: Option<u32>,
+    /// What the graph has to show for the sentence.
+    pub(crate) explanation: Explanation,
     place: Cell<Option<layout::WordsPlace>>,
 }
 
 impl Remark {
     pub(crate) fn new(nodes: &[NodeId], words: Option<String>, event: Option<u32>) -> Self {
         let on = nodes.iter().map(ToString::to_string).collect();
-        Self { pointer: Pointer { on, words }, event, place: Cell::default() }
+        let explanation = Explanation::new(nodes.to_vec(), event.into_iter().collect());
+        Self { pointer: Pointer { on, words }, event, explanation, place: Cell::default() }
     }
 
     /// The same as the successor of another remark. Words that stay the same keep their place.
@@ -89,6 +92,13 @@ impl<'a> Direction<'a> {
     /// The same for a story that points at this on its way to the next step.
     pub(crate) fn with_commentary(self, pointer: Option<&'a Remark>) -> Self {
         Self { remark: self.remark.or(pointer), ..self }
+    }
+
+    /// What the graph has to show: for the sentence, and of the selected node.
+    pub(super) fn explanation(self) -> Explanation {
+        let mut explanation = self.remark.map(|it| it.explanation.clone()).unwrap_or_default();
+        explanation.selected = self.selected;
+        explanation
     }
 
     /// The view, and what the scenario and the reader say about its subject.

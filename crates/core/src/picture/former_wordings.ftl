@@ -56,3 +56,6 @@ rumour-property-interest-ends = Interest ends
 shop-answer-cancelled = the order is not possible; if the card was charged, the money comes back
 shop-answer-sorry = something went wrong, please check later what has become of the request
 swim-property-own-incarnation = Only its own incarnation
+raft-picture-start = start
+raft-picture-confirmed = confirmed
+paxos-picture-prepare-too-late = Prepare { $ballot } is too late

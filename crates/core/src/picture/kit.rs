@@ -1,13 +1,19 @@
-//! The code of figures. The first load of the page has only the grid, and the others come with the
-//! first protocol that is loaded.
+//! The code of figures and cards. The first load of the page has only the graph, and these come
+//! with the first protocol that is loaded.
 
+use super::direction::Direction;
 use super::run_reader::RunReader;
 use faultline_kernel::illustration::Figure;
-use faultline_picture::internal::{Drawn, History};
+use faultline_picture::internal::{Drawn, History, ShownRun, lay_out};
+use faultline_picture::{Picture, Point};
+
+type Layout = fn(&RunReader<'_>, &mut ShownRun<'_>, Direction<'_>, Point) -> Picture;
 
 /// The figures that can be drawn.
 pub(crate) struct PictureKit {
     pub(crate) figure: fn(&Figure) -> Option<&dyn Drawn>,
+    /// Lays out every view but the graph.
+    pub(crate) cards: Option<Layout>,
     /// The past of the run, which only lanes read.
     pub(crate) history: Option<for<'a> fn(&'a RunReader<'a>) -> &'a dyn History>,
 }
@@ -23,14 +29,15 @@ pub(crate) static ALL_FIGURES: PictureKit = PictureKit {
         Figure::Tree(tree) => Some(tree),
         _ => None,
     },
+    cards: Some(|reader, run, direction, size| {
+        if let Some(remark) = direction.remark {
+            run.evidence = reader.evidence(remark, run.direction.is_followed);
+        }
+        lay_out(run, reader.figure(run), size)
+    }),
     history: Some(|reader| reader),
 };
 
 #[cfg(feature = "chunks")]
-pub(crate) static GRID_ONLY: PictureKit = PictureKit {
-    figure: |figure| match figure {
-        Figure::Grid(grid) => Some(grid),
-        _ => None,
-    },
-    history: None,
-};
+pub(crate) static GRAPH_ONLY: PictureKit =
+    PictureKit { figure: |_| None, cards: None, history: None };

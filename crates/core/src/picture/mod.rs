@@ -9,18 +9,20 @@ mod evidence;
 mod former_wordings;
 mod history;
 mod kit;
+mod message_words;
 mod premise;
 mod run_reader;
 mod stale_reads;
 
 pub(crate) use direction::{Direction, Remark};
 pub use faultline_picture::{
-    COLOUR_NAMES, CardPart, Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, PossibleTarget,
-    Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
+    COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
+    PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
 pub(crate) use kit::ALL_FIGURES;
+pub(crate) use message_words::message_words;
 #[cfg(feature = "chunks")]
-pub(crate) use kit::GRID_ONLY;
+pub(crate) use kit::GRAPH_ONLY;
 
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
@@ -40,8 +42,7 @@ pub(crate) fn lay_out(
     direction: Direction<'_>,
 ) -> Picture {
     let reader = RunReader::new(play, scene, direction.scenario);
-    let run = reader.shown_run(direction, violations);
-    layout::lay_out(&run, reader.figure(&run), size)
+    reader.lay_out(&mut reader.shown_run(direction, violations), direction, size)
 }
 
 /// The picture of [`lay_out`], and what a step could point at in it.
@@ -55,7 +56,7 @@ pub(crate) fn with_targets(
     let reader = RunReader::new(play, scene, direction.scenario);
     let mut run = reader.shown_run(direction, violations);
     run.labels = layout::Labels::new(true);
-    let picture = layout::lay_out(&run, reader.figure(&run), size);
+    let picture = reader.lay_out(&mut run, direction, size);
     let targets = layout::possible_targets(&run, &picture);
     (picture, targets)
 }
@@ -68,6 +69,9 @@ pub(crate) fn figure_table(
 ) -> Vec<Vec<String>> {
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, &[]);
+    if run.illustration.graph.is_some() {
+        return layout::graph_table(&run);
+    }
     reader.figure(&run).map(|figure| figure.table(&run)).unwrap_or_default()
 }
 

@@ -10,20 +10,24 @@ use crate::catalogue::words::{self, TextArgument};
 use crate::run::event_text::EventFormatter;
 use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
-use crate::run::scene_clients::{SceneClient, clients_at, open_requests};
+use crate::run::scene_clients::{SceneClient, clients_at, clients_in, open_requests};
 use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Value};
 use faultline_picture::internal::{
     Answer, Argument, Carried, Drawn, Ending, Evidence, History, Labels, Request, Sending,
-    ShownRun, Source, Statement, Violation,
+    ShownRun, Source, Statement, Violation, empty_picture, lay_out_graph,
 };
-use faultline_sim::{ClientId, EventKind, Log, Record};
+use faultline_picture::{Picture, Point};
+use faultline_sim::{ClientId, EventKind, Input, Log, Party, Record};
 use std::any::Any;
 use std::cell::OnceCell;
 
 /// Among how many events past messages and clients are looked for.
 const LOOKBACK: u32 = 2_000;
+
+/// How many of the latest requests the graph reads.
+const REQUESTS_READ: usize = 32;
 
 /// A run up to the moment of a scene.
 pub(crate) struct RunReader<'a> {
@@ -60,15 +64,13 @@ impl<'a> RunReader<'a> {
             decisive_event: subject.event,
             violation: None,
             evidence: Evidence::default(),
+            explanation: direction.explanation(),
             sites: &self.play.sites,
             latency: mean_latency(self.play.network()),
             direction: direction.for_layout(view, self.scene.nodes.len()),
             source: self,
             labels: Labels::default(),
         };
-        if let Some(remark) = direction.remark {
-            run.evidence = self.evidence(remark, run.direction.is_followed);
-        }
         // Between two steps only lanes look at the targets, to give their bars the space.
         let is_asked = run.lanes().is_some() || run.direction.step.is_some();
         run.labels = Labels::new(is_asked && run.direction.needs_labels());
@@ -80,6 +82,22 @@ impl<'a> RunReader<'a> {
             node: record.node_id(),
         });
         run
+    }
+
+    /// Lays a moment out. A view with cards is empty until the page has loaded their code.
+    pub(super) fn lay_out(
+        &self,
+        run: &mut ShownRun<'_>,
+        direction: Direction<'_>,
+        size: Point,
+    ) -> Picture {
+        if let Some(graph) = lay_out_graph(run, size) {
+            return graph;
+        }
+        match self.kit.and_then(|kit| kit.cards) {
+            Some(cards) => cards(self, run, direction, size),
+            None => empty_picture(size),
+        }
     }
 
     /// What the protocol shows in a view.
@@ -162,6 +180,19 @@ impl Source for RunReader<'_> {
         self.play.short_name(node)
     }
 
+    fn order_of_sides(&self) -> Vec<NodeId> {
+        let index = self.play.log_index();
+        let events = index.events(EventKind::Input, 0, self.scene.moment.events);
+        let groups = events.iter().rev().find_map(|event| {
+            match &self.play.run.inputs().get(self.log().get(*event)?.other as usize)?.input {
+                Input::Cut { groups } => Some(groups),
+                _ => None,
+            }
+        });
+        let node = |party: &Party| if let Party::Node(node) = party { Some(*node) } else { None };
+        groups.into_iter().flatten().filter_map(|group| group.iter().find_map(node)).collect()
+    }
+
     fn carried_by(&self, message: &MessageId) -> Carried {
         let Some((flight, fields)) = self.play.message(message) else { return Carried::default() };
         Carried { fields: Some(fields), brief: self.play.brief(flight.sent_by) }
@@ -190,6 +221,18 @@ impl Source for RunReader<'_> {
 
     fn clients(&self) -> Vec<SceneClient> {
         clients_at(self.log(), self.scene.moment.events)
+    }
+
+    fn latest_clients(&self) -> Vec<SceneClient> {
+        let (index, mut events) = (self.play.log_index(), Vec::new());
+        for kind in [EventKind::Request, EventKind::Answer, EventKind::ClientTimeout] {
+            let all = index.events(kind, 0, self.scene.moment.events);
+            events.extend_from_slice(&all[all.len().saturating_sub(REQUESTS_READ)..]);
+        }
+        events.sort_unstable();
+        let clients = clients_in(self.log(), &mut events.iter().copied());
+        let asker = |event| clients.iter().find(|client| client.request == event).cloned();
+        events.into_iter().filter_map(asker).collect()
     }
 
     fn open_requests(&self) -> Vec<SceneClient> {

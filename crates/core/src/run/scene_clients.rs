@@ -10,9 +10,13 @@ const LOOKBACK: u32 = 2_000;
 
 /// The clients that have asked something shortly before this event, in the order of their names.
 pub(crate) fn clients_at(log: &Log, events: u32) -> Vec<SceneClient> {
+    clients_in(log, &mut (events.saturating_sub(LOOKBACK)..events))
+}
+
+/// The clients that have asked something in these events, in the order of their names.
+pub(crate) fn clients_in(log: &Log, events: &mut dyn Iterator<Item = u32>) -> Vec<SceneClient> {
     let mut clients: BTreeMap<ClientId, SceneClient> = BTreeMap::new();
-    let first = events.saturating_sub(LOOKBACK);
-    for (event, record) in (first..events).zip(log.iter_from(first)) {
+    for (event, record) in events.filter_map(|event| Some((event, log.get(event)?))) {
         let Some(id) = log.client(record) else { continue };
         let (node, fate) = (NodeId(record.node), record.request_fate());
         let changed = match record.kind() {

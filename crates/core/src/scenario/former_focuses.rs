@@ -17,3 +17,24 @@ pub(crate) fn view_of(protocol: &str, focus: &str) -> Option<(&'static str, Vec<
         Some((view, words.filter_map(NodeId::parse).collect()))
     })
 }
+
+/// The usual views of commit 0e33d49c, in the protocols whose usual view is now the graph.
+const FORMER_USUAL_VIEWS: [(&str, &str); 3] =
+    [("paxos", "ballots"), ("raft", "overview"), ("rumour", "spread")];
+/// How a story asks for the graph.
+const GRAPH: &str = "graph";
+
+/// The view that a story means by a focus. Without a focus, its steps were written for the former
+/// usual view, and point at things that only this view has.
+pub(crate) fn read_in_story<'a>(protocol: &str, focus: &'a str) -> &'a str {
+    match (FORMER_USUAL_VIEWS.iter().find(|(id, _)| *id == protocol), focus) {
+        (Some((_, former)), "") => former,
+        (Some(_), GRAPH) => "",
+        _ => focus,
+    }
+}
+
+/// The focus with which a story asks for a view.
+pub(crate) fn written_in_story<'a>(protocol: &str, view: &'a str) -> &'a str {
+    if view.is_empty() && !read_in_story(protocol, "").is_empty() { GRAPH } else { view }
+}

@@ -13,8 +13,9 @@ pub(crate) mod expectation;
 pub(crate) mod former_focuses;
 pub(crate) mod guest;
 pub(crate) mod input_validation;
+pub(crate) mod node_ranges;
 pub(crate) mod protocol_parts;
-mod reading;
+pub(crate) mod reading;
 mod scenario_validation;
 pub(crate) mod scoped_network;
 pub(crate) mod sites;
@@ -295,6 +296,9 @@ impl Scenario {
     /// Writes the scenario as JSON, always the same for the same scenario.
     #[must_use]
     pub fn to_json(&self) -> String {
+        if let Some(json) = node_ranges::write(self) {
+            return json;
+        }
         let json =
             serde_json::to_string(self).expect("every part of a scenario has a form in JSON");
         let guest = hooks_of(&self.protocol);

@@ -310,8 +310,29 @@ impl Scenario {
         match former_focuses::view_of(&self.protocol, focus) {
             Some((view, former_subject)) if subject.is_empty() => (view, former_subject),
             Some((view, _)) => (view, subject.clone()),
+            None if self.has_pointers() => {
+                (former_focuses::read_in_story(&self.protocol, focus), subject.clone())
+            }
             None => (focus, subject.clone()),
         }
+    }
+
+    /// The focus with which it asks for a view.
+    pub(crate) fn focus_for(&self, view: &str) -> String {
+        let in_story = former_focuses::written_in_story(&self.protocol, view);
+        if self.has_pointers() { in_story } else { view }.to_owned()
+    }
+
+    /// Whether it and all its steps are shown in the usual view of its protocol.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_only_usual_view(&self) -> bool {
+        let is_usual = |focus| former_focuses::read_in_story(&self.protocol, focus).is_empty();
+        self.view_and_subject().0.is_empty() && self.staging.views_of_steps().all(is_usual)
+    }
+
+    fn has_pointers(&self) -> bool {
+        self.staging.steps.iter().any(|(_, step)| step.point.is_some())
     }
 
     /// What the step with this index points at.
@@ -329,7 +350,7 @@ impl Scenario {
     pub(crate) fn replace_view_of_step(&mut self, step: usize, view: &str) {
         let key = key_of(&self.steps, step);
         if let Some((_, staging)) = self.staging.steps.iter_mut().find(|it| Some(it.0) == key) {
-            staging.focus = Some(view.to_owned());
+            staging.focus = Some(former_focuses::written_in_story(&self.protocol, view).to_owned());
         }
     }
 

@@ -3,6 +3,7 @@
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::words;
 use crate::picture::{self, Picture, Point, PossibleTarget};
+use crate::scenario::former_focuses;
 use crate::session::Session;
 
 /// How many names a warning offers at most.
@@ -36,7 +37,9 @@ impl Session {
         let views = [self.scenario.view_and_subject().0].into_iter();
         let is_unknown =
             |view: &&str| !view.is_empty() && self.focuses().iter().all(|(id, _)| id != view);
-        let wanted = views.chain(self.scenario.staging.views_of_steps()).find(is_unknown)?;
+        let of_steps = self.scenario.staging.views_of_steps();
+        let of_steps = of_steps.map(|focus| former_focuses::read_in_story(self.protocol(), focus));
+        let wanted = views.chain(of_steps).find(is_unknown)?;
         let known: Vec<&str> =
             self.focuses().iter().map(|(id, _)| *id).filter(|id| !id.is_empty()).collect();
         let arguments = [("view", wanted.into()), ("nearest", nearest(wanted, &known).into())];

@@ -24,7 +24,7 @@ impl Session {
                 let story = self.preview.as_deref_mut().unwrap_or(&mut self.scenario);
                 story.replace_view_of_step(step, former.unwrap_or(id));
             }
-            None => id.clone_into(&mut self.scenario.staging.focus),
+            None => self.scenario.staging.focus = self.scenario.focus_for(id),
         }
         self.revision += 1;
     }
@@ -39,7 +39,8 @@ impl Session {
             None if self.has_story() => (&self.scenario, self.current_step()),
             None => return None,
         };
-        Some((step, story.staging_of(step)?.focus.as_deref()?))
+        let focus = story.staging_of(step)?.focus.as_deref()?;
+        Some((step, former_focuses::read_in_story(self.protocol(), focus)))
     }
 
     pub(super) fn direction(&self) -> Direction<'_> {

@@ -22,6 +22,8 @@ pub struct Card {
     pub is_filled: bool,
     /// Whether it plays no part in this picture, and is only a pale name. That never changes.
     pub is_idle: bool,
+    /// Whether it is a spare node that has not joined, or one that has left. It is not drawn.
+    pub is_absent: bool,
     /// What it holds. Where space is short, the last rows are left out.
     pub rows: Vec<Row>,
 }
@@ -46,13 +48,18 @@ pub struct Row {
     pub stored_in: StoredIn,
     /// A thin bar below it, such as the time to live: a part, and the whole.
     pub bar: Option<[u64; 2]>,
+    /// The ids of the [`crate::Field`]s that it shows. The graph highlights it when a sentence
+    /// claims one of them.
+    pub fields: &'static [&'static str],
+    /// Whether the graph shows it only while it is explained or its node is selected.
+    pub is_detail: bool,
 }
 
 impl Row {
     /// A row about the memory. While the node is down it is shown as lost.
     #[must_use]
     pub fn new(label: Phrase, content: Content) -> Self {
-        Self { label, content, stored_in: StoredIn::Memory, bar: None }
+        Self { label, content, stored_in: StoredIn::Memory, bar: None, fields: &[], is_detail: false }
     }
 
     /// The same, labelled with the message of this id.
@@ -77,6 +84,18 @@ impl Row {
     #[must_use]
     pub fn on_disk(self) -> Self {
         Self { stored_in: StoredIn::Disk, ..self }
+    }
+
+    /// Sets the [`Self::fields`] that it shows.
+    #[must_use]
+    pub fn showing(self, fields: &'static [&'static str]) -> Self {
+        Self { fields, ..self }
+    }
+
+    /// Makes it a [detail](Self::is_detail).
+    #[must_use]
+    pub fn detail(self) -> Self {
+        Self { is_detail: true, ..self }
     }
 
     /// The same with a bar below it.

@@ -48,6 +48,9 @@ pub struct Lanes {
     pub is_to_scale: bool,
     /// Whether each operation of a client says how long it took.
     pub times_operations: bool,
+    /// Colours for operations instead of those of their values, each with the time at which a node
+    /// got the request. An operation that is not listed has no colour then.
+    pub operation_tints: Option<Vec<(Time, NodeId, Tint)>>,
 }
 
 impl Lanes {

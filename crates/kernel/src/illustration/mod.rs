@@ -5,6 +5,7 @@
 
 mod card;
 mod chart;
+mod graph;
 mod grid;
 mod key_ring;
 mod lanes;
@@ -16,6 +17,7 @@ mod view_subject;
 
 pub use card::{Card, Content, Row};
 pub use chart::{Bars, Chart, Histogram, Series};
+pub use graph::{Graph, SideCount};
 pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
@@ -37,6 +39,9 @@ use alloc::vec::Vec;
 pub struct Illustration {
     /// A card for each node, in the order of members. Without any, [`crate::NodeView`] is shown.
     pub cards: Vec<Card>,
+    /// With this, the cards are drawn as the graph of the present, which has no figure. Its nodes
+    /// move to their sides of a partition, and their rows may come and go.
+    pub graph: Option<Graph>,
     /// Whether nodes are discs however much space there is, because their roles say it all. A card
     /// with a tint and a status gives its disc that colour, and that word in the legend.
     pub discs: bool,
@@ -58,6 +63,8 @@ pub struct Illustration {
     pub figure: Option<Figure>,
     /// Where it stands.
     pub figure_place: FigurePlace,
+    /// Whether the rows of a grid, or the lanes, are grouped by the sides of a partition.
+    pub groups_by_side: bool,
     /// Whether a step shows clients only if it points at them.
     pub has_quiet_clients: bool,
     /// How much it has in it, which decides how far it is magnified on a large stage.

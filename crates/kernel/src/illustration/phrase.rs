@@ -134,7 +134,7 @@ pub struct Cell {
     pub tint: Tint,
     /// Whether it is filled. A filled cell is certain, and a hollow one may change.
     pub filled: bool,
-    /// In a grid: whether its text is struck out, as something that no longer holds.
+    /// In a grid or the graph: whether its text is struck out, because it no longer holds.
     pub is_struck: bool,
     /// In a grid: whether what is above its text is struck out, as what the text has replaced.
     pub is_above_struck: bool,

@@ -75,6 +75,11 @@ static ICONS: &[(&str, &icondata_core::Icon)] = &[
     ("Zap", &icondata_lu::LuZap),
 ];
 
+/// The SVG elements of each icon, so that a painter can be tested with all of them.
+pub fn all_icons() -> impl Iterator<Item = &'static str> {
+    ICONS.iter().map(|(_, icon)| icon.data)
+}
+
 /// The SVG elements of an icon. An unknown name fails the tests, and is a server in a release.
 pub(crate) fn elements(sign: Sign) -> &'static str {
     let listed = ICONS.iter().find(|(name, _)| *name == sign.name());

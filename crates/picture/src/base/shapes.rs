@@ -22,6 +22,10 @@ pub struct Picture {
     /// Whether a story leaves the figure out because it is still blank. The nodes have the whole
     /// stage, and move aside when it appears.
     pub awaits_figure: bool,
+    /// The sides of a partition with their nodes, if each side has an area of its own.
+    pub sides: Vec<(Vec<NodeId>, Rect)>,
+    /// The space on the partition that is kept free for a button that heals it.
+    pub heal_button: Option<Rect>,
 }
 
 /// The shapes of one thing.

@@ -61,7 +61,7 @@ fn draw_bins(canvas: &mut Canvas, run: &ShownRun<'_>, samples: &[Span], axis: u6
 }
 
 impl Drawn for Histogram {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         116.0
     }
 
@@ -133,7 +133,7 @@ fn level_height(bars: &Bars) -> f32 {
 }
 
 impl Drawn for Bars {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         22.0 + level_height(self) + BAR_MIN * float(self.bars.len())
     }
 

@@ -270,7 +270,7 @@ fn heights_of_names(ends: &[Point], font: Font, plot: &Plot) -> Vec<(usize, f32)
 }
 
 impl Drawn for Chart {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         130.0
     }
 

@@ -85,7 +85,7 @@ pub(crate) fn draw(
 ) -> Option<FigureStage> {
     let outlines = outlines(run, area);
     let rest = Rect { bottom: outlines.last()?.top - GAP, ..area };
-    if rest.size().y < figure.height_min() {
+    if rest.size().y < figure.height_min(run) {
         return None;
     }
     let first = canvas.picture.marks.len();

@@ -22,8 +22,8 @@ pub(crate) const WIDE: f32 = 580.0;
 
 /// A kind of figure.
 pub trait Drawn {
-    /// The height without which it is not drawn. It does not change during a run.
-    fn height_min(&self) -> f32;
+    /// The height without which it is not drawn. It changes only when nodes join or leave.
+    fn height_min(&self, run: &ShownRun<'_>) -> f32;
 
     /// Draws it in an area of its own. A mark for [`Subject::Figure`] has been begun.
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect);
@@ -72,7 +72,7 @@ pub(crate) fn draw_apart(
     stage: Rect,
     is_too_little: &dyn Fn(Rect) -> bool,
 ) -> Rect {
-    let (size, height) = (stage.size(), figure.height_min());
+    let (size, height) = (stage.size(), figure.height_min(run));
     // Tiers need more width than a ring.
     let has_tiers = match &run.illustration.structure {
         Structure::Groups => run.scene.nodes.windows(2).any(|two| two[0].group != two[1].group),

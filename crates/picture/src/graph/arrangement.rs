@@ -4,6 +4,7 @@
 use super::cards;
 use super::node_contents::NodeContents;
 use crate::base::geometry::{Point, Rect, float};
+use crate::input::scene::SceneNode;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::Structure;
 
@@ -53,6 +54,9 @@ const PATTERN_GAP: f32 = 26.0;
 /// nodes.
 const ASPECT_MAX: f32 = 1.7;
 const FLAT_ASPECT_MAX: f32 = 4.8;
+
+/// Where an absent node is, so that no route has to avoid it.
+pub(crate) const OFF_STAGE: Point = Point::new(-100.0, -100.0);
 
 /// The nodes on the stage.
 pub(crate) struct Arrangement {
@@ -183,9 +187,38 @@ pub(crate) fn padding(area: Rect) -> f32 {
     if area.size().x >= 440.0 && area.size().y >= 280.0 { 10.0 } else { 0.0 }
 }
 
-/// Peers stand in a ring. Tiers and places lead from left to right, or else downwards.
+/// The outline of every node. One that is absent takes no space, and is off the stage.
 fn place(run: &ShownRun<'_>, area: Rect, sizes: &[Point], gap: f32) -> Option<Vec<Rect>> {
-    let (nodes, structure) = (&run.scene.nodes, &run.illustration.structure);
+    let nodes: Vec<&SceneNode> =
+        run.scene.nodes.iter().filter(|it| run.is_present(it.id)).collect();
+    let mut outlines = vec![Rect::of(OFF_STAGE); sizes.len()];
+    if nodes.is_empty() {
+        return Some(outlines);
+    }
+    let mut structure = run.illustration.structure.clone();
+    if nodes.len() < sizes.len() {
+        structure = match structure {
+            Structure::Places(places) => Structure::Places(
+                nodes.iter().filter_map(|it| places.get(it.id.index())).copied().collect(),
+            ),
+            _ => Structure::Groups,
+        };
+    }
+    let sizes: Vec<Point> = nodes.iter().map(|node| sizes[node.id.index()]).collect();
+    for (node, outline) in nodes.iter().zip(place_these(&nodes, &structure, area, &sizes, gap)?) {
+        outlines[node.id.index()] = outline;
+    }
+    Some(outlines)
+}
+
+/// Peers stand in a ring. Tiers and places lead from left to right, or else downwards.
+fn place_these(
+    nodes: &[&SceneNode],
+    structure: &Structure,
+    area: Rect,
+    sizes: &[Point],
+    gap: f32,
+) -> Option<Vec<Rect>> {
     let mut order: Vec<usize> = (0..nodes.len()).collect();
     let key = |node: &usize| [nodes[*node].group, nodes[*node].rank];
     let tiers: Vec<Vec<usize>> = match structure {

@@ -109,7 +109,29 @@ fn callout(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> Callout 
         }
         (None, _) => run.client_name(client.id),
     };
-    let (text, colour) = match client.state {
+    let (text, colour) = outcome(run, client, waiting);
+    Callout {
+        subject: Subject::Client(client.id),
+        node: client.node,
+        sign: icondata_lu::LuUser.data,
+        heading,
+        text,
+        paint: Paint::outline(colour, 1.4),
+        kind: match client.state {
+            RequestState::Answered(_) => Kind::Answer,
+            _ if waiting > 1 => Kind::Queue(waiting),
+            _ => Kind::Plain,
+        },
+    }
+}
+
+/// What has come of the request of a client, at a node where so many wait.
+pub(crate) fn outcome(
+    run: &ShownRun<'_>,
+    client: &SceneClient,
+    waiting: usize,
+) -> (String, Colour) {
+    match client.state {
         RequestState::Waiting => {
             let time = run.span(run.scene.moment.time.since(client.asked_at));
             let time = time.replace(' ', "\u{a0}");
@@ -125,18 +147,5 @@ fn callout(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> Callout 
         }
         RequestState::Refused => (run.plain("picture-unanswered"), Colour::Warning),
         RequestState::GivenUp => (run.plain("picture-gave-up"), Colour::Warning),
-    };
-    Callout {
-        subject: Subject::Client(client.id),
-        node: client.node,
-        sign: icondata_lu::LuUser.data,
-        heading,
-        text,
-        paint: Paint::outline(colour, 1.4),
-        kind: match client.state {
-            RequestState::Answered(_) => Kind::Answer,
-            _ if waiting > 1 => Kind::Queue(waiting),
-            _ => Kind::Plain,
-        },
     }
 }

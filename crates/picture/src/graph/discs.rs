@@ -92,7 +92,9 @@ pub(crate) fn legend(canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
     canvas.begin(Subject::Legend);
     let mut looks = Vec::new();
     for role in run.protocol.roles {
-        for node in run.scene.nodes.iter().filter(|node| node.role.id == role.id) {
+        for node in
+            run.scene.nodes.iter().filter(|node| node.role.id == role.id && run.is_present(node.id))
+        {
             let look = look(run, node);
             if !looks.contains(&look) {
                 looks.push(look);

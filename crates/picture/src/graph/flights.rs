@@ -190,6 +190,7 @@ pub(crate) fn of(
             ..Flight::new(nodes, Subject::Message(message.name), way, message.kind)
         });
     }
+    flights.retain(|it| run.is_present(it.way.0) && run.is_present(it.way.1));
     if flights.len() <= WORDED_MAX {
         share_attention(&mut flights, step.is_pointing());
         if step.is_narrated() {

@@ -32,7 +32,7 @@ pub(crate) fn of_sending(run: &ShownRun<'_>, event: u32) -> Option<(String, Colo
 }
 
 /// Without its fields a message has the name of its kind.
-fn described(
+pub(crate) fn described(
     run: &ShownRun<'_>,
     kind: &MessageKind,
     Carried { fields, brief }: Carried,

@@ -34,7 +34,8 @@ pub(crate) fn draw_cuts(
     let (scene, step) = (run.scene, &run.direction);
     let is_directed = step.is_pointing()
         || (step.is_narrated() && step.is_followed && !run.evidence.is_about_fault);
-    for link in &scene.cut_links {
+    for link in scene.cut_links.iter().filter(|it| run.is_present(it.from) && run.is_present(it.to))
+    {
         let (from, to) = cut_direction(link);
         let is_pointed = |way| run.is_at_message(way, Some(""));
         let is_aside = run.illustration.has_much_traffic
@@ -96,7 +97,9 @@ pub(crate) fn draw_links(
     flights: &[Flight],
 ) {
     let scene = run.scene;
-    let ids = || (0..).map(NodeId).take(scene.nodes.len().min(LINKED_NODES_MAX));
+    let ids = || {
+        scene.nodes.iter().take(LINKED_NODES_MAX).map(|it| it.id).filter(|it| run.is_present(*it))
+    };
     let pairs = ids().flat_map(|one| ids().filter(move |it| one < *it).map(move |it| (one, it)));
     let is_slight = |kind| matches!(kind, LinkKind::Plain | LinkKind::Weak);
     let mut slight = pairs.clone().filter(|(one, other)| is_slight(scene.link_kind(*one, *other)));
@@ -149,13 +152,13 @@ pub(crate) fn has_trail(run: &ShownRun<'_>, way: (NodeId, NodeId)) -> bool {
 }
 
 /// The ends of a cut link, in the direction that is cut if the other one works.
-fn cut_direction(link: &CutLink) -> (NodeId, NodeId) {
+pub(crate) fn cut_direction(link: &CutLink) -> (NodeId, NodeId) {
     if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) }
 }
 
 /// A dashed way with a cross. If only one direction is cut, it is an arrow. Where a message runs
 /// into the cross, the way is faint: the message's own line says it.
-fn draw_cut(canvas: &mut Canvas, link: &CutLink, route: &Route, stops_message: bool) {
+pub(crate) fn draw_cut(canvas: &mut Canvas, link: &CutLink, route: &Route, stops_message: bool) {
     let ((from, to), cross) = (cut_direction(link), route.at(0.5));
     let dashed = Paint::line(Colour::Warning, 1.5).dashed_if(true);
     let paint = if stops_message { Paint::rule(1.5) } else { dashed };

@@ -76,12 +76,7 @@ impl NodeContents {
 
     /// Adds the rate of a clock that is fast or slow to the status.
     fn add_clock(&mut self, run: &ShownRun<'_>, ppm: u32) {
-        let hundredths = (u64::from(ppm) + 5_000) / 10_000;
-        let rate = match hundredths % 10 {
-            0 => decimal(hundredths, 100),
-            last => format!("{}.{}{last}", hundredths / 100, hundredths / 10 % 10),
-        };
-        let clock = run.shared("picture-clock", &[("rate", run.with_decimal_mark(&rate).into())]);
+        let clock = clock_rate(run, ppm);
         let both = [("status", self.status[0].clone().into()), ("clock", clock.clone().into())];
         self.status = vec![run.shared("picture-status-and-clock", &both), clock];
     }
@@ -141,4 +136,14 @@ pub(crate) fn role_colour(shape: RoleShape) -> Colour {
         RoleShape::Diamond => Colour::Hue(2),
         RoleShape::Plain => Colour::Node,
     }
+}
+
+/// The rate of a clock that is fast or slow, in words.
+pub(crate) fn clock_rate(run: &ShownRun<'_>, ppm: u32) -> String {
+    let hundredths = (u64::from(ppm) + 5_000) / 10_000;
+    let rate = match hundredths % 10 {
+        0 => decimal(hundredths, 100),
+        last => format!("{}.{}{last}", hundredths / 100, hundredths / 10 % 10),
+    };
+    run.shared("picture-clock", &[("rate", run.with_decimal_mark(&rate).into())])
 }

@@ -16,6 +16,9 @@ pub(crate) fn draw_node(
     node: &SceneNode,
     contents: &NodeContents,
 ) {
+    if !run.is_present(node.id) {
+        return;
+    }
     let outline = nodes.outlines[node.id.index()];
     canvas.begin(Subject::Node(node.id));
     canvas.taken.push(outline);

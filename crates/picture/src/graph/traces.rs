@@ -18,7 +18,10 @@ pub(crate) fn draw(
     flights: &[Flight],
 ) {
     let traces = run.illustration.traces.as_deref().unwrap_or_default();
-    for trace in traces.iter().filter(|it| it.from != it.to) {
+    for trace in traces
+        .iter()
+        .filter(|it| it.from != it.to && run.is_present(it.from) && run.is_present(it.to))
+    {
         let (way, line) = ((trace.from, trace.to), way_of(trace, traces, nodes).0);
         let is_replaced = is_replaced(run, flights, trace);
         let trace = &as_it_holds(run, trace);

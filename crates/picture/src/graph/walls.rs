@@ -1,7 +1,7 @@
 //! The walls of a partition. No node moves for them: they are straight wherever a line parts the
 //! sides, else a fence around a side, and else they follow the nodes.
 
-use super::arrangement::{Arrangement, Detail};
+use super::arrangement::{Arrangement, Detail, OFF_STAGE};
 use crate::base::canvas::{Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::geometry::{Point, Rect};
@@ -31,6 +31,7 @@ pub(crate) fn of(scene: &Scene, nodes: &Arrangement) -> Vec<Wall> {
     for (side, ids) in scene.sides.iter().enumerate() {
         members.extend(ids.iter().map(|id| (nodes.outlines[id.index()], side)));
     }
+    members.retain(|(outline, _)| outline.centre() != OFF_STAGE);
     between(scene, nodes, &members)
 }
 
@@ -39,7 +40,7 @@ pub(crate) fn between(scene: &Scene, nodes: &Arrangement, members: &[Member]) ->
     let mut walls = Vec::new();
     if (1..=NODES_MAX).contains(&members.len()) {
         let mut area = nodes.area;
-        if members.len() < nodes.outlines.len() {
+        if members.len() < nodes.outlines.iter().filter(|it| it.centre() != OFF_STAGE).count() {
             area = members.iter().fold(members[0].0, |all, it| all.joined(it.0)).grown(REACH);
             area = area.within(nodes.area);
         }

@@ -3,6 +3,7 @@
 use super::clients::{Answer, Request};
 use super::direction::Direction;
 use super::evidence::Evidence;
+use super::explanation::Explanation;
 use super::labels::{key_of, label_id};
 use super::scene::Scene;
 use super::source::{Argument, Source};
@@ -30,6 +31,8 @@ pub struct ShownRun<'a> {
     pub decisive_event: Option<DecisiveEvent>,
     /// What explains the remark of the direction.
     pub evidence: Evidence,
+    /// What the graph has to show.
+    pub explanation: Explanation,
     /// The data centres.
     pub sites: &'a [Site],
     /// How long a message takes on average.
@@ -54,10 +57,20 @@ pub struct Violation {
 }
 
 impl ShownRun<'_> {
+    /// Whether a node has not joined yet, or has left.
+    pub(crate) fn is_absent(&self, node: NodeId) -> bool {
+        self.illustration.cards.get(node.index()).is_some_and(|card| card.is_absent)
+    }
+
     /// Whether the properties were promised for what a node did at a time.
     #[must_use]
     pub fn is_promised(&self, time: Time, node: Option<NodeId>) -> bool {
         !node.is_some_and(|node| self.illustration.unpromised.contains(&(time, node)))
+    }
+
+    /// Whether a node has joined and has not left.
+    pub(crate) fn is_present(&self, node: NodeId) -> bool {
+        self.illustration.cards.get(node.index()).is_none_or(|card| !card.is_absent)
     }
 
     /// The figure, if it is lanes.

@@ -20,6 +20,8 @@ pub trait Source {
     /// The id of a node, or its name in a run that has no use for ids.
     fn short_name(&self, node: NodeId) -> String;
 
+    /// A node of each group of the latest cut, in the order in which the cut names them.
+    fn order_of_sides(&self) -> Vec<NodeId>;
     /// What a message in flight carries.
     fn carried_by(&self, message: &MessageId) -> Carried;
     /// The kind of the message that was sent in an event, and what it carried. It is quickest to
@@ -32,6 +34,9 @@ pub trait Source {
 
     /// The clients that have asked something lately, in the order of their ids.
     fn clients(&self) -> Vec<SceneClient>;
+    /// The clients of the latest requests, however long ago these were, the earliest first.
+    fn latest_clients(&self) -> Vec<SceneClient>;
+
     /// The requests that wait for an answer, the oldest first.
     fn open_requests(&self) -> Vec<SceneClient>;
     /// The clients of the events within this time before the moment, the latest first.

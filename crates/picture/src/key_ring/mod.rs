@@ -60,7 +60,7 @@ struct Stage<'a> {
 }
 
 impl Drawn for KeyRing {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         200.0
     }
 

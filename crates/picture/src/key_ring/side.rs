@@ -31,10 +31,10 @@ impl Stage<'_> {
             }
         }
         let Some(bars) = &self.ring.bars else { return };
-        let Some(area) = free.filter(|it| it.size().y >= bars.height_min()) else {
+        let Some(area) = free.filter(|it| it.size().y >= bars.height_min(self.run)) else {
             return canvas.picture.left_out.push(self.run.say(&bars.title));
         };
-        let height = bars.height_min() + float(bars.bars.len()) * 13.0;
+        let height = bars.height_min(self.run) + float(bars.bars.len()) * 13.0;
         let area = Rect { bottom: area.bottom.min(area.top + height), ..area };
         let area = clear_part(canvas, area);
         canvas.begin(Subject::Figure);

@@ -5,6 +5,7 @@
 //! figure can be pointed at without knowing of it.
 
 pub(crate) mod banner;
+pub(crate) mod columns;
 mod emphasis;
 mod extents;
 mod free_space;

@@ -1,11 +1,12 @@
 //! Finds what a step points at among the marks of a picture.
 
+use super::columns::{cell_with_heading, heading_label};
 use super::extents::{Boxed, as_box, bounds, is_slot, is_struck, letters, widened};
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
 use crate::graph::cards::{CORNER_RADIUS, HEADING_HEIGHT};
 use crate::input::shown_run::ShownRun;
-use crate::input::target::{Part, Target};
+use crate::input::target::{Part, Place, Target};
 use faultline_kernel::illustration::Figure;
 use std::ops::Range;
 
@@ -245,7 +246,23 @@ impl Finder<'_> {
         Some(Spot::new(marks[0], widened(rect), 6.0))
     }
 
+    /// The cell of a grid that a target names by its row and its column.
+    fn cell(&self, target: Target<'_>) -> Option<Spot> {
+        let Target { part: Part::Figure(Some(node)), place: Some(Place::Label(label)) } = target
+        else {
+            return None;
+        };
+        let wanted = Target { place: Some(Place::Label(heading_label(label)?)), ..target };
+        self.marks(&|it| it.subject == Subject::InFigure(node)).into_iter().find_map(|mark| {
+            let (cell, heading) = cell_with_heading(self.picture, mark)?;
+            self.run.is_named(&wanted, heading, false).then(|| self.padded(mark, cell))
+        })
+    }
+
     fn text(&self, target: Target<'_>) -> Vec<Spot> {
+        if let Some(cell) = self.cell(target) {
+            return vec![cell];
+        }
         let (part, has_lanes) = (target.part, self.run.lanes().is_some());
         let is_in_part = |mark: &Mark| match (part, mark.subject) {
             (Part::Node(node), Subject::Node(of))

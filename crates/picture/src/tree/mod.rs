@@ -27,7 +27,7 @@ const HEAD_LENGTH: f32 = 8.0;
 const AWAITED_MAX: usize = 4;
 
 impl Drawn for Tree {
-    fn height_min(&self) -> f32 {
+    fn height_min(&self, _: &ShownRun<'_>) -> f32 {
         140.0
     }
 

@@ -1,5 +1,6 @@
 # The texts of this protocol. A key consists of the protocol, the kind of thing, and its id.
 paxos-title = Paxos
+paxos-short-title = Paxos
 paxos-about = Proposers each want a different value. The acceptors choose only one of them, and the choice never changes.
 
 paxos-class-proposer = proposer
@@ -193,7 +194,8 @@ paxos-badge = ballot { $number }
 
 ## The picture
 
-paxos-picture-focus = Table of ballots
+paxos-picture-focus = Graph
+paxos-picture-focus-ballots = Table of ballots
 paxos-picture-focus-timeline = Timeline
 paxos-picture-focus-duel = Timeline of a duel
 paxos-picture-focus-decision = Proposals and the decision
@@ -201,6 +203,14 @@ paxos-picture-focus-quorums = Quorums
 paxos-picture-proposer = Proposer { $letter }
 paxos-picture-acceptor = Acceptor { $number }
 paxos-picture-learner = Learner { $number }
+paxos-picture-has-quorum = { $count } of { $whole } acceptors: a quorum
+paxos-picture-lacks-quorum = { $count } of { $whole } acceptors: no quorum
+paxos-picture-nothing = nothing
+paxos-picture-value-in = { $value } in { $ballot }
+paxos-picture-preparing = prepares
+paxos-picture-proposing = proposes
+paxos-picture-gave-up = gave up
+paxos-picture-acceptances = accepted by
 paxos-picture-ballot = ballot { $ballot }
 paxos-picture-proposes = proposes { $value }
 paxos-picture-preempted = ballot { $ballot } refused
@@ -243,7 +253,7 @@ paxos-picture-refused-by-promise = { $promised ->
 paxos-picture-decides = decides { $value }
 paxos-picture-decided = has decided
 paxos-picture-accept = Accept { $ballot }: { $value }
-paxos-picture-prepare-too-late = Prepare { $ballot } is too late
+paxos-picture-prepare-too-late = Prepare { $ballot } finds { $value }
 paxos-picture-promise-reports = Promise, reports { $value }
 paxos-picture-ignored = ignored
 paxos-picture-enough-promises = { $count } of { $acceptors } promises

@@ -1,5 +1,6 @@
 # The texts of this protocol. A key consists of the protocol, the kind of thing, and its id.
 raft-title = Raft
+raft-short-title = Raft
 raft-about = Several servers keep identical copies of a log. They elect a leader, and every entry of the log goes through it.
 
 raft-class-server = server
@@ -391,6 +392,7 @@ raft-knob-early_change = leaders change the configuration before an entry of the
        *[other] a new leader changes the voters at once
     }
 raft-knob-group = voting members at the start (0: all servers)
+raft-knob-spares = spare servers, hidden until they join
 raft-knob-pre_vote = PreVote: servers ask whether they would win before they start an election
     .premise = { $value ->
         [0] No PreVote
@@ -428,12 +430,16 @@ raft-badge = term { $number }
 
 ## The pictures
 
-raft-picture-focus = Servers and logs
+raft-picture-focus = Graph
+raft-picture-focus-overview = Servers and logs
 raft-picture-focus-votes = Who voted for whom
 raft-picture-focus-logs = Logs and voters
 raft-picture-focus-clients = What clients see
 raft-picture-focus-timeline = Leaders and writes over time
 
+raft-picture-election-timer = election timer
+raft-picture-has-quorum = { $count } of { $whole }: a majority
+raft-picture-lacks-quorum = { $count } of { $whole }: no majority
 raft-picture-term = term { $term }
 raft-picture-votes = votes
 raft-picture-voted-for = voted for
@@ -452,14 +458,17 @@ raft-picture-unsaved = not on disk
 raft-picture-values = values
 raft-picture-snapshot = snapshot up to { $index }
 raft-picture-no-op = empty
-raft-picture-start = start
+raft-picture-start = no-op
 raft-picture-read = read { $key }
 raft-picture-voters = voters
 raft-picture-learner = learner
 raft-picture-both-lists = old + new
 raft-picture-copies = copies
 raft-picture-share = { $count } of { $whole }
-raft-picture-confirmed = confirmed
+raft-picture-confirmed = { $committed ->
+    [0] too few
+   *[other] confirmed
+}
 raft-picture-on-disk = on disk
 raft-picture-old-term = old term
 

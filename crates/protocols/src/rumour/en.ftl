@@ -1,5 +1,6 @@
 # The texts of the protocol. A key is the protocol, the kind of thing, and its id.
 rumour-title = Rumour mongering
+rumour-short-title = Gossip
 rumour-about = A site that hears a rumour spreads it to others at random, until most of them know it already and it loses interest.
 
 rumour-class-site = site
@@ -66,6 +67,7 @@ rumour-note-goes-on = { $node } spreads the rumour even after { $count ->
    *[other] { $count } unnecessary contacts in a row
 }. The rule is broken on purpose.
 rumour-note-knows-already = { $node } knows the rumour already.
+rumour-note-resizes = The list from which sites choose their partners now has { $sites } sites instead of { $before }.
 rumour-note-finds-it = { $node } finds the rumour on its disk, but no record of whether it was spreading it. So { $node } is removed now.
 rumour-note-forgets = { $node } has the rumour on its disk and ignores it. The rule is broken on purpose.
 
@@ -85,6 +87,7 @@ rumour-property-interest-ends = Sites lose interest
 rumour-property-interest-ends-says = With a counter, no site spreads the rumour after k unnecessary contacts in a row (in a blind epidemic: after k rounds).
 
 rumour-knob-nodes = sites
+rumour-knob-spares = spare sites, hidden until they join
 rumour-knob-push = push: infective sites send the rumour to a partner
 rumour-knob-pull = pull: sites ask a partner for the rumour
     .premise = { $value ->
@@ -124,13 +127,38 @@ rumour-badge = { $number ->
     .meaning =
         The site loses interest after k partners in a row that knew the rumour (if blind: k rounds).
 
+## Swarms
+
+rumour-swarm-side = { $reached } of { $all } know
+rumour-swarm-unreached = No running site knows the rumour.
+    .reason = It can spread only after a client has told one of them.
+rumour-swarm-growing = The rumour is spreading.
+    .reason = Most sites have not heard it yet, and each site that hears it starts to pass it on.
+rumour-swarm-slowing = The rumour has yet to reach { $waiting } of the { $all } sites.
+    .reason = More and more messages bring no news, and the senders gradually lose interest.
+rumour-swarm-split = The rumour cannot cross the partition.
+    .reason = Every side has heard it, but sites still choose partners on other sides, and those messages are lost.
+rumour-swarm-cut-off = The rumour cannot reach { $cut-off } of the { $all } sites.
+    .reason = No site on their side has heard it. They will hear it only if the network heals while it is still spreading.
+rumour-swarm-inactive = The rumour has missed { $waiting } of the { $all } sites.
+    .reason = Every site that knows it has stopped spreading it.
+rumour-swarm-all-reached = Every running site knows the rumour.
+    .reason = No site can tell that it has reached everyone, so each keeps spreading it until it loses interest.
+
 ## The picture
 
-rumour-picture-focus = Who told whom
+rumour-picture-focus = Graph
+rumour-picture-focus-spread = Who told whom
 rumour-picture-focus-rounds = Who told whom, by round
 rumour-picture-focus-messages = What became of each message
 rumour-picture-focus-cost = What it costs
 rumour-picture-focus-sites = Memory and disk
+rumour-picture-counted = { $count } of { $whole } know
+rumour-picture-known-by-round = How many know after each round
+rumour-picture-wasted-contacts = unnecessary contacts
+rumour-picture-rounds-spread = rounds
+rumour-picture-stops-after-contacts = unnecessary contacts (stops at { $count })
+rumour-picture-stops-after-rounds = rounds (stops at { $count })
 rumour-picture-trace = who told whom
 rumour-picture-weak-trace = in vain
 rumour-picture-weak-trace-in-messages = asked for news

@@ -25,6 +25,7 @@ mod raft;
 mod replicas;
 mod replies;
 mod rings;
+mod rivals;
 mod second_requests;
 mod services;
 mod shares;

@@ -186,7 +186,7 @@ fn the_first_picture_has_no_table_until_there_is_an_entry() {
     assert_eq!(figure.flat_map(|mark| &mark.shapes).count(), 2, "its edge and its title");
     assert!(in_row(&before, 3).is_empty() && !in_figure(&before).contains(&"copies"));
     let after = picture_at("raft", "first-leader", 177_000);
-    assert_eq!(in_row(&after, 3), ["n4", "term 1", "start"]);
+    assert_eq!(in_row(&after, 3), ["n4", "term 1", "no-op"]);
 }
 
 #[test]

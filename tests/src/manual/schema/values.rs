@@ -27,7 +27,7 @@ pub(super) fn definitions() -> Definitions {
         "switch": { "enum": [true, false, "on", "off", 1, 0] },
         "node": { "type": "string", "pattern": "^n[1-9][0-9]*$" },
         "client": { "type": "string", "pattern": "^c[1-9][0-9]*$" },
-        "node-or-client": { "type": "string", "pattern": "^[nc][1-9][0-9]*$" },
+        "node-or-client": { "type": "string", "pattern": "^(c|n|n[0-9]+[.][.]n)[1-9][0-9]*$" },
         "with-unit": with_unit,
         "time": { "anyOf": [refer("with-unit"), { "const": 0 }] },
         "time-us": { "anyOf": [refer("number"), refer("with-unit")] },

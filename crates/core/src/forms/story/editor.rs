@@ -256,6 +256,11 @@ impl Session {
             ..run
         };
         scenario.stage_steps(stagings);
+        // What an empty focus means depends on whether steps point, so the view is kept explicitly.
+        let (shown, _) = self.opened_scenario().view_and_subject();
+        if scenario.view_and_subject().0 != shown {
+            scenario.staging.focus = scenario.focus_for(shown);
+        }
         // Where the author has put the nodes is the pattern of the story.
         scenario.staging.moved_from.clear();
         scenario.check()?;

@@ -54,7 +54,8 @@ impl Presentation {
     /// If a scenario could not have it, such as one name for two nodes. Nothing has changed then.
     pub fn apply_to(self, session: &mut Session) -> Result<(), Error> {
         let mut staging = session.opened_scenario().staging.clone();
-        (staging.focus, staging.subject, staging.premise) = (self.view, self.subject, self.premise);
+        staging.focus = session.opened_scenario().focus_for(&self.view);
+        (staging.subject, staging.premise) = (self.subject, self.premise);
         staging.names.clear();
         for (node, name) in (0..).map(NodeId).zip(&self.names) {
             if !name.trim().is_empty() {

@@ -1,6 +1,7 @@
 //! Editing what a step of a draft points at, its view, and the rules of its task.
 
 use super::editor::StoryDraft;
+use crate::scenario::former_focuses;
 use crate::scenario::staging::is_control;
 use crate::scenario::story::pointer::{TARGETS_MAX, WORDS_CHARS_MAX};
 use crate::scenario::story::task_rules::TaskRules;
@@ -47,11 +48,12 @@ impl StoryDraft {
     /// The id of the view of a step, if it has its own.
     #[must_use]
     pub fn view(&self, step: usize) -> Option<String> {
-        self.staging_of(step).focus
+        Some(former_focuses::read_in_story(&self.protocol, &self.staging_of(step).focus?).to_owned())
     }
 
     /// Gives a step its own view, or with `None` that of the story.
     pub fn set_view(&mut self, step: usize, view: Option<&str>) {
+        let view = view.map(|view| former_focuses::written_in_story(&self.protocol, view));
         self.edit_step(step, |_, staging| staging.focus = view.map(str::to_owned));
     }
 

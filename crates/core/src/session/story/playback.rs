@@ -98,6 +98,13 @@ impl Session {
         self.apply(Command::Play).inspect_err(|_| self.story.play_through_next(false))
     }
 
+    /// Lets a run that has just begun to play at a step of its story wait until that has been read.
+    pub fn rest_at_step(&mut self) {
+        if self.playing && self.follows_story() && self.is_at_step() {
+            self.arrive_at_stop();
+        }
+    }
+
     /// Goes one step on without a reader: past a question, and past the end of the story.
     ///
     /// # Errors

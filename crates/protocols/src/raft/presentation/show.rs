@@ -69,7 +69,7 @@ fn marks(node: Option<&Node>, configuration: Configuration, me: NodeId) -> Vec<S
 
 /// The votes for a candidate. In a joint configuration it needs two majorities; this is the one of
 /// which more votes are missing, and the fields show both.
-fn vote_count(node: &Node) -> Option<VoteCount> {
+pub(super) fn vote_count(node: &Node) -> Option<VoteCount> {
     let Role::Candidate(candidate) = &node.role else {
         return None;
     };

@@ -3,6 +3,7 @@
 mod cards;
 mod decision;
 mod duel;
+mod graph;
 mod leadership;
 mod quorums;
 mod table;
@@ -25,6 +26,8 @@ type Moment<'a> = Illustrated<'a, Paxos>;
 
 #[derive(Clone, Copy, Choice)]
 pub(crate) enum View {
+    /// The proposers above the acceptors, on their sides of a partition.
+    Graph,
     /// The nodes beside a table of what each acceptor has answered in each ballot.
     Ballots,
     /// The acceptors with their promises and votes, and areas around the quorums.
@@ -40,6 +43,7 @@ pub(crate) enum View {
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let ballots = ballots(moment);
     let mut picture = match moment.view() {
+        View::Graph => graph::picture(moment, &ballots),
         View::Ballots => table::picture(moment, &ballots),
         View::Quorums => quorums::picture(moment, &ballots),
         View::Timeline => timeline::picture(moment, &ballots),
@@ -48,6 +52,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     };
     picture.has_much_traffic = true;
     picture.has_quiet_clients = true;
+    picture.groups_by_side = true;
     picture
 }
 

@@ -2,6 +2,7 @@
 
 mod cards;
 mod clients;
+mod graph;
 mod log_grid;
 mod logs;
 mod overview;
@@ -9,10 +10,12 @@ mod past;
 mod servers;
 mod timeline;
 mod votes;
+mod write_tints;
 
-use crate::raft::Raft;
 use crate::raft::quorum::ServerSet;
-use faultline_kernel::Choice;
+use crate::raft::{Config, Raft};
+use alloc::vec::Vec;
+use faultline_kernel::{Choice, NodeId};
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
 
 type Moment<'a> = Illustrated<'a, Raft>;
@@ -25,6 +28,8 @@ const DETAILED_SERVERS_MAX: usize = 5;
 /// What a picture of Raft shows.
 #[derive(Clone, Copy, Choice)]
 pub(crate) enum View {
+    /// Each server with its role and its log, on its side of a partition.
+    Graph,
     /// Each server with its term, vote and timer, and all logs aligned by index.
     Overview,
     /// Who voted for whom, and why the others refused.
@@ -39,7 +44,9 @@ pub(crate) enum View {
 
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let has_space = moment.members.len() <= SERVERS_MAX;
-    match if has_space { moment.view() } else { View::Overview } {
+    match moment.view() {
+        View::Graph => graph::picture(moment),
+        _ if !has_space => overview::picture(moment),
         View::Overview => overview::picture(moment),
         View::Votes => votes::picture(moment),
         View::Logs => logs::picture(moment),
@@ -49,7 +56,23 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
 }
 
 fn has_details(moment: &Moment<'_>) -> bool {
-    moment.members.len() <= DETAILED_SERVERS_MAX
+    let count = moment.members.len();
+    // With spares, a small cluster may have more members than servers that are shown.
+    count <= DETAILED_SERVERS_MAX
+        || (count - moment.config.spares as usize <= DETAILED_SERVERS_MAX
+            && present(moment).len() <= DETAILED_SERVERS_MAX)
+}
+
+/// The servers that are shown.
+fn present(moment: &Moment<'_>) -> Vec<NodeId> {
+    let mut servers = moment.node_ids();
+    servers.retain(|server| !super::spare::is_absent(moment, *server));
+    servers
+}
+
+/// Whether some servers are shown from the start that are not voters yet.
+fn has_newcomers(config: &Config) -> bool {
+    config.group + config.spares < config.servers
 }
 
 /// How many of a list are among these, with the first message if that is a majority.

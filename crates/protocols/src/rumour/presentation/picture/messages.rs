@@ -42,6 +42,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     };
     let arrows = spread::arrows(moment, &heard);
     let mut picture = discs(arrows, Figure::Grid(grid), FigurePlace::Below(38));
+    picture.groups_by_side = true;
     picture.regions.push(spread::missed_area(moment));
     picture.tally = Some((tally, Tint::Plain));
     picture

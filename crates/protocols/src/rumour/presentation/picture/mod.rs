@@ -1,6 +1,7 @@
 //! The views: who told whom and in which round, what that cost, and what single sites know.
 
 mod cost;
+mod graph;
 mod messages;
 mod past;
 mod questions;
@@ -21,6 +22,8 @@ const TRACED_MAX: usize = 32;
 /// What the picture shows.
 #[derive(Clone, Copy, Choice)]
 pub(crate) enum View {
+    /// Who knows the rumour now, on each side of a partition.
+    Graph,
     /// Who told whom, and the curves of the epidemic.
     Spread,
     /// The same, with an area for the sites that heard the rumour in each round.
@@ -35,6 +38,7 @@ pub(crate) enum View {
 
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     match moment.view() {
+        View::Graph => graph::picture(moment),
         View::Spread => spread::overview(moment),
         View::Rounds => spread::by_round(moment),
         View::Messages if moment.config.push => messages::illustrate(moment),

@@ -16,6 +16,10 @@ const LANES: usize = 2;
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
     let mut picture = with_figure(cards, Figure::Lanes(lanes(moment)), FigurePlace::Alone);
+    picture.groups_by_side = true;
+    for site in crate::rumour::presentation::spare::absent_nodes(moment) {
+        picture.cards[site.index()].is_absent = true;
+    }
     let known = counted("known-by", moment.members.len() - past::unaware(moment).len());
     picture.tally = Some((known.with("all", moment.config.nodes), Tint::Plain));
     picture.density = Some(Density::Sparse);

@@ -1,0 +1,62 @@
+//! What the reader is told about, as data. The graph, the sequence diagram and the line of the
+//! algorithm are all drawn from it, so they cannot disagree with the sentence.
+
+use super::target::Target;
+use faultline_kernel::illustration::PastRequest;
+use faultline_kernel::playground::Claim;
+use faultline_kernel::{NodeId, Value};
+
+/// The things that a sentence, a step of a story or the selection is about.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Explanation {
+    /// The nodes, with the main one first.
+    pub nodes: Vec<NodeId>,
+    /// The events that are reported, with the main one first.
+    pub events: Vec<u32>,
+    /// Fields of nodes, each with its id and its value.
+    pub fields: Vec<(NodeId, &'static str, Value)>,
+    /// Entries of logs, each with its index.
+    pub entries: Vec<(NodeId, u64)>,
+    /// Messages in flight: the sender, the receiver and the id of the kind.
+    pub messages: Vec<(NodeId, NodeId, &'static str)>,
+    /// A node, the nodes that it tries to reach, and how many of them it reaches.
+    pub reach: Option<(NodeId, Vec<NodeId>, usize)>,
+    /// The node that the reader has selected, which shows all its details.
+    pub selected: Option<NodeId>,
+    /// The request of a client.
+    pub request: Option<PastRequest>,
+}
+
+impl Explanation {
+    /// Explains these events at these nodes.
+    #[must_use]
+    pub fn new(nodes: Vec<NodeId>, events: Vec<u32>) -> Self {
+        Self { nodes, events, ..Self::default() }
+    }
+
+    /// Explains the nodes that the targets of a step name.
+    #[must_use]
+    pub fn of_targets(targets: &[Target<'_>]) -> Self {
+        Self::new(targets.iter().flat_map(|target| target.part.nodes()).collect(), Vec::new())
+    }
+
+    /// Adds what the claims of a sentence need to have drawn. The graph always shows roles, crashes
+    /// and cuts, so claims about those add nothing.
+    #[must_use]
+    pub fn with_claims(mut self, claims: &[Claim]) -> Self {
+        for claim in claims {
+            match *claim {
+                Claim::Field(node, id, value) => self.fields.push((node, id, value)),
+                Claim::Entry(node, index) => self.entries.push((node, index)),
+                Claim::InFlight(from, to, kind) => self.messages.push((from, to, kind)),
+                Claim::Request(request) => self.request = Some(request),
+                Claim::Reaches(node, ref among, count) if self.reach.is_none() => {
+                    self.reach = Some((node, among.clone(), count));
+                }
+                _ => {}
+            }
+        }
+        self
+    }
+}

@@ -1,0 +1,51 @@
+//! A small column chart beside the nodes.
+
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::Graph;
+
+/// On a narrower stage the nodes need all the space.
+const STAGE_WIDTH_MIN: f32 = 560.0;
+const HEIGHT_MAX: f32 = 320.0;
+/// The chart keeps space for so many columns, so that the first ones do not change their width.
+const SLOTS_MIN: usize = 6;
+
+/// Draws the chart at the right of an area, and returns the width that it takes.
+pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
+    let Some(chart) = &graph.columns else { return 0.0 };
+    if area.size().x < STAGE_WIDTH_MIN {
+        return 0.0;
+    }
+    let width = area.size().x * 0.25;
+    let size = Point::new(width - 30.0, area.size().y.min(HEIGHT_MAX));
+    let plot = Rect::around(Point::new(area.right - width / 2.0 + 5.0, area.centre().y), size);
+    let title = Font::HEADING.wrap(&run.say(&chart.title), size.x);
+    let heading = 15.0 * float(title.len());
+    let (top, base) = (plot.top + heading + 26.0, plot.bottom - 20.0);
+    canvas.begin(Subject::Figure);
+    let start = Point::new(plot.left, plot.top + heading / 2.0);
+    canvas.paragraph(start, Align::Left, &title, Font::HEADING, 15.0, Colour::Soft);
+    canvas.path([plot.left, plot.right].map(|x| Point::new(x, base)), Paint::rule(1.0));
+    let whole = chart.bars.iter().map(|(_, count, _)| *count).fold(chart.axis_min.max(1), u64::max);
+    let pitch = size.x / float(chart.bars.len().max(SLOTS_MIN));
+    let middle = |index: usize| plot.left + (float(index) + 0.5) * pitch;
+    let level = |count: u64| base - (base - top) * float(count) / float(whole);
+    for (index, (_, count, tint)) in chart.bars.iter().enumerate() {
+        let (left, right) = (middle(index) - pitch * 0.4, middle(index) + pitch * 0.4);
+        let bar = Rect { left, top: level(*count).min(base - 1.0), right, bottom: base };
+        canvas.boxed(bar, 2.0, Paint::area(colour_or_soft(*tint)));
+    }
+    // Where numbers would touch, only every few columns have them, counted from the latest.
+    let every =
+        ((Font::SMALL_BOLD.width(&whole.max(10).to_string()) + 4.0) / pitch).ceil() as usize;
+    for (index, (name, count, _)) in chart.bars.iter().enumerate().rev().step_by(every.max(1)) {
+        let at = |y| Point::new(middle(index), y);
+        let number = count.to_string();
+        canvas.text(at(level(*count) - 9.0), Align::Middle, &number, Font::SMALL_BOLD, Colour::Ink);
+        canvas.text(at(base + 11.0), Align::Middle, &run.say(name), Font::SMALL, Colour::Soft);
+    }
+    width
+}

@@ -1,0 +1,169 @@
+//! Finds free space for a label near the thing that it belongs to.
+
+use super::Drawing;
+use super::placement::Form;
+use crate::base::canvas::{Align, Canvas};
+use crate::base::cheapest::Cheapest;
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::shapes::{Colour, Paint};
+use faultline_kernel::NodeId;
+
+/// The distances from its anchor at which a label is tried.
+const GAPS: [f32; 6] = [4.0, 14.0, 28.0, 48.0, 72.0, 104.0];
+const DIRECTIONS: [(f32, f32); 12] = [
+    (0.0, -1.0),
+    (0.0, 1.0),
+    (-1.0, 0.0),
+    (1.0, 0.0),
+    (-0.5, -1.0),
+    (0.5, -1.0),
+    (-0.5, 1.0),
+    (0.5, 1.0),
+    (-1.0, -1.0),
+    (1.0, -1.0),
+    (-1.0, 1.0),
+    (1.0, 1.0),
+];
+/// What it costs, in pixels of distance, to hide a link, and to be behind something else.
+const HIDING_COST: f32 = 70.0;
+const BEHIND_COST: f32 = 25.0;
+/// The step of the search over a whole area.
+const GRID: f32 = 10.0;
+/// A label that is further from its anchor gets a line to it.
+const NEAR: f32 = 12.0;
+const PADDING: Point = Point::new(12.0, 6.0);
+
+/// The size of ordinary text.
+pub(super) fn font(drawing: &Drawing<'_>, is_bold: bool) -> Font {
+    let size = match drawing.places.form {
+        Form::Box(size) | Form::Disc(size) => size.font,
+        Form::Dot(_) if drawing.canvas.picture.size.x > 720.0 => 14.0,
+        Form::Dot(_) => 12.0,
+    };
+    Font { size, is_bold }
+}
+
+pub(super) fn measure(font: Font, lines: &[String]) -> Point {
+    Point::new(font.widest(lines), float(lines.len()) * font.line_height())
+}
+
+/// The best free place of this size around `anchor`, within `area`.
+pub(super) fn around(canvas: &Canvas, anchor: Rect, size: Point, area: Rect) -> Cheapest<Rect> {
+    let mut best = Cheapest::below(f32::MAX);
+    let outwards = (anchor.centre() - area.centre()).unit();
+    for gap in GAPS {
+        let reach = (anchor.grown(gap).size() + size) * 0.5;
+        for (x, y) in DIRECTIONS {
+            let wanted = anchor.centre() + Point::new(x * reach.x, y * reach.y);
+            let inwards = 1.0 - outwards.dot(Point::new(x, y).unit());
+            let cost = gap + 12.0 * (x * y).abs() + 4.0 * inwards;
+            offer(&mut best, canvas, Rect::around(wanted, size), [anchor, area], cost);
+        }
+    }
+    best
+}
+
+/// Searches around `anchor`, and if nothing is free there, in the whole area.
+pub(super) fn anywhere(canvas: &Canvas, anchor: Rect, size: Point, area: Rect) -> Cheapest<Rect> {
+    let mut best = around(canvas, anchor, size, area);
+    if best.found.is_none() {
+        let steps = (area.size() - size) * (1.0 / GRID);
+        for row in 0..=steps.y as usize + 1 {
+            for column in 0..=steps.x as usize + 1 {
+                let corner = area.corners()[0] + Point::new(float(column), float(row)) * GRID;
+                let rect = Rect::at(corner, size);
+                let distance = (rect.centre() - anchor.centre()).length();
+                offer(&mut best, canvas, rect, [anchor, area], distance);
+            }
+        }
+    }
+    best
+}
+
+fn offer(
+    best: &mut Cheapest<Rect>,
+    canvas: &Canvas,
+    wanted: Rect,
+    [anchor, area]: [Rect; 2],
+    cost: f32,
+) {
+    if cost >= best.cost {
+        return;
+    }
+    let rect = wanted.moved_into(area);
+    if area.grown(0.5).encloses(rect) && canvas.is_free(rect) {
+        let behind = if is_behind(canvas, rect, anchor) { BEHIND_COST } else { 0.0 };
+        best.offer(cost + behind + HIDING_COST * canvas.hidden(rect, &[]).min(2.0), rect);
+    }
+}
+
+/// The shortest line from a label to its anchor.
+fn leader(rect: Rect, anchor: Rect) -> [Point; 2] {
+    let start = rect.nearest_to(anchor.centre());
+    let radius = anchor.size().x.min(anchor.size().y) / 2.0;
+    let core = anchor.grown(-radius).nearest_to(start);
+    [start, core + (start - core).unit() * radius]
+}
+
+/// Whether something else lies between a label and its anchor.
+fn is_behind(canvas: &Canvas, rect: Rect, anchor: Rect) -> bool {
+    let [start, end] = leader(rect, anchor);
+    canvas.taken.iter().any(|it| it.is_crossed(start, end) && it.gap_to(anchor) > 0.0)
+}
+
+/// Joins a label to its anchor, unless it is near enough, or the line would cross something.
+pub(super) fn join(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) {
+    if rect.gap_to(anchor) > NEAR && !is_behind(canvas, rect, anchor) {
+        canvas.path(leader(rect, anchor), paint);
+    }
+}
+
+/// Writes a text on a small plate near `anchor`, within `area` if there is space. Returns the plate.
+pub(super) fn write(
+    drawing: &mut Drawing<'_>,
+    [anchor, area]: [Rect; 2],
+    text: &str,
+    font: Font,
+    colour: Colour,
+) -> Option<Rect> {
+    let canvas = &mut drawing.canvas;
+    let mut best = Cheapest::below(f32::MAX);
+    let stage = drawing.places.nodes.area;
+    for (share, area, cost) in [
+        (1.1, area, 0.0),
+        (0.65, area, 14.0),
+        (1.1, stage, 110.0),
+        (0.65, stage, 120.0),
+        (0.4, stage, 170.0),
+    ] {
+        if cost < best.cost {
+            let lines = font.wrap(text, font.width(text) * share);
+            let place = anywhere(canvas, anchor, measure(font, &lines) + PADDING, area);
+            if let Some(rect) = place.found {
+                best.offer(cost + place.cost, (rect, lines));
+            }
+        }
+    }
+    let Some((rect, lines)) = best.found else {
+        canvas.picture.left_out.push(text.to_owned());
+        return None;
+    };
+    join(canvas, rect, anchor, Paint::line(colour, 1.2));
+    canvas.boxed(rect, 6.0, Paint::area(Colour::Paper));
+    canvas.boxed(rect, 6.0, Paint::faint(colour));
+    canvas.paragraph(rect.centre(), Align::Middle, &lines, font, font.line_height(), colour);
+    canvas.taken.push(rect);
+    Some(rect)
+}
+
+/// Writes a text beside a node, on its side of the partition.
+pub(super) fn beside_node(
+    drawing: &mut Drawing<'_>,
+    node: NodeId,
+    text: &str,
+    colour: Colour,
+) -> Option<Rect> {
+    let place = [drawing.outline(node).grown(4.0), drawing.places.area_of(node)];
+    write(drawing, place, text, font(drawing, false), colour)
+}

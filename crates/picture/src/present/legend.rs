@@ -1,0 +1,53 @@
+//! The line below the graph: what its marks mean, or which guarantee is broken.
+
+use super::discs;
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::shapes::{Colour, Subject, colour_or_soft};
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::{Content, Graph};
+
+const HEIGHT: f32 = 22.0;
+const SAMPLE: f32 = 13.0;
+
+/// Draws the line at the bottom of an area, and returns its height.
+pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
+    let mut next = Point::new(area.left + 4.0, area.bottom - 7.0);
+    let size = if area.size().x > 720.0 { 14.0 } else { 12.0 };
+    let mut entry = |canvas: &mut Canvas, text: &str, is_bold, colour| {
+        let (start, font) = (next + Point::new(SAMPLE + 5.0, 0.0), Font { size, is_bold });
+        canvas.fits(text, font, area.right - start.x).then(|| {
+            canvas.text(start, Align::Left, text, font, colour);
+            let sample = Rect::of(next + Point::new(SAMPLE / 2.0, 0.0)).grown(SAMPLE / 2.0);
+            next = start + Point::new(font.width(text) + size, 0.0);
+            sample
+        })
+    };
+    if let Some(violation) = run.violation {
+        let heading = run.plain("picture-violated");
+        let whole = [heading.clone(), run.property_name(violation.property)].join(" ");
+        canvas.begin(Subject::Violation);
+        let texts = [whole, heading];
+        if let Some(icon) = texts.iter().find_map(|it| entry(canvas, it, true, Colour::Violation)) {
+            canvas.sign(icon.centre(), 15.0, icondata_lu::LuTriangleAlert.data, Colour::Violation);
+        }
+        return HEIGHT;
+    }
+    canvas.begin(Subject::Legend);
+    let mut rows = run.illustration.cards.iter().take(1).flat_map(|card| &card.rows);
+    let has_logs = rows.any(|row| matches!(row.content, Content::Log(..)));
+    for look in &graph.key {
+        if let Some(sample) = entry(canvas, &run.say(&look.text), false, Colour::Soft) {
+            let paint = discs::paint(colour_or_soft(look.tint), look.filled);
+            let radius = if has_logs { 3.0 } else { SAMPLE / 2.0 };
+            canvas.boxed(sample, radius, paint.dashed_if(has_logs && !look.filled));
+        }
+    }
+    if let Some(ring) = &graph.ring
+        && let Some(sample) = entry(canvas, &run.say(ring), false, Colour::Soft)
+    {
+        discs::ring(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
+    }
+    HEIGHT
+}

@@ -1,0 +1,118 @@
+//! The graph of the present: small nodes, messages in flight, and the sides of a partition.
+//!
+//! What must be seen is placed first: nodes, the fields of the explanation, clients and the one
+//! callout. Messages get the space that is left, so nothing else moves when they pass.
+
+mod boxes;
+mod clients;
+mod columns;
+mod details;
+mod discs;
+mod emphasis;
+mod labels;
+mod legend;
+mod links;
+mod placement;
+mod quorums;
+mod sides;
+pub(crate) mod table;
+mod traffic;
+
+use crate::base::canvas::{Canvas, MARGIN};
+use crate::base::geometry::{Point, Rect};
+use crate::base::magnify::magnify;
+use crate::base::shapes::{Picture, Subject};
+use crate::input::shown_run::ShownRun;
+use crate::premise;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Card, Graph};
+use placement::{Form, Placement};
+
+/// On a larger stage than this, the picture is magnified, but at most so many times.
+const SPACIOUS: Point = Point::new(960.0, 600.0);
+const MAGNIFIED_MAX: f32 = 2.0;
+
+/// A graph that is being drawn.
+struct Drawing<'a> {
+    canvas: Canvas,
+    run: &'a ShownRun<'a>,
+    graph: &'a Graph,
+    places: Placement,
+    /// The fields and entries of the explanation that were drawn, each with its node.
+    explained: Vec<(NodeId, Rect)>,
+}
+
+impl<'a> Drawing<'a> {
+    fn card(&self, node: NodeId) -> &'a Card {
+        &self.run.illustration.cards[node.index()]
+    }
+
+    /// Whether a node has joined and has not left.
+    fn is_present(&self, node: NodeId) -> bool {
+        node.index() < self.run.scene.nodes.len() && self.run.is_present(node)
+    }
+
+    fn outline(&self, node: NodeId) -> Rect {
+        self.places.nodes.outlines[node.index()]
+    }
+}
+
+/// Lays a moment out on a stage of this size.
+pub(crate) fn lay_out<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) -> Picture {
+    let factor = (size.x / SPACIOUS.x).min(size.y / SPACIOUS.y).clamp(1.0, MAGNIFIED_MAX);
+    // Sixteenths keep the sizes of fonts exact.
+    let factor = (factor * 16.0).floor() / 16.0;
+    let mut picture = draw(run, graph, size * (1.0 / factor));
+    if factor > 1.0 {
+        magnify(&mut picture.marks, Point::default(), factor);
+        let areas = picture.sides.iter_mut().map(|(_, area)| area);
+        for area in areas.chain(&mut picture.heal_button) {
+            *area = Rect::around(area.centre() * factor, area.size() * factor);
+        }
+    }
+    picture.size = size;
+    picture
+}
+
+fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) -> Picture {
+    let mut canvas = Canvas::default();
+    canvas.picture.size = size;
+    let mut area = Rect::at(Point::default(), size).grown(-MARGIN);
+    if run.direction.has_premise && !run.direction.is_playground() {
+        area.top += premise::draw(&mut canvas, run, area, 0.0).height;
+    }
+    area.bottom -= legend::draw(&mut canvas, run, graph, area);
+    area.right -= columns::draw(&mut canvas, run, graph, area);
+    let places = Placement::of(run, graph, area, size);
+    let mut drawing = Drawing { canvas, run, graph, places, explained: Vec::new() };
+
+    sides::draw(&mut drawing);
+    let quorums = quorums::draw(&mut drawing);
+    links::draw(&mut drawing);
+    let flights = traffic::draw(&mut drawing);
+    draw_nodes(&mut drawing);
+    sides::name(&mut drawing);
+    quorums::name(&mut drawing, &quorums);
+    clients::draw(&mut drawing);
+    details::draw(&mut drawing);
+    emphasis::draw(&mut drawing, &flights);
+    links::name_obstacle(&mut drawing);
+    traffic::name(&mut drawing, &flights);
+    drawing.canvas.picture
+}
+
+fn draw_nodes(drawing: &mut Drawing<'_>) {
+    let run = drawing.run;
+    for node in &run.scene.nodes {
+        if drawing.is_present(node.id) {
+            drawing.canvas.begin(Subject::Node(node.id));
+            match drawing.places.form {
+                Form::Box(size) => boxes::draw(drawing, node, size),
+                Form::Disc(size) => discs::draw_with_state(drawing, node, size),
+                Form::Dot(_) => discs::draw(drawing, node),
+            }
+        }
+    }
+    let occupied = drawing.places.occupied();
+    drawing.canvas.taken.extend(occupied);
+}

@@ -1,0 +1,355 @@
+//! Where the nodes are, and how large. That depends only on the members, the partition and the
+//! stage, so nodes move only when one of these changes.
+
+use crate::base::geometry::{Point, Rect, float};
+use crate::graph::arrangement::{Arrangement, Detail, OFF_STAGE};
+use crate::graph::walls::{self, Wall};
+use crate::input::direction::PLACE_MAX;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::{Content, Graph};
+
+/// From so many nodes on, they fill the area instead of a ring.
+pub(super) const MANY: usize = 20;
+/// With more nodes than these, no label fits between them.
+const DENSE: usize = 80;
+/// The height of a side's heading, and the gap between two sides.
+pub(super) const HEADING: f32 = 28.0;
+const SEAM: f32 = 12.0;
+/// The height below boxes for the names of quorums, and below dots for the callout.
+const FOOT: f32 = 26.0;
+/// More sides than these get no areas.
+const SIDES_MAX: usize = 9;
+
+/// How every node is drawn.
+#[derive(Clone, Copy)]
+pub(super) enum Form {
+    Box(Size),
+    /// A disc with its state above or below it.
+    Disc(Size),
+    /// A bare disc of this radius.
+    Dot(f32),
+}
+
+/// The measures of a box or a disc.
+#[derive(Clone, Copy)]
+pub(super) struct Size {
+    /// The width of the box, or of the state beside the disc.
+    pub(super) width: f32,
+    /// The height of the box or of the disc.
+    pub(super) height: f32,
+    pub(super) font: f32,
+    /// The space that messages need between two nodes.
+    gap: f32,
+}
+
+const fn size(width: f32, height: f32, font: f32, gap: f32) -> Size {
+    Size { width, height, font, gap }
+}
+
+const BOXES: [Size; 6] = [
+    size(184.0, 86.0, 15.0, 80.0),
+    size(152.0, 72.0, 13.0, 56.0),
+    size(124.0, 64.0, 12.0, 40.0),
+    size(106.0, 58.0, 12.0, 24.0),
+    size(90.0, 56.0, 12.0, 14.0),
+    size(72.0, 54.0, 12.0, 8.0),
+];
+const DISCS: [Size; 6] = [
+    size(196.0, 68.0, 15.0, 56.0),
+    size(170.0, 56.0, 14.0, 40.0),
+    size(144.0, 46.0, 13.0, 28.0),
+    size(120.0, 40.0, 12.0, 16.0),
+    size(102.0, 34.0, 12.0, 8.0),
+    size(70.0, 30.0, 12.0, 4.0),
+];
+
+/// The nodes that reach each other, and their part of the stage.
+pub(super) struct Side {
+    pub(super) nodes: Vec<NodeId>,
+    pub(super) area: Rect,
+}
+
+pub(super) struct Placement {
+    pub(super) form: Form,
+    pub(super) nodes: Arrangement,
+    /// The outline of each node together with its state.
+    pub(super) blocks: Vec<Rect>,
+    /// One side with all nodes, unless a partition has separated them.
+    pub(super) sides: Vec<Side>,
+    pub(super) walls: Vec<Wall>,
+}
+
+impl Placement {
+    /// The largest nodes that fit into `area`, which is a part of a stage of this size.
+    pub(super) fn of(run: &ShownRun<'_>, graph: &Graph, area: Rect, stage: Point) -> Self {
+        let cards = &run.illustration.cards;
+        let all: Vec<NodeId> = run.scene.nodes.iter().map(|node| node.id).collect();
+        let all = present(run, &all);
+        let mut groups = partition(run);
+        let has_places = all.iter().all(|node| place_of(run, *node, stage).is_some());
+        if has_places || !(2..=SIDES_MAX).contains(&groups.len()) {
+            groups = vec![all.clone()];
+        }
+        let mut rows = cards.iter().take(MANY).flat_map(|card| &card.rows);
+        let has_logs = rows.any(|row| matches!(row.content, Content::Log(..)));
+        let forms = if graph.has_boxes { BOXES.map(Form::Box) } else { DISCS.map(Form::Disc) };
+        let is_wide = area.size().x >= 0.9 * area.size().y;
+        let attempt = |form, is_across| {
+            let mut places = Self::empty(form, cards.len(), area);
+            places.divide(run, &groups, is_across);
+            places.arrange(run, has_logs).then_some(places)
+        };
+        let fitting = |form| attempt(form, is_wide).or_else(|| attempt(form, !is_wide));
+        let best = if all.len() < MANY { forms.into_iter().find_map(fitting) } else { None };
+        let mut places = best.unwrap_or_else(|| {
+            let mut places = Self::empty(Form::Dot(0.0), cards.len(), area);
+            places.divide(run, &groups, is_wide);
+            places.fill();
+            places
+        });
+        places.move_chosen(run, stage);
+        if places.sides.len() == 1 {
+            places.add_walls_between_nodes(run);
+        }
+        places
+    }
+
+    fn empty(form: Form, count: usize, area: Rect) -> Self {
+        let detail = match form {
+            Form::Box(size) => Detail::Card(size.width, 0),
+            Form::Disc(size) => Detail::Disc(size.height / 2.0),
+            Form::Dot(radius) => Detail::Disc(radius),
+        };
+        let blocks = vec![Rect::of(OFF_STAGE); count];
+        let nodes = Arrangement { detail, outlines: blocks.clone(), area };
+        Self { form, nodes, blocks, sides: Vec::new(), walls: Vec::new() }
+    }
+
+    /// The area of a node's side.
+    pub(super) fn area_of(&self, node: NodeId) -> Rect {
+        let side = self.sides.iter().find(|side| side.nodes.contains(&node));
+        side.map_or(self.nodes.area, |side| side.area)
+    }
+
+    /// How many nodes are drawn.
+    pub(super) fn count(&self) -> usize {
+        self.sides.iter().map(|side| side.nodes.len()).sum()
+    }
+
+    /// The space of the discs and boxes themselves.
+    pub(super) fn occupied(&self) -> Vec<Rect> {
+        let outline = |node: &NodeId| self.nodes.outlines[node.index()].grown(1.0);
+        let sides = self.sides.iter().map(|side| side.nodes.iter().map(outline));
+        if self.count() > DENSE {
+            sides.filter_map(|outlines| outlines.reduce(Rect::joined)).collect()
+        } else {
+            sides.flatten().collect()
+        }
+    }
+
+    /// Gives each group a strip of the area: from left to right, or else downwards.
+    fn divide(&mut self, run: &ShownRun<'_>, groups: &[Vec<NodeId>], is_across: bool) {
+        let (area, count) = (self.nodes.area, groups.iter().map(Vec::len).sum::<usize>());
+        let weight = |group: &Vec<NodeId>| match self.form {
+            Form::Box(_) if is_across => {
+                float(tiers(run, group).iter().map(Vec::len).max().unwrap_or(1)) + 0.2
+            }
+            Form::Box(_) => float(tiers(run, group).len()) + 0.5,
+            Form::Disc(_) => float(group.len()) + 1.0,
+            Form::Dot(_) => float(group.len()) + float(count) * 0.4 + 1.0,
+        };
+        let weights: Vec<f32> = groups.iter().map(weight).collect();
+        let turn = |x, y| Point::new(x, y).oriented(is_across);
+        let whole = area.size().oriented(is_across);
+        let unit = (whole.x - SEAM * float(groups.len() - 1)) / weights.iter().sum::<f32>();
+        let mut corner = area.corners()[0];
+        for (group, weight) in groups.iter().zip(weights) {
+            if !self.sides.is_empty() {
+                let start = corner - turn(SEAM / 2.0, 0.0);
+                self.walls.push([start, start + turn(0.0, whole.y)]);
+            }
+            let area = Rect::at(corner, turn(unit * weight, whole.y));
+            self.sides.push(Side { nodes: group.clone(), area });
+            corner = corner + turn(unit * weight + SEAM, 0.0);
+        }
+    }
+
+    /// Places boxes in tiers and discs in rings. Returns whether they fit.
+    fn arrange(&mut self, run: &ShownRun<'_>, has_logs: bool) -> bool {
+        let (Form::Box(size) | Form::Disc(size)) = self.form else { return false };
+        let is_box = matches!(self.form, Form::Box(_));
+        let state = size.font + 8.0 + if has_logs { 2.0 * size.font - 2.0 } else { 0.0 };
+        let block = Point::new(size.width, size.height + if is_box { 0.0 } else { state });
+        for Side { nodes, area } in &self.sides {
+            let margin = (size.gap * 0.3).max(2.0);
+            let mut inner = Rect { top: area.top + HEADING, ..*area }.grown(-margin);
+            let tiers = tiers(run, nodes);
+            let centres = if is_box {
+                inner.bottom -= FOOT;
+                in_rows(&tiers, inner, block, size.gap)
+            } else {
+                in_ring(nodes.len(), inner, block, size.gap)
+            };
+            let Some(centres) = centres else { return false };
+            for (node, centre) in tiers.concat().into_iter().zip(centres) {
+                // The state is on the outer side of its disc, away from the messages.
+                let inwards = if centre.y < inner.centre().y - 1.0 { 0.5 } else { -0.5 };
+                let disc = Rect::of(centre + Point::new(0.0, state * inwards));
+                let block = Rect::around(centre, block);
+                self.blocks[node.index()] = block;
+                self.nodes.outlines[node.index()] =
+                    if is_box { block } else { disc.grown(size.height / 2.0) };
+            }
+        }
+        true
+    }
+
+    /// Spreads dots over each side in staggered rows. A small fixed offset keeps the arrows between
+    /// them from lying on one another.
+    fn fill(&mut self) {
+        let mut radius = 21.0_f32;
+        for Side { nodes, area } in &self.sides {
+            let spare = (area.size().y * 0.25).min(HEADING);
+            let inner = Rect { top: area.top + spare, bottom: area.bottom - spare, ..*area };
+            let (space, count) = (inner.size(), float(nodes.len()));
+            let rows = (count * space.y / space.x).sqrt().round().clamp(1.0, count.max(1.0));
+            let columns = (count / rows).ceil().max(1.0);
+            let rows = (count / columns).ceil();
+            let pitch = Point::new(space.x / (columns + 0.7), space.y / rows);
+            radius = radius.min(0.31 * pitch.x.min(pitch.y));
+            for (index, node) in nodes.iter().enumerate() {
+                let (row, column) = (index / columns as usize, index % columns as usize);
+                let offset = |factor: usize| float(index * index * factor % 31) / 100.0 - 0.15;
+                let x = float(column) + 0.6 + float(row % 2) * 0.5 + offset(11);
+                let y = float(row) + 0.5 + offset(17);
+                let centre = inner.corners()[0] + Point::new(x * pitch.x, y * pitch.y);
+                self.blocks[node.index()] = Rect::of(centre);
+            }
+        }
+        self.blocks.iter_mut().for_each(|block| *block = block.grown(radius));
+        self.nodes.outlines.clone_from(&self.blocks);
+        (self.form, self.nodes.detail) = (Form::Dot(radius), Detail::Disc(radius));
+    }
+
+    /// Moves the nodes for which a place was chosen, unless it is beyond a partition.
+    fn move_chosen(&mut self, run: &ShownRun<'_>, stage: Point) {
+        for Side { nodes, area } in &self.sides {
+            for node in nodes {
+                let Some(place) = place_of(run, *node, stage) else { continue };
+                if self.sides.len() > 1 && !area.contains(place) {
+                    continue;
+                }
+                let (block, outline) =
+                    (&mut self.blocks[node.index()], &mut self.nodes.outlines[node.index()]);
+                let offset = block.centre() - outline.centre();
+                *block = Rect::around(place + offset, block.size()).moved_into(*area);
+                *outline = Rect::around(block.centre() - offset, outline.size());
+            }
+        }
+    }
+
+    fn add_walls_between_nodes(&mut self, run: &ShownRun<'_>) {
+        let mut members = Vec::new();
+        for (side, nodes) in partition(run).iter().enumerate() {
+            members.extend(nodes.iter().map(|node| (self.nodes.outlines[node.index()], side)));
+        }
+        self.walls = walls::between(run.scene, &self.nodes, &members);
+    }
+}
+
+/// The nodes on each side of the partition that has any. The sides have the order of the cut, so
+/// that they stay where they are when a node changes sides.
+pub(super) fn partition(run: &ShownRun<'_>) -> Vec<Vec<NodeId>> {
+    let mut sides: Vec<&Vec<NodeId>> = run.scene.sides.iter().collect();
+    if !sides.is_empty() {
+        for node in run.source.order_of_sides().iter().rev() {
+            let index = sides.iter().position(|side| side.contains(node)).unwrap_or(0);
+            let side = sides.remove(index);
+            sides.insert(0, side);
+        }
+    }
+    sides.into_iter().map(|side| present(run, side)).filter(|side| !side.is_empty()).collect()
+}
+
+fn present(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<NodeId> {
+    nodes.iter().copied().filter(|node| run.is_present(*node)).collect()
+}
+
+fn place_of(run: &ShownRun<'_>, node: NodeId, stage: Point) -> Option<Point> {
+    let place = (*run.direction.places.get(node.index())?)?;
+    let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
+    Some(Point::new(x * stage.x, y * stage.y))
+}
+
+/// The groups of these nodes, alternately in an upper and a lower tier. A protocol with one group
+/// has its nodes in both, so that messages have space between them.
+fn tiers(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
+    let all = &run.scene.nodes;
+    let (upper, lower) = if all.iter().all(|node| node.group == all[0].group) {
+        let (upper, lower) = nodes.split_at(nodes.len() / 2);
+        (upper.to_vec(), lower.to_vec())
+    } else {
+        nodes.iter().partition(|node| all[node.index()].group.is_multiple_of(2))
+    };
+    vec![upper, lower]
+}
+
+/// A row for each tier, from the top. Only the smallest boxes take several rows for a tier.
+fn in_rows(tiers: &[Vec<NodeId>], area: Rect, block: Point, gap: f32) -> Option<Vec<Point>> {
+    let between = (gap * 0.25).max(6.0);
+    let fitting = ((area.size().x + between) / (block.x + between)) as usize;
+    let mut rows = Vec::new();
+    for tier in tiers {
+        if fitting == 0 || (tier.len() > fitting && gap > BOXES[4].gap) {
+            return None;
+        }
+        rows.extend(tier.chunks(fitting).map(<[NodeId]>::len));
+        rows.extend(tier.is_empty().then_some(0));
+    }
+    let gaps = float(rows.len() - 1);
+    let down = ((area.size().y - block.y) / gaps).min(block.y + 220.0);
+    let mut centres = Vec::new();
+    for (row, count) in rows.into_iter().enumerate() {
+        let across = ((area.size().x + between) / float(count)).min(block.x + 150.0);
+        for column in 0..count {
+            let x = (float(column) - float(count - 1) / 2.0) * across;
+            centres.push(area.centre() + Point::new(x, (float(row) - gaps / 2.0) * down));
+        }
+    }
+    (down >= block.y + gap).then_some(centres)
+}
+
+/// Clockwise from the top on an ellipse, or else in two rows or two columns.
+fn in_ring(count: usize, area: Rect, block: Point, gap: f32) -> Option<Vec<Point>> {
+    let free = area.size() - block;
+    if free.x < 0.0 || free.y < 0.0 {
+        return None;
+    }
+    let first = if count == 4 { -0.5 } else { 0.0 };
+    let ring = (0..count).map(|index| Point::at_turn((float(index) + first) / float(count)));
+    let upper = count / 2;
+    let rows = (0..count).map(|index| match index.checked_sub(upper) {
+        None => Point::new(float(2 * index + 1) - float(upper), -1.0),
+        Some(index) => Point::new(float(count - upper) - float(2 * index + 1), 1.0),
+    });
+    let patterns: [Vec<Point>; 3] =
+        [ring.collect(), rows.clone().collect(), rows.map(Point::turned).collect()];
+    // A ring that is not too wide leaves space for clients beside it.
+    let width = free.x.min((free.y * 1.5).max((block.x + gap) * float(count) / 2.0));
+    patterns.into_iter().find_map(|pattern| {
+        let whole = pattern.iter().copied().map(Rect::of).reduce(Rect::joined)?;
+        let stretch = |point: &Point| {
+            let (offset, span) = (*point - whole.centre(), whole.size());
+            let x = offset.x / span.x.max(0.1) * width;
+            area.centre() + Point::new(x, offset.y / span.y.max(0.1) * free.y)
+        };
+        let centres: Vec<Point> = pattern.iter().map(stretch).collect();
+        let are_apart = |one: Point, other: Point| {
+            let offset = one - other;
+            offset.x.abs() >= block.x + gap * 0.25 || offset.y.abs() >= block.y + gap
+        };
+        let is_free = |index| centres[..index].iter().all(|it| are_apart(*it, centres[index]));
+        (0..count).all(is_free).then_some(centres)
+    })
+}

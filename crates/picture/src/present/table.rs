@@ -1,0 +1,39 @@
+//! The state of the nodes as a table, for a reader who cannot see the graph.
+
+use super::details;
+use super::placement::MANY;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::illustration::{Cell, Content, Row};
+
+/// The columns of the graph if it has some, or else what each node holds. The first row has the
+/// headings.
+#[must_use]
+pub fn graph_table(run: &ShownRun<'_>) -> Vec<Vec<String>> {
+    let Some(graph) = &run.illustration.graph else { return Vec::new() };
+    if let Some(chart) = &graph.columns {
+        let mut table = vec![vec![run.say(&chart.title), run.plain("picture-nodes")]];
+        table.extend(
+            chart.bars.iter().map(|(name, count, _)| vec![run.say(name), count.to_string()]),
+        );
+        return table;
+    }
+    let cell = |cell: &Cell| {
+        let text = run.say(&cell.text);
+        match graph.key.iter().find(|look| look.filled == cell.filled) {
+            _ if cell.is_struck => run.shared("picture-struck", &[("text", text.into())]),
+            Some(look) => run.named_value(text, run.say(&look.text)),
+            None => text,
+        }
+    };
+    let row = |row: &Row| match (&row.content, details::value(run, row).0) {
+        (Content::Log(cells, _), _) => cells.iter().map(cell).collect(),
+        (_, value) if value.is_empty() => Vec::new(),
+        (_, value) => vec![run.named_value(run.say(&row.label), value)],
+    };
+    let mut table = vec![vec![run.plain("picture-nodes"), run.plain("picture-holds")]];
+    let cards = run.scene.nodes.iter().zip(&run.illustration.cards);
+    for (node, card) in cards.filter(|(_, card)| !card.is_absent).take(2 * MANY) {
+        table.push(vec![run.name(node.id), run.list(card.rows.iter().flat_map(row))]);
+    }
+    table
+}

@@ -1,0 +1,86 @@
+//! The graph: which sites know the rumour, how near each is to losing interest, and how many knew
+//! it after each round.
+
+use super::super::spare::absent_nodes;
+use super::{Moment, past};
+use crate::rumour::protocol_info::note;
+use crate::rumour::{Node, State};
+use alloc::vec;
+use alloc::vec::Vec;
+use faultline_kernel::illustration::{
+    Bars, Card, Cell, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Trace,
+};
+
+/// With more rounds than these, a column stands for several.
+const COLUMNS_MAX: u64 = 12;
+
+pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
+    let mut picture = Illustration::default();
+    picture.cards = moment.nodes().map(|(_, node, _)| card(moment, node)).collect();
+    let mut knows: Vec<bool> = moment.members.iter().map(|it| past::knows(moment, it.id)).collect();
+    let absent = absent_nodes(moment);
+    for site in &absent {
+        picture.cards[site.index()].is_absent = true;
+        knows[site.index()] = false;
+    }
+    // A site that has forgotten the rumour counts from the time at which it heard it again.
+    let mut is_uncounted = knows.clone();
+    let mut heard = moment.notes(&[note::BEGINS, note::LEARNS]);
+    heard.reverse();
+    heard.retain(|noted| core::mem::take(&mut is_uncounted[noted.node.index()]));
+    heard.reverse();
+
+    let mut graph = Graph::default();
+    graph.key = [State::Susceptible, State::Infective, State::Removed].map(look).into();
+    graph.ring = (!moment.config.coin).then(|| {
+        let id = if moment.config.blind { "stops-after-rounds" } else { "stops-after-contacts" };
+        Phrase::new(id).with("count", moment.config.k)
+    });
+    graph.columns = Some(rounds(moment, &heard, knows.len() - absent.len()));
+    graph.count = SideCount::Nodes(knows);
+    let told = |noted: &Noted| Some(Trace::line(noted.node_id("from")?, noted.node));
+    picture.traces = Some(heard.iter().filter_map(told).collect());
+    picture.has_quiet_clients = true;
+    picture.graph = Some(graph);
+    picture
+}
+
+/// The colour of a state, and its name.
+fn look(state: State) -> Cell {
+    match state {
+        State::Susceptible => Cell::new(Phrase::new("role-susceptible"), Tint::Quiet, false),
+        State::Infective => Cell::new(Phrase::new("role-infective"), Tint::Good, true),
+        State::Removed => Cell::new(Phrase::new("role-removed"), Tint::Quiet, true),
+    }
+}
+
+fn card(moment: &Moment<'_>, node: Option<&Node>) -> Card {
+    let mut card = Card::default();
+    let Some(node) = node else { return card };
+    let Cell { text, tint, filled, .. } = look(node.state());
+    (card.status, card.tint, card.is_filled) = (Some(text), Some(tint), filled);
+    if node.is_infective() && !moment.config.coin {
+        let (count, limit) = (node.unnecessary_contacts(), moment.config.k);
+        let label = if moment.config.blind { "rounds-spread" } else { "wasted-contacts" };
+        let counter = Row::memory(label, Content::Meter(count.into(), limit.into(), Tint::Plain));
+        card.rows = vec![counter.showing(&["useless"]).detail()];
+    }
+    card
+}
+
+/// How many of the sites knew the rumour after each round, up to the last one that brought news.
+fn rounds(moment: &Moment<'_>, heard: &[Noted], sites: usize) -> Bars {
+    let round_of =
+        |noted: &Noted| noted.time.since(heard[0].time).0.div_ceil(past::round_length(moment));
+    let last = heard.last().map_or(0, round_of);
+    let step = last / COLUMNS_MAX + 1;
+    let column = |index: u64| {
+        let round = (index * step).min(last);
+        let count = heard.partition_point(|noted| round_of(noted) <= round);
+        (Phrase::of(round), count as u64, Tint::Good)
+    };
+    let columns = (0..=last.div_ceil(step)).map(column).collect();
+    let mut bars = Bars::new(Phrase::new("known-by-round"), columns);
+    bars.axis_min = sites as u64;
+    bars
+}

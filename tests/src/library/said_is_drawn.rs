@@ -1,0 +1,171 @@
+//! What is said is drawn: after random interventions, everything that the current explanation needs
+//! has a mark in the graph or in its sequence diagram, at every size.
+
+use super::pictures::{go_to, outlines, shape_flaws, text_flaws, texts};
+use crate::parallel::on_all_cores;
+use crate::support::iterations::iterations;
+use crate::support::random_commands::{open, settle};
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Value};
+use faultline_lab::picture::{Colour, Explanation, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::playground::{SentenceRow, start_scene};
+use faultline_lab::{Command, Input, Session, library_scenario};
+
+/// The stages of a desktop, a frame of 700 pixels and a phone.
+const STAGES: [Point; 3] =
+    [Point::new(950.0, 630.0), Point::new(698.0, 340.0), Point::new(360.0, 420.0)];
+const INTERVENTIONS: u32 = 8;
+
+fn pick<T: Clone>(rng: &mut KeyedRng, all: &[T]) -> T {
+    all[usize::try_from(rng.below(all.len() as u64)).expect("it is an index")].clone()
+}
+
+fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
+    let mut nodes: Vec<NodeId> = session.scene().nodes.iter().map(|node| node.id).collect();
+    let absent = session.absent_nodes();
+    nodes.retain(|node| !absent.contains(node));
+    let waiting = session.inboxes().into_iter().flat_map(|inbox| inbox.messages);
+    let deliveries: Vec<Input> = waiting.filter_map(|message| message.deliver).collect();
+    let node = pick(rng, &nodes);
+    match rng.below(12) {
+        0 => Input::Crash { node },
+        1 => Input::Restart { node },
+        2 | 3 => Input::cut(&[nodes.into_iter().filter(|_| rng.below(5) < 2).collect()]),
+        4 => Input::Heal,
+        5 => Input::CutLink { from: node, to: pick(rng, &nodes), both: true },
+        6 => Input::Loss { ppm: 200_000 },
+        7 => session.step_by_step_switch(),
+        _ if !deliveries.is_empty() => pick(rng, &deliveries),
+        _ => pick(rng, &session.narration().expect("it is a playground").buttons).input,
+    }
+}
+
+/// The boxes of the emphasis: its outlines, or else the plates of its callouts.
+fn pointer_boxes(picture: &Picture, are_outlines: bool) -> Vec<Rect> {
+    let boxes =
+        picture.marks.iter().flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
+            Shape::Box(rect, _, Paint { stroke: Some((Colour::Pointer, _)), .. })
+                if are_outlines =>
+            {
+                Some(*rect)
+            }
+            Shape::Box(rect, _, Paint { fill: Some(Colour::Pointer), .. }) if !are_outlines => {
+                Some(*rect)
+            }
+            _ => None,
+        });
+    boxes.collect()
+}
+
+/// The texts of a node that lie within an outline, apart from its name.
+fn highlighted(picture: &Picture, node: NodeId) -> String {
+    let outlines = pointer_boxes(picture, true);
+    let own = [Subject::Node(node), Subject::InFigure(node)];
+    let marks = picture.marks.iter().filter(|mark| own.contains(&mark.subject));
+    let inside = marks.flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
+        Shape::Text(rect, text, ..) if *text != node.to_string() => {
+            outlines.iter().any(|it| it.grown(1.0).encloses(*rect)).then_some(text.as_str())
+        }
+        _ => None,
+    });
+    inside.collect::<Vec<_>>().join(" ")
+}
+
+fn missing_state(session: &Session, picture: &Picture, explanation: &Explanation) -> Vec<String> {
+    let (drawn, mut missing) = (outlines(picture), Vec::new());
+    let is_drawn = |node: &&NodeId| drawn.iter().any(|(id, ..)| id == *node);
+    missing.extend(explanation.nodes.iter().filter(|node| !is_drawn(node)).map(NodeId::to_string));
+    for &(node, id, value) in &explanation.fields {
+        let text = highlighted(picture, node);
+        let shows_value = match value {
+            // The log itself shows its length, and how much of it is committed.
+            _ if ["log-length", "commit-index"].contains(&id) => true,
+            Value::Number(number) => text.contains(&number.to_string()),
+            Value::Label(label) => text.contains(label.as_str()),
+            _ => true,
+        };
+        if text.is_empty() || !shows_value {
+            missing.push(format!("{id} = {value:?} of {node}, which shows “{text}”,"));
+        }
+    }
+    for &(node, index) in &explanation.entries {
+        let (text, shown) = (highlighted(picture, node), &session.scene().nodes[node.index()]);
+        let mut cells = (shown.strip_before + 1..).zip(&shown.strip);
+        let entry = cells.find(|(at, _)| *at == index).map(|(_, cell)| cell.text.as_str());
+        if text.is_empty() || entry.is_some_and(|it| it.contains('=') && !text.contains(it)) {
+            missing.push(format!("entry {index} of {node}"));
+        }
+    }
+    if let Some((_, among, count)) = &explanation.reach {
+        let share = format!("{count} of {}", among.len());
+        let is_counted = texts(picture, |_| true).join(" ").contains(&share);
+        if !(is_counted || (*count == among.len() && among.iter().all(|node| is_drawn(&node)))) {
+            missing.push(share);
+        }
+    }
+    if explanation.request.is_some()
+        && texts(picture, |it| matches!(it, Subject::Client(_))).is_empty()
+    {
+        missing.push("the client".to_owned());
+    }
+    missing
+}
+
+fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> {
+    let (picture, explanation) = (session.picture(size), sentence.explanation());
+    let diagram = session.sequence_diagram(&explanation, Point::new(size.x, 260.0));
+    let mut missing = missing_state(session, &picture, &explanation);
+    let events = explanation.events.iter().filter(|event| !diagram.events.contains(event));
+    missing.extend(events.map(|event| format!("event {event}")));
+    for message @ (from, to, _) in &explanation.messages {
+        let is_in_graph = picture.marks.iter().any(
+            |mark| matches!(mark.subject, Subject::Message(id) if (id.from, id.to) == (*from, *to)),
+        );
+        if !(is_in_graph || diagram.messages.contains(message)) {
+            missing.push(format!("{message:?}"));
+        }
+    }
+    let mut flaws: Vec<String> = missing.iter().map(|it| format!("{it} has no mark")).collect();
+    if pointer_boxes(&picture, false).len() > 1 {
+        flaws.push("there are several callouts".to_owned());
+    }
+    flaws.extend(
+        [text_flaws(&picture), shape_flaws(&picture), text_flaws(&diagram.picture)].concat(),
+    );
+    flaws
+}
+
+fn flaws_of_session(protocol: &str, seed: u64) -> Vec<String> {
+    let start = library_scenario(protocol, start_scene(protocol)).expect("it has a playground");
+    let (mut session, mut all) = (open(&start), Vec::new());
+    let mut rng = KeyedRng::new(seed, RngPurpose::Crash, &[]);
+    for _ in 0..INTERVENTIONS {
+        if !session.is_step_by_step() {
+            let until =
+                session.moment().time + Span::millis(pick(&mut rng, &[3, 14, 45, 120, 400]));
+            go_to(&mut session, until);
+        }
+        let narration = session.point_at_narration().expect("it is a playground");
+        let sentence = narration.explanation.expect("every moment is explained");
+        for size in STAGES {
+            let place = format!(
+                "{protocol} {seed} at {}, {}, {}",
+                session.moment().time,
+                size.x,
+                sentence.id
+            );
+            all.extend(flaws(&session, &sentence, size).iter().map(|it| format!("{place}: {it}")));
+        }
+        // Some inputs are refused, such as the restart of a node that is running.
+        while session.apply(Command::Intervene(random_input(&session, &mut rng))).is_err() {}
+        settle(&mut session);
+    }
+    all
+}
+
+#[test]
+fn all_that_an_explanation_needs_is_drawn_and_nothing_is_covered() {
+    let flaws = on_all_cores(iterations("FAULTLINE_DRAWN_SEEDS", 40), |seed| {
+        ["raft", "paxos", "rumour"].map(|protocol| flaws_of_session(protocol, seed)).concat()
+    });
+    assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
+}
