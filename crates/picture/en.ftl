@@ -24,6 +24,7 @@ picture-count = { $count } of { $whole }
 picture-needs = { $count }, needs { $needed }
 picture-reaches = reaches { $count } of { $whole }
 picture-blocked = blocked
+picture-message = message
 picture-nodes = nodes
 picture-waiting = waiting
 picture-violated = Guarantee broken

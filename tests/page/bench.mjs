@@ -53,7 +53,7 @@ function measureFirstMotion() {
   const onFrame = () => {
     const now = new Map();
     for (const message of document.getElementsByClassName("message")) {
-      now.set(message, message.getAttribute("transform") ?? message.style.transform);
+      now.set(message, message.outerHTML);
     }
     const moved = [...now].some(([message, position]) =>
       (before.get(message) ?? position) !== position);

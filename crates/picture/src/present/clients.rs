@@ -58,13 +58,13 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient) {
     canvas.begin(Subject::Client(client.id));
     let line = Paint::line(Colour::Quiet, 1.3).dashed_if(true);
     labels::join(canvas, rect.grown(1.0), outline.grown(2.0), line);
+    labels::clear_ground(canvas, rect);
     canvas.sign(at(icon / 2.0), icon, icondata_lu::LuUser.data, Colour::Soft);
     let pitch = plain.line_height();
     canvas.text(at(icon + 2.0 + pitch / 2.0), Align::Middle, &request, plain, Colour::Ink);
     let middle = icon + 2.0 + pitch * (1.0 + float(lines.len()) / 2.0);
     canvas.paragraph(at(middle), Align::Middle, &lines, bold, pitch, colour);
     canvas.keep_clear(&[rect.centre(), outline.centre()]);
-    canvas.taken.push(rect);
 }
 
 fn state(run: &ShownRun<'_>, client: &SceneClient) -> (String, Colour) {

@@ -33,6 +33,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     let pitch = size.x / float(chart.bars.len().max(SLOTS_MIN));
     let middle = |index: usize| plot.left + (float(index) + 0.5) * pitch;
     let level = |count: u64| base - (base - top) * float(count) / float(whole);
+    canvas.boxed(Rect { top, bottom: base, ..plot }, 0.0, Paint::faint(Colour::Quiet));
     for (index, (_, count, tint)) in chart.bars.iter().enumerate() {
         let (left, right) = (middle(index) - pitch * 0.4, middle(index) + pitch * 0.4);
         let bar = Rect { left, top: level(*count).min(base - 1.0), right, bottom: base };

@@ -4,7 +4,7 @@
 use super::placement::Form;
 use super::{Drawing, boxes, labels, sides};
 use crate::base::shapes::{Colour, Subject, colour_of};
-use crate::input::scene::{Condition, SceneNode};
+use crate::input::scene::SceneNode;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Content, Row};
@@ -62,18 +62,16 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
 fn draw_rows(drawing: &mut Drawing<'_>, node: &SceneNode) {
     let (run, form) = (drawing.run, drawing.places.form);
     let (is_box, is_dot) = (matches!(form, Form::Box(_)), matches!(form, Form::Dot(_)));
-    if is_box && node.condition != Condition::Up {
-        let id = if run.scene.is_down(node.id) { "picture-crashed" } else { "picture-paused" };
-        write(drawing, node.id, &run.plain(id), Colour::Warning, false);
-    }
     if node.clock_ppm != 1_000_000 && !is_dot {
         let text = crate::graph::node_contents::clock_rate(run, node.clock_ppm);
         write(drawing, node.id, &text, Colour::Warning, false);
     }
+    let has_callout =
+        run.direction.words().is_some() && run.explanation.nodes.first() == Some(&node.id);
     let is_selected = run.explanation.selected == Some(node.id);
     for row in drawing.card(node.id).rows.iter().skip(if is_box { boxes::ROWS } else { 0 }) {
         let is_explained = is_explained(drawing, node.id, row);
-        if is_explained || is_selected || !(row.is_detail || is_dot) {
+        if is_explained || is_selected || !(row.is_detail || is_dot || has_callout) {
             let (value, colour) = value(run, row);
             if !value.is_empty() {
                 let text = run.named_value(run.say(&row.label), value);

@@ -1,7 +1,7 @@
 //! A node as a disc with its name and its ring, and beside it its status and its log.
 
-use super::Drawing;
 use super::placement::Size;
+use super::{Drawing, labels};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -12,9 +12,9 @@ use faultline_kernel::illustration::{Cell, Content, Sign, Tint};
 
 /// A ring changes in so many steps, so that most frames leave it as it is.
 const RING_STEPS: f32 = 36.0;
-/// A smaller disc has no ring, and no name.
+/// A smaller disc has no ring.
 const RING_RADIUS_MIN: f32 = 7.0;
-const NAMED_RADIUS_MIN: f32 = 11.0;
+const LETTER_WIDTH: f32 = 7.0;
 const CELL_GAP: f32 = 3.0;
 
 /// The paint of a disc of this colour.
@@ -57,7 +57,9 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, node: &SceneNode) {
     };
     let ink = if is_filled { Colour::Paper } else { Colour::Ink };
     let sign_colour = if is_up { ink } else { Colour::Warning };
-    if radius < NAMED_RADIUS_MIN {
+    // Either all discs have their names, or none has.
+    let letters = run.scene.nodes.len().ilog10() + 2;
+    if 2.0 * radius < float(letters) * LETTER_WIDTH + 4.0 {
         sign.into_iter().for_each(|sign| canvas.sign(centre, radius * 1.5, sign, sign_colour));
         return;
     }
@@ -101,8 +103,8 @@ pub(super) fn draw_with_state(drawing: &mut Drawing<'_>, node: &SceneNode, size:
     let mut texts = statuses(drawing, node).into_iter();
     if let Some(text) = texts.find(|text| font.width(text) <= size.width) {
         let middle = line(size.font / 2.0 + 6.5);
+        labels::clear_ground(&mut drawing.canvas, Rect::around(middle, font.measure(&text)));
         drawing.canvas.text(middle, Align::Middle, &text, font, colour);
-        drawing.canvas.taken.push(Rect::around(middle, font.measure(&text)));
     }
     for row in &card.rows {
         if let Content::Log(cells, before) = &row.content {

@@ -3,7 +3,7 @@
 use super::placement::Form;
 use super::traffic::Flight;
 use super::{Drawing, labels};
-use crate::base::geometry::Rect;
+use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
 use crate::input::target::{Part, Target};
 use faultline_kernel::NodeId;
@@ -42,8 +42,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight<'_>]) {
     if let Some(words) = run.direction.words() {
         let whole = drawing.places.nodes.area;
         let anchor = spots.first().map_or(Rect::of(whole.centre()), |spot| spot.rect);
-        let mut areas = drawing.places.sides.iter().map(|side| side.area);
-        let area = areas.find(|area| area.contains(anchor.centre())).unwrap_or(whole);
+        let area = drawing.places.area_at(anchor.centre());
         let mut font = labels::font(drawing, true);
         font.size += 1.0;
         labels::write(drawing, [anchor, area], words, font, Colour::Pointer);
@@ -57,7 +56,10 @@ fn of_sentence(drawing: &Drawing<'_>) -> Vec<Spot> {
     let (own, others): (Vec<_>, Vec<_>) =
         drawing.explained.iter().copied().partition(|(node, _)| Some(*node) == main);
     let mut spots = Vec::new();
-    if own.is_empty() {
+    // A sentence about a whole group singles out none of its nodes.
+    let is_group =
+        drawing.run.explanation.nodes.len() > 2 && drawing.run.direction.words().is_none();
+    if own.is_empty() && !is_group {
         spots.extend(main.and_then(|node| of_node(drawing, node)));
     }
     spots.extend(own.into_iter().chain(others).map(|(_, rect)| of_value(rect)));
@@ -97,7 +99,14 @@ fn find(drawing: &Drawing<'_>, flights: &[Flight<'_>], target: &Target<'_>) -> V
         (Part::Node(node), None) => Vec::from_iter(of_node(drawing, node)),
         (part @ Part::Way(_), _) => {
             let named = flights.iter().filter(|it| part.has_way(it.way()) && is_named(&it.words));
-            named.map(|flight| on_route(flight.route.at(0.6))).collect()
+            let points: Vec<Point> = named.map(|flight| flight.route.at(0.6)).collect();
+            if points.is_empty() && target.place.is_none() {
+                let ways = drawing.canvas.picture.marks.iter().filter_map(|it| it.subject.way());
+                let links = ways.filter(|&(a, b)| part.has_way((a, b)) || part.has_way((b, a)));
+                let knob = |way| Spot { radius: Some(4.0), ..on_route(drawing.route(way).at(0.5)) };
+                return links.map(knob).collect();
+            }
+            points.into_iter().map(on_route).collect()
         }
         (_, None) => {
             let wholes = marks.filter_map(|mark| texts(mark).map(|it| it.0).reduce(Rect::joined));
@@ -107,6 +116,9 @@ fn find(drawing: &Drawing<'_>, flights: &[Flight<'_>], target: &Target<'_>) -> V
             let mut spots = Vec::new();
             for mark in marks {
                 let named = texts(mark).filter(|(_, text)| is_named(text)).map(|(rect, _)| rect);
+                // Equal texts of a node are different entries, and not the lines of one label.
+                let named =
+                    named.take(if let Subject::Node(_) = mark.subject { 1 } else { usize::MAX });
                 spots.extend(
                     named.map(|text| around_text(mark, text)).reduce(Rect::joined).map(of_value),
                 );

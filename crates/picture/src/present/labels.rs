@@ -93,7 +93,8 @@ fn offer(
     }
     let rect = wanted.moved_into(area);
     if area.grown(0.5).encloses(rect) && canvas.is_free(rect) {
-        let behind = if is_behind(canvas, rect, anchor) { BEHIND_COST } else { 0.0 };
+        let behind =
+            if is_behind(canvas, rect, anchor) { BEHIND_COST + rect.gap_to(anchor) } else { 0.0 };
         best.offer(cost + behind + HIDING_COST * canvas.hidden(rect, &[]).min(2.0), rect);
     }
 }
@@ -119,7 +120,7 @@ pub(super) fn join(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) 
     }
 }
 
-/// Writes a text on a small plate near `anchor`, within `area` if there is space. Returns the plate.
+/// Writes a text on a plate near `anchor`, within `area` if there is space. Returns the plate.
 pub(super) fn write(
     drawing: &mut Drawing<'_>,
     [anchor, area]: [Rect; 2],
@@ -166,4 +167,12 @@ pub(super) fn beside_node(
 ) -> Option<Rect> {
     let place = [drawing.outline(node).grown(4.0), drawing.places.area_of(node)];
     write(drawing, place, text, font(drawing, false), colour)
+}
+
+/// Takes the space of a text, and hides the links and messages that would run through it.
+pub(super) fn clear_ground(canvas: &mut Canvas, text: Rect) {
+    if canvas.hidden(text.grown(1.0), &[]) > 0.0 {
+        canvas.boxed(text, 4.0, Paint::area(Colour::Paper));
+    }
+    canvas.taken.push(text);
 }

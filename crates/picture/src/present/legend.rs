@@ -1,22 +1,32 @@
 //! The line below the graph: what its marks mean, or which guarantee is broken.
 
 use super::discs;
+use super::placement::MANY;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Subject, colour_or_soft};
+use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Content, Graph};
 
 const HEIGHT: f32 = 22.0;
+/// On a narrower stage, a legend that explains a ring has a second line.
+const NARROW: f32 = 520.0;
+const SECOND_LINE: f32 = 17.0;
 const SAMPLE: f32 = 13.0;
 
 /// Draws the line at the bottom of an area, and returns its height.
 pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
-    let mut next = Point::new(area.left + 4.0, area.bottom - 7.0);
+    let extra = if area.size().x < NARROW && graph.ring.is_some() { SECOND_LINE } else { 0.0 };
+    let last_line = Point::new(area.left + 4.0, area.bottom - 7.0);
+    let mut next = last_line - Point::new(0.0, extra);
     let size = if area.size().x > 720.0 { 14.0 } else { 12.0 };
     let mut entry = |canvas: &mut Canvas, text: &str, is_bold, colour| {
-        let (start, font) = (next + Point::new(SAMPLE + 5.0, 0.0), Font { size, is_bold });
+        let font = Font { size, is_bold };
+        if next.x + SAMPLE + 5.0 + font.width(text) > area.right && next.y < last_line.y {
+            next = last_line;
+        }
+        let start = next + Point::new(SAMPLE + 5.0, 0.0);
         canvas.fits(text, font, area.right - start.x).then(|| {
             canvas.text(start, Align::Left, text, font, colour);
             let sample = Rect::of(next + Point::new(SAMPLE / 2.0, 0.0)).grown(SAMPLE / 2.0);
@@ -32,7 +42,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
         if let Some(icon) = texts.iter().find_map(|it| entry(canvas, it, true, Colour::Violation)) {
             canvas.sign(icon.centre(), 15.0, icondata_lu::LuTriangleAlert.data, Colour::Violation);
         }
-        return HEIGHT;
+        return HEIGHT + extra;
     }
     canvas.begin(Subject::Legend);
     let mut rows = run.illustration.cards.iter().take(1).flat_map(|card| &card.rows);
@@ -49,5 +59,13 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         discs::ring(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
-    HEIGHT
+    // Among many nodes, arrows have no labels.
+    if run.scene.nodes.len() >= MANY
+        && let Some(sample) = entry(canvas, &run.plain("picture-message"), false, Colour::Soft)
+    {
+        let ends =
+            [sample.left - 3.0, sample.right + 2.0].map(|x| Point::new(x, sample.centre().y));
+        canvas.arrow(&ends, Paint::line(Colour::Ink, 1.5));
+    }
+    HEIGHT + extra
 }

@@ -31,6 +31,17 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
             }
         }
     }
+    if let [near, far] = &drawing.places.sides[..]
+        && near.nodes.len() * far.nodes.len() <= LINKS_MAX
+    {
+        // Messages still run into the partition, so clients and labels keep off their routes.
+        for (one, other) in
+            near.nodes.iter().flat_map(|one| far.nodes.iter().map(move |it| (one, it)))
+        {
+            let route = drawing.route((*one, *other));
+            drawing.canvas.keep_clear(&route.0);
+        }
+    }
     for link in &scene.cut_links {
         let (from, to) = cut_direction(link);
         if drawing.is_present(from) && drawing.is_present(to) && !scene.is_partitioned(from, to) {
@@ -87,11 +98,13 @@ fn obstacle(drawing: &Drawing<'_>) -> Option<(Route, f32)> {
 pub(super) fn name_obstacle(drawing: &mut Drawing<'_>) {
     let Some((route, share)) = obstacle(drawing) else { return };
     let (text, font) = (drawing.run.plain("picture-blocked"), labels::font(drawing, false));
-    let (cross, area) = (Rect::of(route.at(share)).grown(9.0), drawing.places.nodes.area);
+    let cross = Rect::of(route.at(share)).grown(9.0);
+    // Lost heartbeats end right at the partition, so the word keeps off it.
+    let area = drawing.places.area_at(route.at(0.0)).grown(-12.0);
     let place = labels::around(&drawing.canvas, cross, font.measure(&text), area);
     if let Some(rect) = place.found.filter(|rect| rect.gap_to(cross) < 15.0) {
         drawing.canvas.begin(Subject::Partition);
+        labels::clear_ground(&mut drawing.canvas, rect);
         drawing.canvas.text(rect.centre(), Align::Middle, &text, font, Colour::Warning);
-        drawing.canvas.taken.push(rect);
     }
 }

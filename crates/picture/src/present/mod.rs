@@ -22,11 +22,12 @@ use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::geometry::{Point, Rect};
 use crate::base::magnify::magnify;
 use crate::base::shapes::{Picture, Subject};
+use crate::graph::routes::Route;
 use crate::input::shown_run::ShownRun;
 use crate::premise;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Card, Graph};
-use placement::{Form, Placement};
+use placement::{Form, MANY, Placement};
 
 /// On a larger stage than this, the picture is magnified, but at most so many times.
 const SPACIOUS: Point = Point::new(960.0, 600.0);
@@ -50,6 +51,12 @@ impl<'a> Drawing<'a> {
     /// Whether a node has joined and has not left.
     fn is_present(&self, node: NodeId) -> bool {
         node.index() < self.run.scene.nodes.len() && self.run.is_present(node)
+    }
+
+    /// Among many nodes a message passes behind those in its path, or it would wind through them.
+    fn route(&self, way: (NodeId, NodeId)) -> Route {
+        let find = if self.places.count() < MANY { Route::between } else { Route::straight };
+        find(&self.places.nodes, way)
     }
 
     fn outline(&self, node: NodeId) -> Rect {
@@ -77,7 +84,8 @@ pub(crate) fn lay_out<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) 
 fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) -> Picture {
     let mut canvas = Canvas::default();
     canvas.picture.size = size;
-    let mut area = Rect::at(Point::default(), size).grown(-MARGIN);
+    let whole = Rect::at(Point::default(), size).grown(-MARGIN);
+    let mut area = whole;
     if run.direction.has_premise && !run.direction.is_playground() {
         area.top += premise::draw(&mut canvas, run, area, 0.0).height;
     }
@@ -96,6 +104,7 @@ fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) -> Picture {
     clients::draw(&mut drawing);
     details::draw(&mut drawing);
     emphasis::draw(&mut drawing, &flights);
+    premise::draw_late(&mut drawing.canvas, run, whole);
     links::name_obstacle(&mut drawing);
     traffic::name(&mut drawing, &flights);
     drawing.canvas.picture

@@ -21,6 +21,12 @@ const FOOT: f32 = 26.0;
 /// More sides than these get no areas.
 const SIDES_MAX: usize = 9;
 
+/// With no more space than this between nodes, boxes take several rows and discs leave the ring.
+const CRAMPED_GAP: f32 = 14.0;
+
+/// More discs than these in two rows would have most links along the rows.
+const IN_ROWS_MAX: usize = 9;
+
 /// How every node is drawn.
 #[derive(Clone, Copy)]
 pub(super) enum Form {
@@ -47,10 +53,13 @@ const fn size(width: f32, height: f32, font: f32, gap: f32) -> Size {
     Size { width, height, font, gap }
 }
 
-const BOXES: [Size; 6] = [
+/// The high and narrow boxes have each label above its value.
+const BOXES: [Size; 8] = [
     size(184.0, 86.0, 15.0, 80.0),
     size(152.0, 72.0, 13.0, 56.0),
     size(124.0, 64.0, 12.0, 40.0),
+    size(96.0, 88.0, 12.0, 36.0),
+    size(76.0, 86.0, 12.0, 26.0),
     size(106.0, 58.0, 12.0, 24.0),
     size(90.0, 56.0, 12.0, 14.0),
     size(72.0, 54.0, 12.0, 8.0),
@@ -93,7 +102,8 @@ impl Placement {
         }
         let mut rows = cards.iter().take(MANY).flat_map(|card| &card.rows);
         let has_logs = rows.any(|row| matches!(row.content, Content::Log(..)));
-        let forms = if graph.has_boxes { BOXES.map(Form::Box) } else { DISCS.map(Form::Disc) };
+        let forms: &[Form] =
+            if graph.has_boxes { &BOXES.map(Form::Box) } else { &DISCS.map(Form::Disc) };
         let is_wide = area.size().x >= 0.9 * area.size().y;
         let attempt = |form, is_across| {
             let mut places = Self::empty(form, cards.len(), area);
@@ -101,7 +111,7 @@ impl Placement {
             places.arrange(run, has_logs).then_some(places)
         };
         let fitting = |form| attempt(form, is_wide).or_else(|| attempt(form, !is_wide));
-        let best = if all.len() < MANY { forms.into_iter().find_map(fitting) } else { None };
+        let best = if all.len() < MANY { forms.iter().copied().find_map(fitting) } else { None };
         let mut places = best.unwrap_or_else(|| {
             let mut places = Self::empty(Form::Dot(0.0), cards.len(), area);
             places.divide(run, &groups, is_wide);
@@ -129,6 +139,12 @@ impl Placement {
     /// The area of a node's side.
     pub(super) fn area_of(&self, node: NodeId) -> Rect {
         let side = self.sides.iter().find(|side| side.nodes.contains(&node));
+        side.map_or(self.nodes.area, |side| side.area)
+    }
+
+    /// The area of the side on which a point lies.
+    pub(super) fn area_at(&self, point: Point) -> Rect {
+        let side = self.sides.iter().find(|side| side.area.contains(point));
         side.map_or(self.nodes.area, |side| side.area)
     }
 
@@ -179,8 +195,10 @@ impl Placement {
     fn arrange(&mut self, run: &ShownRun<'_>, has_logs: bool) -> bool {
         let (Form::Box(size) | Form::Disc(size)) = self.form else { return false };
         let is_box = matches!(self.form, Form::Box(_));
-        let state = size.font + 8.0 + if has_logs { 2.0 * size.font - 2.0 } else { 0.0 };
-        let block = Point::new(size.width, size.height + if is_box { 0.0 } else { state });
+        // Without a log, the colour of a disc says all, and the legend explains it.
+        let state = if has_logs { 3.0 * size.font + 6.0 } else { 0.0 };
+        let width = if is_box || has_logs { size.width } else { size.height + size.gap };
+        let block = Point::new(width, size.height + state);
         for Side { nodes, area } in &self.sides {
             let margin = (size.gap * 0.3).max(2.0);
             let mut inner = Rect { top: area.top + HEADING, ..*area }.grown(-margin);
@@ -201,6 +219,10 @@ impl Placement {
                 self.nodes.outlines[node.index()] =
                     if is_box { block } else { disc.grown(size.height / 2.0) };
             }
+        }
+        if !(is_box || has_logs) {
+            self.form = Form::Dot(size.height / 2.0);
+            self.blocks.clone_from(&self.nodes.outlines);
         }
         true
     }
@@ -301,7 +323,7 @@ fn in_rows(tiers: &[Vec<NodeId>], area: Rect, block: Point, gap: f32) -> Option<
     let fitting = ((area.size().x + between) / (block.x + between)) as usize;
     let mut rows = Vec::new();
     for tier in tiers {
-        if fitting == 0 || (tier.len() > fitting && gap > BOXES[4].gap) {
+        if fitting == 0 || (tier.len() > fitting && gap > CRAMPED_GAP) {
             return None;
         }
         rows.extend(tier.chunks(fitting).map(<[NodeId]>::len));
@@ -322,9 +344,13 @@ fn in_rows(tiers: &[Vec<NodeId>], area: Rect, block: Point, gap: f32) -> Option<
 
 /// Clockwise from the top on an ellipse, or else in two rows or two columns.
 fn in_ring(count: usize, area: Rect, block: Point, gap: f32) -> Option<Vec<Point>> {
-    let free = area.size() - block;
+    let mut free = area.size() - block;
     if free.x < 0.0 || free.y < 0.0 {
         return None;
+    }
+    if count <= 4 {
+        // Two rows of nodes leave space for a callout above and below them.
+        free.y = free.y.min((free.y - 2.0 * FOOT).max(block.y + gap + 1.0));
     }
     let first = if count == 4 { -0.5 } else { 0.0 };
     let ring = (0..count).map(|index| Point::at_turn((float(index) + first) / float(count)));
@@ -336,8 +362,10 @@ fn in_ring(count: usize, area: Rect, block: Point, gap: f32) -> Option<Vec<Point
     let patterns: [Vec<Point>; 3] =
         [ring.collect(), rows.clone().collect(), rows.map(Point::turned).collect()];
     // A ring that is not too wide leaves space for clients beside it.
-    let width = free.x.min((free.y * 1.5).max((block.x + gap) * float(count) / 2.0));
-    patterns.into_iter().find_map(|pattern| {
+    let width = free.x.min((free.y * 1.5).max((block.x + gap) * float(count) * 0.65));
+    let has_rows = count <= 3 || (gap <= CRAMPED_GAP && count <= IN_ROWS_MAX);
+    let tried = if has_rows { patterns.len() } else { 1 };
+    patterns.into_iter().take(tried).find_map(|pattern| {
         let whole = pattern.iter().copied().map(Rect::of).reduce(Rect::joined)?;
         let stretch = |point: &Point| {
             let (offset, span) = (*point - whole.centre(), whole.size());
@@ -347,7 +375,8 @@ fn in_ring(count: usize, area: Rect, block: Point, gap: f32) -> Option<Vec<Point
         let centres: Vec<Point> = pattern.iter().map(stretch).collect();
         let are_apart = |one: Point, other: Point| {
             let offset = one - other;
-            offset.x.abs() >= block.x + gap * 0.25 || offset.y.abs() >= block.y + gap
+            let down = gap - (offset.x.abs() * 0.3).min(gap * 0.8);
+            offset.x.abs() >= block.x + gap * 0.25 || offset.y.abs() >= block.y + down
         };
         let is_free = |index| centres[..index].iter().all(|it| are_apart(*it, centres[index]));
         (0..count).all(is_free).then_some(centres)

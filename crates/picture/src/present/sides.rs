@@ -71,7 +71,7 @@ pub(super) fn name(drawing: &mut Drawing<'_>) {
 }
 
 fn write_heading(drawing: &mut Drawing<'_>, area: Rect, text: &str, colour: Colour) -> bool {
-    let is_large = drawing.places.nodes.area.size().x > 720.0;
+    let is_large = drawing.canvas.picture.size.x > 800.0;
     for size in [if is_large { 19.0 } else { 15.0 }, 14.0, 12.0] {
         let font = Font { size, is_bold: true };
         let lines = font.wrap(text, area.size().x - 8.0);
@@ -96,8 +96,8 @@ fn reserve_heal_button(drawing: &mut Drawing<'_>) {
     };
     let mut places = [1.0, 0.0, 0.6, 0.5, 0.7, 0.4].map(at).into_iter();
     let button = places.find(|rect| {
-        drawing.places.blocks.iter().all(|it| it.gap_to(*rect) > 0.0)
-            && drawing.canvas.is_free(*rect)
+        drawing.places.blocks.iter().all(|it| it.gap_to(*rect) > -1.0)
+            && drawing.canvas.is_free(rect.grown(-4.0))
     });
     drawing.canvas.taken.extend(button);
     drawing.canvas.picture.heal_button = button;

@@ -17,7 +17,7 @@ use faultline_kernel::{ExchangeRole, NodeId};
 const ARROWS_MAX: usize = 40;
 /// How many labels there are at most, apart from those that the explanation needs.
 const LABELS_MAX: usize = 4;
-/// The share of its route that an arrow has from the start, so that it is seen as soon as it is sent.
+/// The share of its route that an arrow has from the start, so that it is seen at once.
 const HEAD_START: f32 = 0.3;
 /// Where the first message that waits is on its route, and how far behind it the next one is.
 const WAITING_AT: f32 = 0.9;
@@ -50,7 +50,7 @@ pub(super) fn draw<'a>(drawing: &mut Drawing<'a>) -> Vec<Flight<'a>> {
         if !(drawing.is_present(from) && drawing.is_present(to)) {
             continue;
         }
-        let mut route = Route::between(&drawing.places.nodes, way);
+        let mut route = drawing.route(way);
         let blocked = obstacle(run.scene, &drawing.places.walls, way, &route);
         let (mut share, end) = position(message, blocked);
         let is_claimed = run.explanation.messages.contains(&(from, to, message.kind.id));

@@ -2,7 +2,7 @@
 
 ## Ballots
 
-paxos-says-nothing-proposed = Nothing has been proposed yet. Ask a proposer for a value, and watch it try to win over the acceptors.
+paxos-says-nothing-proposed = Nothing has been proposed yet. Propose a value, and watch the proposer try to win over the acceptors.
     .concept = consensus
 paxos-says-prepares = { $node } is collecting promises for ballot { $ballot }. It has { $count }, and needs { $enough } before it may propose a value.
     .short = { $count ->
@@ -95,7 +95,7 @@ paxos-says-blocked = { $node } cannot reach a quorum. It reaches { $count } of t
 paxos-says-enough-left = { $node } can still finish a ballot. It has lost contact with { $away }, but { $count } of the { $all } acceptors are enough.
     .short = { $count } of { $all } are enough
     .concept = quorum
-paxos-says-too-few = { $node } could not finish a new ballot. It reaches { $count } of the { $all } acceptors, and needs { $enough }.
+paxos-says-too-few = { $node } would not be able to finish a new ballot. It reaches { $count } of the { $all } acceptors, and needs { $enough }.
     .short = reaches { $count }, needs { $enough }
     .concept = quorum
 paxos-says-acceptor-restarted = { $node } has restarted. Its promise and its vote are on disk, so they bind it as they did before the crash.
@@ -129,7 +129,7 @@ paxos-says-contradicts-choice = A later ballot contradicts the chosen value. Pax
 
 ## Requests in the journal
 
-paxos-you-asked-propose = You asked { $node } for { $value }.
+paxos-you-asked-propose = You asked { $node } to propose { $value }.
 
 ## Controls, buttons and goals
 

@@ -15,7 +15,7 @@ raft-line-no-op = append a no-op entry of my term
 
 raft-line-on-request = **when** a client sends a command:
 raft-line-redirect = **if** I am not the leader: name the leader, if I know it
-raft-line-append = **else** append it to my log; the client waits until it is committed
+raft-line-append = **else** append the command; the client waits until it is committed
 
 raft-line-as-leader = **while** I am the leader:
 raft-line-replicate = send each follower the entries that it lacks (AppendEntries)

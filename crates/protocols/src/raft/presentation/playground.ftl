@@ -8,10 +8,8 @@ raft-says-leader-is-down = { $node }, the leader of term { $term }, is down. The
     .short = no more heartbeats
     .concept = heartbeat
 raft-says-election = { $node } is asking for votes in term { $term }. Its election timeout ran out, and it needs { $needed } of { $servers } votes to become the leader.
-    .short = needs { $needed } votes
     .concept = leader-election
 raft-says-takes-over = { $node } is asking for votes in term { $term }. The leader told it to take over without waiting for its timeout.
-    .short = needs { $needed } votes
     .concept = leader-election
 raft-says-asks-before-election = { $node } is checking whether it could win. It starts an election only if a majority would vote for it (PreVote).
     .concept = leader-election
@@ -129,7 +127,7 @@ raft-says-server-joined = { $server } joined the cluster. The leader { $node } c
     .concept = raft
 raft-says-server-left = { $server } left the cluster. The new list of servers is committed, so only the others count towards a majority.
     .concept = raft
-raft-says-members-changed = The cluster changed to { $server }. The leader committed the new list of servers, so only these count towards a majority.
+raft-says-members-changed = The cluster now consists of { $server }. The leader committed the new list of servers, so only these count towards a majority.
     .concept = raft
 
 ## Violations

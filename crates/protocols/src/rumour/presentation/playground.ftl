@@ -54,7 +54,7 @@ rumour-says-all-know = All { $sites } sites know the rumour. No site can see tha
 rumour-says-counts-down = All { $sites } sites know the rumour. { $node } cannot see that, and goes on until { $k ->
         [one] a partner replies
        *[other] { $k } partners in a row reply
-    } “I knew that”.
+    } “Knew it”.
     .short = counted { $count }, stops at { $k }
     .concept = rumour-mongering
 rumour-says-over = All { $sites } sites know the rumour. They have stopped spreading it, so go back to an earlier moment to interfere.
@@ -74,7 +74,7 @@ rumour-says-last-stopped = The last site stopped spreading the rumour. { $node }
 rumour-says-stops-by-counter = Sites lose interest in old news. Each stops once { $k ->
         [one] a partner has
        *[other] { $k } partners in a row have
-    } replied “I knew that”.
+    } replied “Knew it”.
     .concept = rumour-mongering
 rumour-says-stops-after-rounds = A site spreads the rumour for { $k ->
         [one] one round
@@ -131,7 +131,7 @@ rumour-says-behind-the-cut = { $here } of { $side } { $here ->
     } on one side, and { $there } of { $rest } on the { $sides ->
         [2] other
        *[other] others
-    }. The rumour can cross only if the network heals while it is still spreading.
+    }. The rumour can cross only if the network heals while the rumour is still spreading.
     .short = out of the rumour's reach
     .concept = partition
 rumour-says-on-every-side = { $here } of { $side } { $here ->
