@@ -1,7 +1,7 @@
 //! Compiles the texts of the page, in the same way as the lab compiles its own.
 
-use faultline_catalogue::{Catalogue, words};
-use std::path::{Path, PathBuf};
+use faultline_catalogue::words;
+use std::path::PathBuf;
 use std::{env, fs};
 
 fn main() {
@@ -49,32 +49,9 @@ fn main() {
         let file = out.join(name).with_extension("txt");
         fs::write(file, messages).expect("cargo has created OUT_DIR");
     }
-    write_listings(&here.join("../crates/protocols"), &out);
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     if in_chunks && env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|target| target == "wasm32") {
         // The program can be split only with the relocations of the linker.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
-    }
-}
-
-/// Writes what the header and the gallery show of protocols that are not loaded.
-fn write_listings(protocols: &Path, out: &Path) {
-    let catalogue = Catalogue::for_build_script(protocols);
-    let (mut featured, mut groups, mut descriptions) = (Vec::new(), String::new(), String::new());
-    for (entry, listing) in catalogue.selected_listings() {
-        let id = &entry.id;
-        if listing.is_featured {
-            featured.push(id);
-        }
-        groups += &format!("{id} {}\n", listing.group.as_deref().unwrap_or("other"));
-        let (file, about) = (protocols.join("src").join(id).join("en.ftl"), format!("{id}-about"));
-        descriptions += &words::write(&words::read(&[file], |message| message == about));
-    }
-    for (name, text) in [
-        ("featured.rs", format!("&{featured:?}")),
-        ("groups.txt", groups),
-        ("descriptions.txt", descriptions),
-    ] {
-        fs::write(out.join(name), text).expect("cargo has created OUT_DIR");
     }
 }

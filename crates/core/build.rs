@@ -5,6 +5,8 @@
 mod outline;
 #[path = "build/algorithms.rs"]
 mod algorithms;
+#[path = "build/listings.rs"]
+mod listings;
 #[path = "build/playgrounds.rs"]
 mod playgrounds;
 #[path = "build/questions.rs"]
@@ -76,6 +78,7 @@ fn main() {
     write("exercises.txt", exercises(&here.join("../code/src/exercises")));
     questions::write(&ids, &here, write);
     algorithms::write(&ids, &here, write);
+    listings::write(&library, &protocols, write);
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());

@@ -42,6 +42,8 @@ pub use export::{drawing, single_file};
 pub use export::{film, handout};
 pub use forms::settings;
 #[doc(hidden)]
+pub use catalogue::listings;
+#[doc(hidden)]
 pub use forms::story::authoring;
 pub use search::chaos;
 #[doc(hidden)]

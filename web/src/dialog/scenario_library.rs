@@ -12,11 +12,9 @@ use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::course::Progress;
 use faultline_lab::link::NO_SCENE;
+use faultline_lab::listings::{DESCRIPTIONS, GROUPS};
 use std::sync::Once;
 use yew::prelude::*;
-
-/// A line for each protocol of the catalogue, with its id and its group.
-const GROUPS: &str = include_str!(concat!(env!("OUT_DIR"), "/groups.txt"));
 
 /// What the library is given.
 #[derive(Properties, PartialEq)]
@@ -33,7 +31,7 @@ pub(super) struct Props {
 pub(super) fn ScenarioLibrary(props: &Props) -> Html {
     static ADDED: Once = Once::new();
     ADDED.call_once(|| {
-        words::add(include_str!(concat!(env!("OUT_DIR"), "/descriptions.txt")));
+        words::add(DESCRIPTIONS);
         // Without them the gallery is a plain list.
         let _ = add_styles(include_str!("scenario_library.css"));
     });

@@ -6,11 +6,9 @@ use crate::base::lab::{link::library_link, protocol_title};
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::listings::FEATURED;
 use faultline_lab::playground::start_scene;
 use yew::prelude::*;
-
-/// The protocols that the catalogue puts into the header.
-const FEATURED: &[&str] = include!(concat!(env!("OUT_DIR"), "/featured.rs"));
 
 /// What the header is given.
 #[derive(Properties, PartialEq)]
