@@ -109,7 +109,10 @@ fn unexplained_refusal(run: RunAt<'_>, own: &[Sentence]) -> Option<Sentence> {
         Claim::Noted(noted) => (noted.node, noted.time) == (request.node, answered),
         _ => false,
     });
-    if is_told || about.answers[usize::from(kind)].done || log.get(event)?.time != answered {
+    // A client that was sent on to another node still has the answer of the first one.
+    let is_first_try =
+        log.get(event).is_some_and(|it| (it.node, it.time) == (request.node.0, answered));
+    if is_told || about.answers[usize::from(kind)].done || !is_first_try {
         return None;
     }
     let is_answer = |it: &u32| log.get(*it).is_some_and(|it| it.kind() == EventKind::Answer);

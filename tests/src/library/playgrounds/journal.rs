@@ -230,3 +230,17 @@ fn a_protocol_without_outcomes_lists_its_milestones() {
     assert!(reader.line("You crashed n1.").event < suspicion.event);
     reader.apply(Command::Seek(suspicion.moment)).reads(&suspicion.text);
 }
+
+#[test]
+fn a_refusal_is_not_blamed_on_the_node_to_which_the_client_was_sent() {
+    let (mut reader, follower) = (Reader::of("raft"), NodeId(1));
+    let timeout = Some(Span::millis(500));
+    reader.wait(200).act(Input::Request { node: follower, request: None, client: None, timeout });
+    for _ in 0..60 {
+        let sentences = reader.wait(1).session.narration().expect("it has a playground").sentences;
+        for refusal in sentences.iter().filter(|it| it.id == "request-was-refused") {
+            assert_eq!(refusal.nodes, [follower], "{}", refusal.text);
+        }
+    }
+    assert_eq!(reader.session.scene().nodes[N1.index()].strip.len(), 2, "the leader has taken it");
+}
