@@ -34,7 +34,12 @@ pub(crate) fn read_in_story<'a>(protocol: &str, focus: &'a str) -> &'a str {
     }
 }
 
+/// Whether the usual view of a protocol is the graph.
+pub(crate) fn has_graph(protocol: &str) -> bool {
+    FORMER_USUAL_VIEWS.iter().any(|(id, _)| *id == protocol)
+}
+
 /// The focus with which a story asks for a view.
 pub(crate) fn written_in_story<'a>(protocol: &str, view: &'a str) -> &'a str {
-    if view.is_empty() && !read_in_story(protocol, "").is_empty() { GRAPH } else { view }
+    if view.is_empty() && has_graph(protocol) { GRAPH } else { view }
 }

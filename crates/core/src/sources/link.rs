@@ -346,8 +346,13 @@ fn decode_library_link(fragment: &str) -> Result<Scenario, Error> {
             scenario.config.insert((*id).to_owned(), number);
         }
     }
-    if before != (scenario.seed, protocol.values(&scenario)?) {
+    let after = (scenario.seed, protocol.values(&scenario)?);
+    if before != after {
+        let is_resized_story = !scenario.steps.is_empty() && before.1.first() != after.1.first();
         scenario.adapt_to_settings()?;
+        if is_resized_story {
+            scenario.show_in_graph();
+        }
     }
     scenario.check()?;
     Ok(scenario)
