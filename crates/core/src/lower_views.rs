@@ -33,9 +33,16 @@ pub(crate) fn diagram_of_scene(
     length: Span,
 ) -> SpaceTimeDiagram {
     let until = scene.moment.time;
+    let mut run = space_time::since(about, play, scene, Time(until.0.saturating_sub(length.0)));
+    let (mut rows, mut absent) = (row_headings(play, scene), play.absent_nodes());
+    // A node that has left keeps its line while its messages are in sight.
+    absent.retain(|node| run.arrows.iter().all(|it| it.from != *node && it.to != *node));
+    rows.retain(|row| !absent.contains(&row.node));
+    run.lines.retain(|line| !absent.contains(&line.node));
+    run.marks.retain(|mark| !absent.contains(&mark.node));
     SpaceTimeDiagram {
-        run: space_time::since(about, play, scene, Time(until.0.saturating_sub(length.0))),
-        rows: row_headings(play, scene),
+        run,
+        rows,
         until,
         length,
         time_label: |time| {
@@ -71,7 +78,8 @@ pub(crate) fn table_of_scene(table: NodeTable, play: &ScenarioRun, scene: &Scene
             (names, rows.into_iter().map(row).collect())
         }
     };
-    Table { columns, rows: row_headings(play, scene).into_iter().zip(cells).collect() }
+    let (rows, absent) = (row_headings(play, scene).into_iter().zip(cells), play.absent_nodes());
+    Table { columns, rows: rows.filter(|(row, _)| !absent.contains(&row.node)).collect() }
 }
 
 fn entry(cell: &StripCell, has_terms: bool) -> TableCell {

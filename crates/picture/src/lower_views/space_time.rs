@@ -37,7 +37,7 @@ const DIAMOND: [(f32, f32); 4] = [(0., -6.), (6., 0.), (0., 6.), (-6., 0.)];
 pub struct SpaceTimeDiagram {
     /// What happened in its time.
     pub run: SpaceTime,
-    /// A heading for each node.
+    /// A heading for each node that is shown, in the order of their ids.
     pub rows: Vec<RowHeading>,
     /// The time at its right edge.
     pub until: Time,
@@ -98,7 +98,8 @@ struct Layout<'a> {
 
 impl Layout<'_> {
     fn y(&self, node: NodeId) -> f32 {
-        TOP + self.pitch * (float(node.index()) + 0.5)
+        let row = self.diagram.rows.partition_point(|row| row.node < node);
+        TOP + self.pitch * (float(row) + 0.5)
     }
 
     fn at(&self, node: NodeId, time: Time) -> Point {

@@ -38,7 +38,7 @@ pub(super) fn lay_out(
             "{count} messages are too many to draw; set a later --from"
         )));
     }
-    let rows = u16::try_from(scene.nodes.len()).unwrap_or(u16::MAX);
+    let rows = u16::try_from(diagram.rows.len()).unwrap_or(u16::MAX);
     let row_height = if rows <= HIGH_ROWS_MAX { ROW_HEIGHT } else { LOW_ROW_HEIGHT };
     Ok(diagram.lay_out(Point::new(WIDTH, FRAME_HEIGHT + row_height * f32::from(rows))))
 }

@@ -4,14 +4,12 @@ use super::controls::{buttons, controls};
 use crate::rumour::protocol_info::{note, property};
 use crate::rumour::{Message, Rumour, State};
 use crate::shared::presentation::outages::{
-    Cause, Outage, Reason, has_healed, naming, network_trouble, repair, sides,
-    those, violations, with_knob,
+    Cause, Outage, Reason, has_healed, naming, network_trouble, repair, sides, those, violations,
+    with_knob,
 };
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::playground::{
-    Claim, Fault, Playground, Sentence, Situation,
-};
+use faultline_kernel::playground::{Claim, Fault, Playground, Sentence, Situation};
 use faultline_kernel::{NodeId, Value};
 
 type Now<'a> = Situation<'a, Rumour>;

@@ -36,7 +36,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
 /// How many messages it took to reach each quarter of the sites.
 fn by_quarter(moment: &Moment<'_>, received: &[Noted]) -> Bars {
-    let all = u64::from(moment.config.nodes);
+    let all = past::sites(moment).len() as u64;
     let (mut messages, mut known) = ([0; 4], 1);
     // Once the past has dropped some, there is nothing true to show.
     for told in received.iter().filter(|_| received.len() < NOTES_MAX) {

@@ -20,7 +20,6 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut knows: Vec<bool> = moment.members.iter().map(|it| past::knows(moment, it.id)).collect();
     let absent = absent_nodes(moment);
     for site in &absent {
-        picture.cards[site.index()].is_absent = true;
         knows[site.index()] = false;
     }
     // A site that has forgotten the rumour counts from the time at which it heard it again.

@@ -89,7 +89,7 @@ fn times_told(moment: &Moment<'_>, received: &[Noted], lost: &[Noted]) -> Grid {
     let names = (1..=TOLD_MAX).map(|count| counted("times", count));
     let rows = names.chain([Phrase::new("more")]).map(|name| (name, None));
     let mut grid = Grid::with_rows(Phrase::new("times-told"), rows.collect());
-    for site in moment.subject.choose(&moment.node_ids(), RECEIVERS_MAX) {
+    for site in moment.subject.choose(&past::sites(moment), RECEIVERS_MAX) {
         let told = || received.iter().filter(|told| told.node == site);
         let times = told().count();
         let cell = |place| Some(tick(Phrase::default(), lost.contains(told().nth(place)?)));

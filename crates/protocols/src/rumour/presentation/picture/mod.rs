@@ -8,11 +8,12 @@ mod questions;
 mod sites;
 mod spread;
 
+use super::spare::absent_nodes;
 use crate::rumour::Rumour;
 use crate::shared::presentation::picture_parts::{as_discs, with_figure};
 use alloc::vec::Vec;
 use faultline_kernel::Choice;
-use faultline_kernel::illustration::{Figure, FigurePlace, Illustrated, Illustration, Trace};
+use faultline_kernel::illustration::{Card, Figure, FigurePlace, Illustrated, Illustration, Trace};
 
 type Moment<'a> = Illustrated<'a, Rumour>;
 
@@ -37,7 +38,7 @@ pub(crate) enum View {
 }
 
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    match moment.view() {
+    let mut picture = match moment.view() {
         View::Graph => graph::picture(moment),
         View::Spread => spread::overview(moment),
         View::Rounds => spread::by_round(moment),
@@ -45,7 +46,12 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Messages => questions::illustrate(moment),
         View::Cost => cost::illustrate(moment),
         View::Sites => sites::illustrate(moment),
+    };
+    for site in absent_nodes(moment) {
+        picture.cards.resize_with(moment.members.len(), Card::default);
+        picture.cards[site.index()].is_absent = true;
     }
+    picture
 }
 
 /// The sites as discs with these arrows, and a figure.

@@ -1,5 +1,6 @@
 //! What no site remembers: how it heard the rumour, and in which state it was at which time.
 
+use super::super::spare::site_count;
 use super::Moment;
 use crate::rumour::State;
 use crate::rumour::protocol_info::note;
@@ -33,9 +34,14 @@ pub(super) fn knows(moment: &Moment<'_>, site: NodeId) -> bool {
     moment.memory(site).map_or(on_disk, |node| node.state() != State::Susceptible)
 }
 
+/// The sites that take part.
+pub(super) fn sites(moment: &Moment<'_>) -> Vec<NodeId> {
+    (0..site_count(moment)).map(NodeId).collect()
+}
+
 /// The sites that do not know the rumour.
 pub(super) fn unaware(moment: &Moment<'_>) -> Vec<NodeId> {
-    moment.node_ids().into_iter().filter(|site| !knows(moment, *site)).collect()
+    sites(moment).into_iter().filter(|site| !knows(moment, *site)).collect()
 }
 
 /// The arrivals of the rumour at sites, whether or not it was news to them.
@@ -67,7 +73,8 @@ pub(super) fn heard(moment: &Moment<'_>) -> Vec<Heard> {
         all.retain(|heard| heard.site != told.node);
         all.push(Heard { site: told.node, time: told.time, teller, round });
     }
-    all.retain(|heard| knows(moment, heard.site));
+    let count = site_count(moment);
+    all.retain(|heard| heard.site.0 < count && knows(moment, heard.site));
     all
 }
 
@@ -85,6 +92,8 @@ pub(super) fn changes(moment: &Moment<'_>) -> Vec<Change> {
     let noted = notes.into_iter().map(|noted| (noted.time, noted.node, Some(noted.kind)));
     let crashes = moment.past.crashes().into_iter().map(|(time, site)| (time, site, None));
     let mut events: Vec<_> = crashes.chain(noted).collect();
+    let count = site_count(moment);
+    events.retain(|(_, site, _)| site.0 < count);
     events.sort_by_key(|(time, ..)| *time);
     // Only what comes after a crash shows whether the rumour had reached the disk.
     let mut kept: Vec<bool> = moment.members.iter().map(|site| knows(moment, site.id)).collect();

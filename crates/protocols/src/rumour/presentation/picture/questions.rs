@@ -26,8 +26,8 @@ struct Question {
 }
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
-    let sites = moment.subject.choose(&moment.node_ids(), TRACED_MAX);
-    let (mut questions, mut has_all) = (Vec::new(), sites.len() == moment.members.len());
+    let sites = moment.subject.choose(&past::sites(moment), TRACED_MAX);
+    let (mut questions, mut has_all) = (Vec::new(), sites.len() == past::sites(moment).len());
     for &partner in &sites {
         let arrivals = moment.past.arrivals(partner);
         has_all &= arrivals.len() < ARRIVALS_MAX;
@@ -88,7 +88,7 @@ fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
 
 /// How many sites had not heard the rumour after each round.
 fn left_by_round(moment: &Moment<'_>, heard: &[Heard]) -> Bars {
-    let (all, length) = (moment.members.len(), past::round_length(moment));
+    let (all, length) = (past::sites(moment).len(), past::round_length(moment));
     let begin = heard.first().map_or(moment.now, |first| first.time);
     let end = heard.last().filter(|_| heard.len() == all).map_or(moment.now, |last| last.time);
     let last = end.since(begin).0.div_ceil(length);

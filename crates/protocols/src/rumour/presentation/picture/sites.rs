@@ -17,11 +17,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let cards = moment.nodes().map(|(_, node, disk)| card(node, disk)).collect();
     let mut picture = with_figure(cards, Figure::Lanes(lanes(moment)), FigurePlace::Alone);
     picture.groups_by_side = true;
-    for site in crate::rumour::presentation::spare::absent_nodes(moment) {
-        picture.cards[site.index()].is_absent = true;
-    }
-    let known = counted("known-by", moment.members.len() - past::unaware(moment).len());
-    picture.tally = Some((known.with("all", moment.config.nodes), Tint::Plain));
+    let all = past::sites(moment).len();
+    let known = counted("known-by", all - past::unaware(moment).len());
+    picture.tally = Some((known.with("all", all as u64), Tint::Plain));
     picture.density = Some(Density::Sparse);
     picture.has_quiet_clients = true;
     picture
@@ -48,7 +46,7 @@ fn card(node: Option<&Node>, disk: &Disk) -> Card {
 
 /// The lanes begin shortly before the last of their sites first heard the rumour.
 fn lanes(moment: &Moment<'_>) -> Lanes {
-    let sites = moment.subject.choose(&moment.node_ids(), LANES);
+    let sites = moment.subject.choose(&past::sites(moment), LANES);
     let mut lanes = timeline(sites, &["push", "tell", "new", "knew"]);
     lanes.has_wide_cards = true;
     let mut changes = past::changes(moment);

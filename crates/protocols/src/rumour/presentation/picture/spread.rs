@@ -37,7 +37,7 @@ pub(super) fn by_round(moment: &Moment<'_>) -> Illustration {
         let sites = heard.iter().filter(|it| it.round == round).map(|it| it.site).collect();
         Region::new(Phrase::new("round").with("number", round), sites, Tint::Quiet)
     };
-    if moment.members.len() <= TRACED_MAX {
+    if past::sites(moment).len() <= TRACED_MAX {
         picture.regions = (1..=ROUNDS_MAX).map(of_round).chain([missed_area(moment)]).collect();
     }
     picture.tally = Some((growth(&heard), Tint::Plain));
@@ -47,7 +47,7 @@ pub(super) fn by_round(moment: &Moment<'_>) -> Illustration {
 fn who_told_whom(moment: &Moment<'_>, heard: &[Heard]) -> Illustration {
     let has_both_ways = moment.config.push && moment.config.pull;
     let mut chart = if has_both_ways { by_way(moment, heard) } else { epidemic(moment) };
-    chart.whole = Some(moment.members.len() as u64);
+    chart.whole = Some(past::sites(moment).len() as u64);
     chart.window = Some(window(moment));
     let mut picture = discs(arrows(moment, heard), Figure::Chart(chart), FigurePlace::Below(32));
     picture.cards = vec![Card::default(); moment.members.len()];
@@ -83,7 +83,7 @@ fn missed(moment: &Moment<'_>) -> Vec<NodeId> {
     let is_spread = moment.nodes().any(|(_, node, _)| node.is_some_and(|it| it.is_infective()))
         || moment.in_flight.iter().any(|(.., message)| is_rumour(message));
     let unaware = past::unaware(moment);
-    if is_spread || unaware.len() == moment.members.len() { Vec::new() } else { unaware }
+    if is_spread || unaware.len() == past::sites(moment).len() { Vec::new() } else { unaware }
 }
 
 pub(super) fn missed_area(moment: &Moment<'_>) -> Region {
