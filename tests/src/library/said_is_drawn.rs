@@ -125,12 +125,13 @@ fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> 
         }
     }
     let mut flaws: Vec<String> = missing.iter().map(|it| format!("{it} has no mark")).collect();
+    // Where nodes fill the area, links pass behind them.
+    let is_ring = outlines(&picture).len() < 20;
+    flaws.extend(shape_flaws(&picture).into_iter().filter(|it| is_ring || it.ends_with("cut off")));
     if pointer_boxes(&picture, false).len() > 1 {
         flaws.push("there are several callouts".to_owned());
     }
-    flaws.extend(
-        [text_flaws(&picture), shape_flaws(&picture), text_flaws(&diagram.picture)].concat(),
-    );
+    flaws.extend([text_flaws(&picture), text_flaws(&diagram.picture)].concat());
     flaws
 }
 

@@ -253,3 +253,15 @@ fn a_task_keeps_its_hint_when_its_goal_is_refined() {
     assert_eq!(task["goal"], json!({ "role": "leader", "nodes": 2, "down": 1 }));
     assert_eq!(task["hint"], "Cut.");
 }
+
+#[test]
+fn a_story_that_is_written_in_the_graph_keeps_it() {
+    for protocol in ["raft", "paxos", "rumour"] {
+        let mut author = told_until(&Scenario::plain(protocol, 1).expect("it is there"), ASKED);
+        let mut draft = with_steps(&author, &[ASKED]);
+        point_at(&mut author, &mut draft, 0, &["n1".to_owned()], STAGE);
+        let story = shared(&author, &draft);
+        assert!(story.pointer(0).is_some());
+        assert_eq!((author.focus(), told_until(&story, ASKED).focus()), ("", ""), "{protocol}");
+    }
+}

@@ -2,9 +2,10 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::library::stories_in_motion::story;
-use crate::support::random_commands::apply;
+use crate::support::random_commands::{apply, open};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Session, Time};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, library_scenario};
+use serde_json::json;
 
 /// The pictures of all steps.
 fn steps(session: &mut Session) -> Vec<Picture> {
@@ -28,7 +29,11 @@ fn colours(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<Colour> 
 
 #[test]
 fn a_story_shows_a_table_only_once_there_is_something_in_it() {
-    let mut session = story("raft", "first-leader");
+    let mut written = json!(library_scenario("raft", "first-leader").expect("it is there"));
+    written["focus"] = json!("overview");
+    written["steps"][4]["point"] = json!({ "on": ["figure.n4#x=9"] });
+    let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
+    session.tell_story();
     let has_table = |it: &Picture| it.marks.iter().any(|mark| mark.subject == Subject::Figure);
     let shown: Vec<bool> = steps(&mut session).iter().map(has_table).collect();
     assert_eq!(shown[..4], [false, false, true, true]);
@@ -68,7 +73,7 @@ fn a_stale_read_is_not_green() {
     let broken = session.properties().into_iter().find_map(|property| property.broken);
     let broken = broken.expect("a read is stale");
     apply(&mut session, Command::Seek(broken.moment));
-    session.set_focus("");
+    session.set_focus("overview");
     let of_clients = colours(&session.picture(STAGES[0]), |it| matches!(it, Subject::Client(_)));
     assert!(of_clients.contains(&Colour::Warning), "{of_clients:?}");
 }

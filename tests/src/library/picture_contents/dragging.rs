@@ -39,11 +39,17 @@ fn drag(session: &mut Session, stage: Point, node: NodeId, distance: Point) {
 #[test]
 fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
     let node = NodeId(0);
-    for stage in STAGES {
+    for (stage, view) in STAGES.into_iter().flat_map(|stage| [(stage, ""), (stage, "logs")]) {
         let mut session = story("leader-cut-off");
+        session.set_focus(view);
         let (home, short_link) = (cards(&session, stage), session.fragment());
         drag(&mut session, stage, node, Point::new(0.0, 80.0));
-        drag(&mut session, stage, node, Point::new(40.0, 30.0));
+        drag(
+            &mut session,
+            stage,
+            node,
+            Point::new(if view.is_empty() { -40.0 } else { 40.0 }, 30.0),
+        );
         let receiver = told(&link::decode(&session.fragment()).expect("the link is sound"));
         assert_eq!(cards(&receiver, stage), cards(&session, stage));
         assert_eq!(receiver.home_place(node), session.home_place(node));

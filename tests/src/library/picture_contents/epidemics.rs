@@ -9,10 +9,15 @@ use serde_json::json;
 
 /// A moment of a story in the usual picture of its protocol.
 pub(super) fn overview_at(protocol: &str, story: &str, time_us: u64) -> Picture {
+    view_at(protocol, story, "", time_us)
+}
+
+/// A moment of a story in one of the views of its protocol.
+pub(super) fn view_at(protocol: &str, story: &str, view: &str, time_us: u64) -> Picture {
     let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     scenario.steps.clear();
     let mut session = open(&scenario);
-    session.set_focus("");
+    session.set_focus(view);
     go_to(&mut session, Time(time_us));
     session.picture(Point::new(900.0, 520.0))
 }
@@ -47,7 +52,7 @@ fn assert_in_figure(picture: &Picture, text: &str) {
 
 #[test]
 fn a_rumour_counts_its_messages_and_not_a_site_that_lost_it_in_a_crash() {
-    let picture = overview_at("rumour", "crash", 1_303_000);
+    let picture = view_at("rumour", "crash", "spread", 1_303_000);
     assert_in_figure(&picture, "The epidemic, after 38 messages: how many sites …");
     assert_in_figure(&picture, "know it: 13");
     assert_in_figure(&picture, "spread it: 0");
@@ -70,7 +75,7 @@ fn sites_are_missed_only_when_none_spreads_the_rumour() {
 
 #[test]
 fn a_rumour_that_dies_early_shows_who_told_whom_and_that_sites_are_missed() {
-    let picture = overview_at("rumour", "dies-early", 1_100_000);
+    let picture = view_at("rumour", "dies-early", "spread", 1_100_000);
     assert_in_figure(&picture, "know it: 12");
     assert!(has_link(&picture, 1, 8) && (1..=16).all(|site| !has_link(&picture, site, 2)));
     assert!(texts(&picture, |it| it == Subject::Legend).contains(&"missed"));

@@ -198,7 +198,7 @@ fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
     let broken = session.properties().into_iter().find_map(|property| property.broken);
     let moment = broken.expect("a read is stale").moment;
     apply(&mut session, Command::Seek(moment));
-    session.set_focus("");
+    session.set_focus("overview");
     let mut leaders = session.scene().nodes;
     leaders.retain(|node| node.role.id == "leader");
     leaders.sort_by_key(|node| node.badge);

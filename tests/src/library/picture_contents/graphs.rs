@@ -116,7 +116,8 @@ fn the_cards_of_a_pattern_stand_apart_on_a_phone() {
 #[test]
 fn the_line_of_a_step_ends_at_the_row_that_it_means() {
     let point = json!({ "on": ["n1:timeout"], "words": "Look at this row" });
-    let keys = json!({ "steps": [{ "at_us": 1_000, "text": "Look.", "point": point }] });
+    let steps = json!([{ "at_us": 1_000, "text": "Look.", "point": point }]);
+    let keys = json!({ "focus": "overview", "steps": steps });
     let picture = changed("raft", "first-leader", &keys, 1_000);
     let row = shapes_of(&picture, Subject::Pointer).find_map(|shape| match shape {
         Shape::Box(outline, _, paint) if paint.fill.is_none() => Some(outline.grown(1.0)),

@@ -20,6 +20,7 @@ mod outcomes;
 mod paxos;
 mod peer_playgrounds;
 mod premises;
+mod present;
 mod prominence;
 mod raft;
 mod replicas;

@@ -57,6 +57,18 @@ fn areas(picture: &Picture) -> Vec<Vec<u32>> {
     figure.flat_map(|mark| &mark.shapes).filter_map(area).collect()
 }
 
+/// The same in the graph, where an area consists of boxes.
+fn areas_of_graph(picture: &Picture) -> Vec<Vec<u32>> {
+    let members = |pieces: &[Shape]| -> Vec<u32> {
+        let is_within = |node| {
+            pieces.iter().any(|it| matches!(it, Shape::Box(piece, ..) if piece.encloses(node)))
+        };
+        outlines(picture).iter().filter(|it| is_within(it.1)).map(|it| it.0.0 + 1).collect()
+    };
+    let figure = picture.marks.iter().filter(|mark| mark.subject == Subject::Figure);
+    figure.map(|mark| members(&mark.shapes)).filter(|nodes| !nodes.is_empty()).collect()
+}
+
 /// The left and right end of each bar of a node with these words.
 fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
     let own = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(number - 1)));
@@ -73,7 +85,7 @@ fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
 
 #[test]
 fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
-    let mut session = usual("paxos", "adopted-value", |_| {});
+    let mut session = focused("paxos", "adopted-value", "ballots", |_| {});
     go_to(&mut session, Time(167_000));
     let before = session.picture(LAPTOP);
     let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
@@ -298,7 +310,8 @@ fn quorums_overlap_unless_they_are_too_small() {
     ];
     for (protocol, story, time_us, quorums) in cases {
         let picture = picture_at(protocol, story, time_us);
-        assert_eq!(areas(&picture), quorums, "{protocol}/{story}");
+        let drawn = if protocol == "paxos" { areas_of_graph(&picture) } else { areas(&picture) };
+        assert_eq!(drawn, quorums, "{protocol}/{story}");
     }
 }
 

@@ -117,7 +117,7 @@ fn lanes_give_the_time_since_a_fault_a_fair_share_after_a_long_idle_time() {
 fn a_chart_magnifies_the_result_of_a_fault_unless_its_curves_have_come_to_rest() {
     for (fault_ms, is_magnified) in [(200, true), (3_000, false)] {
         let ask = json!({ "at_us": 2_000, "do": "request", "node": "n1" });
-        let keys = json!({ "inputs": [ask, crash(fault_ms, "n2")] });
+        let keys = json!({ "focus": "spread", "inputs": [ask, crash(fault_ms, "n2")] });
         let mut session = playground("rumour", &keys);
         let end = |time| end_of_curve(&explained(&mut session, time));
         let [before, after] = [fault_ms - 2, fault_ms + 2].map(end);

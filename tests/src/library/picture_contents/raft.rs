@@ -1,5 +1,6 @@
 //! Raft's pictures: copies of entries, votes, lists of voters, terms and leases.
 
+use super::epidemics::view_at;
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
@@ -40,7 +41,7 @@ fn only_copies_on_disk_are_counted() {
 
 #[test]
 fn a_leader_counts_confirmations_and_no_majority_for_an_old_term() {
-    let picture = picture_at("raft", "first-leader", 423_720);
+    let picture = view_at("raft", "first-leader", "overview", 423_720);
     assert!(has(&in_figure(&picture), &["confirmed", "3 of 5"]), "all five have it");
     let picture = picture_at("raft", "figure-8-safe", 150_300);
     assert!(in_figure(&picture).contains(&"3 of 5, but an old term"));
@@ -109,7 +110,7 @@ fn batches_name_their_entries_and_take_two_round_trips() {
 
 #[test]
 fn each_of_two_leaders_has_its_own_count() {
-    let picture = picture_at("raft", "leader-cut-off", 727_700);
+    let picture = view_at("raft", "leader-cut-off", "logs", 727_700);
     let counts = ["2 of 5: too few", "3 of 5: committed"];
     assert!(counts.iter().all(|it| in_figure(&picture).contains(it)));
 }
@@ -181,11 +182,11 @@ fn the_last_commit_and_the_next_entry_have_their_counts_of_copies() {
 
 #[test]
 fn the_first_picture_has_no_table_until_there_is_an_entry() {
-    let before = picture_at("raft", "first-leader", 156_000);
+    let before = view_at("raft", "first-leader", "overview", 156_000);
     let figure = before.marks.iter().filter(|it| it.subject == Subject::Figure);
     assert_eq!(figure.flat_map(|mark| &mark.shapes).count(), 2, "its edge and its title");
     assert!(in_row(&before, 3).is_empty() && !in_figure(&before).contains(&"copies"));
-    let after = picture_at("raft", "first-leader", 177_000);
+    let after = view_at("raft", "first-leader", "overview", 177_000);
     assert_eq!(in_row(&after, 3), ["n4", "term 1", "no-op"]);
 }
 
@@ -310,13 +311,13 @@ fn on_card(picture: &Picture, node: u32) -> Vec<&str> {
 
 #[test]
 fn the_commit_line_stands_between_a_committed_write_and_an_open_one() {
-    let picture = picture_at("raft", "leader-cut-off", 335_000);
+    let picture = view_at("raft", "leader-cut-off", "logs", 335_000);
     assert!(["commit line", "1 of 5: too few"].iter().all(|it| in_figure(&picture).contains(it)));
 }
 
 #[test]
 fn a_new_leader_shows_its_votes_beside_the_logs() {
-    let picture = picture_at("raft", "leader-cut-off", 511_500);
+    let picture = view_at("raft", "leader-cut-off", "logs", 511_500);
     assert!(has(&on_card(&picture, 3), &["votes", "3 of 5"]));
 }
 
