@@ -183,7 +183,7 @@ impl NodeHardware {
     /// Makes all timers run out later.
     pub(crate) fn postpone_timers(&mut self, now: Time, by: Span) {
         for timer in &mut self.timers {
-            timer.set_at = timer.set_at + by;
+            timer.set_at += by;
             timer.deadline = timer.deadline.map(|deadline| deadline.max(now) + by);
         }
     }

@@ -20,9 +20,9 @@ pub use faultline_picture::{
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
 pub(crate) use kit::ALL_FIGURES;
-pub(crate) use message_words::message_words;
 #[cfg(feature = "chunks")]
 pub(crate) use kit::GRAPH_ONLY;
+pub(crate) use message_words::message_words;
 
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;

@@ -20,10 +20,10 @@ mod wording;
 pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, start_scene};
 pub use control_changes::{ControlChange, knob_controls, size_control, with_size};
 pub use controls::{ControlEffect, ControlRow};
-pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
 pub use faultline_kernel::playground::{Claim, Tone};
 pub use following::Follower;
 pub use goals::{GoalRow, goals_of};
+pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
 pub use journal::{JournalIcon, JournalLine};
 pub use narration::{ButtonRow, Narration, SentenceRow};
 

@@ -7,8 +7,13 @@ use faultline_sim::{EventKind, Log};
 /// The lists of events: one for each kind of note, then these kinds, the milestones, and then one
 /// for the deliveries at each node.
 const NOTE_KINDS: usize = 256;
-const OTHER_KINDS: [EventKind; 5] =
-    [EventKind::Input, EventKind::Request, EventKind::Answer, EventKind::ClientTimeout, EventKind::Broken];
+const OTHER_KINDS: [EventKind; 5] = [
+    EventKind::Input,
+    EventKind::Request,
+    EventKind::Answer,
+    EventKind::ClientTimeout,
+    EventKind::Broken,
+];
 const MILESTONES: usize = NOTE_KINDS + OTHER_KINDS.len();
 const DELIVERIES: usize = MILESTONES + 1;
 

@@ -59,7 +59,14 @@ impl Row {
     /// A row about the memory. While the node is down it is shown as lost.
     #[must_use]
     pub fn new(label: Phrase, content: Content) -> Self {
-        Self { label, content, stored_in: StoredIn::Memory, bar: None, fields: &[], is_detail: false }
+        Self {
+            label,
+            content,
+            stored_in: StoredIn::Memory,
+            bar: None,
+            fields: &[],
+            is_detail: false,
+        }
     }
 
     /// The same, labelled with the message of this id.

@@ -58,6 +58,11 @@ impl Route {
         })
     }
 
+    /// The straight line between two nodes, whatever lies on it.
+    pub(crate) fn straight(nodes: &Arrangement, (from, to): (NodeId, NodeId)) -> Self {
+        Self::bent(nodes, from.index(), to.index(), 0.0)
+    }
+
     fn search(nodes: &Arrangement, from: usize, to: usize) -> Self {
         let straight = Self::bent(nodes, from, to, 0.0);
         let is_clear = straight.is_clear(nodes, from, to);

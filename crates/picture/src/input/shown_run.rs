@@ -70,7 +70,7 @@ impl ShownRun<'_> {
 
     /// Whether a node has joined and has not left.
     pub(crate) fn is_present(&self, node: NodeId) -> bool {
-        self.illustration.cards.get(node.index()).is_none_or(|card| !card.is_absent)
+        !self.is_absent(node)
     }
 
     /// The figure, if it is lanes.

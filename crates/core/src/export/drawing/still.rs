@@ -83,7 +83,8 @@ impl Still {
         let direction = picture::Direction::new(scenario, false, None);
         let direction = direction.with_reader(None, remark.as_ref());
         let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
-        Ok(Some(Self { drawing: picture, heading, sentence: narration.text() }))
+        let sentence = narration.explanation.map(|it| it.text).unwrap_or_default();
+        Ok(Some(Self { drawing: picture, heading, sentence }))
     }
 
     /// The stage of a session at its moment, with its latest event.

@@ -48,7 +48,9 @@ impl StoryDraft {
     /// The id of the view of a step, if it has its own.
     #[must_use]
     pub fn view(&self, step: usize) -> Option<String> {
-        Some(former_focuses::read_in_story(&self.protocol, &self.staging_of(step).focus?).to_owned())
+        Some(
+            former_focuses::read_in_story(&self.protocol, &self.staging_of(step).focus?).to_owned(),
+        )
     }
 
     /// Gives a step its own view, or with `None` that of the story.

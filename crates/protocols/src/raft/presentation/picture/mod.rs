@@ -15,8 +15,8 @@ mod write_tints;
 use crate::raft::quorum::ServerSet;
 use crate::raft::{Config, Raft};
 use alloc::vec::Vec;
-use faultline_kernel::{Choice, NodeId};
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
+use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, Raft>;
 
