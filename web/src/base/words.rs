@@ -1,9 +1,7 @@
 //! All texts of the page: its own, which the build script compiles from the `.ftl` files beside
 //! the code, and those of the lab.
 
-pub(crate) use faultline_lab::words::{
-    TextArgument, id, span, translated, with_decimal_mark,
-};
+pub(crate) use faultline_lab::words::{TextArgument, id, span, translated, with_decimal_mark};
 
 use crate::base::lab::Time;
 use faultline_lab::words::{MessageTable, say as lab_text, say_from, seconds, table};
@@ -129,7 +127,11 @@ mod tests {
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
         let evidence = table(include_str!(concat!(env!("OUT_DIR"), "/evidence.txt")));
         let why = table(include_str!(concat!(env!("OUT_DIR"), "/why.txt")));
+        let figure = table(include_str!(concat!(env!("OUT_DIR"), "/figure.txt")));
+        let swarm = table(include_str!(concat!(env!("OUT_DIR"), "/swarm.txt")));
         let later = [
+            &figure,
+            &swarm,
             &why,
             &search,
             &playground,
