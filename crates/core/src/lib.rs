@@ -37,12 +37,12 @@ pub use analysis::metrics;
 pub use analysis::space_time;
 pub use base::export_text;
 pub use base::markup;
+#[doc(hidden)]
+pub use catalogue::listings;
 pub use catalogue::words;
 pub use export::{drawing, single_file};
 pub use export::{film, handout};
 pub use forms::settings;
-#[doc(hidden)]
-pub use catalogue::listings;
 #[doc(hidden)]
 pub use forms::story::authoring;
 pub use search::chaos;
