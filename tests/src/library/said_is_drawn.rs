@@ -170,3 +170,26 @@ fn all_that_an_explanation_needs_is_drawn_and_nothing_is_covered() {
     });
     assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
 }
+
+#[test]
+fn an_adopted_value_is_credited_to_an_acceptor_whose_report_has_arrived() {
+    let mut session = open(&library_scenario("paxos", "sandbox").expect("it is there"));
+    let [rival, unheard] = [NodeId(1), NodeId(2)];
+    let propose = |node, value| Input::request(node, Some(serde_json::json!({ "propose": value })));
+    let inputs = [
+        Input::Crash { node: rival },
+        propose(NodeId(0), "blue"),
+        Input::Crash { node: NodeId(0) },
+        Input::Restart { node: rival },
+        Input::CutLink { from: unheard, to: rival, both: false },
+        Input::Latency { min_us: 10_000, max_us: 10_000 },
+        propose(rival, "green"),
+    ];
+    for input in inputs {
+        session.apply(Command::Intervene(input)).expect("it is possible");
+        let until = session.moment().time + Span::millis(90);
+        go_to(&mut session, until);
+    }
+    let text = session.narration().and_then(|it| it.explanation).expect("it is explained").text;
+    assert!(text.contains("reported") && !text.contains("Acceptor 1"), "{text}");
+}

@@ -7,7 +7,7 @@ use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
 use crate::state::reached_goals;
-use faultline_lab::playground::{ControlRow, Follower, Narration, SCENE};
+use faultline_lab::playground::{ControlRow, Follower, Narration, start_scene};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -64,7 +64,7 @@ pub(crate) fn shown() -> Option<(Rc<Narration>, Rc<Setup>)> {
 pub(super) fn start_again() -> UserAction {
     FOLLOWED.with_borrow_mut(|followed| {
         followed.starts_again = true;
-        let request = ScenarioRequest::library(followed.protocol, SCENE);
+        let request = ScenarioRequest::library(followed.protocol, start_scene(followed.protocol));
         match (course_place::fragment(), followed.start.clone()) {
             (Some(item), _) => UserAction::Request(ScenarioRequest::link(item)),
             (None, Some(start)) => UserAction::Open(request, Box::new(Ok(start))),

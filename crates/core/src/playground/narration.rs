@@ -278,9 +278,9 @@ impl RunAt<'_> {
     }
 
     fn event_of(self, claim: &Claim) -> Option<u32> {
-        let (log, index) = (self.play.run.log(), self.play.log_index());
         match claim {
             Claim::Noted(noted) => {
+                let (log, index) = (self.play.run.log(), self.play.log_index());
                 let end = log.count_until(noted.time).min(self.moment.events);
                 let mut notes = index.events(EventKind::Note, noted.kind, end).iter().copied();
                 notes.rfind(|event| log.get(*event).is_some_and(|it| it.node == noted.node.0))

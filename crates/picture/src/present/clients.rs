@@ -19,7 +19,12 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
     while let Some(client) = clients.pop() {
         let is_explained = run.direction.points_at(Part::Client(client.id))
             || run.explanation.request.is_some_and(|request| request.asked == client.asked_at);
-        let is_current = Some(client.id) == latest || client.state == RequestState::Waiting;
+        // Beside a sentence about other nodes, an old answer would be taken for a part of it.
+        let subject = &run.explanation.nodes;
+        let is_related =
+            subject.is_empty() || subject.contains(&client.node) || run.direction.is_followed;
+        let is_current =
+            (Some(client.id) == latest && is_related) || client.state == RequestState::Waiting;
         let is_wanted =
             !run.illustration.has_quiet_clients || run.direction.points_at(Part::Clients);
         let has_space = shown.len() < CLIENTS_MAX && shown.iter().all(|it| it.node != client.node);
@@ -44,7 +49,7 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient) {
     let (plain, bold) = (Font { size, is_bold: false }, Font { size, is_bold: true });
     // Most answers fit into the width of the request, so the client stays where it is.
     let width = plain.width(&request).max(5.0 * size);
-    let lines = bold.wrap(&state, width.max(bold.width(&state) * 0.6));
+    let lines = bold.wrap(&state, width.max(bold.width(&state) * 0.72));
     let icon = 3.0 * size - 20.0;
     let height = icon + float(lines.len() + 1) * plain.line_height();
     let extent = Point::new(width.max(bold.widest(&lines)), height + 2.0);

@@ -3,7 +3,8 @@
 
 use super::placement::Form;
 use super::{Drawing, boxes, labels, sides};
-use crate::base::shapes::{Colour, Subject, colour_of};
+use crate::base::geometry::Rect;
+use crate::base::shapes::{CardPart, Colour, Subject, colour_of};
 use crate::input::scene::SceneNode;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
@@ -75,20 +76,30 @@ fn draw_rows(drawing: &mut Drawing<'_>, node: &SceneNode) {
             let (value, colour) = value(run, row);
             if !value.is_empty() {
                 let text = run.named_value(run.say(&row.label), value);
-                write(drawing, node.id, &text, colour, is_explained);
+                let plate = write(drawing, node.id, &text, colour, is_explained);
+                if let (Some(plate), Content::Votes(_)) = (plate, &row.content) {
+                    drawing.canvas.part(CardPart::Votes, plate);
+                }
             }
         }
     }
 }
 
-fn write(drawing: &mut Drawing<'_>, node: NodeId, text: &str, colour: Colour, is_explained: bool) {
+/// Returns the plate of the text, if there is space for it.
+fn write(
+    drawing: &mut Drawing<'_>,
+    node: NodeId,
+    text: &str,
+    colour: Colour,
+    is_explained: bool,
+) -> Option<Rect> {
     if !drawing.is_present(node) {
-        return;
+        return None;
     }
     drawing.canvas.begin(Subject::InFigure(node));
-    if let Some(plate) = labels::beside_node(drawing, node, text, colour)
-        && is_explained
-    {
+    let plate = labels::beside_node(drawing, node, text, colour)?;
+    if is_explained {
         drawing.explained.push((node, plate.grown(-2.0)));
     }
+    Some(plate)
 }

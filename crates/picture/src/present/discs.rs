@@ -134,7 +134,19 @@ fn statuses(drawing: &Drawing<'_>, node: &SceneNode) -> Vec<String> {
     if name != run.source.short_name(node.id) {
         parts.insert(0, name);
     }
-    (1..=parts.len()).rev().map(|count| run.list(parts[..count].to_vec())).collect()
+    let join = |count: usize| {
+        let text = run.list(parts[..count].to_vec());
+        // With this label a step can point at the status by any of its parts.
+        if count > 1 && run.labels.are_wanted() {
+            let mut arguments = Vec::new();
+            for part in &parts[..count] {
+                arguments.push(("", part.clone().into()));
+            }
+            run.note("list", &arguments, &text);
+        }
+        text
+    };
+    (1..=parts.len()).rev().map(join).collect()
 }
 
 /// Draws the last cells that fit, or those up to the explained one, and counts the others.

@@ -17,7 +17,9 @@ struct Spot {
 
 pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight<'_>]) {
     let run = drawing.run;
-    let witnesses = run.scene.nodes.iter().filter(|it| it.witness && run.violation.is_some());
+    // The steps of a story point at what shows a violation.
+    let is_marked = run.violation.is_some() && !run.direction.is_followed;
+    let witnesses = run.scene.nodes.iter().filter(|it| it.witness && is_marked);
     let rings: Vec<Spot> = witnesses.filter_map(|node| of_node(drawing, node.id)).collect();
     for Spot { rect, radius } in &rings {
         drawing.canvas.begin(Subject::Violation);
@@ -42,6 +44,9 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight<'_>]) {
     if let Some(words) = run.direction.words() {
         let whole = drawing.places.nodes.area;
         let anchor = spots.first().map_or(Rect::of(whole.centre()), |spot| spot.rect);
+        // The line to a row ends at its box, or it would cross the other rows.
+        let mut outlines = drawing.places.nodes.outlines.iter().copied();
+        let anchor = outlines.find(|it| it.grown(2.0).encloses(anchor)).unwrap_or(anchor);
         let area = drawing.places.area_at(anchor.centre());
         let mut font = labels::font(drawing, true);
         font.size += 1.0;

@@ -26,8 +26,10 @@ const DIRECTIONS: [(f32, f32); 12] = [
     (1.0, 1.0),
 ];
 /// What it costs, in pixels of distance, to hide a link, and to be behind something else.
-const HIDING_COST: f32 = 70.0;
+const HIDING_COST: f32 = 55.0;
 const BEHIND_COST: f32 = 25.0;
+/// What it costs to be nearer to another node, to which the label would seem to belong.
+const MISLEADING_COST: f32 = 90.0;
 /// The step of the search over a whole area.
 const GRID: f32 = 10.0;
 /// A label that is further from its anchor gets a line to it.
@@ -95,6 +97,10 @@ fn offer(
     if area.grown(0.5).encloses(rect) && canvas.is_free(rect) {
         let behind =
             if is_behind(canvas, rect, anchor) { BEHIND_COST + rect.gap_to(anchor) } else { 0.0 };
+        let distance = |to: Rect| (to.nearest_to(rect.centre()) - rect.centre()).length();
+        let is_nearer =
+            |node: &Rect| node.gap_to(anchor) > 26.0 && distance(*node) < distance(anchor);
+        let cost = cost + if canvas.areas.iter().any(is_nearer) { MISLEADING_COST } else { 0.0 };
         best.offer(cost + behind + HIDING_COST * canvas.hidden(rect, &[]).min(2.0), rect);
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
             next = last_line;
         }
         let start = next + Point::new(SAMPLE + 5.0, 0.0);
-        canvas.fits(text, font, area.right - start.x).then(|| {
+        (font.width(text) <= area.right - start.x).then(|| {
             canvas.text(start, Align::Left, text, font, colour);
             let sample = Rect::of(next + Point::new(SAMPLE / 2.0, 0.0)).grown(SAMPLE / 2.0);
             next = start + Point::new(font.width(text) + size, 0.0);
@@ -59,13 +59,20 @@ pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         discs::ring(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
-    // Among many nodes, arrows have no labels.
-    if run.scene.nodes.len() >= MANY
-        && let Some(sample) = entry(canvas, &run.plain("picture-message"), false, Colour::Soft)
+    // Among many nodes, messages have no labels and traces are not drawn.
+    let (arrow, colour) = if run.scene.nodes.iter().filter(|it| run.is_present(it.id)).count()
+        >= MANY
     {
+        (Some(run.plain("picture-message")), Colour::Ink)
+    } else {
+        let has_arrows = run.illustration.traces.iter().flatten().any(|trace| trace.is_arrow);
+        let name = has_arrows.then(|| run.say_if_known(&[run.protocol.id, "picture-trace"], &[]));
+        (name.flatten(), Colour::Quiet)
+    };
+    if let Some(sample) = arrow.and_then(|name| entry(canvas, &name, false, Colour::Soft)) {
         let ends =
             [sample.left - 3.0, sample.right + 2.0].map(|x| Point::new(x, sample.centre().y));
-        canvas.arrow(&ends, Paint::line(Colour::Ink, 1.5));
+        canvas.arrow(&ends, Paint::line(colour, 1.5));
     }
     HEIGHT + extra
 }

@@ -19,15 +19,22 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
         let traces = run.illustration.traces.as_deref().unwrap_or_default();
         let links = working_links(drawing);
         for &way in &links {
-            let is_traced = !is_severed(scene, way)
-                && traces.iter().any(|it| [(it.from, it.to), (it.to, it.from)].contains(&way));
+            let trace =
+                traces.iter().find(|it| [(it.from, it.to), (it.to, it.from)].contains(&way));
+            let is_traced = trace.is_some() && !is_severed(scene, way);
             if is_traced || links.len() <= LINKS_MAX {
                 let route = Route::between(&drawing.places.nodes, way);
                 let paint =
                     if is_traced { Paint::line(Colour::Quiet, 1.2) } else { Paint::rule(1.0) };
                 drawing.canvas.begin(Subject::Link(way.0, way.1));
                 drawing.canvas.keep_clear(&route.0);
-                drawing.canvas.path(route.0, paint);
+                match trace.filter(|trace| trace.is_arrow && is_traced) {
+                    Some(trace) => {
+                        let route = drawing.route((trace.from, trace.to));
+                        drawing.canvas.arrow(&route.0, paint);
+                    }
+                    None => drawing.canvas.path(route.0, paint),
+                }
             }
         }
     }

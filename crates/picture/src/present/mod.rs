@@ -99,8 +99,8 @@ fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, size: Point) -> Picture {
     links::draw(&mut drawing);
     let flights = traffic::draw(&mut drawing);
     draw_nodes(&mut drawing);
-    sides::name(&mut drawing);
     quorums::name(&mut drawing, &quorums);
+    sides::name(&mut drawing);
     clients::draw(&mut drawing);
     details::draw(&mut drawing);
     emphasis::draw(&mut drawing, &flights);
@@ -123,5 +123,6 @@ fn draw_nodes(drawing: &mut Drawing<'_>) {
         }
     }
     let occupied = drawing.places.occupied();
-    drawing.canvas.taken.extend(occupied);
+    drawing.canvas.taken.extend(&occupied);
+    drawing.canvas.areas = occupied;
 }

@@ -172,7 +172,7 @@ impl Placement {
                 float(tiers(run, group).iter().map(Vec::len).max().unwrap_or(1)) + 0.2
             }
             Form::Box(_) => float(tiers(run, group).len()) + 0.5,
-            Form::Disc(_) => float(group.len()) + 1.0,
+            Form::Disc(_) => float(group.len()) + 2.0,
             Form::Dot(_) => float(group.len()) + float(count) * 0.4 + 1.0,
         };
         let weights: Vec<f32> = groups.iter().map(weight).collect();
@@ -204,7 +204,7 @@ impl Placement {
             let mut inner = Rect { top: area.top + HEADING, ..*area }.grown(-margin);
             let tiers = tiers(run, nodes);
             let centres = if is_box {
-                inner.bottom -= FOOT;
+                inner.bottom = area.bottom - 2.0 * size.font - FOOT - 1.0;
                 in_rows(&tiers, inner, block, size.gap)
             } else {
                 in_ring(nodes.len(), inner, block, size.gap)

@@ -1,71 +1,66 @@
-//! Sets of nodes, such as quorums, as tinted areas that may overlap.
+//! Sets of nodes, such as quorums. Each has a bar below its members, so a node that is in two sets
+//! has two bars.
 
 use super::{Drawing, labels};
-use crate::base::geometry::{Rect, float};
+use crate::base::canvas::Align;
+use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 
-/// More areas than these could not be told apart. The latest are drawn.
-const AREAS_MAX: usize = 2;
+/// More sets than these could not be told apart. The latest are drawn.
+const SETS_MAX: usize = 2;
+/// The height of a bar with its name, beyond the size of the font.
+const PITCH: f32 = 12.0;
 
-/// A connected part of an area that is yet to be named.
-pub(super) struct Piece {
+/// A set that is yet to be named.
+pub(super) struct Underlined {
     name: String,
     colour: Colour,
-    rect: Rect,
+    /// The bars of its lowest row of nodes.
+    bars: Rect,
 }
 
-/// Draws each set in as few pieces as leave the other nodes and the partition outside.
-pub(super) fn draw(drawing: &mut Drawing<'_>) -> Vec<Piece> {
-    let (run, mut all) = (drawing.run, Vec::new());
+pub(super) fn draw(drawing: &mut Drawing<'_>) -> Vec<Underlined> {
+    let (run, mut sets) = (drawing.run, Vec::new());
     let regions = &run.illustration.regions;
-    let unit = (labels::font(drawing, false).size - 10.5) * 2.0;
-    for (rank, region) in regions[regions.len().saturating_sub(AREAS_MAX)..].iter().enumerate() {
-        let places = &drawing.places;
-        let is_clear = |rect: Rect| {
-            let mut others = run.scene.nodes.iter().filter(|it| !region.nodes.contains(&it.id));
-            others.all(|other| places.blocks[other.id.index()].gap_to(rect) > 0.0)
-                && places.walls.iter().all(|[start, end]| !rect.is_crossed(*start, *end))
-        };
-        let mut pieces: Vec<Rect> = Vec::new();
-        for node in run.scene.nodes.iter().filter(|node| region.nodes.contains(&node.id)) {
-            let block = places.blocks[node.id.index()];
-            match pieces.iter_mut().find(|piece| is_clear(piece.joined(block))) {
-                Some(piece) => *piece = piece.joined(block),
-                None => pieces.push(block),
-            }
+    let regions = &regions[regions.len().saturating_sub(SETS_MAX)..];
+    let pitch = labels::font(drawing, true).size + PITCH;
+    for (rank, region) in regions.iter().enumerate() {
+        let (colour, area) = (colour_or_soft(region.tint), drawing.places.nodes.area);
+        let (canvas, mut row) = (&mut drawing.canvas, None::<Rect>);
+        canvas.begin(Subject::Figure);
+        for node in &region.nodes {
+            let block = drawing.places.blocks[node.index()];
+            let top = block.bottom + 5.0 + pitch * float(rank);
+            let bar = Rect { top, bottom: top + 4.0, ..block }.moved_into(area);
+            canvas.boxed(block.joined(bar).grown(3.0), 9.0, Paint::faint(colour));
+            canvas.boxed(bar, 2.0, Paint::area(colour));
+            canvas.taken.push(bar);
+            row = Some(match row {
+                Some(row) if (row.top - bar.top).abs() < 1.0 => {
+                    canvas.path([row.centre(), bar.centre()], Paint::line(colour, 1.0));
+                    row.joined(bar)
+                }
+                Some(row) if row.top > bar.top => row,
+                _ => bar,
+            });
         }
-        let (name, colour) = (run.say(&region.name), colour_or_soft(region.tint));
-        let reach = unit * (1.0 + 0.8 * float(rank));
-        drawing.canvas.begin(Subject::Figure);
-        for piece in pieces {
-            let rect = piece.grown(reach).within(drawing.places.nodes.area);
-            let paint = Paint { stroke: Some((colour, 1.0)), ..Paint::faint(colour) };
-            drawing.canvas.boxed(rect, 9.0 + reach / 2.0, paint);
-            all.push(Piece { name: name.clone(), colour, rect });
-        }
+        sets.extend(row.map(|bars| Underlined { name: run.say(&region.name), colour, bars }));
     }
-    all
+    sets
 }
 
-/// Writes the name below each piece, at the end that no other set shares.
-pub(super) fn name(drawing: &mut Drawing<'_>, pieces: &[Piece]) {
-    for (index, Piece { name, colour, rect }) in pieces.iter().enumerate() {
-        let font = labels::font(drawing, true);
-        let is_repeated = pieces[..index].iter().any(|earlier| earlier.name == *name);
-        if is_repeated && font.width(name) > rect.size().x {
-            continue;
-        }
-        let mut edge = Rect { top: rect.bottom - 3.0, bottom: rect.bottom - 2.0, ..*rect };
-        let other = pieces.iter().find(|it| it.name != *name && it.rect.gap_to(*rect) < -20.0);
-        if let Some(other) = other {
-            let order = |rect: &Rect| (rect.centre().x.round(), rect.bottom);
-            if order(rect) < order(&other.rect) {
-                edge.right = rect.centre().x;
-            } else {
-                edge.left = rect.centre().x;
-            }
-        }
+/// Writes the name of each set below its bars, or else as near as there is space.
+pub(super) fn name(drawing: &mut Drawing<'_>, sets: &[Underlined]) {
+    let (font, area) = (labels::font(drawing, true), drawing.places.nodes.area);
+    for Underlined { name, colour, bars } in sets {
+        let middle = Point::new(bars.centre().x, bars.bottom + 2.5 + font.line_height() / 2.0);
+        let rect = Rect::around(middle, font.measure(name)).moved_into(area);
         drawing.canvas.begin(Subject::Figure);
-        labels::write(drawing, [edge, drawing.places.nodes.area], name, font, *colour);
+        if drawing.canvas.is_free(rect) && area.grown(0.5).encloses(rect) {
+            labels::clear_ground(&mut drawing.canvas, rect);
+            drawing.canvas.text(rect.centre(), Align::Middle, name, font, *colour);
+        } else {
+            labels::write(drawing, [*bars, area], name, font, *colour);
+        }
     }
 }

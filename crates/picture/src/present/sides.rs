@@ -7,17 +7,25 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::scene::Condition;
+use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Phrase, SideCount};
 
 const HEAL_BUTTON: Point = Point::new(64.0, 28.0);
 
 /// What is counted among some nodes.
-struct Verdict {
+pub(super) struct Verdict {
     id: &'static str,
     count: usize,
     whole: usize,
     colour: Colour,
+}
+
+impl Verdict {
+    pub(super) fn text(&self, run: &ShownRun<'_>) -> String {
+        let (count, whole) = (self.count as u64, self.whole as u64);
+        run.say(&Phrase::new(self.id).with("count", count).with("whole", whole))
+    }
 }
 
 /// Draws the areas and the line between them.
@@ -28,7 +36,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
     drawing.canvas.begin(Subject::Partition);
     if drawing.places.sides.len() > 1 {
         for side in &drawing.places.sides {
-            let colour = verdict(drawing, &side.nodes).map_or(Colour::Quiet, |it| it.colour);
+            let colour = verdict(drawing.run, &side.nodes).map_or(Colour::Quiet, |it| it.colour);
             drawing.canvas.boxed(side.area, 8.0, Paint::faint(colour));
             drawing.canvas.picture.sides.push((side.nodes.clone(), side.area));
         }
@@ -48,13 +56,13 @@ pub(super) fn name(drawing: &mut Drawing<'_>) {
     }
     let has_areas = groups.len() == drawing.places.sides.len();
     for (index, nodes) in groups.iter().enumerate().take(if has_areas { usize::MAX } else { 3 }) {
-        let Some(Verdict { id, count, whole, colour }) = verdict(drawing, nodes) else { continue };
+        let Some(verdict) = verdict(drawing.run, nodes) else { continue };
+        let Verdict { count, whole, colour, .. } = verdict;
         let is_quorum = matches!(drawing.graph.count, SideCount::Quorums(_));
         if is_quorum && !is_split && count == whole {
             continue;
         }
-        let phrase = Phrase::new(id).with("count", count as u64).with("whole", whole as u64);
-        let text = drawing.run.say(&phrase);
+        let text = verdict.text(drawing.run);
         drawing.canvas.begin(Subject::Figure);
         let arguments = [("count", count.into()), ("whole", whole.into())];
         let short = drawing.run.shared("picture-count", &arguments);
@@ -106,13 +114,13 @@ fn reserve_heal_button(drawing: &mut Drawing<'_>) {
 /// Whether the heading of a node's side says this count.
 pub(super) fn says(drawing: &Drawing<'_>, node: NodeId, count: usize, whole: usize) -> bool {
     let side = drawing.places.sides.iter().find(|side| side.nodes.contains(&node));
-    let verdict = side.and_then(|side| verdict(drawing, &side.nodes));
+    let verdict = side.and_then(|side| verdict(drawing.run, &side.nodes));
     verdict.is_some_and(|verdict| (verdict.count, verdict.whole) == (count, whole))
 }
 
-fn verdict(drawing: &Drawing<'_>, nodes: &[NodeId]) -> Option<Verdict> {
-    let runs = |node: &NodeId| drawing.run.scene.nodes[node.index()].condition == Condition::Up;
-    match &drawing.graph.count {
+pub(super) fn verdict(run: &ShownRun<'_>, nodes: &[NodeId]) -> Option<Verdict> {
+    let runs = |node: &NodeId| run.scene.nodes[node.index()].condition == Condition::Up;
+    match &run.illustration.graph.as_ref()?.count {
         SideCount::Quorums(lists) => {
             let here = |voters: &[NodeId]| {
                 voters.iter().filter(|voter| nodes.contains(voter) && runs(voter)).count()

@@ -1,14 +1,28 @@
 //! The state of the nodes as a table, for a reader who cannot see the graph.
 
-use super::details;
-use super::placement::MANY;
+use super::placement::{MANY, partition};
+use super::{details, sides};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Cell, Content, Row};
 
-/// The columns of the graph if it has some, or else what each node holds. The first row has the
+/// What the graph shows, followed by a row for each side of a partition. The first row has the
 /// headings.
 #[must_use]
 pub fn graph_table(run: &ShownRun<'_>) -> Vec<Vec<String>> {
+    let mut table = contents(run);
+    for side in partition(run) {
+        let Some(verdict) = sides::verdict(run, &side) else { continue };
+        let mut names: Vec<String> = side.iter().take(MANY).map(|node| run.name(*node)).collect();
+        if side.len() > MANY {
+            names.push("…".to_owned());
+        }
+        table.push(vec![run.list(names), verdict.text(run)]);
+    }
+    table
+}
+
+/// The columns of the graph if it has some, or else what each node holds.
+fn contents(run: &ShownRun<'_>) -> Vec<Vec<String>> {
     let Some(graph) = &run.illustration.graph else { return Vec::new() };
     if let Some(chart) = &graph.columns {
         let mut table = vec![vec![run.say(&chart.title), run.plain("picture-nodes")]];

@@ -57,6 +57,8 @@ pub(super) fn draw<'a>(drawing: &mut Drawing<'a>) -> Vec<Flight<'a>> {
         let is_wanted = (are_few && has_news(message)) || message.fate == MessageState::Held;
         if matches!(message.fate, MessageState::Lost { .. }) && (is_wanted || !is_swarming) {
             drawing.canvas.begin(Subject::Message(message.name));
+            // The cross of a message to a crashed node lies before that node.
+            share = share.min(1.0 - 7.0 / route.length().max(14.0));
             if is_wanted {
                 let paint = Paint::line(Colour::Warning, 1.2).dashed_if(true);
                 drawing.canvas.path(route.until(share), paint);
@@ -134,6 +136,7 @@ impl Flight<'_> {
 pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight<'_>]) {
     // A label passes soon, so it may lie on an idle link, but should hide no arrow.
     drawing.canvas.lines.clear();
+    drawing.canvas.areas.clear();
     flights.iter().for_each(|flight| drawing.canvas.keep_clear(&flight.route.until(flight.end)));
     let mut said: Vec<&str> = Vec::new();
     let limit = if drawing.places.count() >= MANY { 0 } else { LABELS_MAX };

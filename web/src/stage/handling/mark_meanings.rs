@@ -3,7 +3,7 @@
 use crate::base::lab::{Condition, MessageState, NodeId, Scene, SceneMessage, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument, say};
-use crate::diagram::geometry::{Point, distance_to_rect};
+use crate::diagram::geometry::{Point, Rect, distance_to_rect};
 use crate::diagram::link_state::{LinkState, link_state};
 use faultline_lab::picture::{CardPart, Mark, Shape, Subject};
 
@@ -20,8 +20,7 @@ pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Me
         Subject::Node(id) | Subject::InFigure(id) => {
             let node = scene.nodes.get(id.index())?;
             let is_card = matches!(mark.subject, Subject::Node(_));
-            let part = is_card.then(|| part_at(session.protocol(), node, &names, mark, point));
-            part.flatten().or_else(|| {
+            part_at(session.protocol(), node, &names, mark, point).or_else(|| {
                 let [role, meaning] = role(node);
                 let (name, is_named) = (names.of(id), names.of(id) != session.short_name(id));
                 let says_more = (is_named || !is_card) && !name.eq_ignore_ascii_case(&role);
@@ -56,22 +55,27 @@ fn part_at(
     mark: &Mark,
     point: Point,
 ) -> Option<Meaning> {
-    let Some(Shape::Box(outline, ..)) = mark.shapes.first() else { return None };
-    if distance_to_rect(point, *outline) > 1.0 {
-        return ring(node, names);
-    }
     match mark.part_at(point) {
         Some(CardPart::Disk) => Some(generic("page-mark-storage", &[])),
         Some(CardPart::Votes) => votes(node),
         Some(CardPart::Timer) => timer(node),
-        // A protocol may write the label of its badge anywhere on a card.
-        _ => badge(protocol, node).filter(|[label, _]| {
-            mark.shapes.iter().any(|shape| {
-                matches!(shape, Shape::Text(rect, text, ..)
-                    if text == label && distance_to_rect(point, *rect) <= TEXT_REACH)
-            })
-        }),
+        _ if !matches!(mark.subject, Subject::Node(_)) => None,
+        _ => {
+            let Some(Shape::Box(outline, ..)) = mark.shapes.first() else { return None };
+            let is_outside = distance_to_rect(point, *outline) > 1.0;
+            badge(protocol, node)
+                .filter(|[label, _]| mark.shapes.iter().any(|it| is_on_label(it, label, point)))
+                .or_else(|| ring(node, names).filter(|_| is_outside))
+        }
     }
+}
+
+/// Whether a point is on this label, which is a whole text or the end of one.
+fn is_on_label(shape: &Shape, label: &str, point: Point) -> bool {
+    let Shape::Text(rect, text, ..) = shape else { return false };
+    let letters = |text: &str| f32::from(u16::try_from(text.chars().count()).unwrap_or(u16::MAX));
+    let left = rect.right - rect.size().x * letters(label) / letters(text);
+    text.ends_with(label) && distance_to_rect(point, Rect { left, ..*rect }) <= TEXT_REACH
 }
 
 fn role(node: &SceneNode) -> Meaning {

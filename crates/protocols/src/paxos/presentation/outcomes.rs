@@ -24,7 +24,7 @@ pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
         let sentence = match noted.kind {
             note::ADOPTS => {
                 let proposal = Claim::Field(noted.node, "proposal", noted.value("value"));
-                return Some(adoption("adopted", noted, &reports)?.claim(proposal));
+                return Some(adoption(now, "adopted", noted, &reports)?.claim(proposal));
             }
             note::IGNORES => Sentence::trouble("ignores"),
             note::IS_PREEMPTED => Sentence::trouble("preempted"),
@@ -42,11 +42,23 @@ pub(super) fn gives_up_wish(adopts: &Noted) -> bool {
 
 /// A sentence about a proposer that gives up its own value, with the `$acceptor` that reported the
 /// other one. It claims the vote that this acceptor had then.
-pub(super) fn adoption(id: &'static str, adopts: Noted, reports: &[Noted]) -> Option<Sentence> {
+pub(super) fn adoption(
+    now: &Now<'_>,
+    id: &'static str,
+    adopts: Noted,
+    reports: &[Noted],
+) -> Option<Sentence> {
     let is_cause = |report: &&Noted| {
         ["ballot", "accepted"].iter().all(|name| report.value(name) == adopts.value(name))
     };
-    let report = reports.iter().find(is_cause)?;
+    // A report that was late or lost has not caused it. Only recent arrivals are known.
+    let arrivals = now.past.arrivals(adopts.node);
+    let was_heard = |report: &&Noted| {
+        let in_time = report.time..=adopts.time;
+        arrivals.iter().any(|it| it.from == report.node && in_time.contains(&it.time))
+    };
+    let mut causes = reports.iter().filter(is_cause);
+    let report = causes.clone().find(was_heard).or(causes.next())?;
     gives_up_wish(&adopts).then(|| {
         Sentence::normal(id)
             .reporting(adopts)

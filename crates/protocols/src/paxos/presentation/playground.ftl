@@ -107,7 +107,7 @@ paxos-says-proposer-restarted = { $node } has restarted. Only its last ballot nu
 paxos-says-proposer-stopped = { $nodes } { $nodes ->
         [one] has
        *[other] have
-    } stopped, but no vote is lost. The acceptors keep the votes, so any proposer can carry on.
+    } stopped, but no vote is lost. Acceptors store the votes, so a proposer that reaches a quorum can carry on.
     .concept = fault-tolerance
 paxos-says-learner-stopped = The choice does not depend on { $nodes }. Learners do not vote, and can ask for the result later.
     .concept = paxos

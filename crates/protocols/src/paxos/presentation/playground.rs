@@ -11,7 +11,7 @@ use crate::shared::presentation::fault_sentences::{
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::Noted;
-use faultline_kernel::playground::{Claim, Playground, Sentence, Situation};
+use faultline_kernel::playground::{Claim, Playground, Sentence, Situation, Tone};
 use faultline_kernel::{NodeId, Time, Value};
 
 type Now<'a> = Situation<'a, Paxos>;
@@ -29,6 +29,9 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     newest_first.rotate_left(proposers.iter().position(|id| Some(*id) == newest).unwrap_or(0));
     sentences
         .extend(newest_first.iter().map(|id| ballot(now, &Reach::of(around, *id, &acceptors))));
+    // A missing quorum matters more than the crashes that Paxos survives.
+    let mut contact = Reach::worst(around, &proposers, &acceptors).and_then(|it| contact(now, &it));
+    sentences.push(contact.take_if(|sentence| sentence.tone == Tone::Trouble));
     if !config.sabotage.forget_promise {
         sentences.push(restarted(around, &acceptors, "acceptor-restarted"));
     }
@@ -41,7 +44,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     }
 
     sentences.extend([
-        Reach::worst(around, &proposers, &acceptors).and_then(|worst| contact(now, &worst)),
+        contact,
         Some(choice(now, &acceptors)),
         Some(quorums(now)),
         proposers.iter().find_map(|id| unaware(now, *id)),
@@ -132,7 +135,9 @@ fn answer(now: &Now<'_>) -> Option<Sentence> {
         note::REFERS => "not-a-proposer",
         _ if reason.value("value") == told => {
             let reports = now.notes(&[note::PROMISES_AND_REPORTS]);
-            return Some(adoption("adopted", reason, &reports)?.claim(Claim::Request(request)));
+            return Some(
+                adoption(now, "adopted", reason, &reports)?.claim(Claim::Request(request)),
+            );
         }
         _ => return None,
     };
@@ -188,7 +193,7 @@ fn ballot(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
             let proposal = last_note_of(now, id, PROPOSALS)?;
             let sentence = match proposal.kind {
                 note::ADOPTS => {
-                    adoption("adopts", proposal, &now.notes(&[note::PROMISES_AND_REPORTS]))
+                    adoption(now, "adopts", proposal, &now.notes(&[note::PROMISES_AND_REPORTS]))
                         .unwrap_or_else(|| Sentence::normal("repeats").reporting(proposal))
                 }
                 note::IGNORES => Sentence::trouble("ignores").reporting(proposal),

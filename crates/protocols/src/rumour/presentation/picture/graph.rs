@@ -37,7 +37,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     });
     graph.columns = Some(rounds(moment, &heard, knows.len() - absent.len()));
     graph.count = SideCount::Nodes(knows);
-    let told = |noted: &Noted| Some(Trace::line(noted.node_id("from")?, noted.node));
+    let told = |noted: &Noted| Some(Trace::arrow(noted.node_id("from")?, noted.node, Tint::Quiet));
     picture.traces = Some(heard.iter().filter_map(told).collect());
     picture.has_quiet_clients = true;
     picture.graph = Some(graph);
