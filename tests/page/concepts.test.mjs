@@ -163,9 +163,9 @@ function looseEnds(graph) {
   });
 }
 
-/** Waits until the story stands at the step with this number. */
+/** Waits until the story stands at the step with this number, which can take ten seconds. */
 async function waitForStep(page, number) {
-  await page.locator(`.story:not(.runs) progress[value="${number}"]`).waitFor();
+  await page.locator(`.story:not(.runs) progress[value="${number}"]`).waitFor({ timeout: 30_000 });
 }
 
 for (const reducedMotion of ["no-preference", "reduce"]) {

@@ -35,7 +35,7 @@ async function goToTheQuestion(tab) {
 async function followsAStory({ tab, site }) {
   await tab.goto(`${site}?speed=1&motion=full&theme=light#p=raft&scene=leader-cut-off`);
   await tab.waitFor(".story-continue");
-  assert.deepEqual(await tab.style("body", "background-color"), ["rgb(241, 244, 252)"]);
+  assert.deepEqual(await tab.style("body", "background-color"), ["rgb(255, 255, 255)"]);
   const [story, stage] = [await tab.box(".story"), await tab.box(".stage")];
   assert.ok(stage.width > 600 && stage.height > 400 && !overlap(story, stage));
   const nodes = await tab.evaluate(() => [...document.querySelectorAll(".node-button")]
@@ -146,7 +146,7 @@ async function playsASwarm({ tab, site }) {
     .filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.value));
   assert.deepEqual(hidden, [], "no digit of a setting is cut off");
   const [colour] = await tab.style(".legend .swatch", "color");
-  assert.match(colour, /^rgb\((180, 193, 230|60, 75, 128)\)$/);
+  assert.match(colour, /^rgb\((228, 232, 243|34, 44, 82)\)$/);
 }
 
 async function obeysItsHost({ tab, t }, page, sandbox) {

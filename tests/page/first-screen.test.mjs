@@ -88,6 +88,8 @@ test("the header and the gallery open playgrounds, and every system has a card",
   const file = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
   const ids = (await readFile(file, "utf8")).match(/^id = /gm);
   assert.equal(await page.locator(".system-card").count(), ids.length);
+  const descriptions = await page.locator(".system-card > p").allTextContents();
+  assert.deepEqual(descriptions.filter((text) => !text.includes(" ")), [], "none is only an id");
   assert.deepEqual(await axeViolations(page), []);
   await echo.click();
   await user.heading(/^Echo.*Playground/).waitFor();

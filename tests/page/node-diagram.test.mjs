@@ -7,10 +7,7 @@ import { ACTIONS, EVENTS, VOTE_REQUEST } from "./expected-texts.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
-async function open(t, scene, options) {
-  const site = await servePage(t);
-  return PageUser.open(t, browser, site, { scene, ...options });
-}
+const open = async (t) => PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
 
 /** Reads the nodes, links, messages and walls from the diagram, in pixels of the window. */
 function readDiagram(user) {
@@ -49,7 +46,10 @@ function readDiagram(user) {
       return { ends: [link.dataset.of, link.dataset.to], kind, hasHead };
     });
     const messages = all(".message").map((message) => ({
-      text: message.textContent, to: message.dataset.to, at: centre(message.querySelector("rect")),
+      text: message.textContent,
+      to: message.dataset.to,
+      at: centre(message.querySelector("rect") ?? message),
+      isLost: message.querySelector("rect[fill='var(--warn)']") !== null,
     }));
     const { x, y } = document.querySelector(".picture").getBoundingClientRect();
     const walls = all(".partition polyline[stroke]").map((wall) =>
@@ -70,8 +70,43 @@ function crossings(line, a, b) {
   return line.slice(1).filter((point, index) => cross(line[index], point)).length;
 }
 
-test("an election is drawn with timers, votes, a crown, terms and logs", async (t) => {
-  const user = await open(t, "first-leader");
+test("the graph shows an election with rings, arrows, votes, a crown and logs", async (t) => {
+  const user = await open(t);
+  const picture = user.page.locator(".picture");
+  const lengths = (selector) => picture.locator(selector)
+    .evaluateAll((lines) => lines.map((line) => line.getTotalLength()));
+  const statuses = () => picture.locator(".node").getByText(/term/).allTextContents();
+  await user.press("Go to the start");
+  await user.stepUntil(EVENTS.started("n5"));
+  assert.deepEqual(await statuses(), Array(5).fill("follower, term 0"));
+  const [fullRing] = await lengths(".node > polyline");
+
+  await user.stepUntil(EVENTS.becameCandidate("n4"));
+  assert.equal((await statuses())[3], "candidate, term 1");
+  await picture.getByText("votes: 1, needs 3").waitFor();
+  const rings = await lengths(".node:not([data-of=n4]) > polyline");
+  assert.deepEqual(rings.map((ring) => ring < 0.6 * fullRing), Array(4).fill(true));
+  const requests = ".message[data-of=n4]:not(:has(text)) > polyline[stroke]";
+  const sent = await lengths(requests);
+  await user.stepUntil(EVENTS.receivedVoteRequest());
+  const grown = await lengths(requests);
+  assert.deepEqual([sent.length, grown.length], [4, 3]);
+  assert.ok(Math.max(...grown) > Math.max(...sent) + 20, `${sent} became ${grown}`);
+
+  await user.stepUntil(EVENTS.becameLeader);
+  const leader = picture.locator(".node:has(> g)");
+  assert.match(await leader.textContent(), /n4leader, term 1no-op$/);
+  const dashed = leader.locator("rect[stroke-dasharray]");
+  assert.equal(await dashed.count(), 1, "its entry is not committed yet");
+  await user.stepUntil(EVENTS.committed);
+  assert.equal(await dashed.count(), 0);
+  await user.actOnNode("n4", "Crash");
+  assert.match(await leader.textContent(), /n4crashed, term 1no-op$/);
+});
+
+test("cards show an election with timers, votes, a crown, terms and logs", async (t) => {
+  const user = await open(t);
+  await user.showCards();
   await user.press("Go to the start");
   await user.stepUntil(EVENTS.started("n5"));
   const start = await readDiagram(user);
@@ -117,9 +152,10 @@ test("an election is drawn with timers, votes, a crown, terms and logs", async (
   assert.deepEqual([entries, committed], [1, 0]);
 });
 
-test("walls are drawn between the sides, and a click on one heals the network",
+test("walls are drawn between cards, and a click on one heals the network",
   async (t) => {
-    const user = await open(t, "first-leader");
+    const user = await open(t);
+    await user.showCards();
     await user.leader();
     const before = await readDiagram(user);
     assert.deepEqual([pairs(before.links).size, cutLinks(before)], [10, []]);
@@ -150,7 +186,7 @@ test("walls are drawn between the sides, and a click on one heals the network",
 
 test("a user drops, duplicates and delivers messages, cuts a link one way, and fires timers",
   async (t) => {
-    const user = await open(t, "first-leader");
+    const user = await open(t);
     await user.stepUntil(EVENTS.becameCandidate());
     const [candidate] = await user.nodesInRole("candidate");
     const actions = user.scope.getByRole("group", { name: new RegExp(`^${VOTE_REQUEST}, `) });
@@ -164,14 +200,14 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
     const box = await user.page.locator(".picture .message rect").first().boundingBox();
     await user.page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
     assert.match(await actOnMessage(ACTIONS.drop), EVENTS.droppedByUser);
-    const isLost = ({ text }) => text === "lost";
-    assert.equal((await readDiagram(user)).messages.filter(isLost).length, 1);
+    assert.equal((await readDiagram(user)).messages.filter(({ isLost }) => isLost).length, 1);
     const select = async (index) => {
       await user.node(candidate).click();
       await user.button(new RegExp(`^${VOTE_REQUEST}, `)).nth(index).click();
     };
+    // A label is a mark of its own, beside the arrow of its message.
     const inFlight = async () =>
-      (await readDiagram(user)).messages.filter((message) => !isLost(message)).length;
+      (await readDiagram(user)).messages.filter(({ isLost, text }) => !isLost && !text).length;
     const count = await inFlight();
     await select(0);
     assert.match(await actOnMessage(ACTIONS.duplicate), EVENTS.duplicatedByUser);

@@ -24,7 +24,7 @@ test("the page opens with a running cluster, without errors and without requests
     await user.page.evaluate(() => {
       const look = (lastMessage, lastPlace) => {
         const message = document.querySelector(".message");
-        const place = message?.getAttribute("transform");
+        const place = JSON.stringify(message?.getBoundingClientRect());
         globalThis.hasMoved = Boolean(message) && message === lastMessage && place !== lastPlace;
         if (!globalThis.hasMoved) requestAnimationFrame(() => look(message, place));
       };

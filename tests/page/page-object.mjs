@@ -221,6 +221,13 @@ export class PageUser {
     if (await menu.evaluate((it) => it.open)) await menu.locator("summary").click();
   }
 
+  /** Shows Raft with cards and a figure, as most protocols are shown, instead of the graph. */
+  async showCards() {
+    await this.chooseView("Servers and logs");
+    await this.scope.locator(".picture .node").getByText(/^term \d+$/).first().waitFor();
+    await this.waitUntilStill();
+  }
+
   /** Whether the menu *View* offers to put nodes back. */
   hasMovedNodes() {
     return this.scope.getByText("Put the nodes back").evaluate((button) => !button.hidden);

@@ -53,10 +53,10 @@ test("a screen reader gets the figure as a table, and the words of the cards", a
   const table = user.page.getByRole("table", { name: "Figure" });
   await user.waitForPictureText();
   assert.deepEqual(await table.getByRole("rowheader").allTextContents(),
-    ["n1", "n2", "n3", "n4", "n5"]);
-  assert.match(await table.textContent(), /2 of 5: too few/);
+    ["n1", "n2", "n3", "n4", "n5", "n1, n2", "n3, n4, n5"]);
   const row = (name) => table.getByRole("row", { name: new RegExp(`^${name} `) }).textContent();
-  assert.match(await row("n1"), /y=2/);
+  assert.match(await row("n1, n2"), /2 of 5: no majority/);
+  assert.match(await row("n1"), /y=2: not known to be committed/);
   assert.doesNotMatch(await row("n4"), /y=2/);
   const words = user.page.getByRole("list", { name: "What the diagram says" });
   assert.match(await words.getByRole("listitem").filter({ hasText: /n4.*leader/ }).textContent(),
@@ -70,6 +70,7 @@ test("a screen reader gets the figure as a table, and the words of the cards", a
 
 test("a row of the figure acts as its node, and a client says why", async (t) => {
   const user = await open(t);
+  await user.showCards();
   const click = async (locator) => {
     const { x, y, width, height } = await locator.boundingBox();
     await user.page.mouse.click(x + width / 2, y + height / 2);

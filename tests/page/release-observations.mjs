@@ -79,7 +79,7 @@ async function storage(user, site, { local, session, fragment }) {
     step: await editor.getByLabel("What there is to say").first().inputValue(),
     doubted: await visible(page.getByText("You have changed the settings")),
   };
-  await user.press(/^Help/);
+  await user.press("Help");
   kept.shortcuts = await page.getByRole("checkbox", { name: /^Single keys/ }).isChecked();
   await page.goto(`${site}?autoplay=0#c=gossip`);
   kept.deep = await user.button("Deep dive").getAttribute("aria-pressed");

@@ -132,7 +132,7 @@ test("a broken rule is switched on, and a short run is found that shows it", asy
   await user.page.getByRole("switch", { name: /without checking that they still lead/ }).click();
   await user.page.getByRole("button", { name: "Find a run that shows it" }).click();
   user.page.setDefaultTimeout(60_000);
-  await user.page.locator(".picture .node > rect[stroke='var(--bad)']").first().waitFor();
+  await user.page.locator(".picture .violation > rect[stroke='var(--bad)']").first().waitFor();
   await user.page.getByRole("button", { name: "Run", exact: true }).click();
   await user.page.getByRole("region", { name: "Properties" }).getByText("broken").first().waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -58,6 +58,7 @@ test("the file, the link and the frame have a story that is not finished", async
   assert.equal(saved.steps[2].text, "n4 leads. For how long? Yes / No");
   const link = await dialog.getByRole("textbox", { name: /^Link/ }).inputValue();
   const fragment = link.split("#")[1];
+  await user.press("Embed");
   assert.ok((await dialog.getByRole("textbox", { name: /^HTML/ }).inputValue()).includes(fragment));
   const reader = await PageUser.open(t, browser, site, { fragment });
   await reader.press("Share");

@@ -12,42 +12,55 @@ async function open(t, options = {}) {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { query: "speed=1", story: true, ...options });
   await user.page.locator(".story-continue:enabled").waitFor();
-  const positions = await user.nodePositions();
-  return { user, n4: positions.n4, tooltip: user.page.getByRole("tooltip") };
+  await user.waitUntilStill();
+  return { user, tooltip: user.page.getByRole("tooltip") };
 }
 
-test("a pointer that rests on a mark is told what it means", async (t) => {
-  // The pointer rests only where the test says so.
-  // On this window the picture is magnified, and its cards have space for the sign of a disk.
-  const viewport = { width: 1800, height: 800 };
-  const { user, n4, tooltip } = await open(t, { viewport, prepare: holdTimers(450) });
-  const { mouse } = user.page;
-  const card = user.page.locator(".picture .node[data-of=n4]");
-  const [message, status, term, votes, timer, disk] = await Promise.all([
-    user.page.locator(".picture .message text").first(),
-    card.getByText("candidate"),
-    card.getByText(/^term/),
-    card.getByText(/^\d of 5/),
-    card.getByText("timeout"),
-    user.page.locator(".picture .node[data-of=n1] > g").last(),
-  ].map((part) => part.boundingBox()));
-  const middle = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
-  for (const [{ x, y }, text] of [
-    [middle(status), /^candidate\s+It asks the other servers/],
-    [middle(message), /^RequestVote\s+A candidate asks for a vote/],
-    [middle(term), /^term \d\s/],
-    [middle(votes), /^\d of 3 votes that it needs/],
-    [middle(timer), /^election timer, .* left/],
-    [middle(disk), /^on disk/],
-  ]) {
-    await mouse.move(x + 60, y - 60);
+/** Rests the pointer on each mark, at a share of its width and height, and checks the tooltip. */
+async function assertTooltips({ page }, marks) {
+  const tooltip = page.getByRole("tooltip");
+  for (const [mark, text, across = 0.5, down = 0.5] of marks) {
+    const box = await mark.boundingBox();
+    const [x, y] = [box.x + across * box.width, box.y + down * box.height];
+    await page.mouse.move(x + 60, y - 60);
     await tooltip.waitFor({ state: "hidden" });
-    await mouse.move(x, y);
-    await user.page.evaluate(() => globalThis.fireHeldTimers());
+    await page.mouse.move(x, y);
+    await page.evaluate(() => globalThis.fireHeldTimers());
     await tooltip.waitFor();
     assert.match(await tooltip.innerText(), text);
   }
-  await mouse.click(n4.x, n4.y);
+}
+
+test("a pointer that rests on a mark of the graph is told what it means", async (t) => {
+  const { user } = await open(t, { prepare: holdTimers(450) });
+  const picture = user.page.locator(".picture");
+  const status = picture.getByText("candidate, term 1");
+  await assertTooltips(user, [
+    [status, /^candidate\s+It asks the other servers/, 0.2],
+    [picture.locator(".message text"), /^RequestVote\s+A candidate asks for a vote/],
+    [picture.locator(".node[data-of=n4] > rect").first(), /^election timer, .* left/, 0.5, 0.05],
+    [status, /^term 1\s/, 0.9],
+    [picture.getByText("votes: 1, needs 3"), /^1 of 3 votes that it needs/],
+  ]);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a pointer that rests on a part of a card is told what it means", async (t) => {
+  // The pointer rests only where the test says so.
+  // On this window the picture is magnified, and its cards have space for the sign of a disk.
+  const viewport = { width: 2000, height: 760 };
+  const { user, tooltip } = await open(t, { viewport, prepare: holdTimers(450) });
+  await user.showCards();
+  const card = user.page.locator(".picture .node[data-of=n4]");
+  await assertTooltips(user, [
+    [card.getByText("candidate"), /^candidate\s+It asks the other servers/],
+    [user.page.locator(".picture .message text").first(), /^RequestVote\s+A candidate asks/],
+    [card.getByText(/^term/), /^term \d\s/],
+    [card.getByText(/^\d of 5/), /^\d of 3 votes that it needs/],
+    [card.getByText("timeout"), /^election timer, .* left/],
+    [user.page.locator(".picture .node[data-of=n1] > g").last(), /^on disk/],
+  ]);
+  await user.node("n4").click();
   await tooltip.waitFor({ state: "hidden" });
   assert.deepEqual(user.pageErrors, []);
 });
@@ -99,18 +112,19 @@ test("the details open without touching the clock, and show the latest events", 
   await events.last().waitFor();
   assert.equal(await clock.innerText(), before);
   const { y, height } = await events.last().boundingBox();
-  assert.ok(y + height < 730, `the last event ends at ${y + height}`);
+  const playback = await user.page.locator(".playback-controls").boundingBox();
+  assert.ok(y + height < playback.y, `the last event ends at ${y + height}`);
 });
 
 test("clients, their requests and the written values are in sight", async (t) => {
   const { user } = await open(t, { fragment: "p=raft&scene=leader-cut-off" });
   const clients = user.page.getByRole("list", { name: "Clients" });
-  const written = user.page.locator(".picture .in-figure text").filter({ hasText: /^x=\d$/ });
+  const written = user.page.locator(".picture .node text").filter({ hasText: /^x=\d$/ });
   await user.seekUntil(async () => {
     await user.waitForPictureText();
     return (await clients.getByText(/^c1 asks .* done$/).count()) > 0;
   });
   await written.first().waitFor();
-  await user.seekUntil(() => user.page.locator(".picture .client", { hasText: "c1:" }).count());
+  await user.seekUntil(() => user.page.locator(".picture .client", { hasText: "write" }).count());
   assert.deepEqual(user.pageErrors, []);
 });

@@ -24,6 +24,11 @@ async function openStory(guide) {
   await waitUntilStill(guide.page);
 }
 
+async function closeDialog(page) {
+  await page.keyboard.press("Escape");
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+}
+
 async function crash(guide, node) {
   await guide.press("Crash");
   await guide.page.locator(".zoom-buttons").waitFor({ state: "attached" });
@@ -92,8 +97,7 @@ async function giveLecture(guide) {
   await openStory(guide);
   await guide.press("Menu");
   await guide.control("Present").waitFor();
-  await page.keyboard.press("Escape");
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await closeDialog(page);
   await next(3);
   await page.getByRole("button", { name: "Yes", exact: true }).waitFor();
   const committed = page.locator(".story .current", { hasText: "y = 7" });
@@ -104,10 +108,13 @@ async function giveLecture(guide) {
   await guide.press("Back to the story");
   await guide.press("Share");
   await guide.see("QR code");
-  await guide.save("Web page (HTML)");
   await guide.press("Export");
   await guide.see("Handout", "Film for slides");
-  await page.keyboard.press("Escape");
+  await closeDialog(page);
+  // This comes last, because the notice of a slow download closes the dialog.
+  await guide.press("Share");
+  await guide.save("Web page (HTML)");
+  await closeDialog(page);
 }
 
 /** Returns the students' link, and the text of the course file. */
