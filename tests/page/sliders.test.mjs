@@ -86,3 +86,13 @@ test("Play ends going step by step, but a proposal does not", async (t) => {
   await user.waitUntilAfter(0.31);
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("after a new start, Paxos waits for the first proposal again", async (t) => {
+  const { user, page } = await open(t, "paxos");
+  const waiting = page.locator(".explanation").getByText("Nothing has been proposed yet");
+  await page.getByRole("button", { name: /blue/ }).first().click();
+  await waiting.waitFor({ state: "detached" });
+  await user.press("Start again");
+  await waiting.waitFor();
+  assert.equal(await page.locator(".picture .node").count(), 5);
+});

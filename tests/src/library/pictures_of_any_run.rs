@@ -1,5 +1,5 @@
 //! Whatever the knobs and the faults, a run has a picture: with every node under a name of its own,
-//! at a fixed place while the subject stays, and with words for all that it says.
+//! at a fixed place while the subject and the sides stay, and with words for all that it says.
 
 use super::pictures::{go_to, outlines, texts};
 use crate::parallel::for_each_on_all_cores;
@@ -45,18 +45,23 @@ fn check(id: &str, mut session: Session, times_ms: &[u64]) {
 fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
     let names = session.node_names();
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
-    let first = STAGES.map(|size| outlines(&session.picture(size)));
+    let mut earlier = STAGES.map(|size| session.picture(size));
+    let mut absent = session.absent_nodes();
     let first_subject = session.subject();
     for time in times_ms {
         go_to(session, Time(time * 1_000));
         assert!(!session.has_story() || session.subject() == first_subject, "{id}");
-        for (size, first) in STAGES.iter().zip(&first) {
+        let absent_before = std::mem::replace(&mut absent, session.absent_nodes());
+        for (size, earlier) in STAGES.iter().zip(&mut earlier) {
             let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
-            assert_eq!(first.len(), names.len(), "{id}: a node is missing");
+            let first = outlines(earlier);
+            assert_eq!(first.len() + absent_before.len(), names.len(), "{id}: a node is missing");
             let places = outlines(&picture);
-            assert_eq!(places.len(), names.len(), "{id}: a node is missing");
+            assert_eq!(places.len() + absent.len(), names.len(), "{id}: a node is missing");
             let stays = places.iter().zip(first).all(|(now, first)| now.1 == first.1);
-            assert!(stays || !session.has_story(), "{id}: a node moves");
+            let is_regrouped = picture.sides != earlier.sides || absent != absent_before;
+            assert!(stays || is_regrouped || !session.has_story(), "{id}: a node moves");
+            earlier.clone_from(&picture);
             let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
             assert_eq!(shapes.find(|shape| !is_finite(shape)), None, "{id}");
             let table = session.figure_table().concat();

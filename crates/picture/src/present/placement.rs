@@ -54,7 +54,7 @@ const fn size(width: f32, height: f32, font: f32, gap: f32) -> Size {
 }
 
 /// The high and narrow boxes have each label above its value.
-const BOXES: [Size; 8] = [
+const BOXES: [Size; 9] = [
     size(184.0, 86.0, 15.0, 80.0),
     size(152.0, 72.0, 13.0, 56.0),
     size(124.0, 64.0, 12.0, 40.0),
@@ -63,7 +63,10 @@ const BOXES: [Size; 8] = [
     size(106.0, 58.0, 12.0, 24.0),
     size(90.0, 56.0, 12.0, 14.0),
     size(72.0, 54.0, 12.0, 8.0),
+    LOW_BOX,
 ];
+/// On a very low stage, the boxes also take the space of the quorums below them.
+const LOW_BOX: Size = size(124.0, 52.0, 12.0, 6.0);
 const DISCS: [Size; 6] = [
     size(196.0, 68.0, 15.0, 56.0),
     size(170.0, 56.0, 14.0, 40.0),
@@ -204,7 +207,9 @@ impl Placement {
             let mut inner = Rect { top: area.top + HEADING, ..*area }.grown(-margin);
             let tiers = tiers(run, nodes);
             let centres = if is_box {
-                inner.bottom = area.bottom - 2.0 * size.font - FOOT - 1.0;
+                if size.gap > LOW_BOX.gap {
+                    inner.bottom = area.bottom - 2.0 * size.font - FOOT - 1.0;
+                }
                 in_rows(&tiers, inner, block, size.gap)
             } else {
                 in_ring(nodes.len(), inner, block, size.gap)
