@@ -1,7 +1,7 @@
 //! The painter keeps the elements of the diagram up to date with the picture.
 //!
 //! There are four layers: what is behind the nodes, the dots of messages, the nodes, and what is
-//! before them. With many nodes the browser keeps them apart, and need not draw all in every frame.
+//! before them.
 
 mod layer;
 pub(crate) mod lower_views;
@@ -18,8 +18,6 @@ use web_sys::{Element, HtmlElement};
 /// More dots than these are joined to a few paths: a browser cannot move hundreds of elements in
 /// every frame.
 const SINGLE_DOTS_MAX: usize = 40;
-/// With so few nodes, layers of the browser cost more than they save.
-const NODES_IN_ONE_LAYER_MAX: usize = 12;
 
 /// Adjusts a picture before it is painted. It gets the last picture of the same run, if there is
 /// one, then the next picture and the outlines of its nodes.
@@ -93,7 +91,7 @@ impl Painter {
 
     /// Shows a picture that was laid out for the viewport.
     pub(crate) fn draw(&mut self, mut picture: Picture) {
-        let count = std::mem::replace(&mut self.outlines, outlines(&picture.marks)).len();
+        self.outlines = outlines(&picture.marks);
         let before = std::mem::replace(&mut self.is_of_this_run, true).then_some(&self.picture);
         if let Some(transition) = &self.transition {
             transition(before, &mut picture, &self.outlines);
@@ -115,9 +113,6 @@ impl Painter {
             layer.update(marks);
         }
         keep_all(&mut self.joined_dots, &self.layers[1].group, shapes::join_dots(joined));
-        if count != self.outlines.len() {
-            toggle(&self.svg, "layered", self.outlines.len() > NODES_IN_ONE_LAYER_MAX);
-        }
         if picture.awaits_figure != self.picture.awaits_figure {
             toggle(&self.svg, "gains-figure", self.picture.awaits_figure);
         }
