@@ -1,30 +1,30 @@
 # The texts of the playground.
 
-antientropy-says-both-ways = Each site regularly compares its data with a random partner, and each of the two takes what it is missing. This never stops, so a missed update is repaired later.
+antientropy-says-both-ways = Sites keep repairing each other’s copies. Each regularly compares its data with a random partner, and both take what they are missing. This never stops, so a missed update arrives later.
     .concept = anti-entropy
-antientropy-says-push-only = Each site regularly offers its data to a random partner, but takes nothing back. So a site that is behind has to wait until another happens to pick it.
+antientropy-says-push-only = A site that is behind has to wait. Each site regularly offers its data to a random partner but takes nothing back, so a site catches up only when another happens to pick it.
     .concept = anti-entropy
-antientropy-says-pull-only = Each site regularly fetches what it is missing from a random partner. So an update spreads only when another site happens to ask for it.
+antientropy-says-pull-only = An update spreads only when a site asks for it. Each site regularly fetches what it is missing from a random partner, but offers nothing in return.
     .concept = anti-entropy
 antientropy-says-deletions = { $no_certificates ->
-        [0] A deletion leaves a death certificate, which sites pass on for { $time }. A site that stays away for longer can bring the old value back.
-       *[1] With these settings, a deletion leaves no death certificate, so it looks just like a missed update.
+        [0] Sites remember a deletion for a limited time. They pass on a record of it, a death certificate, for { $time }. A site that stays away for longer can bring the old value back.
+       *[1] A deletion looks like a missed update. With these settings, a site keeps no record (death certificate) of what it has deleted.
     }
     .concept = tombstone
-antientropy-says-spreading = The newest version of key “{ $key }” is “{ $value }”, written at { $node }. Not every site has it yet: it spreads only when two sites compare their data and keep the later timestamp.
+antientropy-says-spreading = The value “{ $value }” has not reached every site yet. It is the newest version of key “{ $key }”, written at { $node }. It spreads only when two sites compare their data and keep the later timestamp.
     .concept = eventual-consistency
-antientropy-says-agreed = The copies have converged: every site has “{ $value }” for key “{ $key }”. No leader was needed, only exchanges between pairs of sites.
+antientropy-says-agreed = Every site now has “{ $value }” for key “{ $key }”. The copies have converged, and that took no leader, only exchanges between pairs of sites.
     .concept = eventual-consistency
-antientropy-says-deleting = { $node } has deleted key “{ $key }” by storing a death certificate, which spreads like any other update. At least one site still has an old value.
+antientropy-says-deleting = Key “{ $key }” is not yet deleted everywhere. { $node } stored a record of the deletion, a death certificate, which spreads like any other update. At least one site still has an old value.
     .concept = tombstone
-antientropy-says-deleted = No site has a value for key “{ $key }” any more. Its death certificate is kept for a while, so that an old copy cannot bring the value back.
+antientropy-says-deleted = Key “{ $key }” is now deleted at every site. A record of the deletion, its death certificate, is kept for a while so that an old copy cannot bring the value back.
     .concept = tombstone
-antientropy-says-gone = No site has a value for key “{ $key }”, and no death certificate for it is being passed on.
+antientropy-says-gone = No site has a value for key “{ $key }”. No record of its deletion (a death certificate) is being passed on either.
     .concept = tombstone
-antientropy-says-dropped = { $node } has deleted key “{ $key }” without a death certificate. Another site still has a value for it, and to that site { $node } merely looks out of date.
+antientropy-says-dropped = { $node } deleted key “{ $key }” without leaving a record. Another site still has a value for it. Without a death certificate to show the deletion, { $node } merely looks out of date to that site.
     .short = No trace of the deletion
     .concept = tombstone
-antientropy-says-survives = { $node } deleted key “{ $key }”, but a copy of “{ $value }” has survived, and no newer death certificate is being passed on to cancel it.
+antientropy-says-survives = A copy of “{ $value }” has survived the deletion. { $node } deleted key “{ $key }”, but no newer record of the deletion (a death certificate) is being passed on to cancel that copy.
     .concept = tombstone
 antientropy-says-came-back = The deleted key “{ $key }” is back. { $node } { $expired ->
         [0] had kept no
@@ -34,50 +34,50 @@ antientropy-says-came-back = The deleted key “{ $key }” is back. { $node } {
     .concept = tombstone
 antientropy-says-no-winner = The sites disagree about key “{ $key }”. They ignore timestamps, so nothing decides which version should win.
     .concept = eventual-consistency
-antientropy-says-away = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+antientropy-says-away = { $nodes } cannot compare data with the rest. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and cannot compare data with the rest. Every running site still accepts writes, so the copies can drift apart until contact is restored.
+    }, but every running site still accepts writes, so the copies can drift apart until contact is restored.
     .short = Misses any new updates
     .concept = eventual-consistency
 antientropy-says-away-and-behind = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } { $fault ->
-        [down] down
-        [paused] paused
-       *[cut] cut off
-    }, and { $nodes ->
         [one] lacks
        *[other] lack
-    } the newest version of key “{ $key }”. The rest carry on without waiting, and an exchange can repair the difference once contact is restored.
-    .short = Out of date
-    .concept = eventual-consistency
-antientropy-says-away-and-ahead = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+    } the newest version of key “{ $key }”. { $nodes ->
+        [one] That site is
+       *[other] Those sites are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, with a version of key “{ $key }” that no other running site has. Versions spread only through exchanges, so the rest cannot get it until contact is restored.
+    }, and the rest carry on without waiting. An exchange can repair the difference once contact is restored.
+    .short = Out of date
+    .concept = eventual-consistency
+antientropy-says-away-and-ahead = A version of key “{ $key }” is stuck at { $nodes }. { $nodes ->
+        [one] That site is
+       *[other] Those sites are
+    } { $fault ->
+        [down] down
+        [paused] paused
+       *[cut] cut off
+    }, and no other running site has this version. The rest can get it only through an exchange, once contact is restored.
     .short = Has what the rest lack
     .concept = eventual-consistency
-antientropy-says-link-is-cut = Messages from { $node } to { $other } are lost, so exchanges between these two fail. Updates have to go through a third site.
+antientropy-says-link-is-cut = Exchanges between { $node } and { $other } fail. Messages from { $node } to { $other } are lost, so updates have to go through a third site.
     .concept = anti-entropy
-antientropy-says-messages-are-lost = The network loses some messages, so some exchanges fail. That only costs time, because a later exchange finds the same difference again.
+antientropy-says-messages-are-lost = Lost messages only delay the updates. Some exchanges fail because the network loses messages, but a later exchange finds the same difference again.
     .concept = unreliable-network
 antientropy-says-restarted = { $node } has restarted with what is on its disk. It needs no special recovery, because the regular exchanges bring it whatever it has missed.
     .concept = anti-entropy
 antientropy-says-resumed = { $node } has resumed. It needs no special recovery, because the regular exchanges bring it whatever it has missed.
     .concept = anti-entropy
-antientropy-says-healed = The network has healed, so sites from both sides can compare their data again and pass on whatever the other side has missed.
+antientropy-says-healed = Sites on both sides can compare their data again. The network has healed, so they can pass on whatever the other side has missed.
     .concept = anti-entropy
-antientropy-says-went-back = { $node } replaced its version of key “{ $key }” with an older one from { $from }, because with these settings sites ignore timestamps.
+antientropy-says-went-back = { $node } went back to an older version of key “{ $key }”. It replaced its own version with the one from { $from }, because with these settings sites ignore timestamps.
     .short = Took an older version
     .concept = eventual-consistency
 

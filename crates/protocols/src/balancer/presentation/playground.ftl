@@ -1,51 +1,51 @@
 # The texts of the playground.
 
 balancer-says-rule = { $policy ->
-        [0] The balancer’s policy is to pick a server at random, so one server can have a queue while another is idle.
-        [1] The balancer’s policy is round robin: the servers in use take turns and get equal shares, however busy they are.
-        [2] The balancer’s policy is to pick the server with the fewest requests that it knows of, so a busy server gets less work.
-       *[3] The balancer’s policy is to choose two servers at random and pick the less busy one, which avoids most long queues without comparing all servers.
-    } The more often requests come, the more likely each is to find its server busy. { $check ->
+        [0] The balancer picks a server at random. One server can have a queue while another is idle.
+        [1] The servers take turns (round robin). Those in use get equal shares, however busy they are.
+        [2] A busy server gets less work. The balancer picks the server with the fewest requests that it knows of.
+       *[3] The balancer picks the less busy of two random servers. That avoids most long queues without comparing them all.
+    } More traffic makes waiting more likely. { $check ->
         [none] Health checks are off.
-       *[other] The health check interval is { $check }.
+       *[other] Health checks run every { $check }.
     }
     .concept = load-balancing
-balancer-says-unnoticed = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+balancer-says-unnoticed = Requests sent to { $nodes } go unanswered. { $nodes ->
+        [one] That server is
+       *[other] Those servers are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, but still in use, so requests sent there go unanswered. { $peer } notices only when its health checks have had no reply for more than { $silence }.
+    }, but still in use. { $peer } notices only when its health checks have had no reply for more than { $silence }.
     .concept = failure-detector
     .short = Not noticed yet
-balancer-says-unchecked = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+balancer-says-unchecked = Requests sent to { $nodes } go unanswered. { $nodes ->
+        [one] That server is
+       *[other] Those servers are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, but without health checks { $peer } never takes a server out of use. Requests sent there go unanswered.
+    }, but without health checks { $peer } never takes a server out of use.
     .concept = failure-detector
     .short = Still in use
-balancer-says-ignored = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+balancer-says-ignored = Requests sent to { $nodes } go unanswered. { $nodes ->
+        [one] That server is
+       *[other] Those servers are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, but { $peer } ignores failed health checks, so requests can still go there and get no answer.
+    }, but { $peer } ignores failed health checks, so requests can still go there.
     .concept = failure-detector
     .short = Still in use
-balancer-says-avoided = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+balancer-says-avoided = { $peer } has stopped using { $nodes }. { $nodes ->
+        [one] That server is
+       *[other] Those servers are
     } { $fault ->
         [down] down
         [paused] paused
@@ -57,7 +57,7 @@ balancer-says-avoided = { $nodes } { $nodes ->
     }.
     .concept = fault-tolerance
     .short = Taken out of use
-balancer-says-none-left = { $nodes } { $nodes ->
+balancer-says-none-left = No server has passed its health checks. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -65,47 +65,47 @@ balancer-says-none-left = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. No server has passed its health checks, so { $peer } has no good choice left, and tries all of them anyway.
+    }. { $peer } has no good choice left, so it tries all the servers anyway.
     .concept = failure-detector
     .short = No healthy server is left
-balancer-says-suspected = { $nodes } can be reached, but the balancer has had no recent reply to a health check, so it still counts { $nodes ->
-        [one] that server
-       *[other] those servers
-    } as failed.
+balancer-says-suspected = The balancer still counts { $nodes } as failed. { $nodes ->
+        [one] That server
+       *[other] Those servers
+    } can be reached, but the balancer has had no recent reply to a health check.
     .concept = suspicion
     .short = Still counted as failed
-balancer-says-back = { $server } has answered a health check again, so { $node } has put it back into use.
+balancer-says-back = { $node } has put { $server } back into use. { $server } has answered a health check again, so it no longer counts as failed.
     .concept = heartbeat
     .short = Back in use
-balancer-says-balancer-stopped = { $nodes } is { $fault ->
+balancer-says-balancer-stopped = No client can be served. The balancer { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }. Every request has to pass through it, so no client is served, however many servers are running. It is a single point of failure.
+    }, and every request has to pass through it, however many servers are running. It is a single point of failure.
     .concept = fault-tolerance
     .short = Single point of failure
-balancer-says-no-database = { $nodes } is { $fault ->
+balancer-says-no-database = { $peer } cannot finish new requests. Every request needs the database, but { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. Every request needs the database, so { $peer } cannot finish new requests, and health checks do not reveal that.
+    }. Health checks do not reveal that.
     .concept = partial-failure
     .short = Every request needs it
-balancer-says-long-queue = Requests have reached { $node } faster than it could finish them, at about { $work } each. A long queue has built up, and those clients wait longer.
+balancer-says-long-queue = A long queue has built up at { $node }. Requests have arrived faster than it could finish them, at about { $work } each, so those clients wait longer.
     .concept = scalability
     .short = More work than it can do
-balancer-says-slow = { $node } needs { $times } times as long as normal for a request, so it can handle only a smaller share of the load.
+balancer-says-slow = { $node } can handle only a smaller share of the load. It needs { $times } times as long as normal for each request.
     .concept = load-balancing
     .short = { $times } times slower
-balancer-says-never-returned = A healthy server was left without requests, because the balancer never checks a server again once it has been silent.
+balancer-says-never-returned = A healthy server was left without requests. With these settings, the balancer never checks a server again once it has been silent.
     .concept = failure-detector
 balancer-says-balancer-restarted = { $node } has restarted and passes requests on again. It forgot the requests that were open when it crashed, so it never answers those.
     .concept = crash-recovery
     .short = Serving clients again
-balancer-says-server-restarted = { $node } restarted with an empty queue, and can take requests again.
+balancer-says-server-restarted = { $node } can take requests again. It has restarted with an empty queue.
     .concept = crash-recovery
     .short = Ready for requests again
-balancer-says-reconnected = The balancer can reach all servers again, so requests and responses can get through.
+balancer-says-reconnected = The balancer can reach all servers again. Requests and responses can get through.
     .concept = partition
 
 balancer-control-policy = How a server is picked

@@ -1,85 +1,85 @@
 # The texts of the playground.
 
-bittorrent-says-swarm = The file starts at one peer, the seed, and { $leechers ->
+bittorrent-says-swarm = More downloaders also means more senders. The file starts at one peer, the seed, and { $leechers ->
         [one] one other peer wants
        *[other] { $leechers } other peers want
-    } it. A peer can pass on each piece as soon as it has it, so more downloaders also means more senders.
+    } it. A peer can pass on each piece as soon as it has it.
     .concept = swarm-download
-bittorrent-says-one-sender = Peers do not pass pieces on, so the seed acts as a server and has to send every piece to every peer, one at a time. The more peers there are, the longer they wait.
+bittorrent-says-one-sender = The seed has to send every piece to every peer. Peers do not pass pieces on, so the seed acts as a server and sends one piece at a time. The more peers there are, the longer they wait.
     .concept = client-server
-bittorrent-says-single-source = With a single sender, all downloads depend on that one machine and on how fast it can upload.
+bittorrent-says-single-source = All downloads depend on one machine. It is the only sender, so its upload speed limits them all.
     .concept = client-server
-bittorrent-says-finished = Every peer has the whole file, and the last one finished after { $time }. { $swarm ->
+bittorrent-says-finished = Every peer has the whole file. The last one finished after { $time }. { $swarm ->
         [0] The seed had to send every piece itself, because peers do not share.
        *[1] Peers could fetch pieces from one another instead of all waiting for the seed.
     }
     .concept = swarm-download
-bittorrent-says-rarest-first = Each peer asks first for the piece that the fewest others have. That spreads rare pieces quickly, so the swarm depends less on the seed.
+bittorrent-says-rarest-first = Peers ask for the rarest piece first. That quickly spreads the pieces that the fewest peers have, so the swarm depends less on the seed.
     .concept = swarm-download
 bittorrent-says-random-pieces = Peers ask for pieces at random. So the seed may send the same piece several times while it still has the only copy of another.
     .concept = swarm-download
 bittorrent-says-away = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } { $fault ->
-        [down] down
-        [paused] paused
-       *[cut] cut off
-    }, and so { $nodes ->
         [one] exchanges
        *[other] exchange
-    } no pieces with the rest. The other peers carry on with whatever pieces they can still get.
+    } no pieces with the rest. { $nodes ->
+        [one] It is
+       *[other] They are
+    } { $fault ->
+        [down] down
+        [paused] paused
+       *[cut] cut off
+    }, so the other peers carry on with whatever pieces they can still get.
     .short = Trades nothing with the rest
     .concept = partial-failure
-bittorrent-says-no-harm = { $nodes } { $nodes ->
+bittorrent-says-no-harm = No download is affected. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but no download suffers, because every peer already has the whole file.
+    }, but every peer already has the whole file.
     .short = Nobody needs it now
     .concept = fault-tolerance
-bittorrent-says-seed-not-needed = { $nodes } { $nodes ->
+bittorrent-says-seed-not-needed = The swarm has every piece without its original seed. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, so the rest have lost the original seed. But between them they have a copy of every piece, which is all that a swarm needs.
+    }, but between them the other peers have a copy of each piece, which is all that a swarm needs.
     .short = The rest have every piece
     .concept = peer-to-peer
-bittorrent-says-pieces-out-of-reach = { $nodes } cannot finish the download, because no running peer within reach has { $pieces ->
+bittorrent-says-pieces-out-of-reach = { $nodes } cannot finish the download. No running peer within reach has { $pieces ->
         [one] piece
        *[other] pieces
     } { $pieces }.
     .short = Cannot finish
     .concept = swarm-download
-bittorrent-says-no-server = { $nodes } cannot finish the download, because only the seed sends pieces, and it is out of reach.
+bittorrent-says-no-server = { $nodes } cannot finish the download. Only the seed sends pieces, and it is out of reach.
     .short = Cannot finish
     .concept = client-server
 bittorrent-says-free-rider = { $node } downloads but never uploads. Peers prefer partners that give something back, so it has to rely on seeds and on spare upload slots.
     .concept = swarm-download
-bittorrent-says-discarded = Piece { $piece } from { $peer } did not match its hash, so { $node } threw it away and stopped asking { $peer }.
+bittorrent-says-discarded = { $node } threw away a damaged piece from { $peer }. Piece { $piece } did not match its hash, a fingerprint of the correct data, so { $node } stopped asking { $peer }.
     .concept = security
-bittorrent-says-link-is-cut = Messages from { $node } to { $other } are lost, so these two cannot trade pieces directly.
+bittorrent-says-link-is-cut = { $node } and { $other } cannot trade pieces directly. Messages from { $node } to { $other } are lost.
     .concept = partial-failure
 bittorrent-says-messages-are-lost = The network loses some messages. A lost request or piece holds a download up until the peer asks for that piece again.
     .concept = unreliable-network
 bittorrent-says-restarted = { $node } has restarted and announced which pieces it has. Pieces are saved on disk, so a crash alone does not make a peer start over.
     .short = Back in the swarm
     .concept = crash-recovery
-bittorrent-says-resumed = { $node } has resumed with all the pieces that it had, and can trade again.
+bittorrent-says-resumed = { $node } can trade pieces again. It has resumed with all the pieces that it had before the pause.
     .short = Back in the swarm
     .concept = partial-failure
 bittorrent-says-healed = The network has healed, so pieces can cross again. A peer that is stuck first has to ask the others again which pieces they have.
     .concept = partition
-bittorrent-says-kept-damaged = { $node } kept a damaged copy of piece { $piece } from { $peer }, because peers do not check hashes. It can now pass the damage on to others.
+bittorrent-says-kept-damaged = { $node } kept a damaged copy of piece { $piece }. Peers do not check hashes, so it did not notice that the data from { $peer } was wrong. It can now pass the damage on to others.
     .short = Kept a damaged piece
     .concept = security
-bittorrent-says-asked-once = A download has stalled, because with these settings peers never ask twice. { $node } waited for { $waited } without a new piece, and still did not ask again.
+bittorrent-says-asked-once = The download of { $node } has stalled. It waited for { $waited } without a new piece and still did not ask again, because with these settings peers never ask twice.
     .concept = retry
 
 bittorrent-control-swarm = Peers pass pieces on

@@ -1,41 +1,41 @@
 # The texts of the playground.
 
-blockchain-says-rule = Miners race to extend the chain, and chance decides who wins. When all of them run, they find a block about every { $interval }.
+blockchain-says-rule = Miners race to extend the chain. Chance decides who finds the next block. When all of them run, they find one about every { $interval }.
     .concept = blockchain
-blockchain-says-unmined = { $node } has announced the payment of coin { $coin } to { $receiver }. It is not on this miner’s chain yet, and counts only once a block includes it.
+blockchain-says-unmined = The payment of coin { $coin } is waiting for a block. { $node } has announced that the coin goes to { $receiver }, but that is not on its chain yet. A payment counts only once a block includes it.
     .concept = blockchain
     .short = Waiting for a block
-blockchain-says-confirming = On the chain of { $node }, the payment of coin { $coin } to { $receiver } has { $count } of { $needed } confirmations. Each block on top makes it harder to undo.
+blockchain-says-confirming = The payment of coin { $coin } has { $count } of { $needed } confirmations. A block on the chain of { $node } gives the coin to { $receiver }. Each block on top adds a confirmation and makes that harder to undo.
     .concept = blockchain
     .short = { $count } of { $needed } confirmations
-blockchain-says-confirmed = The payment of coin { $coin } to { $receiver } reached { $count ->
+blockchain-says-confirmed = { $node } confirmed the payment of coin { $coin } to { $receiver }. It reached { $count ->
         [one] one confirmation
        *[other] { $count } confirmations
-    }, so { $node } told the customer that it is final. Only a longer chain without it could undo it.
+    }, so the customer was told that it is final. Only a longer chain without it could undo it.
     .concept = blockchain
     .short = Coin { $coin } is confirmed
-blockchain-says-conflict = { $node } was asked to send coin { $coin } to { $receiver }, but its chain already has another payment with that coin. A valid chain can contain only one of them.
+blockchain-says-conflict = Two payments compete for coin { $coin }. { $node } was asked to send it to { $receiver }, but its chain already has another payment with that coin. A valid chain can contain only one of them.
     .concept = blockchain
     .short = Coin { $coin } is already spent
-blockchain-says-refused = { $node } refused to spend coin { $coin } again, because another payment with that coin was already confirmed on its chain.
+blockchain-says-refused = { $node } refused to spend coin { $coin } again. Another payment with that coin was already confirmed on its chain.
     .concept = blockchain
     .short = Double spend refused
-blockchain-says-reversed = { $node } had confirmed the payment of coin { $coin } to { $receiver }, but then switched to a longer chain without it, which undid the payment.
+blockchain-says-reversed = A confirmed payment of coin { $coin } was undone. { $node } had confirmed that the coin went to { $receiver }, but then switched to a longer chain without that payment.
     .concept = blockchain
     .short = A payment was undone
-blockchain-says-fewer-miners = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+blockchain-says-fewer-miners = Blocks come more slowly on average without { $nodes }. { $nodes ->
+        [one] That miner is
+       *[other] Those miners are
     } { $fault ->
         [down] down
        *[paused] paused
-    }. No miner is in charge, so the { $count ->
+    }. Nobody is in charge, so the { $count ->
         [one] remaining miner carries
        *[other] { $count } remaining miners carry
-    } on, but with less computing power, blocks come more slowly on average.
+    } on, but with less computing power.
     .concept = decentralisation
     .short = The chain grows without it
-blockchain-says-split = { $nodes } { $nodes ->
+blockchain-says-split = The miners’ chains can grow apart. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -43,34 +43,34 @@ blockchain-says-split = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. Mining needs no majority, so both sides keep adding blocks, and their chains can grow apart.
+    }. Mining needs no majority, so both sides keep adding blocks.
     .concept = partition
     .short = Keeps mining anyway
-blockchain-says-fork = The chain has forked: { $node } and { $other } are on different branches. Only the blocks of one branch can count in the end.
+blockchain-says-fork = The chain has forked. { $node } and { $other } are on different branches, and only the blocks of one branch can count in the end.
     .concept = blockchain
     .short = On another branch
-blockchain-says-switched = { $node } learned of a longer chain and switched to it, abandoning { $abandoned ->
+blockchain-says-switched = { $node } abandoned { $abandoned ->
         [one] one block
        *[other] { $abandoned } blocks
-    } of its old branch.
+    } of its old branch. It learned of a longer chain and switched to it, because the longest chain wins.
     .concept = blockchain
     .short = Switched to the longer chain
-blockchain-says-stubborn = { $node } heard of a longer chain but stayed on its own, because the longest-chain rule is switched off.
+blockchain-says-stubborn = { $node } ignored a longer chain. It stayed on its own chain, because the rule that the longest chain wins is switched off.
     .concept = blockchain
-blockchain-says-secret = { $node } is mining a secret chain in which it keeps coin { $coin }. With { $share } % of the computing power, it hopes to overtake the public chain after the shop has accepted the payment.
+blockchain-says-secret = { $node } is mining a secret chain to keep coin { $coin }. With { $share } % of the computing power, it hopes to overtake the public chain after the shop has accepted the payment.
     .concept = security
     .short = Mining a secret chain
-blockchain-says-published = The secret chain of { $node } was longer than the public one, so it published it to replace the payment to the shop.
+blockchain-says-published = { $node } published its secret chain. That chain had grown longer than the public one, so { $node } can use it to replace the payment to the shop.
     .concept = security
     .short = Published its secret chain
-blockchain-says-attack-failed = { $node } gave up its secret chain, because the honest miners were { $behind } blocks ahead.
+blockchain-says-attack-failed = The attack by { $node } has failed. It gave up its secret chain, because the honest miners were { $behind } blocks ahead.
     .concept = security
     .short = The attack failed
-blockchain-says-two-histories = Two different blocks were both treated as final at height { $place }, because each of two rival branches grew long enough to confirm its own.
+blockchain-says-two-histories = Two rival blocks were both treated as final. They are at height { $place } on different branches of the chain, and each branch grew long enough to confirm its own block.
     .concept = blockchain
-blockchain-says-spent-twice = Coin { $place } was spent twice on one chain, because miners do not check whether a coin is already spent.
+blockchain-says-spent-twice = Coin { $place } was spent twice on one chain. With these settings, miners do not check whether a coin is already spent.
     .concept = blockchain
-blockchain-says-restarted = { $node } restarted with the blocks on its disk, and asked the other miners for their latest block in order to catch up.
+blockchain-says-restarted = { $node } restarted with the blocks on its disk. To catch up, it asked the other miners for their latest block.
     .concept = crash-recovery
     .short = Mining again
 blockchain-says-reconnected = All miners can reach each other again. A miner finds out about any blocks that it missed when the next one on that branch is announced.

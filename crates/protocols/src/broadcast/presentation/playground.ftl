@@ -2,42 +2,39 @@
 
 broadcast-says-overlay = Each node has at most { $active } neighbours. It sends a broadcast in full over its eager links, and only announces it over the lazy ones, which serve as a backup.
     .concept = broadcast-tree
-broadcast-says-under-way = { $node } has started a broadcast. A node passes it on when it first receives it. If a second copy arrives, that link is not needed, so the node makes it lazy.
+broadcast-says-under-way = { $node } has started a broadcast. A node passes it on when it first receives it. A link that brings a second copy is not needed, so it becomes lazy: it will only announce broadcasts.
     .concept = broadcast-tree
-broadcast-says-with-duplicates = { $node }'s broadcast reached every running node, but { $count ->
-        [one] one copy was a duplicate
-       *[other] { $count } copies were duplicates
-    }. A link that brings a duplicate is made lazy, which prunes the eager links down to a tree.
+broadcast-says-with-duplicates = { $node }'s broadcast reached every running node, with { $count ->
+        [one] one duplicate
+       *[other] { $count } duplicates
+    }. A link that brings a duplicate becomes lazy and only announces broadcasts, so the links that carry them shrink to a tree.
     .concept = broadcast-tree
-broadcast-says-along-tree = { $node }'s broadcast reached every running node without a single duplicate, because it travelled along a tree of eager links.
+broadcast-says-along-tree = { $node }'s broadcast reached every running node without duplicates. The links that carried it in full, the eager links, form a tree, so there was only one path to each node.
     .concept = broadcast-tree
-broadcast-says-missed = { $nodes } missed { $node }'s broadcast, because no copy got through while it was spreading. Nodes do not offer old broadcasts again later.
+broadcast-says-missed = { $nodes } missed { $node }'s broadcast. No copy got through while it was spreading, and nodes do not offer old broadcasts again later.
     .short = Missed the broadcast
     .concept = broadcast-tree
-broadcast-says-grafted = { $peer } announced a broadcast that did not reach { $node } through the tree in time. So { $node } asked { $peer } for it and made their link eager, to repair the tree.
+broadcast-says-grafted = { $node } asked { $peer } for a missing broadcast. { $peer } had announced it, but it did not arrive through the tree in time. To repair the tree, { $node } made their link eager, so it carries whole broadcasts.
     .short = Asked { $peer } for it
     .concept = broadcast-tree
-broadcast-says-still-linked = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+broadcast-says-still-linked = Not every neighbour has dropped { $nodes } yet. { $nodes ->
+        [one] That node is
+       *[other] Those nodes are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but not every neighbour has noticed yet, which takes { $time } without a heartbeat. Where that breaks the tree, a broadcast has to find a way round over lazy links.
+    }, but noticing that takes { $time } without a heartbeat. Where the tree is broken, a broadcast has to use the backup (lazy) links.
     .short = Heartbeats have stopped
     .concept = heartbeat
-broadcast-says-unlinked = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+broadcast-says-unlinked = Broadcasts from the rest no longer reach { $nodes }. { $nodes ->
+        [one] That node is
+       *[other] Those nodes are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and no longer linked to the rest, whose broadcasts pass { $nodes ->
-        [one] it
-       *[other] them
-    } by. A node drops a neighbour after { $time } without a heartbeat, and looks for a replacement.
+    }, and no longer linked to the rest. A node drops a neighbour after { $time } without a heartbeat, and looks for a replacement.
     .short = Dropped by its neighbours
     .concept = membership
 broadcast-says-alone = { $nodes } { $nodes ->
@@ -46,7 +43,7 @@ broadcast-says-alone = { $nodes } { $nodes ->
     } no neighbours at the moment. A node takes part in broadcasts only after another has accepted it as a neighbour.
     .short = No neighbours
     .concept = membership
-broadcast-says-link-is-cut = Messages from { $node } to { $other } are lost. These two cannot stay neighbours without heartbeats, so broadcasts have to take other links.
+broadcast-says-link-is-cut = { $node } and { $other } cannot be neighbours. Messages from { $node } to { $other } are lost, including the heartbeats that keep a link alive, so broadcasts have to take other links.
     .concept = heartbeat
 broadcast-says-messages-are-lost = The network loses some messages. A node whose copy of a broadcast is lost can still ask for it, if an announcement reaches it over a lazy link.
     .concept = unreliable-network
@@ -54,9 +51,9 @@ broadcast-says-restarted = { $node } has restarted. A crash wipes a node's neigh
     .concept = crash-recovery
 broadcast-says-resumed = { $node } has resumed. If its neighbours have dropped it in the meantime, it has to ask for new links.
     .concept = membership
-broadcast-says-healed = The network has healed, so nodes that are short of neighbours can link up across the former cut. Broadcasts that one side has missed are not repeated.
+broadcast-says-healed = Nodes on both sides can link up again. The network has healed, so a node that is short of neighbours can find them across the former cut. Broadcasts that one side missed are not repeated.
     .concept = partition
-broadcast-says-delivered-twice = { $node } delivered the same broadcast twice, because a second copy arrived and the check for duplicates is switched off.
+broadcast-says-delivered-twice = { $node } delivered the same broadcast twice. A second copy arrived, and the check for duplicates is switched off.
     .short = Delivered it twice
     .concept = idempotency
 

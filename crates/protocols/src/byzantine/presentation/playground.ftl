@@ -1,89 +1,89 @@
 # The texts of the playground.
 
-byzantine-says-disobeyed = A loyal lieutenant did not follow the order of a loyal commander. He could not tell which reports to trust, and the false or missing ones tipped his decision.
+byzantine-says-disobeyed = A loyal lieutenant disobeyed a loyal commander. He could not tell which reports to trust, and the false or missing ones tipped his decision.
     .concept = byzantine-fault
-byzantine-says-disagreed = { $node } and { $other } are both loyal, yet one attacked and the other did not, because they had not received the same reports.
+byzantine-says-disagreed = Two loyal lieutenants made different decisions. { $node } and { $other } had not received the same reports, so one attacked and the other did not.
     .concept = byzantine-fault
 byzantine-says-not-begun = No order has been given yet. Give one, and see whether the loyal lieutenants make the same decision.
     .concept = byzantine-fault
-byzantine-says-busy = The commander refused to give the order, because messages about an earlier one might still have been on their way. Try again in a moment.
+byzantine-says-busy = The commander refused to give the order. Messages about an earlier one might still have been on their way. Try again in a moment.
     .short = Too soon for a new order
     .concept = system-models
-byzantine-says-not-commander = { $node } turned the request away, because only the commander gives orders.
+byzantine-says-not-commander = { $node } turned the request away. Only the commander gives orders.
     .concept = byzantine-fault
 byzantine-says-ordered = The commander has given the order to { $order }. { $m ->
         [0] The lieutenants do not compare what they were told.
        *[other] The lieutenants cannot know whether he is loyal, so they tell each other what he said before they decide.
     }
     .concept = byzantine-fault
-byzantine-says-traitor-orders = The commander is a traitor, so he may give each lieutenant a different order, or none. { $m ->
+byzantine-says-traitor-orders = The commander is a traitor. He may give each lieutenant a different order, or none. { $m ->
         [0] The lieutenants do not compare what they were told.
        *[other] They tell each other what he said before they decide.
     }
     .short = Says whatever he likes
     .concept = byzantine-fault
-byzantine-says-never-heard = No message about the last order has reached { $node }, so he does not even know that there was anything to decide.
+byzantine-says-never-heard = { $node } never heard of the last order. No message about it has reached him, so he does not even know that there was anything to decide.
     .short = Never heard of the last order
     .concept = system-models
-byzantine-says-agreed = { $nodes }, who are loyal, made the same decision about the last order: to { $order }.
+byzantine-says-agreed = Loyal lieutenants agreed to { $order }. { $nodes } made the same decision about the last order.
     .concept = consensus
-byzantine-says-agreed-despite-commander = Although the commander is a traitor, { $nodes } made the same decision: to { $order }.
+byzantine-says-agreed-despite-commander = Loyal lieutenants agreed, although the commander is a traitor. { $nodes } made the same decision: to { $order }.
     .concept = consensus
-byzantine-says-majority-attacks = { $node } decided to attack because { $of ->
+byzantine-says-majority-attacks = { $node } decided to attack. He follows the majority, and { $of ->
         [one] his only report
        *[other] { $votes } of his { $of } reports
-    } said so, which is a majority.
+    } said to attack.
     .concept = quorum
-byzantine-says-no-majority = { $node } decided to retreat because attack had no majority among his reports: { $votes } of { $of }. A missing report counts as retreat.
+byzantine-says-no-majority = { $node } decided to retreat. Attack had no majority among his reports, with { $votes } of { $of }. A missing report counts as retreat.
     .concept = quorum
-byzantine-says-one-signed-order = { $node } decided to { $order }, because that was the only signed order that he had accepted.
+byzantine-says-one-signed-order = { $node } decided to { $order }. That was the only signed order that he had accepted.
     .concept = security
-byzantine-says-no-signed-order = { $node } had no validly signed order, so he fell back on retreating.
+byzantine-says-no-signed-order = { $node } decided to retreat. He had no validly signed order, and without one the rule is to retreat.
     .concept = security
-byzantine-says-two-signed-orders = { $node } saw the commander's signature on two different orders, so he concluded that the commander was a traitor, and retreated.
+byzantine-says-two-signed-orders = { $node } caught the commander lying, and retreated. He saw the commander's signature on two different orders, so he concluded that the commander was a traitor.
     .concept = security
-byzantine-says-trusts = { $node } decided to { $order } without looking at what the other lieutenants reported.
+byzantine-says-trusts = { $node } decided to { $order } without comparing reports. He did not look at what the other lieutenants said they had been told.
     .concept = byzantine-fault
 byzantine-says-forgery = { $from } passed on a forged order to { $order }. { $node } saw that a signature on it was not valid, and ignored it.
     .concept = security
 byzantine-says-restarted = { $node } is back. Generals write nothing down, so he has forgotten all that he heard before the crash.
     .short = Forgot all earlier orders
     .concept = crash-recovery
-byzantine-says-commander-stopped = With the commander out of action, no new order can be given. The lieutenants do not need him to decide on one that he has already sent.
+byzantine-says-commander-stopped = No new order can be given. The commander is out of action, but the lieutenants do not need him to decide on an order that he has already sent.
     .short = No new orders
     .concept = byzantine-fault
-byzantine-says-lieutenant-stopped = With { $nodes } out of action, no reports come from there. The others count a missing report as retreat, so silence can do as much harm as a lie.
+byzantine-says-lieutenant-stopped = No reports come from { $nodes }. A lieutenant who is out of action stays silent. The others count a missing report as retreat, so silence can do as much harm as a lie.
     .short = Silence counts as retreat
     .concept = byzantine-fault
-byzantine-says-signer-stopped = With { $nodes } out of action, no orders are passed on from there. With signatures, though, one valid copy of an order is all that a lieutenant needs.
+byzantine-says-signer-stopped = { $nodes } cannot pass orders on. A lieutenant who is out of action stays silent. With signatures, though, one valid copy of an order is all that each of the others needs.
     .short = Passes nothing on
     .concept = security
 byzantine-says-cut-off = { $node } has lost contact with { $away }. The algorithm assumes that every message arrives in time, so it can only treat a general who is cut off as one of the traitors that it tolerates.
     .short = Messages do not get through
     .concept = system-models
-byzantine-says-all-loyal = All { $generals } generals are loyal, but none of them can be sure of that.
+byzantine-says-all-loyal = All { $generals } generals are loyal. None of them can be sure of that, because any of the others could be a traitor as far as he knows.
     .concept = byzantine-fault
-byzantine-says-check-is-off = The lieutenants have been told to skip one of their checks, so even a single traitor may be able to mislead them.
+byzantine-says-check-is-off = Even one traitor may be able to mislead the lieutenants. With these settings, they skip one of their checks.
     .concept = byzantine-fault
-byzantine-says-signatures-suffice = Orders are signed, so a traitor can withhold a loyal commander's order, but cannot change it without being noticed.
+byzantine-says-signatures-suffice = A traitor cannot forge a loyal commander's order. Orders are signed, so he can withhold one, but any change to it would be noticed.
     .concept = security
-byzantine-says-enough-generals = Among { $generals } generals, the loyal ones can outvote { $faulty ->
+byzantine-says-enough-generals = There are enough loyal generals to agree. Among { $generals } generals, they can outvote { $faulty ->
         [one] one traitor or silent general
        *[other] { $faulty } traitors or silent generals
     }, as long as their own messages arrive in time.
     .concept = byzantine-fault
-byzantine-says-too-few-generals = Without signatures, { $generals } generals are too few to be sure of outvoting { $faulty ->
+byzantine-says-too-few-generals = There are too few generals to guarantee agreement. Without signatures, { $generals } generals cannot be sure of outvoting { $faulty ->
         [one] one who lies or stays
        *[other] { $faulty } who lie or stay
     } silent.
     .concept = byzantine-fault
-byzantine-says-too-few-rounds = { $faulty ->
+byzantine-says-too-few-rounds = The loyal generals may fail to agree. { $faulty ->
         [one] One general is
        *[other] { $faulty } generals are
     } now disloyal or silent, but the algorithm is set up to tolerate { $m ->
         [0] none
        *[other] only { $m }
-    }, so agreement is not guaranteed.
+    }.
     .concept = byzantine-fault
 
 byzantine-control-generals = Generals

@@ -1,19 +1,19 @@
 # The texts of the playground.
 
-echo-says-idle = A node sends a message only when a client has given it a number. Until then, it has no way to tell whether its neighbour can be reached.
+echo-says-idle = The nodes are waiting for a number to send. A node sends one only when a client asks it to. Until then, it has no way to tell whether its neighbour can be reached.
     .concept = message-passing
-echo-says-waits = { $node } has sent the number { $number } to { $neighbour } and is waiting for it to come back. If that takes more than { $wait }, it will send the number again.
+echo-says-waits = { $node } is waiting for a reply from { $neighbour }. It has sent the number { $number }, and will send it again if it does not come back within { $wait }.
     .concept = timeout
-echo-says-asked-again = { $node }'s timer ran out before a reply came, so it has sent the number { $number } again. It cannot tell whether a message was lost or is only late.
+echo-says-asked-again = { $node } has sent the number { $number } again. Its timer ran out before a reply came, and it cannot tell whether a message was lost or is only late.
     .short = No reply, so it tries again
     .concept = retry
-echo-says-out-of-reach = { $node } is still waiting for the number { $number }, but it has no contact with { $neighbour }. It cannot see that, so all it can do is try again every { $wait }.
+echo-says-out-of-reach = { $node } is still waiting for the number { $number }. It has no contact with { $neighbour } but cannot see that, so all it can do is try again every { $wait }.
     .short = No contact with { $neighbour }
     .concept = partial-failure
-echo-says-down-while-waiting = { $node } crashed while it was waiting for the number { $number }. The number is on its disk, so it will ask again if you restart it.
+echo-says-down-while-waiting = { $node } crashed while waiting for the number { $number }. The number is on its disk, so it will ask again if you restart it.
     .short = { $number } is still on its disk
     .concept = crash-recovery
-echo-says-came-back = The number { $number } has come back to { $node }, so it knows that messages got through in both directions.
+echo-says-came-back = The number { $number } has come back to { $node }. Now { $node } knows that messages got through in both directions.
     .concept = message-passing
 
 echo-control-patience_ms = Time until a retry
