@@ -1,46 +1,46 @@
 # The texts of the playground.
 
-cache-says-rule = An edge caches each page with a time to live of { $ttl }. { $purge ->
+cache-says-rule = Edge servers keep copies of the origin's pages. Each copy has a time to live of { $ttl }. { $purge ->
         [0] The origin does not tell the edges when a page changes.
-       *[other] When a page changes, the origin tells the edges to purge it.
+       *[other] When a page changes, the origin tells the edges to purge (drop) it.
     }
     .concept = caching
-cache-says-miss = { $node } had no copy of page { $page }, so it had to ask the origin. Such a cache miss costs the reader an extra round trip.
+cache-says-miss = { $node } had to ask the origin for page { $page }. It had no copy of its own, and such a cache miss costs the reader an extra round trip.
     .concept = caching
     .short = Miss: it asked the origin
-cache-says-hit = { $node } answered at once with version { $version } of page { $page } from its cache, without asking the origin.
+cache-says-hit = { $node } served page { $page } at once. It had version { $version } in its cache, so it did not ask the origin.
     .concept = caching
     .short = Hit: answered at once
-cache-says-fresh = { $node } has the current version of page { $page } and can serve it by itself until its time to live of { $ttl } runs out{ $purge ->
+cache-says-fresh = { $node } has the current version of page { $page }. It can serve this copy by itself until its time to live of { $ttl } runs out{ $purge ->
         [0] .
        *[other] , or until the origin purges it.
     }
     .concept = content-delivery
-cache-says-stale = { $node } still serves version { $version } of page { $page }, although the origin has version { $current }. { $purge ->
+cache-says-stale = { $node } serves an outdated copy of page { $page }. It has version { $version }, but the origin has version { $current }. { $purge ->
         [0] Nobody tells it about changes, so it trusts its copy until that expires.
        *[other] No purge has removed this copy, so the edge still trusts it.
     }
     .concept = caching
     .short = The origin has version { $current }
-cache-says-stuck = A reader is waiting at { $node }, which had no copy of page { $page } and has no contact with the origin.
+cache-says-stuck = A reader has to wait at { $node }. This edge had no copy of page { $page }, and it has no contact with the origin.
     .concept = partial-failure
     .short = A miss has to wait
-cache-says-joined = { $node } had already asked the origin for page { $page }, so it let another reader share that request.
+cache-says-joined = { $node } let readers share one request to the origin. It had already asked for page { $page } when another reader wanted the same page.
     .concept = caching
-cache-says-asked-again = { $node } did not get page { $page } in time, so it asked the origin again.
+cache-says-asked-again = { $node } asked the origin for page { $page } again. The answer to its earlier request had not arrived in time.
     .concept = retry
-cache-says-expired = The time to live of { $ttl } ran out, so { $node } dropped its copy of page { $page }. It has to ask the origin for a new one.
+cache-says-expired = { $node }'s copy of page { $page } has expired. Its time to live of { $ttl } ran out, so { $node } dropped it and has to ask the origin for a new one.
     .concept = caching
     .short = The copy expired
-cache-says-purged = Page { $page } changed, so the origin sent a purge and { $node } dropped its copy. It has to fetch the page before serving it again.
+cache-says-purged = { $node } dropped its copy of page { $page }. The page had changed, so the origin told the edge to purge it. { $node } has to fetch the page before serving it again.
     .concept = caching
     .short = Old copy purged
 cache-says-changed = Page { $page } was changed to version { $version } at { $node }. An edge gets the new version when it next fetches the page.
     .concept = caching
     .short = Changed to version { $version }
-cache-says-wrote-back = { $node } confirmed a change to page { $page } before sending it to the origin. That is fast, but a crash can lose the change.
+cache-says-wrote-back = { $node } confirmed a change that the origin did not have. It answered before sending the new page { $page } to the origin. That is fast, but a crash can lose the change.
     .concept = caching
-cache-says-evicted = The cache of { $node } was full, so it evicted page { $page } to make space for page { $for }.
+cache-says-evicted = { $node } removed page { $page } from its cache. The cache was full, and it needed the space for page { $for }.
     .concept = caching
 cache-says-origin-stopped = { $nodes } is { $fault ->
         [down] down
@@ -48,40 +48,37 @@ cache-says-origin-stopped = { $nodes } is { $fault ->
     }. Edges can still serve the pages that they have cached, but once a copy expires, they cannot fetch a new one.
     .concept = content-delivery
     .short = Only cached pages work
-cache-says-edge-stopped = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+cache-says-edge-stopped = Readers get no answer at { $nodes }. { $nodes ->
+        [one] This edge is
+       *[other] These edges are
     } { $fault ->
-        [down] down
-       *[paused] paused
-    }, so readers get no answer there{ $fault ->
-        [down] , and the cache in memory is lost
-       *[paused] , even for cached pages
+        [down] down, and the cache in memory is lost
+       *[paused] paused, so not even cached pages are served
     }. No other node depends on an edge.
     .concept = partial-failure
     .short = Its readers get no answer
-cache-says-edge-cut-off = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+cache-says-edge-cut-off = { $nodes } can serve only cached pages. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. Readers there still get any cached page until it expires, but every cache miss has to wait.
+    }, so a reader who wants a page that is missing or has expired has to wait.
     .concept = partition
     .short = Only cached pages work
-cache-says-change-lost = { $node } confirmed a change and then crashed before the origin had stored it. With write-back, the edge kept it only in memory.
+cache-says-change-lost = A change that { $node } had confirmed was lost. The edge kept it only in memory (write-back), and crashed before the origin had stored it.
     .concept = caching
-cache-says-too-old = { $node } served a version of page { $place } that should have expired, because every hit restarted its time to live.
+cache-says-too-old = { $node } served a copy that should have expired. Every time it answered with page { $place } from its cache, it restarted the copy's time to live.
     .concept = caching
-cache-says-origin-restarted = { $node } has restarted with the pages on its disk, so it can answer cache misses again.
+cache-says-origin-restarted = The origin, { $node }, is back. It has restarted with the pages on its disk, so it can again answer edges that lack a page.
     .concept = crash-recovery
     .short = Answering misses again
-cache-says-edge-restarted = { $node } restarted with an empty cache, so the first read of each page has to go to the origin.
+cache-says-edge-restarted = { $node } restarted with an empty cache. Its copies were only in memory, so the first read of each page has to go to the origin.
     .concept = caching
     .short = Restarted with an empty cache
-cache-says-reconnected = All edges can reach the origin again, so they can fetch the pages that they lack. A purge that was lost is not repeated.
+cache-says-reconnected = All edges can reach the origin again. They can fetch the pages that they lack, but a purge that was lost is not sent again.
     .concept = partition
 
 cache-control-ttl_ms = Time to live

@@ -1,10 +1,10 @@
 # The texts of the playground.
 
-detector-says-fixed-timeout = Each node sends a heartbeat every { $interval }, and suspects any node that has been silent for { $timeout }. A shorter timeout finds crashes sooner, but causes more false alarms.
+detector-says-fixed-timeout = A node is suspected after { $timeout } of silence. Each node sends a heartbeat every { $interval } to show that it is alive. A shorter timeout finds crashes sooner, but causes more false alarms.
     .concept = heartbeat
-detector-says-timeout-too-short = The timeout of { $timeout } is shorter than the { $interval } between two heartbeats, so even healthy nodes are suspected again and again.
+detector-says-timeout-too-short = Even healthy nodes are suspected again and again. The timeout of { $timeout } is shorter than the { $interval } between two heartbeats.
     .concept = timeout
-detector-says-adapts = Each node sends a heartbeat every { $interval }. Instead of using a fixed timeout, the others learn how regularly these arrive, and suspect the node when its silence becomes too unlikely (φ accrual).
+detector-says-adapts = The timeout adapts to the heartbeats. Each node sends one every { $interval }. The others learn how regularly they arrive, and suspect it when its silence becomes too unlikely (φ accrual).
     .concept = failure-detector
 detector-says-unnoticed = { $nodes } { $nodes ->
         [one] is
@@ -13,37 +13,34 @@ detector-says-unnoticed = { $nodes } { $nodes ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but still trusted by the other running nodes. All they can notice is that heartbeats have stopped, and the silence has not reached their timeout yet.
+    }, but not suspected yet. All that the other running nodes can notice is that heartbeats have stopped, and the silence has not reached their timeout.
     .short = Silent, but still trusted
     .concept = timeout
 detector-says-suspected = { $nodes } { $nodes ->
         [one] is
        *[other] are
-    } down, and now suspected, because no heartbeat arrived before the timeout. The suspicion is correct, although the others cannot be sure of that.
+    } down, and now suspected. No heartbeat arrived before the timeout. The suspicion is correct, although the others cannot be sure of that.
     .short = Silent for too long
     .concept = failure-detector
 detector-says-suspected-alive = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+        [one] is suspected, although it is
+       *[other] are suspected, although they are
     } only { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but { $nodes ->
-        [one] is
-       *[other] are
-    } suspected, because no heartbeat arrived before the timeout. To the others, this silence looks exactly like a crash.
+    }. No heartbeat arrived before the timeout, and to the others this silence looks exactly like a crash.
     .short = Alive, but suspected
     .concept = failure-detector
-detector-says-other-side = { $node } in turn suspects { $nodes }, because the cut stops heartbeats in both directions.
+detector-says-other-side = { $node } suspects { $nodes } across the cut. The cut stops heartbeats in both directions, so to { $node } it is the other side that has gone silent.
     .concept = partition
-detector-says-was-wrong = { $node } suspected { $about }, but a heartbeat arrived after { $silence } of silence, so it withdrew the suspicion. It had been a false alarm.
+detector-says-was-wrong = { $node } wrongly suspected { $about }. A heartbeat arrived after { $silence } of silence, so { $node } withdrew the suspicion. It had been a false alarm.
     .concept = suspicion
-detector-says-answered-none = { $node } told the client that it suspected nobody, because no node had been silent for longer than its timeout. A very recent crash would not show in that answer.
+detector-says-answered-none = { $node } told the client that it suspected nobody. No node had been silent for longer than its timeout, but a very recent crash would not show in that answer.
     .concept = failure-detector
-detector-says-answered-some = { $node } told the client that it suspected at least one node, whose heartbeats had not arrived in time. It cannot say whether that node has really crashed.
+detector-says-answered-some = { $node } told the client that it suspected someone. The heartbeats of at least one node had not arrived in time, but { $node } cannot say whether that node has really crashed.
     .concept = failure-detector
-detector-says-link-is-cut = The heartbeats from { $node } to { $other } are lost, so to { $other } it looks as if { $node } has crashed. Each node decides alone, so others may disagree.
+detector-says-link-is-cut = { $other } gets no more heartbeats from { $node }. They are lost on the way, so to { $other } it looks as if { $node } has crashed. Each node decides alone, so others may disagree.
     .concept = partial-failure
 detector-says-messages-are-lost = The network loses some heartbeats. If enough of them in a row are lost, a healthy node is suspected.
     .concept = unreliable-network
@@ -55,7 +52,7 @@ detector-says-resumed = { $node } has resumed and is sending heartbeats again. E
     .concept = heartbeat
 detector-says-healed = The network has healed, so heartbeats get through again. A single new heartbeat is enough to end a suspicion.
     .concept = partition
-detector-says-counted-old = { $node } took an old heartbeat from { $about } as a sign of life, because it does not check their numbers. A delayed message can thus make a crashed node look alive.
+detector-says-counted-old = { $node } took an old heartbeat as a sign of life. It does not check the numbers on the heartbeats from { $about }, so a delayed message can make a crashed node look alive.
     .concept = heartbeat
 
 detector-control-timeout_ms = Timeout
