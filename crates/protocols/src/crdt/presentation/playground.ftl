@@ -1,83 +1,80 @@
 # The texts of the playground.
 
-crdt-says-by-state = After a change, a replica sends its whole copy to the others, which merge it with their own. No replica ever waits for another.
+crdt-says-by-state = No replica ever waits for another. After a change, a replica sends its whole copy to the others, which merge it with their own.
     .concept = replicated-data-type
 crdt-says-by-operation = After a change, a replica sends only that update. The others apply it exactly once, and only after all the updates that its author had seen.
     .concept = replicated-data-type
-crdt-says-overwrites = With these settings, a replica keeps whichever copy is newer instead of merging the two. If both were changed independently, one of the changes is lost.
+crdt-says-overwrites = With these settings, a change can be lost. A replica keeps the newer of two copies instead of merging them, so if both were changed independently, only one change survives.
     .concept = replicated-data-type
-crdt-says-applies-blindly = With these settings, a replica applies every update on arrival, even if it comes twice or too early.
+crdt-says-applies-blindly = Replicas apply updates without checking them. With these settings, every update is applied on arrival, even if it comes twice or too early.
     .concept = replicated-data-type
-crdt-says-added = { $node } added “{ $item }” to its own copy, with a new tag, and answered the client without waiting for any other replica.
+crdt-says-added = { $node } added “{ $item }” to its own copy. It gave this addition a unique tag, and answered the client without waiting for any other replica.
     .short = Added “{ $item }”
     .concept = replicated-data-type
-crdt-says-removed = { $node } removed “{ $item }” without waiting for any other replica. It marked the tags that it had seen for that item as removed.
+crdt-says-removed = { $node } removed “{ $item }” from its own copy. Each addition has a tag, and it marked those that it had seen for this item as removed, without waiting for any other replica.
     .short = Removed “{ $item }”
     .concept = tombstone
-crdt-says-changed = { $node } made the change in its own copy, and answered the client without waiting for any other replica.
+crdt-says-changed = { $node } made the change in its own copy. It answered the client without waiting for any other replica.
     .concept = replicated-data-type
-crdt-says-not-there = { $node } changed nothing, because what the client wanted to remove was not in its copy.
+crdt-says-not-there = { $node } had nothing to remove. What the client wanted to remove was not in its copy, so it made no change.
     .short = Nothing to remove
     .concept = replicated-data-type
-crdt-says-add-wins = { $node } removed “{ $item }” while { $other } added it, and the item has stayed. A removal covers only the tags that its author has seen, so the new tag survives.
+crdt-says-add-wins = “{ $item }” stays although { $node } removed it. { $other } added it with a new tag that { $node } had not seen, and a removal covers only the tags that its author has seen.
     .short = The addition wins
     .concept = replicated-data-type
-crdt-says-held-back = { $node } is holding an update back, because an earlier update that its author had seen has not arrived yet.
+crdt-says-held-back = { $node } cannot apply an update yet. The replica that made it had seen an earlier update, and { $node } is still waiting for that one to arrive.
     .short = Waits for an earlier update
     .concept = causal-order
 crdt-says-behind = { $nodes } { $nodes ->
         [one] has
        *[other] have
-    } not received every update yet, so clients may see different data at different replicas for now.
+    } not received every update yet. For now, clients may see different data at different replicas.
     .concept = eventual-consistency
-crdt-says-equal = All replicas have received the same updates, and their copies are identical.
+crdt-says-equal = All replicas have identical copies. They have all received the same updates.
     .concept = eventual-consistency
-crdt-says-unequal = All replicas have heard of the same updates, yet their copies differ. They see nothing left to exchange, so waiting does not help.
+crdt-says-unequal = The copies differ, and waiting does not help. All replicas have heard of the same updates, so they see nothing left to exchange.
     .concept = eventual-consistency
-crdt-says-away = { $nodes } { $nodes ->
+crdt-says-away = Every running replica still accepts changes. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but every running replica still accepts changes, because none needs the approval of another. Missed updates are exchanged once contact is restored.
+    }, but no replica needs the approval of another. Missed updates are exchanged once contact is restored.
     .short = Nobody waits for it
     .concept = cap
 crdt-says-away-and-behind = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+        [one] has missed at least one update. It is
+       *[other] have missed at least one update. They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and { $nodes ->
-        [one] has
-       *[other] have
-    } missed at least one update. The rest carry on without waiting, and pass it on once contact is restored.
+    }, so the rest carry on without waiting, and pass the update on once contact is restored.
     .short = Out of date
     .concept = eventual-consistency
-crdt-says-away-and-ahead = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+crdt-says-away-and-ahead = An update has not spread beyond { $nodes }. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, with an update that no other running replica has received yet. It was accepted anyway, because a replica never waits for the others.
+    }, and no other running replica has the update yet. It was accepted because replicas never wait for each other.
     .short = Has what the rest lack
     .concept = eventual-consistency
-crdt-says-diverged = { $nodes } { $nodes ->
+crdt-says-diverged = Each side has an update that the other lacks. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and each side has accepted an update that the other lacks. The copies have to be reconciled once contact is restored.
+    }, so the copies have to be reconciled once contact is restored.
     .short = The copies have diverged
     .concept = cap
-crdt-says-link-is-cut = Messages from { $node } to { $other } are lost, so updates in that direction have to go through a third replica.
+crdt-says-link-is-cut = { $node } cannot send updates directly to { $other }. Messages in that direction are lost, so updates can only get there through a third replica.
     .concept = partial-failure
 crdt-says-messages-are-lost = The network loses some messages. That only delays updates, because replicas regularly ask one another what they have missed.
     .concept = unreliable-network
@@ -87,17 +84,17 @@ crdt-says-resumed = { $node } has resumed. It catches up from the messages that 
     .concept = eventual-consistency
 crdt-says-healed = The network has healed. Replicas regularly ask one another what they have missed, so the updates of each side can reach the other.
     .concept = eventual-consistency
-crdt-says-replaced = { $node } replaced its copy with the one from { $from } instead of merging them, so a change that { $from } had not seen was lost.
+crdt-says-replaced = { $node } overwrote a change and lost it. It replaced its copy with the one from { $from } instead of merging them, and { $from } had not seen that change.
     .short = A change was overwritten
     .concept = replicated-data-type
-crdt-says-kept-own = { $node } threw away the copy from { $from } because it was not newer than its own, and so lost a change that a merge would have kept.
+crdt-says-kept-own = { $node } threw away a change from { $from }. It ignored the whole copy from { $from } because that was not newer than its own. A merge would have kept the change.
     .short = A change was thrown away
     .concept = replicated-data-type
-crdt-says-forgot-removal = A removed item came back when { $node } merged the copy from { $from }, because it keeps every item that either copy has and ignores removals.
+crdt-says-forgot-removal = A removed item came back at { $node }. When it merged the copy from { $from }, it kept every item that either copy had, and ignored removals.
     .concept = tombstone
-crdt-says-applied-twice = { $node } applied the update { $change } a second time, because it does not check for duplicates. This made its copy incorrect.
+crdt-says-applied-twice = { $node } applied the same update twice. It does not check for duplicates, so it repeated the update { $change }, which made its copy incorrect.
     .concept = idempotency
-crdt-says-applied-early = { $node } applied the update { $change } before an earlier one that its author had seen. This made its copy incorrect.
+crdt-says-applied-early = { $node } applied an update too early. It applied { $change } before an earlier update that its author had seen, which made the copy incorrect.
     .concept = causal-order
 
 crdt-control-replicas = Replicas

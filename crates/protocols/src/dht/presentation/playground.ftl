@@ -12,56 +12,53 @@ dht-says-spares = Each node regularly checks on its successor. { $successors ->
     .concept = fault-tolerance
 dht-says-searching = { $node } is looking for the owner of “{ $text }”. Each node that it asks names either the owner or nodes that are closer to the key.
     .concept = distributed-hash-table
-dht-says-detour = { $node } is looking for the owner of “{ $text }”, but { $of } did not answer in time, so it is trying to find another route.
+dht-says-detour = { $node }'s lookup of “{ $text }” needs another route. { $of } did not answer in time, so { $node } is trying to find the key's owner through other nodes.
     .short = No answer from { $of }
     .concept = timeout
-dht-says-found = { $node } found that “{ $text }” belongs to { $owner }, the first running member clockwise from the key. It took { $hops ->
+dht-says-found = { $node } found that “{ $text }” belongs to { $owner }. That is the first running member clockwise from the key, and finding it took { $hops ->
         [one] one question
        *[other] { $hops } questions
     } to other nodes.
     .concept = distributed-hash-table
-dht-says-found-at-once = { $node } knew without asking that “{ $text }” belongs to { $owner }, because the key lies between { $node } and its successor.
+dht-says-found-at-once = { $node } already knew that “{ $text }” belongs to { $owner }. It did not have to ask, because the key lies between { $node } and its successor, the next node clockwise.
     .concept = distributed-hash-table
-dht-says-found-absent = The lookup of “{ $text }” named { $owner }, which { $node } cannot reach. A lookup never contacts the owner itself: it trusts the node before the key, which still had { $owner } as its successor.
+dht-says-found-absent = { $node } cannot reach { $owner }, the owner it found for “{ $text }”. A lookup never contacts the owner itself: it trusts the node before the key, which still had { $owner } as its successor.
     .concept = partial-failure
-dht-says-found-another = { $node }'s lookup of “{ $text }” named { $owner }, but the first running member after the key is now { $rightful }. The node that gave the answer did not have { $rightful } as its successor.
+dht-says-found-another = { $node } found { $owner }, but “{ $text }” now belongs to { $rightful }. That is the first running member after the key, but the node that answered the lookup did not have { $rightful } as its successor.
     .concept = distributed-hash-table
-dht-says-gap-is-open = { $nodes } { $nodes ->
+dht-says-gap-is-open = The ring is not fully repaired yet. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and not all of the ring’s pointers have been repaired yet. Neighbours notice only from missing answers, and then skip ahead. During the repair, a lookup can name an owner that is out of reach.
+    }, which neighbours notice only from missing answers. Until they skip ahead, a lookup can name an unreachable owner.
     .short = Leaves a gap in the ring
     .concept = distributed-hash-table
-dht-says-bypassed = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+dht-says-bypassed = The ring now skips { $nodes }. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and the rest of the ring now skips { $nodes ->
-        [one] it
-       *[other] them
-    }. Nodes drop a neighbour that stays silent, and its keys then belong to the next node clockwise.
+    }, and nodes drop a neighbour that stays silent. That neighbour's keys then belong to the next node clockwise.
     .short = Skipped by the ring
     .concept = fault-tolerance
-dht-says-separate-ring = { $nodes } { $nodes ->
+dht-says-separate-ring = Each key now has more than one owner. { $nodes } { $nodes ->
         [one] forms a ring by itself
-       *[other] form a ring of their own
-    }, so each key has more than one owner. Nodes check only on their own neighbours, so separate rings can stay apart even in a healthy network.
+       *[other] form their own ring
+    }. Nodes check only on their neighbours, so separate rings can stay apart even in a healthy network.
     .short = A separate ring
     .concept = partition
 dht-says-joining = { $node } is trying to join. It looks up its own position on the ring to find out which node is its successor.
     .short = Looks for its place
     .concept = membership
-dht-says-lost-ring = None of the successors that { $node } knew has answered, so it has dropped out of the ring and is trying to join again.
+dht-says-lost-ring = { $node } has dropped out of the ring. None of the successors that it knew has answered, so it is trying to join again.
     .short = Lost all its successors
     .concept = membership
-dht-says-joined = { $node } has joined the ring, with { $successor } as its successor. The node before it learns of a newcomer through its regular check.
+dht-says-joined = { $node } has joined the ring. Its successor is { $successor }, and the node before it learns of a newcomer through its regular check.
     .concept = membership
 dht-says-link-is-cut = Messages from { $node } to { $other } are lost. If either asks the other something, no answer comes, just as if the other had crashed.
     .concept = partial-failure
@@ -73,11 +70,11 @@ dht-says-resumed = { $node } has resumed. If the ring has skipped it in the mean
     .concept = partial-failure
 dht-says-healed = The network has healed. A node can find its way back into the ring if it still contacts a node that was on the other side.
     .concept = partition
-dht-says-ignored-newcomer = The ring was not repaired: { $node } heard that { $new } lies between it and { $by }, but kept its old successor. So lookups pass { $new } by.
+dht-says-ignored-newcomer = The ring was not repaired to include { $new }. { $node } heard that { $new } lies between it and { $by }, but kept its old successor, so lookups pass { $new } by.
     .concept = distributed-hash-table
-dht-says-kept-predecessor = The ring was not repaired: { $node } kept { $of } as its predecessor despite its silence, and went on recommending it to others.
+dht-says-kept-predecessor = The ring was not repaired. { $node } kept { $of } as its predecessor although { $of } had gone silent, and went on recommending it to others.
     .concept = failure-detector
-dht-says-asked-once = A lookup is never finished if one answer is missing, because with these settings no other node is asked. That happened to { $node }.
+dht-says-asked-once = A lookup by { $node } never finished. One answer was missing, and with these settings no other node is asked instead.
     .concept = retry
 
 dht-control-no_fingers = No shortcuts (fingers)

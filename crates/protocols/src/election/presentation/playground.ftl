@@ -1,22 +1,22 @@
 # The texts of the playground.
 
-election-says-no-agreement = The servers failed to settle on one leader, although they had enough time. A server whose own leader answers has no reason to look for another.
+election-says-no-agreement = The servers failed to settle on one leader. They had enough time, but a server whose own leader answers has no reason to look for another.
     .concept = leader-election
-election-says-wrong-leader = The servers settled on a leader although { $other } was running and has a higher number.
+election-says-wrong-leader = The servers settled on the wrong leader. The highest number should win, but { $other } was running and has a higher number than the winner.
     .concept = leader-election
 election-says-rivals = { $nodes } each think that they are the leader. Winning does not require a majority here, and a leader never checks for rivals, so only an election that reaches them all can end this.
     .short = Not the only leader
     .concept = partition
-election-says-knows-leader = { $node } answered at once, without an election, because it regards { $leader } as the leader.
+election-says-knows-leader = { $node } answered that { $leader } is the leader. It already regarded { $leader } as its leader, so it replied at once, without an election.
     .short = Already knows a leader
     .concept = leader-election
-election-says-restarted = { $node } called an election as soon as it restarted, because it had forgotten the leader and its own number might be the highest.
+election-says-restarted = { $node } restarted and called an election at once. It had forgotten the leader, and its own number might be the highest.
     .short = Called an election
     .concept = leader-election
 election-says-unnoticed = { $node } still follows { $leader }, although they have lost contact. It checks on its leader only every { $watch }, and calls an election when a check goes unanswered.
     .short = Has not noticed yet
     .concept = failure-detector
-election-says-missed-leader = { $node } got no answer from its leader, { $leader }, so it assumed a crash and called an election.
+election-says-missed-leader = { $node } called an election. It got no answer from its leader, { $leader }, so it assumed that the leader had crashed.
     .short = Noticed the silence first
     .concept = failure-detector
 election-says-ring-election = An election is going around the ring. Each server passes on numbers higher than its own and stops lower ones, so only the highest can get all the way around.
@@ -25,35 +25,29 @@ election-says-ring-passes-all = An election is going around the ring. The server
     .concept = leader-election
 election-says-bully-election = An election is under way. Each candidate asks all servers with higher numbers, and takes the lead if none of them answers within { $answer }.
     .concept = leader-election
-election-says-announcing = An election has been won, but not every server that is waiting for a result has heard of it yet.
+election-says-announcing = The election has a winner. Not every server that is waiting for the result has heard of it yet.
     .concept = leader-election
-election-says-skipped = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } out of action, and nobody regards { $nodes ->
-        [one] it
-       *[other] any of them
+election-says-skipped = Elections leave out { $nodes } for now. { $nodes ->
+        [one] It is out of action, and nobody regards it
+       *[other] They are out of action, and nobody regards any of them
     } as the leader. An election skips such a server after waiting { $answer } for it.
     .short = Elections skip this server
     .concept = timeout
-election-says-silent = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } out of action, and nobody regards { $nodes ->
-        [one] it
-       *[other] any of them
-    } as the leader. A server that does not answer cannot keep a lower one from winning.
+election-says-silent = { $nodes } cannot win an election for now. { $nodes ->
+        [one] It is out of action, and nobody regards it
+       *[other] They are out of action, and nobody regards any of them
+    } as the leader. A silent server cannot keep one with a lower number from winning.
     .short = Cannot win an election
     .concept = timeout
-election-says-won-ring = { $node } is the leader because its own number came back to it: no server that it reached on the way around the ring stopped it.
+election-says-won-ring = { $node } is the leader. Its own number came back to it, because no server that it reached on the way around the ring stopped it.
     .concept = leader-election
-election-says-won-as-highest = { $node } is the leader because it has the highest number of all, so it did not have to ask anyone.
+election-says-won-as-highest = { $node } is the leader. It has the highest number of all, so it did not have to ask anyone.
     .concept = leader-election
-election-says-won-by-silence = { $node } is the leader because no server with a higher number answered it within { $answer }.
+election-says-won-by-silence = { $node } is the leader. It won because no server with a higher number answered it within { $answer }.
     .concept = leader-election
-election-says-won-without-asking = { $node } declared itself the leader without asking the servers with higher numbers.
+election-says-won-without-asking = { $node } declared itself the leader. It did not ask the servers with higher numbers first.
     .concept = leader-election
-election-says-checks = Every { $watch }, each follower checks that its leader still answers. A server without a leader calls an election.
+election-says-checks = Followers keep checking that their leader still answers. Each one checks every { $watch }, and a server without a leader calls an election.
     .concept = heartbeat
 
 election-control-algorithm = Algorithm

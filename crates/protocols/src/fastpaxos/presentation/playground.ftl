@@ -3,92 +3,92 @@
 fastpaxos-says-forgot-promise = { $node } forgot a promise. That left it free to vote in an older round, although a coordinator was relying on it to refuse.
     .short = Forgot its promise
     .concept = crash-recovery
-fastpaxos-says-shared-round = Two different proposals were made under the same round number, so the acceptors cannot tell which of them should give way.
+fastpaxos-says-shared-round = Two different proposals used the same round number. The acceptors cannot tell which of them should give way.
     .concept = ballot
-fastpaxos-says-quorums-too-small = A fast quorum of { $fast } is too small: the votes of a majority left two values that might each have been chosen, so a coordinator could only guess.
+fastpaxos-says-quorums-too-small = A fast quorum of { $fast } is too small. The votes of a majority left two values that might each have been chosen, so a coordinator could only guess.
     .concept = fast-paxos
-fastpaxos-says-contradicts-choice = A later round did not stick to the value that an earlier round chose. The protocol is safe only if every later round repeats that value.
+fastpaxos-says-contradicts-choice = A later round did not keep the chosen value. Once a round has chosen a value, the protocol is safe only if every later round repeats it.
     .concept = fast-paxos
-fastpaxos-says-restarted = { $node } has restarted, and the crash erased any value that it had wanted or learned. No vote was lost, because the acceptors keep the votes.
+fastpaxos-says-restarted = { $node } has restarted, and no vote was lost. The crash erased any value that it had wanted or learned, but the acceptors keep the votes.
     .short = Lost its memory
     .concept = crash-recovery
-fastpaxos-says-acceptor-restarted = { $node } has restarted with any vote that it had on disk. The permission to vote in a fast round is kept only in memory, so it does not survive a crash.
+fastpaxos-says-acceptor-restarted = { $node } has restarted with its disk intact. It still has any vote that it had saved, but the permission to vote in a fast round is kept only in memory and does not survive a crash.
     .short = Its disk survived
     .concept = crash-recovery
-fastpaxos-says-coordinator-stopped = With { $nodes } out of action, a fast round that is already open can still choose a value. But it takes a coordinator to open a round or to resolve a collision.
+fastpaxos-says-coordinator-stopped = { $nodes } cannot coordinate rounds for now. A fast round that is already open can still choose a value, but it takes a running coordinator to open a round or to resolve a split vote.
     .short = Cannot resolve a collision
     .concept = fast-paxos
-fastpaxos-says-proposer-stopped = With { $nodes } out of action, clients have to ask another proposer. Proposers do not vote, so the quorums are not affected.
+fastpaxos-says-proposer-stopped = Clients have to ask another proposer. Having { $nodes } out of action does not affect the quorums, because proposers do not vote.
     .short = Cannot serve clients
     .concept = fault-tolerance
-fastpaxos-says-learner-stopped = Having { $nodes } out of action does not affect the choice, because learners do not vote. They can ask for the result later.
+fastpaxos-says-learner-stopped = Choosing a value does not depend on { $nodes }. Learners do not vote, and one that is out of action can ask for the result later.
     .short = Not needed for a quorum
     .concept = fast-paxos
-fastpaxos-says-still-fast = { $node } has lost contact with { $away }, but still reaches { $count } of the { $all } acceptors. That is enough even for a fast round, which needs { $fast }.
+fastpaxos-says-still-fast = { $node } still reaches enough acceptors for a fast round. It has lost contact with { $away }, but reaches { $count } of the { $all }, and a fast round needs { $fast }.
     .short = { $count } of { $all } are still enough
     .concept = quorum
-fastpaxos-says-only-classic = Without { $away }, { $node } reaches { $count } of the { $all } acceptors. That is too few for a fast round, which needs { $fast }, but enough for a slower classic round, which needs { $classic }.
+fastpaxos-says-only-classic = { $node } reaches too few acceptors for a fast round. Without { $away }, it reaches { $count } of the { $all } and needs { $fast }. That is still enough for a slower classic round, which needs { $classic }.
     .short = Too few for a fast round
     .concept = quorum
-fastpaxos-says-too-few = { $node } is in contact with { $count ->
-        [0] no acceptor
-        [one] only one acceptor
-       *[other] only { $count } acceptors
-    }. That is too few to choose a value, which takes { $fast } in a fast round and { $classic } in a classic one.
+fastpaxos-says-too-few = { $node } reaches too few acceptors to choose a value. It is in contact with { $count ->
+        [0] none
+        [one] only one
+       *[other] only { $count }
+    } of them, but a fast round needs { $fast } and a classic round needs { $classic }.
     .short = Reaches only { $count } of { $all }
     .concept = quorum
-fastpaxos-says-coordinator-cut-off = { $node } is in contact with { $count ->
+fastpaxos-says-coordinator-cut-off = { $node } cannot finish a new round. It is in contact with { $count ->
         [0] no acceptor
         [one] only one acceptor
        *[other] only { $count } acceptors
-    }, and needs { $classic } to finish a new round. A fast round that is already open does not depend on it.
+    }, and needs { $classic }. A fast round that is already open does not depend on it.
     .short = Reaches only { $count } of { $all }
     .concept = quorum
-fastpaxos-says-learner-cut-off = { $node } is in contact with { $count ->
+fastpaxos-says-learner-cut-off = A value could be chosen without { $node } finding out. It is in contact with { $count ->
         [0] no acceptor
         [one] only one acceptor
        *[other] only { $count } acceptors
-    }, so a value could be chosen without this learner finding out. Learners do not vote, so it is not needed for a quorum.
+    }, and as a learner it does not vote, so it is not needed for a quorum.
     .short = Reaches only { $count } of { $all }
     .concept = partition
-fastpaxos-says-knows-already = { $node } already knew that { $value } is chosen, and told the client at once. Only one value is chosen in a run, so go back in time to try something else.
+fastpaxos-says-knows-already = { $node } already knew that { $value } is chosen. It told the client at once. Only one value is chosen in a run, so go back in time to try something else.
     .short = Already decided: { $value }
     .concept = consensus
-fastpaxos-says-chosen-fast = The value { $value } was chosen in fast round { $round }, because it got { $count } of { $acceptors } votes there, which is a fast quorum.
+fastpaxos-says-chosen-fast = The value { $value } was chosen in fast round { $round }. It got { $count } of { $acceptors } votes there, which is enough to win a fast round (a fast quorum).
     .concept = fast-paxos
-fastpaxos-says-chosen-classic = No node had seen a fast round succeed, so a coordinator proposed { $value } in classic round { $round }. There a majority, { $count } of { $acceptors }, was enough to choose it.
+fastpaxos-says-chosen-classic = The value { $value } was chosen in classic round { $round }. No node had seen a fast round succeed, so a coordinator proposed it in a round where a majority, { $count } of { $acceptors }, is enough.
     .concept = fast-paxos
-fastpaxos-says-chosen-after-collision = The votes of the fast round were split, so no value got the { $fast } that it needed. The coordinator then got { $value } chosen in classic round { $round }, at the cost of an extra round trip.
+fastpaxos-says-chosen-after-collision = The value { $value } was chosen after a split vote. No value got the { $fast } votes needed in the fast round, so the coordinator used classic round { $round }, at the cost of an extra round trip.
     .concept = fast-paxos
-fastpaxos-says-sends = { $node } has sent { $value } straight to the acceptors, which saves the detour through a coordinator. To win a fast round, it must be the first value to reach { $fast } of them.
+fastpaxos-says-sends = { $node } has sent { $value } straight to the acceptors. That saves the detour through a coordinator, but to win a fast round, it must be the first value to reach { $fast } of them.
     .short = Straight to the acceptors
     .concept = fast-paxos
-fastpaxos-says-prepares-fast = { $node } is collecting promises for a fast round in advance, so that clients will not have to wait for this phase later.
+fastpaxos-says-prepares-fast = { $node } is preparing a fast round. It collects the acceptors' promises in advance, so that clients will not have to wait for this phase later.
     .short = Preparing a fast round
     .concept = fast-paxos
-fastpaxos-says-prepares-classic = { $node } has not seen any value win, so it has started a classic round. That takes longer than a fast one, but needs only a majority of the acceptors.
+fastpaxos-says-prepares-classic = { $node } has started a classic round. It has not seen any value win. A classic round takes longer than a fast one, but needs only a majority of the acceptors.
     .short = Falls back to a classic round
     .concept = fast-paxos
-fastpaxos-says-open = { $node } has opened a fast round: an acceptor that knows this votes for the first value that a proposer sends it. Ask a proposer for a value.
+fastpaxos-says-open = { $node } has opened a fast round. An acceptor that knows this votes for the first value that a proposer sends it. Ask a proposer for a value.
     .short = Any value may be accepted
     .concept = fast-paxos
-fastpaxos-says-preempted = An acceptor has refused round { $round } because it promised a higher one, so { $node } is waiting before it tries again.
+fastpaxos-says-preempted = { $node } is waiting before it tries again. An acceptor refused its round { $round }, because it had promised a higher one.
     .concept = ballot
-fastpaxos-says-collision = The acceptors voted for different values, so none can get { $fast } votes. { $node } is resolving this collision by proposing { $value } in classic round { $round }.
+fastpaxos-says-collision = No value can win the fast round. The acceptors voted for different values, so none can get { $fast } votes. { $node } is resolving this collision by proposing { $value } in classic round { $round }.
     .short = Resolving a collision
     .concept = fast-paxos
-fastpaxos-says-proposes = { $node } has enough promises for round { $round } and is proposing { $value }, which needs { $enough ->
+fastpaxos-says-proposes = { $node } is proposing { $value } in round { $round }. It has enough promises from the acceptors, and the value now needs { $enough ->
         [one] one vote
        *[other] { $enough } votes
-    } there.
+    } to be chosen.
     .concept = fast-paxos
-fastpaxos-says-quorums = With { $all ->
+fastpaxos-says-quorums = A fast round needs { $fast ->
+        [one] one vote
+       *[other] { $fast } votes for one value
+    }. With { $all ->
         [one] one acceptor
        *[other] { $all } acceptors
-    }, a fast round needs { $fast ->
-        [one] one vote
-       *[other] { $fast } votes for the same value
-    }, and a classic round needs { $classic }.
+    }, a classic round, which goes through a coordinator, needs { $classic }.
     .concept = quorum
 
 fastpaxos-control-acceptors = Acceptors

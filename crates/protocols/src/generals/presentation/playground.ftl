@@ -4,49 +4,49 @@ generals-says-alone = One general has attacked alone. He had received every mess
     .concept = two-generals
 generals-says-not-begun = No attack is planned yet. Plan one, and watch the generals try to agree on it by messenger.
     .concept = two-generals
-generals-says-busy = { $node } made no new plan, because the time of the attack that he has already planned has not come yet.
+generals-says-busy = { $node } made no new plan. He has already planned an attack, and its time has not come yet.
     .short = One plan at a time
     .concept = two-generals
-generals-says-not-first = { $node } turned the request away, because only the other general makes plans.
+generals-says-not-first = { $node } turned the request away. Only the other general makes plans.
     .concept = two-generals
 generals-says-restarted = { $node } is back. The generals write nothing down, so he has forgotten any plan that he knew before the crash.
     .short = Forgot any earlier plan
     .concept = crash-recovery
-generals-says-stopped = { $nodes } is out of action, and can neither answer nor attack. To the other general, that looks exactly as if the messengers had been captured.
+generals-says-stopped = { $nodes } can neither answer nor attack. He is out of action, but to the other general that looks exactly as if the messengers had been captured.
     .short = Can neither answer nor attack
     .concept = partial-failure
-generals-says-valley-closed = No messenger can get through any more, in either direction, so no new plan or confirmation can arrive. Each general has to act on what he already knows.
+generals-says-valley-closed = No messenger can get through in either direction. No new plan or confirmation can arrive, so each general has to act on what he already knows.
     .short = The valley is now closed
     .concept = unreliable-network
-generals-says-one-way = Every messenger from { $node } to { $other } is captured, and { $node } has no way to see that.
+generals-says-one-way = No message from { $node } reaches { $other }. Every messenger in that direction is captured, and { $node } has no way to see that.
     .short = His messengers are captured
     .concept = unreliable-network
-generals-says-both-attacked = Both generals carried out the last attack, because every message that they were waiting for arrived in time.
+generals-says-both-attacked = Both generals carried out the last attack. Every message that they were waiting for arrived in time.
     .concept = two-generals
-generals-says-unaware = { $node } does not know of the latest plan, and cannot join an attack that he does not know about.
+generals-says-unaware = { $node } does not know of the latest plan. He cannot join an attack unless he knows about it.
     .concept = two-generals
-generals-says-unsure = { $node } knows the plan, but will attack only if he has received { $wanted ->
+generals-says-unsure = { $node } is not ready to attack yet. He knows the plan, but will attack only if he has received { $wanted ->
         [one] a confirmation
        *[other] { $wanted } confirmations
     } by the agreed time.
     .short = Waiting for a confirmation
     .concept = two-generals
-generals-says-ready = { $node } will attack at the agreed time, because he { $wanted ->
+generals-says-ready = { $node } will attack at the agreed time. He { $wanted ->
         [0] knows the plan and needs no confirmation
         [one] has the confirmation that he wanted
        *[other] has the { $wanted } confirmations that he wanted
     }.
     .concept = two-generals
-generals-says-attacked = { $node } attacked, because he { $wanted ->
+generals-says-attacked = { $node } went ahead with the attack. He { $wanted ->
         [0] knew the plan and needed no confirmation
         [one] had the confirmation that he wanted
        *[other] had the { $wanted } confirmations that he wanted
     }.
     .concept = two-generals
-generals-says-stayed = { $node } stayed in his camp, because he had not received { $wanted ->
+generals-says-stayed = { $node } stayed in his camp. When the time of the attack came, he had not received { $wanted ->
         [one] the confirmation
        *[other] all { $wanted } confirmations
-    } that he wanted in time.
+    } that he wanted.
     .short = A confirmation was missing
     .concept = two-generals
 generals-says-risk = Any messenger may be captured. { $messengers ->
