@@ -1,8 +1,8 @@
 # The texts of the playground.
 
-globalsnapshot-says-task = The { $nodes } servers started with ${ $all } in total, but none can see all balances at once. { $no_markers ->
-        [0] A snapshot uses markers to count the money without stopping the payments.
-       *[1] Without markers, a count just asks each server for its balance, and can miss money in transit.
+globalsnapshot-says-task = No server can see all balances at once. The { $nodes } servers started with ${ $all } in total. { $no_markers ->
+        [0] A snapshot counts the money with special messages, called markers, without stopping the payments.
+       *[1] Without markers, a count only asks each server for its balance, and can miss money in transit.
     }
     .concept = global-snapshot
 globalsnapshot-says-in-transit = { $node } has sent ${ $amount } to { $to }. Money that has not arrived yet is in neither balance, so adding up the balances now would miss it.
@@ -11,21 +11,21 @@ globalsnapshot-says-paid = The ${ $amount } from { $node } has arrived at { $to 
     .concept = message-passing
 globalsnapshot-says-refused = { $node } refused the payment. A server pays only another server, and never more than it has.
     .concept = client-server
-globalsnapshot-says-busy = { $node } turned the request down, because it was still waiting for other servers to answer earlier messages.
+globalsnapshot-says-busy = { $node } turned the request down. It was still waiting for other servers to answer earlier messages.
     .concept = global-snapshot
 globalsnapshot-says-recording = { $node } has started a snapshot. Each server records its balance and sends markers to the others. Money that arrives after that, but ahead of its sender's marker, is recorded as in transit.
     .concept = global-snapshot
 globalsnapshot-says-asking = { $node } is asking the others for their balances. Each answers at a different moment, and nobody records money in transit.
     .concept = global-snapshot
-globalsnapshot-says-held-up = { $node }'s snapshot is unfinished, because it needs a report from every server and has no contact with { $nodes }. Missing messages are repeated until they get through.
+globalsnapshot-says-held-up = { $node } cannot finish its snapshot yet. It needs a report from every server, but has no contact with { $nodes }. Missing messages are repeated until they get through.
     .short = Holds up the snapshot
     .concept = global-snapshot
-globalsnapshot-says-no-initiator = { $node } started a snapshot but is not running, so nobody adds up the parts until it is back.
+globalsnapshot-says-no-initiator = The snapshot cannot finish until { $node } is back. { $node } started it and has to add up the servers' reports, but is not running.
     .concept = global-snapshot
-globalsnapshot-says-right = { $node }'s snapshot adds up to ${ $sum }, which is correct. All the money was in the recorded balances, and the markers showed that none was in transit.
+globalsnapshot-says-right = { $node }'s snapshot found the correct total, ${ $sum }. All the money was in the recorded balances, and the markers showed that none was in transit.
     .short = Counted ${ $sum }
     .concept = global-snapshot
-globalsnapshot-says-right-with-transit = { $node }'s snapshot adds up to ${ $sum }, which is correct: ${ $held } in the recorded balances, plus ${ $moving } that arrived ahead of a marker and so was in transit.
+globalsnapshot-says-right-with-transit = { $node }'s snapshot found the correct total, ${ $sum }. The recorded balances held ${ $held }. Another ${ $moving } arrived ahead of a marker, and so was counted as money in transit.
     .short = ${ $held } + ${ $moving } in transit
     .concept = global-snapshot
 globalsnapshot-says-right-by-luck = { $node } counted ${ $sum }, which happens to be correct. Without markers, a payment during the count could have been missed or counted twice.
@@ -41,23 +41,23 @@ globalsnapshot-says-away = { $nodes } { $nodes ->
     }. A new snapshot needs every server, so it cannot finish until contact is restored. Payments that do not get through stay in transit and are sent again.
     .short = Every snapshot needs it
     .concept = partial-failure
-globalsnapshot-says-link-is-cut = Messages from { $node } to { $other } are lost, so payments and markers on that channel have to wait until the link works again.
+globalsnapshot-says-link-is-cut = Messages from { $node } to { $other } are lost. Payments and markers on that channel have to wait until the link works again.
     .concept = partial-failure
 globalsnapshot-says-messages-are-lost = The network loses some messages. Servers repeat each one until it is acknowledged, so payments and snapshots only take longer.
     .concept = retry
 globalsnapshot-says-restarted = { $node } has restarted with what is on its disk. The others repeat any payments and markers that it has not acknowledged.
     .concept = crash-recovery
-globalsnapshot-says-resumed = { $node } has resumed, and can handle any payments and markers that were waiting for it.
+globalsnapshot-says-resumed = { $node } is running again after its pause. It can now handle any payments and markers that were waiting for it.
     .concept = partial-failure
 globalsnapshot-says-healed = The network has healed. Servers repeat whatever has not been acknowledged, so payments and markers that were held up can get through.
     .concept = retry
-globalsnapshot-says-missed-money = { $node } counted ${ $sum } instead of ${ $all }. Money left the sender before its balance was counted, and had not yet reached the receiver when the receiver's balance was counted. Without markers, nobody recorded it.
+globalsnapshot-says-missed-money = { $node } counted ${ $sum } instead of ${ $all }. Some money had already left when its sender was counted, but had not yet arrived when its receiver was counted. Without markers, nobody recorded it.
     .short = Counted ${ $sum }, not ${ $all }
     .concept = global-snapshot
 globalsnapshot-says-counted-twice = { $node } counted ${ $sum } instead of ${ $all }. Without markers, the same money was counted at its sender before it left, and again at its receiver.
     .short = Counted ${ $sum }, not ${ $all }
     .concept = global-snapshot
-globalsnapshot-says-overtaken = { $node } counted ${ $sum } instead of ${ $all }, because a payment and a marker swapped places on a channel. Markers work only if channels keep their order.
+globalsnapshot-says-overtaken = { $node } counted ${ $sum } instead of ${ $all }. A payment and a marker swapped places on their way. Markers work only if each channel delivers its messages in order.
     .short = Counted ${ $sum }, not ${ $all }
     .concept = global-snapshot
 

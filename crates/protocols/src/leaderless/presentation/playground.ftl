@@ -1,9 +1,9 @@
 # The texts of the playground.
 
-leaderless-says-stale-read = A read at { $node } was stale: it heard only from { $readers }, while { $key } = { $value } had been confirmed by { $writers }. R + W = { $sum } is not above N = { $all }, so the two groups need not overlap.
+leaderless-says-stale-read = A read at { $node } returned an old value. It heard only from { $readers }, but { $writers } had confirmed { $key } = { $value }. R + W = { $sum } is not above N = { $all }, so the two groups need not overlap.
     .short = Its read missed { $key } = { $value }
     .concept = quorum
-leaderless-says-missed-write = A read at { $node } was stale: a later write had already been confirmed, but it was not the newest version among the copies that the read collected.
+leaderless-says-missed-write = A read at { $node } returned an old value. A later write had already been confirmed, but it was not the newest version among the copies that the read collected.
     .short = Returned an old value
     .concept = quorum
 leaderless-says-stale-by-clock = A read at { $node } returned an old value. Versions are clock times here, so a later write can lose against an earlier one from a node whose clock is ahead.
@@ -12,21 +12,21 @@ leaderless-says-stale-by-clock = A read at { $node } returned an old value. Vers
 leaderless-says-stale-by-stand-in = A read at { $node } returned an old value. The stand-in counts towards a quorum here, so a read and a write need not have any replica in common.
     .short = Returned an old value
     .concept = quorum
-leaderless-says-went-back = A read at { $node } missed a version that an earlier read had already returned, because none of the replicas that answered it had that version.
+leaderless-says-went-back = A read at { $node } missed a version already seen. An earlier read had returned that version, but none of the replicas that answered this read had it.
     .short = Older than an earlier read
     .concept = linearizability
-leaderless-says-asking-for-versions = Before { $node } writes { $key } = { $value }, it asks the replicas for their versions and waits for { $enough ->
+leaderless-says-asking-for-versions = { $node } is preparing to write { $key } = { $value }. It first asks the replicas for their version numbers and waits for { $enough ->
         [one] one answer
        *[other] { $enough } answers
-    }, so that it can choose a higher version.
+    }, so that it can choose a higher number.
     .concept = leaderless-replication
 leaderless-says-writing = { $node } is sending { $key } = { $value } to all replicas. It will confirm the write as soon as { $enough ->
         [one] one of them has
        *[other] { $enough } of them have
     } stored it.
     .concept = quorum
-leaderless-says-written = { $node } has confirmed the write { $key } = { $value }, because { $enough ->
-        [one] one copy was
+leaderless-says-written = { $node } has confirmed the write { $key } = { $value }. { $enough ->
+        [one] One copy was
        *[other] { $enough } copies were
     } stored, which is all that this write had to wait for.
     .concept = quorum
@@ -35,75 +35,75 @@ leaderless-says-reading = { $node } has asked all replicas for { $key }. It will
        *[other] the newest of the first { $enough } copies that arrive
     }.
     .concept = quorum
-leaderless-says-writing-back = { $node } has found a value of { $key }, but holds back its answer until { $enough } replicas have stored that value. This is meant to keep later reads from returning an older one.
+leaderless-says-writing-back = { $node } is not answering the read yet. It has found a value of { $key }, but waits until { $enough } replicas have stored it. This is meant to keep later reads from returning an older one.
     .concept = linearizability
-leaderless-says-read = The read at { $node } returned { $key } = { $value }, which was { $enough ->
+leaderless-says-read = The read at { $node } returned { $key } = { $value }. That was { $enough ->
         [one] the first copy
        *[other] the newest of the first { $enough } copies
     } that it received.
     .concept = quorum
-leaderless-says-read-nothing = The read at { $node } found no value for { $key } in { $enough ->
-        [one] the one answer
-       *[other] the { $enough } answers
-    } that it waited for.
+leaderless-says-read-nothing = The read at { $node } found no value for { $key }. It waited for { $enough ->
+        [one] one answer, which did not contain a value
+       *[other] { $enough } answers, and none of them contained a value
+    }.
     .short = Found no value
     .concept = quorum
 leaderless-says-read-siblings = The read at { $node } returned several values of { $key }. They were written without knowledge of each other, so the client has to merge them.
     .concept = vector-clock
-leaderless-says-read-failed = The read at { $node } failed: it needed { $enough ->
+leaderless-says-read-failed = The read at { $node } failed. It needed { $enough ->
         [one] one answer
        *[other] { $enough } answers
-    }, but had only { $count } when its time ran out.
+    } from the replicas, but had only { $count } when its time ran out.
     .short = Read failed: { $count } of { $enough } answers
     .concept = cap
-leaderless-says-write-failed = The write at { $node } was not confirmed: it needed { $enough ->
+leaderless-says-write-failed = The write at { $node } was not confirmed. It needed { $enough ->
         [one] one answer
        *[other] { $enough } answers
-    }, but had only { $count } when its time ran out.
+    } from the replicas, but had only { $count } when its time ran out.
     .short = Write failed: { $count } of { $enough } answers
     .concept = cap
-leaderless-says-enough-left = { $node } has lost contact with { $away }, but still reaches { $count } of the { $all } replicas, counting itself. That is enough to read (R = { $read }) and to write (W = { $write }).
+leaderless-says-enough-left = { $node } can still read and write. It has lost contact with { $away }, but reaches { $count } of the { $all } replicas, counting itself. A read needs R = { $read }, and a write needs W = { $write }.
     .short = { $count } of { $all } are enough
     .concept = quorum
-leaderless-says-too-few = Without { $away }, { $node } reaches only { $count } of the { $all } replicas, counting itself. That is too few for a new read (R = { $read }) or write (W = { $write }).
+leaderless-says-too-few = { $node } cannot complete new reads or writes. Without { $away }, it reaches only { $count } of the { $all } replicas, counting itself. A read needs R = { $read }, and a write needs W = { $write }.
     .short = Reaches only { $count } of { $all }
     .concept = cap
-leaderless-says-only-reads = Without { $away }, { $node } reaches { $count } of the { $all } replicas, counting itself. That is enough to read (R = { $read }), but too few to write (W = { $write }).
+leaderless-says-only-reads = { $node } can read, but cannot complete new writes. Without { $away }, it reaches { $count } of the { $all } replicas, counting itself. A read needs only R = { $read }, but a write needs W = { $write }.
     .short = Can read, but not write
     .concept = cap
-leaderless-says-only-writes = Without { $away }, { $node } reaches { $count } of the { $all } replicas, counting itself. That is enough to write (W = { $write }), but too few to read (R = { $read }).
+leaderless-says-only-writes = { $node } can write, but cannot complete new reads. Without { $away }, it reaches { $count } of the { $all } replicas, counting itself. A write needs only W = { $write }, but a read needs R = { $read }.
     .short = Can write, but not read
     .concept = cap
-leaderless-says-cannot-write-back = { $node } reaches only { $count } of the { $all } replicas, too few to write (W = { $write }). That blocks reads too, because they must first write the value that they find back to W replicas.
+leaderless-says-cannot-write-back = { $node } cannot write, which blocks reads too. It reaches only { $count } of the { $all } replicas, and a write needs W = { $write }. A read must first write the value that it finds back to W replicas.
     .short = Reaches only { $count } of { $all }
     .concept = quorum
-leaderless-says-cannot-find-version = { $node } reaches only { $count } of the { $all } replicas, too few to read (R = { $read }). That blocks new writes too, because they begin by reading the current version.
+leaderless-says-cannot-find-version = { $node } cannot read, which blocks new writes too. It reaches only { $count } of the { $all } replicas, and a read needs R = { $read }. A write begins by reading the current version.
     .short = Reaches only { $count } of { $all }
     .concept = quorum
 leaderless-says-needs-stand-in = { $node } reaches only { $count } of the { $all } replicas. When a request lacks its quorum, { $node } asks the stand-in to take the place of one missing replica.
     .short = Reaches only { $count } of { $all }
     .concept = leaderless-replication
-leaderless-says-stand-in-stopped = With { $nodes } out of action, no node can take the place of a replica that does not answer.
+leaderless-says-stand-in-stopped = No node can stand in for a missing replica. That is the job of { $nodes }, the stand-in, which is out of action.
     .concept = leaderless-replication
-leaderless-says-restarted = { $node } has restarted with the copies that were on its disk. It takes part again at once, without checking whether it has missed a write.
+leaderless-says-restarted = { $node } has restarted and takes part again at once. It has the copies that were on its disk, and does not check whether it has missed a write.
     .short = Back with its disk
     .concept = crash-recovery
 leaderless-says-behind = x = { $value } has not been stored at { $behind } yet. { $node } keeps a reminder, called a hint, and sends the value again until every replica has confirmed it.
     .short = Does not have x = { $value } yet
     .concept = eventual-consistency
-leaderless-says-copies-differ = The replicas hold different copies of x, so the result of a read can depend on which of them answer first.
+leaderless-says-copies-differ = The replicas hold different copies of x. The result of a read can depend on which of them answer first.
     .concept = eventual-consistency
-leaderless-says-caught-up = { $node } has sent its copy again to repair what was missed, and every replica now holds x = { $value }.
+leaderless-says-caught-up = Every replica now holds x = { $value }. { $node } sent its copy again to repair what had been missed.
     .concept = eventual-consistency
-leaderless-says-all-agree = Every replica has x = { $value } on its disk, so at the moment it makes no difference which of them answer a read.
+leaderless-says-all-agree = Every replica has x = { $value } on its disk. At the moment it makes no difference which of them answer a read.
     .concept = replication
 leaderless-says-no-leader = No replica has a value for x. There is no leader, so a client can send its request to any of them.
     .concept = leaderless-replication
-leaderless-says-quorums-overlap = With N = { $all }, any write quorum (W = { $write }) and any read quorum (R = { $read }) have at least one replica in common, because R + W is above N.
+leaderless-says-quorums-overlap = A read and a write always share a replica. A write waits for W = { $write } of the N = { $all } replicas and a read for R = { $read }. These groups, called quorums, overlap because R + W is above N.
     .concept = quorum
-leaderless-says-quorums-may-miss = With N = { $all }, a write quorum (W = { $write }) and a read quorum (R = { $read }) need not share a replica, so a read can miss a confirmed write.
+leaderless-says-quorums-may-miss = A read can miss a confirmed write. A write waits for W = { $write } of the N = { $all } replicas and a read for R = { $read }, so these groups, called quorums, need not share a replica.
     .concept = quorum
-leaderless-says-sloppy = The stand-in may count towards a quorum. That keeps more requests working, but a read and a write need not share a replica.
+leaderless-says-sloppy = A spare node may answer for a missing replica. This stand-in counts towards a quorum, which keeps more requests working. But a read and a write then need not share a replica.
     .concept = quorum
 
 leaderless-control-replicas = Replicas (N)

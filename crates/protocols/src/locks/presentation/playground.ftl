@@ -1,94 +1,94 @@
 # The texts of the playground.
 
-locks-says-lost-update = An addition was lost: the store accepted a write that was based on an outdated number, and so overwrote what had happened in between.
+locks-says-lost-update = An addition was lost. The store accepted a write that was based on an outdated number, and so overwrote what had happened in between.
     .short = An addition was lost
     .concept = race-condition
-locks-says-two-holders = { $node } found its lease valid by its own clock, although the lock service had already given the lock away again.
+locks-says-two-holders = { $node } wrongly believed that it still held the lock. By its own clock its lease had not run out, but the lock service had already given the lock away again.
     .short = Thought it still had the lock
     .concept = lease
-locks-says-old-token-accepted = The store accepted a write with the old token { $place }, although a later holder of the lock had already written.
+locks-says-old-token-accepted = The store accepted a write from an earlier lock holder. The write carried the old token { $place }, and a later holder of the lock had already written.
     .short = Accepted an old token
     .concept = distributed-lock
-locks-says-busy = { $node } turned the last request away, because it was still busy with an earlier one.
+locks-says-busy = { $node } turned the last request away. It was still busy with an earlier one.
     .concept = distributed-lock
-locks-says-not-worker = { $node } turned the request away, because only workers add to the number.
+locks-says-not-worker = { $node } turned the request away. It is not a worker, and only workers add to the number.
     .concept = distributed-lock
-locks-says-fenced = The store refused token { $token } from { $of }, because it had already seen token { $highest }. This kept a worker with an outdated lease from overwriting newer work.
+locks-says-fenced = The store refused the old token { $token } from { $of }. It had already seen token { $highest }. This kept a worker with an outdated lease from overwriting newer work.
     .short = Refused the old token { $token }
     .concept = distributed-lock
-locks-says-value-changed = The store refused a write from { $of }, because the number had changed from { $old } to { $value } since that worker read it.
+locks-says-value-changed = The store refused a write from { $of }. The number had changed from { $old } to { $value } since that worker read it.
     .short = The number had changed
     .concept = race-condition
-locks-says-too-slow = When { $node } finished its work, it could no longer rely on its lease of { $length }. It threw the result away and asked for the lock again.
+locks-says-too-slow = { $node } finished too late and threw its result away. Its lease on the lock lasts only { $length }, and it could no longer rely on it. It asked for the lock again.
     .short = Its lease ran out
     .concept = lease
-locks-says-late-grant = The lock reached { $node } so late that it could no longer rely on its lease of { $length }.
+locks-says-late-grant = The lock reached { $node } too late to be used. A lease on the lock lasts only { $length }, and by then { $node } could no longer rely on it.
     .short = The grant came too late
     .concept = lease
-locks-says-expired = The lock service took the lock back from { $holder }, because no release had arrived within the lease of { $length }. It cannot tell whether a silent worker has crashed or is only slow.
+locks-says-expired = The lock service took the lock back from { $holder }. No release had arrived within the lease of { $length }. The service cannot tell whether a silent worker has crashed or is only slow.
     .short = Took the lock back
     .concept = lease
-locks-says-waits-after-restart = After its restart, the lock service found on its disk that { $holder } had the lock. It could not know since when, so it started that lease again from the beginning.
+locks-says-waits-after-restart = The lock service started { $holder }'s lease all over again. After its restart, it found on its disk that { $holder } had the lock, but it could not know since when.
     .concept = crash-recovery
 locks-says-worker-restarted = { $node } has restarted. Workers keep nothing on disk, so any work or lease that it had before is forgotten.
     .short = Forgot its work
     .concept = crash-recovery
-locks-says-restarted = { $node } has restarted with everything that it had written to its disk, and can answer the workers again.
+locks-says-restarted = { $node } has restarted and can answer the workers again. It still has everything that it had written to its disk.
     .short = Back with its disk
     .concept = crash-recovery
-locks-says-service-stopped = With the lock service out of action, the lock cannot be granted to anyone. A worker that already has a lease does not need the service to finish.
+locks-says-service-stopped = The lock cannot be granted to anyone. The lock service is out of action, but a worker that already has a lease does not need the service to finish.
     .short = Nobody can get the lock
     .concept = distributed-lock
-locks-says-service-unused = The lock service is out of action, but that makes no difference, because the workers are not using a lock.
+locks-says-service-unused = The workers can do without the lock service. It is out of action, but that makes no difference, because they are not using a lock.
     .short = Not needed
     .concept = race-condition
-locks-says-store-stopped = With the store out of action, nobody can read or change the number. A worker that needs it keeps asking until the store is back.
+locks-says-store-stopped = Nobody can read or change the number. The store that holds it is out of action, and a worker that needs it keeps asking until the store is back.
     .short = No reads or writes
     .concept = crash-recovery
-locks-says-holder-stopped = { $nodes } is out of action while the lock is lent to it. Unless it has already sent its release, the others must wait until its lease of { $length } runs out.
+locks-says-holder-stopped = { $nodes } holds the lock, but is out of action. Unless it has already sent its release, the others must wait until its lease of { $length } runs out.
     .short = Cannot release the lock
     .concept = lease
-locks-says-worker-stopped = { $nodes } { $nodes ->
-        [one] is out of action, but does
-       *[other] are out of action, but do
-    } not hold the lock, so nobody else has to wait.
+locks-says-worker-stopped = Nobody has to wait for { $nodes }. { $nodes ->
+        [one] That worker is out of action, but does
+       *[other] Those workers are out of action, but do
+    } not hold the lock.
     .short = Holds nobody up
     .concept = distributed-lock
-locks-says-cut-from-service = { $away } { $away ->
-        [one] has
-       *[other] have
-    } lost contact with the lock service, and so cannot get a new lease. A lease that was already granted runs out by itself.
+locks-says-cut-from-service = { $away } cannot get a new lease on the lock. { $away ->
+        [one] It has
+       *[other] They have
+    } lost contact with the lock service. A lease that was already granted runs out by itself.
     .short = Cut off from the lock service
     .concept = partition
-locks-says-cut-from-store = { $away } { $away ->
-        [one] has
-       *[other] have
-    } lost contact with the store, and so cannot finish a new addition until the network heals.
+locks-says-cut-from-store = { $away } cannot finish a new addition. { $away ->
+        [one] It has lost contact with the store that holds the number, and has
+       *[other] They have lost contact with the store that holds the number, and have
+    } to wait until the network heals.
     .short = Cut off from the store
     .concept = partition
-locks-says-asks = { $node } is asking for the lock, so that nobody else changes the number between its read and its write.
+locks-says-asks = { $node } is asking for the lock. The lock is meant to keep others from changing the number between { $node }'s read and its write.
     .concept = mutual-exclusion
-locks-says-waits = { $node } has to wait, because the lock is lent to { $holder }. It keeps asking until the lock is released or the lease runs out.
+locks-says-waits = { $node } has to wait for the lock. It is lent to { $holder }, so { $node } keeps asking until the lock is released or the lease runs out.
     .short = Waiting for the lock
     .concept = mutual-exclusion
 locks-says-works = { $node } holds the lock with token { $token }. It has to read the number and finish its work before its lease of { $length } runs out.
     .concept = lease
-locks-says-writes = { $node } found its lease still valid, and went ahead with its write, using token { $token }. It will not check the lease again, however long the write takes.
+locks-says-writes = { $node } is going ahead with its write, using token { $token }. It found its lease still valid, and will not check it again, however long the write takes.
     .concept = distributed-lock
-locks-says-lost-lock = { $node } is still working with token { $token }, and has not noticed that the lock service has taken the lock back.
+locks-says-lost-lock = { $node } has lost the lock without noticing. The lock service has taken it back, but { $node } is still working with token { $token }.
     .short = Has lost the lock
     .concept = lease
-locks-says-works-without-lock = { $node } is adding 1 without a lock, so another worker may change the number between its read and its write.
+locks-says-works-without-lock = { $node } is adding 1 without a lock. Another worker may change the number between { $node }'s read and its write.
     .concept = race-condition
-locks-says-stored = The store accepted the write from { $of }, which made the number { $value }.
+locks-says-stored = The store accepted the write from { $of }. That made the number { $value }.
     .concept = distributed-lock
-locks-says-unprotected = There is no lock and the store accepts every write, so two workers can overwrite each other's additions.
+locks-says-unprotected = Two workers can overwrite each other's additions. There is no lock, and the store accepts every write.
     .concept = race-condition
 locks-says-compares = There is no lock. Instead, the store accepts a write only if the number is still the one that the worker read.
     .concept = race-condition
-locks-says-ignores-tokens = The store ignores tokens, so it accepts a delayed write even from a worker whose lease ran out long ago.
+locks-says-ignores-tokens = The store accepts even a badly delayed write. It ignores the tokens that show which lease is newer, so the write may come from a worker whose lease ran out long ago.
     .concept = distributed-lock
-locks-says-checks-tokens = Each lease lasts { $length } and comes with a new token. The store refuses a write whose token is lower than one that it has recorded.
+locks-says-checks-tokens = The lock is lent for { $length } at a time. Each such lease comes with a new number, its token. The store refuses a write whose token is lower than one that it has recorded.
     .concept = distributed-lock
 
 locks-control-lease_ms = Length of a lease

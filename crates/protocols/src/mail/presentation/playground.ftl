@@ -1,75 +1,75 @@
 # The texts of the playground.
 
 mail-says-rule = { $delete_early ->
-        [0] A server keeps each email until the next one accepts it. It retries every { $retry }, and gives up after { $limit }.
-       *[other] Servers delete each email as soon as they have sent it, so one lost message loses the email.
+        [0] A server keeps each email until the next accepts it. It retries every { $retry }, and gives up after { $limit }.
+       *[other] One lost message is enough to lose an email. Servers delete each email as soon as they have sent it, so they cannot send it again.
     }
     .concept = electronic-mail
 mail-says-forwards = { $node } is passing { $bounce ->
         [0] “{ $mail }”
        *[other] the bounce of “{ $mail }”
-    } to { $next }, and keeps its own copy until it hears that it was accepted.
+    } to { $next }. It keeps its own copy until it hears that { $next } has accepted it.
     .concept = electronic-mail
     .short = Keeps a copy until accepted
-mail-says-retries = { $node } has had no confirmation from { $next }, so it has sent { $bounce ->
+mail-says-retries = { $node } has sent { $bounce ->
         [0] “{ $mail }”
        *[other] the bounce of “{ $mail }”
-    } again.
+    } again. It has had no confirmation from { $next }, so it does not know whether the email arrived.
     .concept = retry
     .short = No confirmation, so it retries
-mail-says-held = { $nodes } is { $fault ->
+mail-says-held = { $peer } keeps { $bounce ->
+        [0] “{ $mail }”
+       *[other] the bounce of “{ $mail }”
+    } in its queue. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so { $peer } keeps { $bounce ->
-        [0] “{ $mail }”
-       *[other] the bounce of “{ $mail }”
-    } in its queue, and tries again every { $retry } until it succeeds or gives up.
+    }, so { $peer } tries again every { $retry } until it succeeds or gives up.
     .concept = retry
     .short = The email waits here
-mail-says-stopped = { $nodes } is { $fault ->
+mail-says-stopped = { $nodes } cannot accept or forward mail. It is { $fault ->
         [down] down
        *[paused] paused
-    }, so it cannot accept or forward mail. { $count ->
-        [0] Its queue is empty, so no email is stuck there.
-        [one] One email waits in its queue until it is back.
-       *[other] { $count } emails wait in its queue until it is back.
+    }, { $count ->
+        [0] but its queue is empty, so no email is stuck there.
+        [one] and one email waits in its queue until it is back.
+       *[other] and { $count } emails wait in its queue until it is back.
     }
     .concept = partial-failure
     .short = No mail gets through here
-mail-says-chain-is-cut = { $nodes } is { $fault ->
+mail-says-chain-is-cut = New emails between { $peer } and { $nodes } would have to wait. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and there is no other route, so neither can get an email confirmed by the other. New emails would have to wait in a queue.
+    }, and there is no other route, so neither can get an email confirmed by the other.
     .concept = partition
     .short = No other route
-mail-says-delivered = “{ $mail }” has reached the recipient’s inbox at { $node }, so no other server needs to keep it.
+mail-says-delivered = “{ $mail }” has reached the recipient’s inbox at { $node }. No other server needs to keep it any longer.
     .concept = electronic-mail
     .short = It has reached its recipient
-mail-says-recognised = “{ $mail }” reached { $node } more than once. It recognised the Message-ID, so it did not put the copy into the inbox.
+mail-says-recognised = { $node } dropped an extra copy of “{ $mail }”. The email arrived more than once, but { $node } recognised its unique label, the Message-ID, and kept the copy out of the inbox.
     .concept = idempotency
     .short = Same ID: copy dropped
-mail-says-gave-up = { $node } had no confirmation from { $next } for { $waited }, so it gave up and is returning “{ $mail }” to its sender.
+mail-says-gave-up = { $node } is returning “{ $mail }” to its sender. It had no confirmation from { $next } for { $waited }, so it gave up. A returned email is called a bounce.
     .concept = timeout
     .short = Gave up after { $waited }
-mail-says-bounced = “{ $mail }” has bounced back to its sender at { $node }, because a server could not get it confirmed by the next one within { $limit }.
+mail-says-bounced = “{ $mail }” has bounced back to its sender at { $node }. A server could not get it confirmed by the next one within { $limit }, and gave up.
     .concept = electronic-mail
     .short = Returned to the sender
-mail-says-set-aside = { $next } did not confirm the bounce of “{ $mail }”, so { $node } set it aside. A bounce is never bounced, or it could travel for ever.
+mail-says-set-aside = { $node } gave up returning “{ $mail }” to its sender. { $next } did not confirm this bounce, so { $node } set it aside. A bounce is never bounced, or it could travel for ever.
     .concept = electronic-mail
 mail-says-delivered-twice = { $node } put the same email into the inbox twice. A second copy arrived, and the server did not check its Message-ID.
     .concept = idempotency
-mail-says-deleted-early = { $node } deleted an email before the next server had stored it. At that moment no disk had a copy from which to send it again.
+mail-says-deleted-early = { $node } deleted an email too early. The next server had not stored it yet, so at that moment no disk had a copy from which to send it again.
     .concept = electronic-mail
-mail-says-accepted-early = A server confirmed an email before writing it to disk, so the previous server deleted the only stored copy.
+mail-says-accepted-early = The only stored copy of an email was deleted. A server confirmed the email before writing it to disk, so the previous server deleted its own copy.
     .concept = crash-recovery
 mail-says-restarted = { $node } has restarted. It accepts mail again, and carries on with any emails in the queue on its disk.
     .concept = crash-recovery
     .short = Accepting mail again
-mail-says-reconnected = All servers can reach each other again, so any queued email can move on with the next attempt.
+mail-says-reconnected = All servers can reach each other again. Any email that waits in a queue can move on with the next attempt.
     .concept = retry
 
 mail-control-retry_ms = Time between attempts

@@ -1,20 +1,20 @@
 # The texts of the playground.
 
-mapreduce-says-rule = A task gives the same result on any worker, so it is safe to run it again. { $backup_ms ->
+mapreduce-says-rule = It is safe to run a task again. It gives the same result on any worker. { $backup_ms ->
         [0] Backup tasks are off, so a job waits for its slowest worker.
        *[other] After { $backup }, an unfinished task may also go to an idle worker as a backup.
     }
     .concept = mapreduce
-mapreduce-says-no-job = The coordinator has no job, so it hands out no tasks until a client asks it to count the words.
+mapreduce-says-no-job = The coordinator has no job. It hands out no tasks to the workers until a client asks it to count the words.
     .concept = mapreduce
-mapreduce-says-mapping = The job is in its map phase, with { $maps ->
+mapreduce-says-mapping = The job is in its map phase. The text comes in { $maps ->
         [one] one piece
        *[other] { $maps } pieces
-    } of text. A worker counts the words of one piece at a time, and keeps that output for the reduce tasks.
+    }. A worker counts the words of one piece at a time, and keeps that output for the reduce tasks, which add up the counts.
     .concept = mapreduce
 mapreduce-says-reducing = All map tasks are reported as done. Each reduce task now has to fetch the counts for its share of the words from the workers, and add them up.
     .concept = mapreduce
-mapreduce-says-done = The job is done, and { $node } has the word counts. It took { $took }, with { $maps ->
+mapreduce-says-done = The job is done after { $took }. { $node } has the word counts, which took { $maps ->
         [one] one map task
        *[other] { $maps } map tasks
     } in a cluster of { $workers ->
@@ -23,34 +23,31 @@ mapreduce-says-done = The job is done, and { $node } has the word counts. It too
     }.
     .concept = mapreduce
     .short = Done in { $took }
-mapreduce-says-unnoticed = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+mapreduce-says-unnoticed = { $peer } has not noticed the problem with { $nodes } yet. { $nodes ->
+        [one] That worker is
+       *[other] Those workers are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, but { $peer } has not noticed yet. It waits for at least { $silence } of silence before it declares a worker failed and reassigns its work.
+    }, but only after at least { $silence } of silence does { $peer } declare a worker failed and reassign its work.
     .concept = failure-detector
     .short = Not noticed yet
-mapreduce-says-written-off = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+mapreduce-says-written-off = { $peer } has declared { $nodes } failed. { $nodes ->
+        [one] That worker is
+       *[other] Those workers are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $peer } got no answer to its pings, so it has declared { $nodes ->
-        [one] that worker
-       *[other] those workers
-    } failed and gives the remaining tasks to the others.
+    }. { $peer } got no answer to its pings, so it gives the remaining tasks to the others.
     .concept = fault-tolerance
     .short = Others take over its work
-mapreduce-says-fewer-workers = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+mapreduce-says-fewer-workers = A job can still run without { $nodes }. { $nodes ->
+        [one] That worker is
+       *[other] Those workers are
     } { $fault ->
         [down] down
         [paused] paused
@@ -59,10 +56,10 @@ mapreduce-says-fewer-workers = { $nodes } { $nodes ->
     }, but any worker can run any task, so { $count ->
         [one] the one remaining worker is
        *[other] the { $count } remaining workers are
-    } enough for a job.
+    } enough.
     .concept = fault-tolerance
     .short = Others can do its tasks
-mapreduce-says-no-worker = { $nodes } { $nodes ->
+mapreduce-says-no-worker = No job can make progress. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -70,42 +67,42 @@ mapreduce-says-no-worker = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $peer } has no worker left and does no counting itself, so a job cannot make progress.
+    }, so { $peer } has no worker left, and it does no counting itself.
     .concept = partial-failure
     .short = No worker is left
-mapreduce-says-no-coordinator = { $nodes } is { $fault ->
+mapreduce-says-no-coordinator = No job can finish without the coordinator. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }, so no tasks are handed out and no job can finish. { $fault ->
+    }, so no tasks are handed out. { $fault ->
         [down] It kept track of its job only in memory, so an unfinished job has to start all over.
        *[paused] The workers’ reports wait until it resumes.
     }
     .concept = mapreduce
     .short = Nobody hands out tasks
-mapreduce-says-output-lost = { $node } gave up the map output on { $worker } as lost, so it scheduled { $count ->
-        [one] one finished map task
-       *[other] { $count } finished map tasks
-    } to run again.
+mapreduce-says-output-lost = { $count ->
+        [one] One finished map task has
+       *[other] { $count } finished map tasks have
+    } to run again. The output was kept on { $worker }, and { $node } gave it up as lost.
     .concept = mapreduce
     .short = Lost map output is redone
-mapreduce-says-output-kept = { $node } did not repeat the finished map tasks of { $worker }, so reduce tasks may wait for output that no longer exists.
+mapreduce-says-output-kept = Reduce tasks may wait for output that no longer exists. { $node } did not repeat the finished map tasks of { $worker }, which produced that output.
     .concept = mapreduce
-mapreduce-says-backup = { $slow } had not reported { $kind } task { $number } in time, so { $node } gave it to { $worker } as well. Whichever result arrives first counts.
+mapreduce-says-backup = { $node } gave { $kind } task { $number } to { $worker } as well. { $slow } had not reported its result in time. Whichever result arrives first counts.
     .concept = mapreduce
     .short = Started a backup task
-mapreduce-says-back = { $node } heard from { $worker } again, so it stopped treating that worker as failed.
+mapreduce-says-back = { $node } stopped treating { $worker } as failed. It heard from that worker again.
     .concept = failure-detector
-mapreduce-says-scattered = The count of a word was split over several results, because the map tasks disagreed about which reduce task it belongs to.
+mapreduce-says-scattered = One word’s count was split over several results. The map tasks disagreed about which reduce task should add up that word.
     .concept = sharding
-mapreduce-says-counted-twice = The result was too high, because a reduce task received the same map output twice and added it both times.
+mapreduce-says-counted-twice = The word count came out too high. A reduce task received the same map output twice, and added it both times.
     .concept = idempotency
-mapreduce-says-coordinator-restarted = { $node } restarted with no memory of any job, so a client has to submit an unfinished job again.
+mapreduce-says-coordinator-restarted = { $node } restarted with no memory of any job. If a job was unfinished, a client has to submit it again.
     .concept = crash-recovery
     .short = Earlier jobs are forgotten
-mapreduce-says-worker-restarted = { $node } has restarted and can take tasks again, but the crash erased any task and map output that it had.
+mapreduce-says-worker-restarted = { $node } has restarted and can take tasks again. The crash erased any task and map output that it had.
     .concept = crash-recovery
     .short = Back, without its old output
-mapreduce-says-reconnected = All nodes can reach each other again, so every worker can take tasks and share its map output.
+mapreduce-says-reconnected = All nodes can reach each other again. Every worker can take tasks and share its map output.
     .concept = partition
 
 mapreduce-control-workers = Workers

@@ -2,57 +2,57 @@
 
 rpc-says-rule = The timeout for a call is { $timeout }{ $pauses ->
         [0] .
-       *[other] , and back-off adds a growing pause before each retry.
+       *[other] . Back-off adds a growing pause before each retry.
     } { $keys ->
         [0] Idempotency keys are off, so the bank cannot tell a repeated call from a new one.
        *[other] Every call carries an idempotency key, and the bank does not pay again for a key that it remembers.
     }
     .concept = idempotency
-rpc-says-waits = { $node } has called the bank to pay for order { $order } and is waiting for the reply. Its timeout is { $timeout }.
+rpc-says-waits = { $node } is waiting for the bank’s reply. It has called the bank to pay for order { $order }, and its timeout is { $timeout }.
     .concept = remote-procedure-call
     .short = Waiting for the reply
-rpc-says-retries = { $node } got no confirmation of order { $order } before its timeout of { $timeout }, so it has called again. It cannot tell whether the call was lost, the reply was lost, or the bank is slow.
+rpc-says-retries = { $node } has called the bank again about order { $order }. No confirmation came before its timeout of { $timeout }. It cannot tell whether the call was lost, the reply was lost, or the bank is slow.
     .concept = retry
     .short = Timed out, so it calls again
-rpc-says-backs-off = { $node } has no confirmation of order { $order }, so it has called again. With back-off, its pauses between attempts tend to grow, which takes load off the bank.
+rpc-says-backs-off = { $node } has called the bank again about order { $order }. It has no confirmation yet. With back-off, its pauses between attempts tend to grow, which takes load off the bank.
     .concept = retry
     .short = Pausing between retries
 rpc-says-never-retries = { $node } is waiting for the reply about order { $order }. Retries are switched off, so if a message is lost, it waits for ever.
     .concept = retry
-rpc-says-confirmed = The bank’s reply has reached { $node }, so it has told its client that order { $order } is paid.
+rpc-says-confirmed = Order { $order } is paid. The bank’s reply has reached { $node }, which has told its client.
     .concept = remote-procedure-call
     .short = The reply has arrived
-rpc-says-no-server = { $nodes } is { $fault ->
+rpc-says-no-server = New calls from { $peer } get no reply. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so new calls from { $peer } get no reply. To a caller, a crash, a broken link and a slow server all look the same.
+    }, but to a caller, a crash, a broken link and a slow server all look the same.
     .concept = partial-failure
     .short = Calls get no reply
-rpc-says-caller-stopped = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+rpc-says-caller-stopped = Clients get no answer from { $nodes }. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
        *[paused] paused
-    }, so clients get no answer there. A call that was already sent may still be paid, although nobody is told.
+    }. A call that was already sent to the bank may still be paid, although nobody is told.
     .concept = partial-failure
     .short = Its clients get no answer
 rpc-says-paid-twice = { $node } has paid for order { $order } more than once. The same call reached it again, and without an idempotency key it looked like a new one.
     .concept = idempotency
     .short = The copy looked like a new call
-rpc-says-key-failed = { $node } paid twice for order { $place }, because it did not know the key of the repeated call. A key must stay the same in every attempt, and must survive a crash.
+rpc-says-key-failed = { $node } paid twice for order { $place }. It did not know the idempotency key of the repeated call. A key must stay the same in every attempt, and must survive a crash.
     .concept = idempotency
 rpc-says-recognised = The call for order { $order } reached { $node } again. It recognised the idempotency key, so the copy caused no extra payment.
     .concept = idempotency
     .short = Same key: no extra payment
-rpc-says-gave-up = { $node } gave up on order { $order } when its deadline passed. It does not know whether the order was paid.
+rpc-says-gave-up = { $node } gave up on order { $order }. Its deadline passed, and it does not know whether the order was paid.
     .concept = timeout
     .short = Paid or not? Unknown
-rpc-says-refused = { $node } refused the call for order { $order } because its queue was full.
+rpc-says-refused = { $node } refused the call for order { $order }. Its queue of waiting calls was full.
     .concept = scalability
-rpc-says-backlog = Calls have piled up at { $node }, which needs { $work } for each. The longer they wait, the more likely their callers are to time out.
+rpc-says-backlog = Calls have piled up at { $node }. It needs { $work } for each, and the longer they wait, the more likely their callers are to time out.
     .concept = retry
     .short = Calls are piling up
 rpc-says-server-restarted = { $node } has restarted and takes calls again. It knows only the payments on its disk, so any call that it missed has to be repeated.
@@ -61,7 +61,7 @@ rpc-says-server-restarted = { $node } has restarted and takes calls again. It kn
 rpc-says-caller-restarted = { $node } has restarted. It kept its open calls only in memory, so it does not retry any order from before the crash.
     .concept = crash-recovery
     .short = Earlier calls are forgotten
-rpc-says-reconnected = All nodes can reach each other again, so calls and replies can get through.
+rpc-says-reconnected = All nodes can reach each other again. Calls to the bank and its replies can get through.
     .concept = partition
 
 rpc-control-timeout_ms = Timeout before a retry
