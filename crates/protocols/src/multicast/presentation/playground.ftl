@@ -2,103 +2,103 @@
 
 multicast-says-rule = { $order ->
         [0] Servers deliver each message as soon as it arrives. Nobody waits, but two servers can apply the same updates in different orders.
-        [1] FIFO order requires each sender's messages to be delivered in the order in which they were sent. Messages from different senders may still be swapped.
-        [2] Causal order requires a message to be delivered after everything that its sender had delivered. Messages that were sent independently may still be swapped.
-        [3] One server, the sequencer, numbers all messages, so that every server can deliver them in the same order.
-       *[4] Every server proposes a timestamp for each message, so that all can agree on one order without a leader.
+        [1] Each sender's messages must stay in order. FIFO order requires servers to deliver them in the order in which they were sent. Messages from different senders may still be swapped.
+        [2] A message must wait for its causes. Causal order requires it to be delivered after everything that its sender had delivered. Messages sent independently may still be swapped.
+        [3] One server, the sequencer, numbers all messages. By following these numbers, every server can deliver them in the same order.
+       *[4] Servers can agree on one order without a leader. Every server proposes a timestamp for each message, and the sender picks the final one from these proposals.
     }
     .concept = ordered-multicast
-multicast-says-waits-for-earlier = { $node } is holding “{ $text }” back, because an earlier message from the same sender has not arrived.
+multicast-says-waits-for-earlier = { $node } is holding “{ $text }” back. An earlier message from the same sender has not arrived yet.
     .short = Waits for an earlier message
     .concept = ordered-multicast
-multicast-says-waits-for-cause = { $node } is holding “{ $text }” back, because its sender had seen another message that { $node } has not delivered yet.
+multicast-says-waits-for-cause = { $node } is holding “{ $text }” back. Its sender had seen another message, which may be its cause, and { $node } has not delivered that one yet.
     .short = Waits for the cause
     .concept = causal-order
-multicast-says-waits-for-turn = { $node } knows the place of “{ $text }” in the order, but is holding it back, because a message that may come before it is not ready.
+multicast-says-waits-for-turn = { $node } is holding “{ $text }” back until its turn. It knows this message's place in the order, but one that may come before it is not ready.
     .short = Waits for its turn
     .concept = total-order
-multicast-says-waits-for-number = { $node } has the message “{ $text }”, but may not deliver it until it learns which number the sequencer gives it.
+multicast-says-waits-for-number = { $node } may not deliver “{ $text }” yet. It has the message, but must first learn its number from the sequencer, the server that decides the order.
     .short = Waits for a number
     .concept = total-order
-multicast-says-waits-for-timestamp = { $node } has the message “{ $text }”, but may not deliver it until it learns the final timestamp, which the sender picks from the servers' proposals.
+multicast-says-waits-for-timestamp = { $node } may not deliver “{ $text }” yet. It has the message, but must first learn its final timestamp, which the sender picks from the servers' proposals.
     .short = Waits for the timestamp
     .concept = total-order
 multicast-says-behind = { $nodes } { $nodes ->
         [one] has
        *[other] have
-    } not delivered every message yet, so the servers' copies can differ for now.
+    } not delivered every message yet. For now, the servers' copies of the data can differ.
     .concept = ordered-multicast
-multicast-says-same-balance = Every server has delivered all messages, the last of which was “{ $text }”, and has arrived at the same balance of { $balance }.
+multicast-says-same-balance = Every server has the same balance of { $balance }. Each has delivered all messages, the last of which was “{ $text }”.
     .concept = state-machine
-multicast-says-all-delivered = Every server has delivered all messages, the last of which was “{ $text }”.
+multicast-says-all-delivered = Every server has delivered all messages. The last one was “{ $text }”.
     .concept = ordered-multicast
-multicast-says-balances-differ = All servers have delivered the same messages, but in different orders. So { $first } has a balance of { $balance }, while { $node } has { $own }.
+multicast-says-balances-differ = The servers ended up with different balances. They all delivered the same messages, but in different orders, so { $first } has { $balance } while { $node } has { $own }.
     .short = Same updates, other balance
     .concept = total-order
-multicast-says-orders-differ = All servers have delivered the same messages, but not in the same order.
+multicast-says-orders-differ = The servers delivered the messages in different orders. No message is missing anywhere, but that alone does not give them the same order.
     .concept = total-order
-multicast-says-no-sequencer = The sequencer is { $fault ->
+multicast-says-no-sequencer = Nobody can deliver new messages for now. They need a number from the sequencer, which is { $fault ->
         [down] down
        *[paused] paused
-    }, and no other server takes over. New messages get no number, so nobody can deliver them until it is back.
+    }, and no other server takes over its job.
     .short = Nobody numbers messages
     .concept = total-order
-multicast-says-cut-from-sequencer = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
-    } cut off from the sequencer, and cannot deliver new messages without its numbers. Waiting is the price of having the same order everywhere.
+multicast-says-cut-from-sequencer = { $nodes } cannot deliver new messages. { $nodes ->
+        [one] It is
+       *[other] They are
+    } cut off from the sequencer, which numbers the messages. To keep the same order everywhere, a server has to wait for those numbers.
     .short = Gets no numbers
     .concept = total-order
-multicast-says-no-agreement = { $nodes } { $nodes ->
+multicast-says-no-agreement = Nobody can deliver new messages for now. Their order depends on a proposed timestamp from every server, but { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }. A timestamp needs a proposal from every server, so nobody can deliver a new message until contact is restored.
+    }.
     .short = Everyone needs its proposal
     .concept = total-order
-multicast-says-sides-go-on = { $nodes } { $nodes ->
+multicast-says-sides-go-on = Each side can still deliver its own messages. { $nodes } { $nodes ->
         [one] is
        *[other] are
-    } cut off, but each side can still deliver its own messages. It gets those of the other side only later, so the orders can differ.
+    } cut off, so messages from the other side only arrive later, and the servers' orders can differ.
     .concept = partition
 multicast-says-not-needed = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+        [one] delivers
+       *[other] deliver
+    } nothing for now. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and { $nodes ->
-        [one] delivers
-       *[other] deliver
-    } nothing for now. The others do not need { $nodes ->
+    }, but the others do not need { $nodes ->
         [one] it
        *[other] them
     } to put their own messages in order.
     .short = Has to catch up later
     .concept = fault-tolerance
-multicast-says-link-is-cut = Messages from { $node } to { $other } are lost, so { $other } has to get what it has missed from a third server, or wait.
+multicast-says-link-is-cut = Messages from { $node } to { $other } are lost. The link is cut, so { $other } has to get what it has missed from a third server, or wait.
     .concept = partial-failure
 multicast-says-messages-are-lost = The network loses some messages. Servers regularly ask one another what they have missed, so a lost message arrives late, perhaps after newer ones.
     .concept = unreliable-network
 multicast-says-restarted = { $node } has restarted with what is on its disk. It asks the others in turn for the messages that it has missed.
     .concept = crash-recovery
-multicast-says-resumed = { $node } has resumed, and can handle the messages that were waiting for it.
+multicast-says-resumed = { $node } has resumed. It can now handle the messages that were waiting for it.
     .concept = ordered-multicast
 multicast-says-healed = The network has healed. Servers regularly ask one another what they have missed, so the messages of each side can reach the other.
     .concept = partition
-multicast-says-delivered-twice = { $node } delivered “{ $text }” twice, because it arrived twice and the check for duplicates is switched off.
+multicast-says-delivered-twice = { $node } delivered “{ $text }” twice. The message arrived twice, and the check for duplicates is switched off.
     .concept = idempotency
-multicast-says-skipped-earlier = { $node } delivered “{ $text }” before an earlier message from { $by }, because with these settings it does not wait for missing messages.
+multicast-says-skipped-earlier = { $node } delivered “{ $text }” too early. An earlier message from { $by } should have come first, but with these settings { $node } does not wait for missing messages.
     .concept = ordered-multicast
-multicast-says-ignored-cause = { $node } delivered “{ $text }” before a message from { $of } that its sender had already seen, because with these settings it does not wait for causes.
+multicast-says-ignored-cause = { $node } delivered “{ $text }” too early. Its sender had already seen a message from { $of }, which should have come first, but with these settings { $node } does not wait for such causes.
     .concept = causal-order
-multicast-says-skipped-number = { $node } delivered “{ $text }”, which has the number { $number }, without waiting for the lower numbers. So the servers' orders differ.
+multicast-says-skipped-number = The servers delivered messages in different orders. { $node } delivered “{ $text }”, which has the number { $number }, without waiting for the lower numbers.
     .concept = total-order
-multicast-says-ignored-proposals = The servers' orders differ, because senders fix timestamps without waiting for all proposals, as { $node } did for “{ $text }”.
+multicast-says-ignored-proposals = The servers delivered messages in different orders. Senders choose the final timestamp without waiting for every server's proposal, as { $node } did for “{ $text }”.
     .concept = total-order
 
 multicast-control-order = Order of delivery

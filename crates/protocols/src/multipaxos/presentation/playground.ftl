@@ -6,95 +6,95 @@ multipaxos-says-stale-read = { $node } answered a read with an old value. It tru
 multipaxos-says-forgot-promise = { $node } forgot a promise. That left it free to accept commands from an old leader, although a newer one was relying on it to refuse.
     .short = Forgot its promise
     .concept = crash-recovery
-multipaxos-says-shared-ballot = Two different commands were proposed for one slot under the same ballot number, so the servers cannot tell which of them should give way.
+multipaxos-says-shared-ballot = Two different commands were proposed under one ballot number. Both are for the same slot of the log, and since neither number is higher, the servers cannot tell which should give way.
     .concept = ballot
-multipaxos-says-two-commands = Two different commands were chosen for the same slot, because a later leader did not adopt the command of an earlier one.
+multipaxos-says-two-commands = Two different commands were chosen for one slot. Each slot of the log must hold a single command, but a later leader did not adopt the command of an earlier one.
     .concept = multi-paxos
-multipaxos-says-applied-twice = A repeated request took effect twice at { $node }, because it was not recognised as one that had already been applied.
+multipaxos-says-applied-twice = A request took effect twice at { $node }. It was repeated, and was not recognised as one that had already been applied.
     .short = Applied a request twice
     .concept = idempotency
-multipaxos-says-written = { $node } has confirmed the write { $key } = { $value }, because { $enough ->
-        [one] one server has
+multipaxos-says-written = { $node } has confirmed the write { $key } = { $value }. { $enough ->
+        [one] One server has
        *[other] { $enough } servers have
-    } accepted it in the same slot of the log.
+    } accepted it in the same slot of the log, which is enough for it to be chosen.
     .short = { $key } = { $value } is chosen
     .concept = multi-paxos
 multipaxos-says-read = The read at { $node } returned { $key } = { $value }. It went through the log like a write, which proves that no newer leader had changed the value before it.
     .concept = linearizability
-multipaxos-says-read-by-lease = { $node } answered { $key } = { $value } at once, without any messages. It held a lease: a quorum had promised not to elect anyone else for a while.
+multipaxos-says-read-by-lease = { $node } answered { $key } = { $value } without sending any messages. It held a lease: enough servers had promised not to elect anyone else for a while, so it could answer at once.
     .short = Answered from memory
     .concept = lease
-multipaxos-says-read-unchecked = { $node } answered { $key } = { $value } from its own memory, without checking that it was still the leader.
+multipaxos-says-read-unchecked = { $node } answered { $key } = { $value } from its own memory. It did not check that it was still the leader, so it could have missed a newer write.
     .short = Answered without checking
     .concept = linearizability
-multipaxos-says-read-nothing = The read at { $node } found no value, because no write of { $key } had been applied there.
+multipaxos-says-read-nothing = The read at { $node } found no value. No write of { $key } had been applied on that server.
     .concept = state-machine
-multipaxos-says-refused = { $node } turned the request away because it was not the leader when the request arrived. Only a leader may assign commands to slots.
+multipaxos-says-refused = { $node } turned the request away. It was not the leader when the request arrived, and only a leader may give a command a slot in the log.
     .short = Turned the client away
     .concept = multi-paxos
-multipaxos-says-old-leader = { $node } still thinks that it is the leader, with ballot { $ballot }. It has not heard that a quorum has promised a higher ballot to another server.
+multipaxos-says-old-leader = { $node } still thinks that it is the leader. It has ballot { $ballot }, and has not heard that another server has won enough promises with a higher ballot.
     .short = Still thinks it leads
     .concept = ballot
 multipaxos-says-restarted = { $node } has restarted with the log on its disk. It can find out from a leader's heartbeats whether it has missed any slots.
     .short = Back with its log
     .concept = crash-recovery
-multipaxos-says-proposes = { $node } has proposed a command for slot { $slot }, and is waiting to hear that { $enough ->
-        [one] one server has
-       *[other] { $enough } servers have
-    } accepted it. It skips phase 1, because the promises that it holds cover every slot.
+multipaxos-says-proposes = { $node } has proposed a command for slot { $slot }. It is waiting for { $enough ->
+        [one] one server
+       *[other] { $enough } servers
+    } to accept it. It need not ask for promises again (phase 1), because those that it holds cover every slot.
     .concept = multi-paxos
-multipaxos-says-adopts = In phase 1, { $node } heard of a command that was accepted for slot { $slot }. That command may already be chosen, so { $node } is proposing it again.
+multipaxos-says-adopts = { $node } is proposing an earlier command again. While collecting promises (phase 1), it heard that this command had been accepted for slot { $slot }, so it may already be chosen.
     .short = Finishing an earlier proposal
     .concept = multi-paxos
-multipaxos-says-fills = { $node } is filling the gap at slot { $slot } with a command that does nothing, because later slots cannot be applied until this one is chosen.
+multipaxos-says-fills = { $node } is filling a gap in the log. It proposes a command that does nothing for slot { $slot }, because later slots cannot be applied until this one is chosen.
     .short = Filling a gap
     .concept = replicated-log
-multipaxos-says-took-over = { $node } has taken over from { $old }: after its timeout ran out, it started ballot { $ballot } and collected { $promises ->
+multipaxos-says-took-over = { $node } has taken over from { $old } as leader. After its timeout ran out, it started ballot { $ballot } and collected { $promises ->
         [one] one promise
        *[other] { $promises } promises
-    }.
+    } to refuse lower ballots.
     .short = Took over from { $old }
     .concept = leader-election
-multipaxos-says-leads = { $node } is the leader, with ballot { $ballot }. It has run phase 1 once for all slots, so each new command needs only phase 2, with votes from { $enough } of { $all ->
+multipaxos-says-leads = { $node } is the leader, with ballot { $ballot }. It collected promises once for all slots of the log (phase 1), so a new command needs only votes from { $enough } of { $all ->
         [one] one server
        *[other] the { $all } servers
-    }.
+    } (phase 2).
     .concept = multi-paxos
-multipaxos-says-enough-left = The leader { $node } has lost contact with { $away }, but still reaches { $count } of the { $all } servers, counting itself. A command needs only { $enough }.
+multipaxos-says-enough-left = The leader { $node } still reaches enough servers. It has lost contact with { $away }, but reaches { $count } of the { $all }, counting itself, and a command needs only { $enough }.
     .short = { $count } of { $all } are enough
     .concept = quorum
-multipaxos-says-leader-cut-off = { $node } still thinks that it is the leader, but it reaches only { $count } of the { $all } servers, counting itself. It would need { $enough } to get a new command chosen.
+multipaxos-says-leader-cut-off = { $node } cannot get new commands chosen. It still thinks that it is the leader, but it reaches only { $count } of the { $all } servers, counting itself, and a command needs { $enough }.
     .short = Reaches { $count }, needs { $enough }
     .concept = quorum
-multipaxos-says-leader-paused = The leader { $node } is paused and sends no heartbeats. The others cannot tell this from a crash, so they try to replace it when their timeouts run out.
+multipaxos-says-leader-paused = The leader { $node } is paused. It sends no heartbeats, and the others cannot tell this from a crash, so they try to replace it when their timeouts run out.
     .short = Sends no heartbeats
     .concept = failure-detector
 multipaxos-says-leader-down = The last leader, { $node }, is down. No request can be served until another server times out and wins a ballot.
     .short = The leader is down
     .concept = leader-election
-multipaxos-says-no-leader = There is no leader, so no request can be served until a server has won a ballot.
+multipaxos-says-no-leader = There is no leader. No request can be served until a server has collected enough promises to become the leader.
     .concept = leader-election
-multipaxos-says-no-quorum = There is no leader, and a new ballot cannot win: it needs { $enough } promises, but no server reaches more than { $count } of the { $all }, counting itself.
+multipaxos-says-no-quorum = There is no leader, and none can be elected. That takes promises from { $enough } servers, but no server reaches more than { $count } of the { $all }, counting itself.
     .short = Reaches { $count }, needs { $enough }
     .concept = quorum
-multipaxos-says-prepares = { $node } is asking for promises that cover all open slots at once. With { $enough }, counting its own, it becomes the leader.
+multipaxos-says-prepares = { $node } is trying to become the leader. It asks the servers for promises to refuse lower ballots in all open slots of the log, and needs { $enough }, counting its own.
     .short = Collecting promises
     .concept = ballot
-multipaxos-says-prepares-in-vain = { $node } has timed out and is trying to become the leader, but it reaches only { $count } of the { $all } servers, counting itself, and a ballot needs { $enough } promises.
+multipaxos-says-prepares-in-vain = { $node } reaches too few servers to become the leader. It has timed out and needs { $enough } promises, but it reaches only { $count } of the { $all } servers, counting itself.
     .short = Reaches { $count }, needs { $enough }
     .concept = quorum
 multipaxos-says-behind = { $behind } { $behind ->
-        [one] does
-       *[other] do
+        [one] has fallen behind. It does
+       *[other] have fallen behind. They do
     } not know yet that the log is chosen up to slot { $slot }. A server catches up once it is in contact with a leader.
     .concept = replicated-log
-multipaxos-says-up-to-date = Every server has the chosen commands up to slot { $slot } on its disk.
+multipaxos-says-up-to-date = No server is lagging behind. Each has the chosen commands up to slot { $slot } on its disk.
     .concept = replicated-log
-multipaxos-says-reads-are-unchecked = Leaders now answer reads from memory even without a lease, so one that has been replaced without noticing can return an old value.
+multipaxos-says-reads-are-unchecked = Reads can now return old values. Leaders answer from memory even without a lease (a promise that nobody else will be elected), so one may answer after it has been replaced.
     .concept = linearizability
-multipaxos-says-leases = With each heartbeat, the servers grant the leader a lease of { $lease }. A valid lease lets it answer reads from memory, but can delay the election of a successor.
+multipaxos-says-leases = A leader with a lease can answer reads alone. With each heartbeat, the servers promise not to elect anyone else for { $lease }. This lease can also delay the election of a successor.
     .concept = lease
-multipaxos-says-reads-take-slots = There are no leases, so even a read needs a slot in the log and the votes of a quorum.
+multipaxos-says-reads-take-slots = Even a read needs the votes of enough servers. There are no leases, which would let the leader answer alone, so a read takes a slot in the log like a write.
     .concept = lease
 
 multipaxos-control-servers = Servers

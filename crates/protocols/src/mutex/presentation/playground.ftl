@@ -2,35 +2,35 @@
 
 mutex-says-rule = { $algorithm ->
         [0] A server needs the coordinator’s grant to enter. The coordinator queues all other requests in the order in which they arrive.
-        [1] A token travels around the ring, even when nobody wants it, and only the server that has it may enter.
-        [2] In Lamport’s algorithm, every server sorts the requests by timestamp, and the earliest should enter once all others have replied.
-        [3] In the Ricart–Agrawala algorithm, a server needs an OK from all others. One with an earlier request holds back its OK until it has left.
-       *[4] In Maekawa’s algorithm, a server needs grants only from its own quorum. Any two quorums share a member, which grants one request at a time.
+        [1] Only the server that has the token may enter. The token travels around the ring of servers, even when nobody wants it.
+        [2] The server with the earliest request should enter first. In Lamport’s algorithm, every server sorts the requests by timestamp, and the earliest waits until all others have replied.
+        [3] A server needs an OK from all others to enter. In the Ricart–Agrawala algorithm, a server with an earlier request holds back its OK until it has left.
+       *[4] A server needs grants from only some servers. In Maekawa’s algorithm, these are called its quorum. Any two quorums share a member, which grants one request at a time.
     }
     .concept = mutual-exclusion
-mutex-says-asking = Nobody is in the critical section, but { $waiting } { $waiting ->
+mutex-says-asking = { $waiting } { $waiting ->
         [one] is
        *[other] are
-    } still waiting for { $algorithm ->
+    } waiting to enter. Nobody is in the critical section, but a server first needs { $algorithm ->
         [0] the coordinator’s grant
         [1] the token
-        [4] the grants of a whole quorum
+        [4] a grant from every member of its quorum
        *[other] the consent of all other servers
     }.
     .concept = mutual-exclusion
-mutex-says-inside = { $node } is in the critical section, so { $waiting } { $waiting ->
+mutex-says-inside = { $node } is in the critical section. Only one server may be inside at a time, so { $waiting } { $waiting ->
         [one] has
        *[other] have
     } to wait.
     .concept = mutual-exclusion
     .short = Others have to wait
-mutex-says-alone = { $node } is in the critical section, and no other server is waiting to enter. Its client is answered when it leaves.
+mutex-says-alone = { $node } is in the critical section. No other server is waiting to enter, and { $node } answers its client when it leaves.
     .concept = mutual-exclusion
-mutex-says-several = { $nodes } are in the critical section at the same time, so they can overwrite each other’s work.
+mutex-says-several = { $nodes } are in the critical section together. Only one server should be inside at a time, because they can overwrite each other’s work.
     .concept = race-condition
-mutex-says-left = { $node } has finished and left the critical section, and no server is waiting to enter.
+mutex-says-left = { $node } has left the critical section. It has finished its work, and no server is waiting to enter.
     .concept = mutual-exclusion
-mutex-says-blocked = { $nodes } { $nodes ->
+mutex-says-blocked = { $peer } is stuck waiting to enter. It still needs permission from { $nodes }, which { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -38,56 +38,53 @@ mutex-says-blocked = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and { $peer } still needs { $nodes ->
-        [one] its
-       *[other] their
-    } permission to enter. Silence does not count as consent, so { $peer } keeps waiting.
+    }. Silence does not count as consent.
     .concept = safety-liveness
     .short = Stuck without permission
-mutex-says-holder-away = { $nodes } is { $fault ->
+mutex-says-holder-away = { $nodes } holds the grant but is { $fault ->
         [down] down
         [paused] paused
-        [one-way] cut off from { $peer } in one direction
-       *[cut] cut off from { $peer }
-    }, but still holds the grant. { $peer } cannot tell whether it is in the critical section, { $takes ->
-        [0] so it lets nobody else in until it gets a release.
+        [one-way] cut off one way
+       *[cut] cut off
+    }. { $peer }, which gave it this permission, cannot tell whether it is in the critical section, { $takes ->
+        [0] so it lets nobody else in until the grant is returned.
        *[other] but takes the grant back if a waiting server asks again.
     }
     .concept = distributed-lock
     .short = Still holds the grant
-mutex-says-no-coordinator = { $nodes } is { $fault ->
+mutex-says-no-coordinator = No further server gets permission to enter. Only the coordinator, { $nodes }, can grant a request, and it is { $fault ->
         [down] down
        *[paused] paused
-    }. Only the coordinator can grant a request, so no further server gets permission to enter until it is back.
+    }. New requests have to wait until it is back.
     .concept = mutual-exclusion
     .short = Nobody can get a grant
-mutex-says-server-away = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+mutex-says-server-away = { $nodes } cannot get a new turn. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and cannot get a new turn. That holds up no other server unless the grant goes to { $nodes ->
+    }. That holds up no other server unless the coordinator’s grant goes to { $nodes ->
         [one] it
        *[other] one of them
     }.
     .concept = partial-failure
     .short = Cannot take a turn
-mutex-says-ring-stopped = { $nodes } { $nodes ->
+mutex-says-ring-stopped = The token cannot get around the ring. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
        *[paused] paused
-    }, so the ring is broken. The token gets no further than that gap, and after that no other server can enter.
+    }, so the token gets no further than that gap, and after that no other server can enter.
     .concept = mutual-exclusion
     .short = The token stops here
-mutex-says-ring-cut = The link from { $node } to { $next } is cut, so the ring is broken. The token cannot cross that gap, and a server cannot enter without it.
+mutex-says-ring-cut = The token cannot get around the ring. The link from { $node } to { $next } is cut, and a server cannot enter without the token.
     .concept = partition
     .short = The token stops here
-mutex-says-all-needed = { $nodes } { $nodes ->
+mutex-says-all-needed = One unreachable server can block a new request. This algorithm asks every server for its consent, but { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -95,10 +92,14 @@ mutex-says-all-needed = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. This algorithm asks every server for its consent, so one unreachable server is enough to block a new request.
+    }.
     .concept = mutual-exclusion
     .short = Its consent is needed
-mutex-says-quorums = { $nodes } { $nodes ->
+mutex-says-quorums = { $whole ->
+        [0] No new request can succeed.
+        [one] Only { $whole } can still reach its whole quorum.
+       *[other] { $whole } can still reach their whole quorums.
+    } { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -106,20 +107,19 @@ mutex-says-quorums = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $whole ->
-        [0] No server can reach its whole quorum, so no new request can succeed.
-        [one] Only { $whole } can still reach its whole quorum, which a server needs in order to enter.
-       *[other] { $whole } can still reach their whole quorums, which a server needs in order to enter.
+    }, and { $whole ->
+        [0] no server reaches its whole quorum, the group whose grants it needs to enter.
+       *[other] a server needs a grant from every member of its own group, its quorum, to enter.
     }
     .concept = quorum
 mutex-says-taken-back = Two servers were in the critical section at once. The coordinator took a silent holder for dead and gave the grant to another server, but the first was still using it.
     .concept = distributed-lock
-mutex-says-two-tokens = Two servers were in the critical section at once, because a server accepted a copy of an old token, which made two tokens.
+mutex-says-two-tokens = Two servers were in the critical section at once. A server accepted a copy of an old token, so there were two tokens instead of one.
     .concept = mutual-exclusion
 mutex-says-restarted = { $node } has restarted and answers messages again. The crash ended any request of its own, but it honours any grant or token that is recorded on its disk.
     .concept = crash-recovery
     .short = Answering again
-mutex-says-reconnected = All servers can reach each other again, so any request, grant or token that was lost can get through when it is repeated.
+mutex-says-reconnected = All servers can reach each other again. Any request, grant or token that was lost can get through when it is sent again.
     .concept = retry
 
 mutex-control-algorithm = Algorithm

@@ -1,39 +1,39 @@
 # The texts of the playground.
 
-partitioning-says-by-ring = Keys and servers are hashed to positions on a ring. { $keys ->
-        [one] The key
-       *[other] Each of the { $keys } keys
-    } belongs to the next server on it. { $virtual_nodes ->
-        [one] Each server has one position, so their shares can be very uneven.
-       *[other] Each server has { $virtual_nodes } positions, which tends to even out their shares.
+partitioning-says-by-ring = { $keys ->
+        [one] The key is
+       *[other] The { $keys } keys are
+    } placed on a ring. Keys and servers are hashed to positions, and a key belongs to the next server. { $virtual_nodes ->
+        [one] With one position per server, their shares can be very uneven.
+       *[other] With { $virtual_nodes } positions per server, their shares tend to even out.
     }
     .concept = consistent-hashing
-partitioning-says-by-remainder = A key's number is divided by the number of servers, and the remainder picks its server. That spreads the keys evenly, but many of them move when a server joins or leaves.
+partitioning-says-by-remainder = A remainder decides which server gets each key. The key's number is divided by the number of servers. That spreads the keys evenly, but many move when a server joins or leaves.
     .concept = sharding
-partitioning-says-by-bids = Each server has a bid for each key, which is a hash of the two, and the key belongs to the highest bidder (rendezvous hashing).
+partitioning-says-by-bids = Each key belongs to the server that bids highest. A server's bid is a hash of the server and the key together. This is called rendezvous hashing.
     .concept = consistent-hashing
 partitioning-says-reading = A client wants key { $key }. The router has worked out that it belongs to { $server }, and is asking only that server.
     .concept = sharding
 partitioning-says-was-read = The client got key { $key } from { $server }. The router needs no table of keys, because it works out the owner from the key and the list of servers.
     .concept = sharding
-partitioning-says-read-is-stuck = The read of key { $key } is waiting, because the router has no contact with { $node }, which owns that key. No other server can answer for it.
+partitioning-says-read-is-stuck = The read of key { $key } has to wait. The router has no contact with { $node }, which owns that key, and no other server can answer for it.
     .short = Key { $key } is out of reach
     .concept = partial-failure
-partitioning-says-read-is-held = Key { $key } is moving to another server, so the router holds the read back until the move is complete.
+partitioning-says-read-is-held = The read of key { $key } is held back. The key is moving to another server, so the router waits until the move is complete.
     .concept = sharding
 partitioning-says-refused = The router refused the change. It makes only one change at a time, never removes the last server, and does not add or remove a server twice.
     .concept = membership-change
-partitioning-says-ask-router = { $node } turned the client away, because all requests have to go through the router.
+partitioning-says-ask-router = { $node } turned the client away. All requests have to go through the router, which works out which server owns a key.
     .concept = sharding
 partitioning-says-changing = { $server } is { $joins ->
         [0] leaving
        *[1] joining
     }. The router sends out the new list of servers, and each server hands over any keys that now belong to another.
     .concept = sharding
-partitioning-says-change-is-stuck = { $server } has not finished { $joins ->
+partitioning-says-change-is-stuck = { $server } cannot finish { $joins ->
         [0] leaving
        *[1] joining
-    }, because the router has no contact with { $nodes }. Every server has to confirm that it has handed over its keys.
+    } yet. Every server has to confirm that it has handed over its keys, but the router has no contact with { $nodes }.
     .short = Holds up the change
     .concept = membership-change
 partitioning-says-moved-own-keys = { $server } has { $joins ->
@@ -54,52 +54,52 @@ partitioning-says-moved-by-places = { $server } has { $joins ->
        *[1] joined
     }, and { $moved } of { $keys } keys moved. Servers are hashed by their place in the list, so all that come after it in the list are affected too.
     .concept = consistent-hashing
-partitioning-says-no-router = The router is { $fault ->
+partitioning-says-no-router = No key can be read. Every request goes through the router, which is { $fault ->
         [down] down
        *[paused] paused
-    }. Every request goes through it, so no key can be read, even from a server that is running.
+    }, so even the keys on running servers are out of reach.
     .short = No request gets through
     .concept = partial-failure
-partitioning-says-keys-unavailable = { $nodes } { $nodes ->
+partitioning-says-keys-unavailable = { $count ->
+        [one] One key is out of reach. It is
+       *[other] { $count } keys are out of reach. They are
+    } stored on { $nodes }, which { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off from the router
-    }, which puts the { $count ->
-        [one] one key
-       *[other] { $count } keys
-    } stored there out of reach. No other server takes over, because the keys are divided up and not replicated.
+    }. No other server takes over, because the keys are divided up and not copied.
     .short = { $count } of { $keys } keys out of reach
     .concept = sharding
-partitioning-says-holds-nothing = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+partitioning-says-holds-nothing = Losing { $nodes } puts no data out of reach. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off from the router
-    }, but no key is stored there, so this puts no data out of reach.
+    }, but no key is stored there.
     .short = Stores no keys
     .concept = sharding
-partitioning-says-lost-list = The router found no list of servers on its disk. It holds all reads back until it has rebuilt the list with the help of every server.
+partitioning-says-lost-list = The router is holding all reads back. It found no list of servers on its disk, and first has to rebuild the list with the help of every server.
     .concept = crash-recovery
-partitioning-says-link-is-cut = Messages from { $node } to { $other } are lost, so any read or handover that needs this link has to wait.
+partitioning-says-link-is-cut = Messages from { $node } to { $other } are lost. Any read or handover of keys that needs this link has to wait.
     .concept = partial-failure
 partitioning-says-messages-are-lost = The network loses some messages. A read or a handover then stalls until the router repeats its request.
     .concept = unreliable-network
-partitioning-says-restarted = { $node } has restarted and is back in service with what is on its disk. A crash does not change which server owns a key.
+partitioning-says-restarted = { $node } is back in service. It has restarted with what is on its disk, and a crash does not change which server owns a key.
     .short = Back in service
     .concept = crash-recovery
-partitioning-says-resumed = { $node } has resumed and can handle the requests that were waiting. A pause does not change which server owns a key.
+partitioning-says-resumed = { $node } has resumed. It can handle the requests that were waiting, and a pause does not change which server owns a key.
     .short = Back in service
     .concept = partial-failure
-partitioning-says-healed = The network has healed, so reads and handovers can get through again. A cut does not change which server owns a key.
+partitioning-says-healed = The network has healed. Reads and handovers of keys can get through again, and a cut does not change which server owns a key.
     .concept = partition
-partitioning-says-deleted-early = { $node } deleted keys before their new owner had stored them. At that moment they were on no disk, so one lost message is enough to destroy them.
+partitioning-says-deleted-early = { $node } deleted keys too early. Their new owner had not stored them yet, so they were on no disk, and one lost message is enough to destroy them.
     .concept = sharding
-partitioning-says-kept-copies = { $node } kept the keys that it had handed over to { $server }, so the same keys ended up on two servers.
+partitioning-says-kept-copies = The same keys ended up on two servers. { $node } handed them over to { $server }, but kept its own copies.
     .concept = sharding
 partitioning-says-not-found = A client was told that key { $key } does not exist. The router asked { $server }, but the key had either not arrived there yet or been lost.
     .concept = sharding

@@ -10,39 +10,39 @@ pbft-says-fooled = { $node } believed a wrong result. It waits for only { $repli
     } enough to fool it.
     .short = Believed a wrong result
     .concept = byzantine-fault
-pbft-says-asks = { $node } has sent its request to { $primary }, which it takes to be the primary. The primary's job is to give each request a number.
+pbft-says-asks = { $node } has sent its request to { $primary }. It takes { $primary } to be the primary, the replica that puts requests in order by giving each a number.
     .concept = pbft
 pbft-says-numbered = { $node } has given the request number { $number }. A primary might lie, so the replicas compare what they were told until { $quorum } of them agree.
     .short = Pre-prepare: number { $number }
     .concept = pbft
-pbft-says-prepared = { $node } has seen { $count } replicas agree on the request's number. A second round of votes is meant to make that number survive a change of primary.
+pbft-says-prepared = { $count } replicas agree on the request's number. { $node } has seen their votes. A second round of votes is meant to make that number survive a change of primary.
     .short = Prepared number { $number }
     .concept = pbft
-pbft-says-committed = The request is committed as number { $number }, so the replicas can execute it. The client is waiting for { $replies ->
+pbft-says-committed = The request is committed as number { $number }. The replicas can now execute it, and the client is waiting for { $replies ->
         [one] the first reply
        *[other] { $replies } matching replies
     }.
     .short = Committed number { $number }
     .concept = pbft
-pbft-says-asks-all = { $node } got no result within { $waited }, so it now sends its request to all replicas. Those that receive it can then notice if the primary is not doing its job.
+pbft-says-asks-all = { $node } now sends its request to all replicas. It got no result within { $waited }. The replicas that receive the request can notice if the primary is not doing its job.
     .short = No result, so it asks everyone
     .concept = timeout
-pbft-says-written = { $node } regards the write { $key } = { $value } as done, because { $replies ->
-        [one] one replica said so
-       *[other] { $replies } replicas gave it the same reply
+pbft-says-written = { $node } regards the write { $key } = { $value } as done. { $replies ->
+        [one] One replica said so, and it waits for no other
+       *[other] It waited until { $replies } replicas had given it the same reply
     }.
     .concept = pbft
-pbft-says-read = { $node } accepted { $key } = { $value } as the result of its read, because { $replies ->
+pbft-says-read = { $node } read { $key } = { $value }. It accepted this result because { $replies ->
         [one] that was the first reply to arrive
        *[other] { $replies } replicas gave it that same reply
     }.
     .concept = pbft
-pbft-says-read-nothing = { $node } accepted that { $key } has no value, because { $replies ->
+pbft-says-read-nothing = { $node } read that { $key } has no value. It accepted this result because { $replies ->
         [one] that was the first reply to arrive
        *[other] { $replies } replicas gave it that same reply
     }.
     .concept = pbft
-pbft-says-refused = { $node } is a replica, and takes requests only from the client nodes.
+pbft-says-refused = { $node } turned the request away. It is a replica, and takes requests only from the client nodes.
     .short = Turned the request away
     .concept = pbft
 pbft-says-lied = The traitor { $node } sent { $whom } a wrong value. A lie is believed only if { $replies ->
@@ -51,49 +51,49 @@ pbft-says-lied = The traitor { $node } sent { $whom } a wrong value. A lie is be
     }.
     .short = Sent a wrong value
     .concept = byzantine-fault
-pbft-says-suspects = At least one replica has given up on the primary and wants to move to view { $view }. The next primary can take over once { $quorum } replicas ask for that.
+pbft-says-suspects = At least one replica wants a new primary. It has given up on the present one and asks to move to view { $view }. The next primary can take over once { $quorum } replicas ask for that.
     .concept = pbft
-pbft-says-new-view = { $node } became the primary of view { $view }, because { $count } replicas had given up on the previous one and it was next in line.
+pbft-says-new-view = { $node } became the primary of view { $view }. { $count } replicas had given up on the previous primary, and { $node } was next in line.
     .short = The new primary
     .concept = pbft
-pbft-says-restarted = { $node } has restarted with all its earlier votes on disk, so the crash cannot make it contradict itself. It can fetch what it missed from the others.
+pbft-says-restarted = { $node } has restarted with all its earlier votes. They are on its disk, so the crash cannot make it contradict itself. It can fetch what it missed from the others.
     .short = Back with its disk
     .concept = crash-recovery
-pbft-says-client-stopped = With { $nodes } out of action, no requests come from there. The replicas are not affected, because clients do not vote.
+pbft-says-client-stopped = No requests come from { $nodes } for now. A client that is out of action does not affect the replicas, because clients do not vote.
     .short = Clients do not vote
     .concept = client-server
-pbft-says-no-quorum = No replica is in contact with more than { $count } of the { $all }, counting itself. It takes { $quorum } to agree on a new request or a new primary.
+pbft-says-no-quorum = Too few replicas can reach each other. It takes { $quorum } to agree on a new request or a new primary, but no replica is in contact with more than { $count } of the { $all }, counting itself.
     .short = Reaches { $count }, needs { $quorum }
     .concept = quorum
-pbft-says-enough-left = The primary { $node } has lost contact with { $away }, but still reaches { $count } of the { $all } replicas, counting itself. Agreeing on a request takes only { $quorum }.
+pbft-says-enough-left = The primary { $node } still reaches enough replicas. It has lost contact with { $away }, but reaches { $count } of the { $all }, counting itself, and agreeing on a request takes only { $quorum }.
     .short = { $count } of { $all } are still enough
     .concept = quorum
-pbft-says-needs-traitor = Without { $away }, the primary { $node } reaches a quorum of { $quorum } only by counting a traitor, which can hold up requests by staying silent.
+pbft-says-needs-traitor = A traitor can now hold up requests by staying silent. Without { $away }, the primary { $node } reaches the { $quorum } replicas that must agree only if it counts a traitor.
     .short = Depends on a traitor's vote
     .concept = byzantine-fault
-pbft-says-primary-away = The primary { $node } is no longer in contact with a quorum. The others notice this only when a request goes unanswered, and then vote to replace it.
+pbft-says-primary-away = The primary { $node } cannot reach enough replicas. The others notice this only when a request goes unanswered, and then vote to replace it.
     .short = The primary is out of reach
     .concept = pbft
-pbft-says-primary-stays = The primary { $node } is no longer in contact with a quorum, and with these settings the others never replace it.
+pbft-says-primary-stays = The primary { $node } cannot reach enough replicas. It needs their votes to get a request agreed, but with these settings the others never replace it.
     .short = The primary is out of reach
     .concept = pbft
-pbft-says-client-cut-off = { $node } is in contact with { $count ->
-        [0] no replica
-        [one] only one replica
-       *[other] only { $count } replicas
+pbft-says-client-cut-off = The client { $node } cannot reach enough replicas. It is in contact with { $count ->
+        [0] none
+        [one] only one
+       *[other] only { $count }
     }, but needs { $replies ->
         [one] a reply
        *[other] { $replies } matching replies
     } before it accepts a result.
     .short = Too few replicas in reach
     .concept = partition
-pbft-says-traitor = { $node } is a traitor: it may vote for anything, stay silent, or lie to clients about what they read. The others do not know this.
+pbft-says-traitor = { $node } is a traitor. It may vote for anything, stay silent, or lie to clients about what they read, and the others do not know this.
     .concept = byzantine-fault
 pbft-says-traitor-leads = The primary { $node } is a traitor. It may tell the replicas different numbers for the same request, or tell them nothing.
     .concept = byzantine-fault
-pbft-says-sizes = Of the { $replicas } replicas, { $quorum } must agree on the order of requests, and a client believes { $replies ->
+pbft-says-sizes = { $quorum } of the { $replicas } replicas must agree on each request. Their votes decide its place in the order, and a client believes { $replies ->
         [one] the first reply, even if it comes from a traitor
-       *[other] a result once { $replies } of them have sent it
+       *[other] a result once { $replies } replicas have sent it
     }.
     .concept = pbft
 

@@ -1,103 +1,109 @@
 # The texts of the playground.
 
-swim-says-probes = Each member pings one other member per period, whether the group has { $members } members or thousands. If no ack comes, it asks { $indirect ->
+swim-says-probes = Each member pings one other member per period. That holds for { $members } members or thousands. If no reply (ack) comes, it asks { $indirect ->
         [one] one other member
        *[other] up to { $indirect } others
     } to ping for it.
     .concept = swim
 swim-says-probes-alone = Each member pings one other member per period. With these settings it asks nobody for help, so a single lost ping or ack makes a healthy member look faulty.
     .concept = swim
-swim-says-time-to-refute = In the full group, a suspected member has { $lifeguard ->
+swim-says-time-to-refute = A suspected member gets time to object. In the full group, it has { $lifeguard ->
         [0] { $time }
        *[1] at least { $time }
-    } to object before it is declared faulty. More time means fewer mistakes, but slower removal after a real crash.
+    } before it is declared faulty. More time means fewer mistakes, but slower removal after a real crash.
     .concept = suspicion
-swim-says-no-suspicion = With these settings, a member that fails one probe is declared faulty at once, with no chance to object.
+swim-says-no-suspicion = Members are declared faulty with no chance to object. With these settings, nobody is suspected first: one probe that gets no reply is enough.
     .concept = suspicion
 swim-says-unnoticed = { $nodes } { $nodes ->
         [one] is
        *[other] are
+    } still listed as alive. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but still listed as alive. The others find out only when a ping goes unanswered until the end of a period.
+    }, but the others find out only when a ping goes unanswered until the end of a period.
     .short = Still listed as alive
     .concept = failure-detector
 swim-says-suspected = { $nodes } { $nodes ->
         [one] is
        *[other] are
+    } suspected of having failed. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and now suspected, because a probe got no ack. The suspicion travels on pings and acks, and a member that does not refute it in time is declared faulty.
+    }, and a ping got no reply. The suspicion spreads on pings and replies, and a member that does not object in time is declared faulty.
     .short = No ack, so it is suspected
     .concept = suspicion
 swim-says-removed = { $nodes } { $nodes ->
-        [one] is down and has
-       *[other] are down and have
-    } been declared faulty for not answering. This news travels on ordinary pings and acks, and each member that hears it updates its list.
+        [one] has been declared faulty. It is
+       *[other] have been declared faulty. They are
+    } down and did not answer. This news travels on ordinary pings and their replies, and each member that hears it updates its list.
     .short = Declared faulty
     .concept = membership
 swim-says-removed-alive = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+        [one] is alive but has been declared faulty. It is
+       *[other] are alive but have been declared faulty. They are
     } only { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but { $nodes ->
-        [one] has
-       *[other] have
-    } been declared faulty. To the others, a member that does not answer looks exactly like one that has crashed.
+    }, but to the others, a member that does not answer looks exactly like one that has crashed.
     .short = Alive, but declared faulty
     .concept = failure-detector
 swim-says-had-left = { $nodes } { $nodes ->
         [one] is
        *[other] are
+    } already listed as having left. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but already listed as having left the group, so there is no failure to detect.
+    }, but outside the group there is no failure to detect.
     .concept = membership
-swim-says-other-side = To { $node }, it looks as if members on the other side have failed, because its own pings do not get through the cut either.
+swim-says-other-side = To { $node }, members across the cut seem to have failed. Its own pings do not get through either, and it cannot tell a cut from a crash.
     .concept = partition
-swim-says-suspected-in-error = { $node } is running, but it is suspected because a probe got no ack in time. To clear its name, it has to hear of this and announce a higher incarnation number.
+swim-says-suspected-in-error = { $node } is suspected although it is running. A ping got no reply in time. To clear its name, it has to hear of this and announce that it is alive, with a higher incarnation number.
     .short = Running, but suspected
     .concept = suspicion
-swim-says-faulty-in-error = { $node } is running, but at least one member lists it as faulty. That verdict cannot be refuted, so { $node } has to hear of it and return as a new generation.
+swim-says-faulty-in-error = { $node } is running but is listed as faulty. At least one member holds this verdict, which is final, so { $node } has to hear of it and rejoin as a new member (a new generation).
     .short = Running, but declared faulty
     .concept = membership
-swim-says-refuted = { $node } heard that { $by } suspected it, and announced that it is alive with the incarnation number { $incarnation }. The higher number overrides the suspicion.
+swim-says-refuted = { $node } announced that it is still alive. It had heard that { $by } suspected it, so it raised its incarnation number to { $incarnation }. The higher number overrides the suspicion.
     .short = Refuted the suspicion
     .concept = suspicion
 swim-says-came-back = { $node } learned that it had been declared faulty. That verdict is final, so it rejoined as generation { $life }, which the others treat as a new member.
     .short = Rejoined the group
     .concept = membership
-swim-says-reached-indirectly = { $node } got no ack from { $about } in time, but { $helper } pinged { $about } for it and passed the ack on. That prevented a false alarm.
+swim-says-reached-indirectly = { $helper } prevented a false alarm about { $about }. { $node } got no reply from { $about } in time, but { $helper } pinged { $about } for it and passed the reply on.
     .concept = swim
-swim-says-joins = { $node } has started to join the group, as generation { $life }. A newcomer asks one member for its list, and the others hear of it through their usual pings and acks.
+swim-says-joins = { $node } has started to join the group. It joins as generation { $life } and asks one member for its list. The others hear of a newcomer through their usual pings and replies.
     .concept = membership
 swim-says-left = { $node } has left the group. A member that leaves tells up to three others, which pass the news on, so they need not wait for a timeout.
     .short = Has left the group
     .concept = membership
-swim-says-link-is-cut = Messages from { $node } to { $other } are lost, so direct pings between them fail. Only a ping through a third member can show that both are alive.
+swim-says-link-is-cut = Direct pings between { $node } and { $other } fail. Messages from { $node } to { $other } are lost, so only a ping through a third member can show that both are alive.
     .concept = swim
-swim-says-messages-are-lost = The network loses some pings and acks, so even a healthy member sometimes fails to answer.
+swim-says-messages-are-lost = Even a healthy member sometimes seems not to answer. The network loses some pings and some of their replies.
     .concept = unreliable-network
 swim-says-restarted = { $node } has restarted. A member loses its list in a crash, so it asks another for a copy and rejoins as a new generation, to which earlier verdicts do not apply.
     .concept = crash-recovery
 swim-says-resumed = { $node } has resumed and can answer pings again. It learns only from the messages of others whether they suspected or removed it in the meantime.
     .concept = suspicion
-swim-says-healed = The network has healed, so messages get through again. A member that was wrongly suspected or removed can put that right once it hears of it.
+swim-says-healed = The network has healed. Messages get through again, so a member that was wrongly suspected or removed can put that right once it hears of it.
     .concept = partition
-swim-says-spoke-for-another = { $node } refuted a suspicion on behalf of { $about }, without knowing whether { $about } was alive. In this way, a crashed member can stay on the lists for ever.
+swim-says-spoke-for-another = { $node } vouched for { $about } without evidence. It refuted a suspicion without knowing whether { $about } was alive. In this way, a crashed member can stay on the lists for ever.
     .concept = suspicion
-swim-says-kept-silent = { $node } heard that { $by } suspected it, but did not object, because refuting is switched off. So a healthy member can be declared faulty.
+swim-says-kept-silent = { $node } did not object to being suspected. It heard that { $by } suspected it, but refuting is switched off, so a healthy member can be declared faulty.
     .concept = suspicion
-swim-says-asked-nobody = { $node } suspected { $about } without asking others to ping it first. So one bad link is enough to accuse a healthy member.
+swim-says-asked-nobody = { $node } suspected { $about } too soon. It did not ask others to ping { $about } first, so one bad link is enough to accuse a healthy member.
     .concept = swim
 
 swim-control-members = Members
