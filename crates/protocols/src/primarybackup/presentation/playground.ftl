@@ -1,33 +1,33 @@
 # The texts of the playground.
 
-primarybackup-says-lost-write = A confirmed write was lost: { $node } became the primary without having it, and the new primary's data are what counts from then on.
+primarybackup-says-lost-write = A confirmed write was lost. { $node } became the primary without having it, and from then on only the new primary's data count.
     .short = Lacked a confirmed write
     .concept = primary-backup
-primarybackup-says-split-brain = { $node } and { $other } both acted as the primary and confirmed different writes under the same number, because nothing stopped the old primary. This is called split brain.
+primarybackup-says-split-brain = { $node } and { $other } confirmed conflicting writes. Nothing stopped the old primary, so both acted as the primary and gave different writes the same number. This is called split brain.
     .short = Two versions of the data
     .concept = primary-backup
-primarybackup-says-stale-read = { $node } answered a read with an old value, because its copy lacked a write that a client had already been told about.
+primarybackup-says-stale-read = { $node } answered a read with an old value. Its copy lacked a write that a client had already been told about.
     .short = Returned an old value
     .concept = linearizability
 primarybackup-says-writing = { $node } has sent the write to its backups. It answers the client only when all of them have stored it, so that any of them could take over.
     .short = Waiting for its backups
     .concept = primary-backup
-primarybackup-says-reading = Before { $node } answers the read, it asks its backups whether they still obey it. It might have been replaced without noticing.
+primarybackup-says-reading = { $node } is checking that it is still the primary. It might have been replaced without noticing, so before it answers the read, it asks its backups whether they still obey it.
     .short = Checking that it still leads
     .concept = linearizability
-primarybackup-says-request-stuck = The client is still waiting: { $node } needs an answer from every backup in its view, and has no contact with { $away }.
+primarybackup-says-request-stuck = { $node } cannot answer the client yet. It needs a reply from every one of its backups, and has no contact with { $away }.
     .short = The client has to wait
     .concept = primary-backup
-primarybackup-says-written = The write { $key } = { $value } was confirmed, because every server in the primary's view had stored it.
+primarybackup-says-written = The write { $key } = { $value } was confirmed. Every server in the primary's view (its list of active servers) had stored it.
     .concept = primary-backup
-primarybackup-says-written-early = { $node } confirmed { $key } = { $value } at once, without waiting for any backup. That is fast, but a write is lost if a backup takes over before receiving it.
+primarybackup-says-written-early = { $node } confirmed { $key } = { $value } at once. It did not wait for any backup, which is fast, but a write is lost if a backup takes over before receiving it.
     .short = Confirmed without waiting
     .concept = trade-offs
-primarybackup-says-read = The read at { $node } returned { $key } = { $value }, after it had made sure that no backup was following a newer primary.
+primarybackup-says-read = The read at { $node } returned { $key } = { $value }. Before answering, { $node } made sure that no backup was following a newer primary.
     .concept = linearizability
-primarybackup-says-read-locally = { $node } answered { $key } = { $value } from its own copy, without checking whether a newer value exists.
+primarybackup-says-read-locally = { $node } answered { $key } = { $value } from its own copy. It did not check whether a newer value exists.
     .concept = consistency-models
-primarybackup-says-refused = { $node } turned the request away because it was not the primary.
+primarybackup-says-refused = { $node } turned the request away. It was not the primary, so the client has to ask again.
     .short = Turned the client away
     .concept = primary-backup
 primarybackup-says-old-primary = { $node } still thinks that it is the primary. It has not heard that the view service has dropped it and appointed { $first }.
@@ -36,43 +36,43 @@ primarybackup-says-old-primary = { $node } still thinks that it is the primary. 
 primarybackup-says-primary-stopped = The primary, { $nodes }, is out of action. No new write can be confirmed until it returns or the view service appoints another server.
     .short = No writes without a primary
     .concept = primary-backup
-primarybackup-says-backup-away = The primary { $node } has lost contact with { $away }. It waits for every backup, so it cannot confirm a new write until contact returns or the view changes.
+primarybackup-says-backup-away = The primary { $node } cannot confirm new writes. It waits for every backup, but has lost contact with { $away }. Writes wait until contact returns or the view service changes the group.
     .short = Cannot confirm new writes
     .concept = primary-backup
-primarybackup-says-backup-misses-writes = The primary { $node } has lost contact with { $away }. It confirms writes anyway, so a backup that takes over may lack some of them.
+primarybackup-says-backup-misses-writes = New writes at { $node } could be lost. It has lost contact with { $away } but confirms writes anyway, so a backup that takes over may lack some of them.
     .short = New writes are at risk
     .concept = trade-offs
-primarybackup-says-read-nothing = The read at { $node } found no value, because no write of { $key } had been applied there.
+primarybackup-says-read-nothing = The read at { $node } found no value. No write of { $key } had been applied there.
     .concept = replication
-primarybackup-says-service-stopped = The view service is out of action. The servers do not need it for requests, but until it is back, no server can be dropped or taken back in.
+primarybackup-says-service-stopped = No server can be dropped or taken back in. The view service, which decides who is in the group, is out of action. The servers do not need it to handle requests.
     .short = No server can be replaced
     .concept = membership
-primarybackup-says-service-restarted = The view service has restarted from its disk, and is watching the servers' pings again.
+primarybackup-says-service-restarted = The view service is watching the servers again. It has restarted from its disk, and listens for the pings that show which servers are alive.
     .short = Back with its view
     .concept = crash-recovery
-primarybackup-says-silent = The view service gets no more pings from { $nodes }. It cannot tell a crash from a delay, so it waits for { $timeout } of silence before it drops a server.
+primarybackup-says-silent = The view service no longer hears from { $nodes }. When pings stop, it cannot tell a crash from a delay, so it waits for { $timeout } of silence before it drops a server.
     .short = Its pings are missing
     .concept = failure-detector
-primarybackup-says-no-successor = The view service gets no more pings from { $nodes }, and knows of no other server that has all the data. It keeps the current view rather than lose confirmed writes.
+primarybackup-says-no-successor = The view service cannot replace { $nodes }. The pings have stopped, but it knows of no other server that has all the data. It keeps the group as it is rather than lose confirmed writes.
     .short = Cannot be replaced
     .concept = membership
-primarybackup-says-rejoining = { $node } has restarted and may have missed updates, so it is waiting for the view service to give it a place in a new view.
+primarybackup-says-rejoining = { $node } is waiting to rejoin the group. It has restarted and may have missed updates, so the view service first has to include it in a new view, the list of active servers.
     .short = Waiting for a new view
     .concept = crash-recovery
-primarybackup-says-dropped = The view service heard nothing from { $server } for { $waited }, so it assumed a crash and began view { $view } without it.
+primarybackup-says-dropped = { $server } was dropped from the group. The view service heard nothing from it for { $waited }, so it assumed a crash and began view { $view }, a new list of active servers.
     .short = Dropped after { $waited } of silence
     .concept = failure-detector
-primarybackup-says-no-view = The view service has no view on its disk yet.
+primarybackup-says-no-view = The view service has no view yet. A view lists the primary and its backups, and so far there is none on its disk.
     .concept = membership
-primarybackup-says-taken-back = { $server } got in touch again, so the view service included it in view { $view }. Each view begins with the primary copying its data to the backups.
+primarybackup-says-taken-back = { $server } is back in the group. It got in touch again, so the view service included it in view { $view }. Each view begins with the primary copying its data to the backups.
     .short = Back in the view
     .concept = membership
 primarybackup-says-view = { $servers ->
-        [one] In view { $view }, { $first } is the primary and has no backup, so no server could take over from it.
-       *[other] View { $view } consists of { $servers }, with { $first } as the primary, through which every write has to go.
+        [one] The primary { $first } has no backup. It is alone in view { $view }, the current list of active servers, so no server could take over from it.
+       *[other] { $first } is the primary. Every write has to go through it. View { $view }, the current list of active servers, consists of { $servers }.
     }
     .concept = primary-backup
-primarybackup-says-local-reads = Every server now answers reads from its own copy, so one that has missed a write returns an old value.
+primarybackup-says-local-reads = Reads may return old values. Every server now answers reads from its own copy, even if it has missed a write.
     .concept = consistency-models
 
 primarybackup-control-asynchronous = Confirm writes without waiting

@@ -1,70 +1,73 @@
 # The texts of the playground.
 
 pubsub-says-rule = { $level ->
-        [0] With at-most-once delivery, nothing is acknowledged or repeated, so an event that is lost stays lost.
-        [1] With at-least-once delivery, the broker keeps each event until the subscriber acknowledges it. A repeated event may be processed twice.
-       *[2] With exactly-once delivery, the broker keeps each event until it is acknowledged, and receivers ignore event numbers that they remember.
+        [0] An event that is lost stays lost. With at-most-once delivery, nothing is acknowledged or repeated.
+        [1] An event may be processed twice. With at-least-once delivery, the broker keeps each event and repeats it until the subscriber acknowledges it.
+       *[2] Receivers filter out repeated events. With exactly-once delivery, the broker keeps each event until it is acknowledged, and receivers ignore event numbers that they remember.
     }
     .concept = publish-subscribe
 pubsub-says-subscribing = The broker has no subscriptions yet. Each subscriber first has to tell it which topics it wants.
     .concept = publish-subscribe
-pubsub-says-published = { $node } has published event { $event } on the topic { $topic }. It sends it only to the broker, and does not know who is listening.
+pubsub-says-published = { $node } has published event { $event } on { $topic }. It sends the event only to the broker, and does not know who is listening to that topic.
     .concept = publish-subscribe
-pubsub-says-matched = { $node } compared the topic { $topic } with its subscribers’ filters, and found that event { $event } is for { $count ->
-        [0] none
-        [one] one
-       *[other] { $count }
-    } of them.
+pubsub-says-matched = { $count ->
+        [0] No subscriber wants
+        [one] One subscriber wants
+       *[other] { $count } subscribers want
+    } event { $event }. { $node } compared its topic, { $topic }, with the filters that say which topics each subscriber has asked for.
     .concept = publish-subscribe
     .short = { $count ->
         [one] One filter matches
        *[other] { $count } filters match
     }
-pubsub-says-processed = { $nodes } received and processed event { $event }, because { $nodes ->
-        [one] its filter matches
-       *[other] their filters match
+pubsub-says-processed = { $nodes } received and processed event { $event }. { $nodes ->
+        [one] It has subscribed with a filter that matches
+       *[other] They have subscribed with filters that match
     } the topic { $topic }.
     .concept = publish-subscribe
-pubsub-says-retained = { $subscriber } subscribed after event { $event } was published, but { $node } had retained it as the latest one on { $topic }.
+pubsub-says-retained = Event { $event } is still available to { $subscriber }. It was published before { $subscriber } subscribed, but { $node } had retained it as the latest event on { $topic }.
     .concept = publish-subscribe
-pubsub-says-sent-again = { $node } had no acknowledgement of event { $event } from { $receiver } in time, so it sent the event again.
+pubsub-says-sent-again = { $node } sent event { $event } again. It had no acknowledgement from { $receiver } in time, so it could not tell whether the event had arrived.
     .concept = retry
     .short = Sent event { $event } again
 pubsub-says-processed-again = { $node } processed event { $event } more than once. The event arrived again, and at this delivery level a subscriber takes such a copy for a new event.
     .concept = idempotency
     .short = Event { $event } was repeated
-pubsub-says-recognised = Event { $event } reached { $node } again. It recognised the number, so it only repeated its acknowledgement.
+pubsub-says-recognised = { $node } ignored a copy of event { $event }. It recognised the event’s number, so it only repeated its acknowledgement.
     .concept = idempotency
     .short = Duplicate ignored
-pubsub-says-backlog = The broker has { $count ->
-        [one] one event
-       *[other] { $count } events
-    } on its disk that { $node } has not acknowledged. Each subscriber has its own queue, so this holds up nobody else.
+pubsub-says-backlog = { $node } has not acknowledged { $count ->
+        [one] one event. The broker keeps it
+       *[other] { $count } events. The broker keeps them
+    } on its disk. Each subscriber has its own queue, so this holds up nobody else.
     .concept = message-queue
     .short = { $count ->
         [one] One event is
        *[other] { $count } events are
     } waiting
-pubsub-says-subscriber-away = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+pubsub-says-subscriber-away = { $level ->
+        [0] { $nodes } may miss events for good.
+       *[other] The broker keeps events for { $nodes }.
+    } { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $level ->
-        [0] The broker sends each event only once, so any event that does not arrive is missed for good.
-       *[other] The broker keeps any matching event in a queue until it is acknowledged, so it can still be delivered later.
+    }, { $level ->
+        [0] and the broker sends each event only once, whether or not it arrives.
+       *[other] but each matching event stays in a queue until it is acknowledged, so it can still be delivered later.
     }
     .concept = publish-subscribe
     .short = { $level ->
         [0] It may miss events
        *[other] The broker keeps its events
     }
-pubsub-says-not-subscribed = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+pubsub-says-not-subscribed = The broker queues no events for { $nodes }. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
@@ -73,52 +76,55 @@ pubsub-says-not-subscribed = { $nodes } { $nodes ->
     }, and the broker has no subscription for { $nodes ->
         [one] it
        *[other] them
-    }, so it queues no events for later.
+    }.
     .concept = publish-subscribe
     .short = No events are kept for it
-pubsub-says-broker-stopped = { $nodes } is { $fault ->
+pubsub-says-broker-stopped = No new event can reach any subscriber. All events go through { $nodes }, which is { $fault ->
         [down] down
        *[paused] paused
-    }. All events go through it, so no new event can reach any subscriber. { $level ->
+    }. { $level ->
         [0] The publisher expects no acknowledgement, so it does not notice.
        *[other] The publisher has to repeat any new event until the broker is back.
     }
     .concept = publish-subscribe
     .short = No event gets through
-pubsub-says-publisher-stopped = { $nodes } is { $fault ->
+pubsub-says-publisher-stopped = No new events are published. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }, so no new events are published. Subscribers depend only on the broker, so any event that is already there can still be delivered.
+    }, but subscribers depend only on the broker, so any event that is already there can still be delivered.
     .concept = publish-subscribe
     .short = No new events
-pubsub-says-publisher-cut-off = { $nodes } is { $fault ->
+pubsub-says-publisher-cut-off = { $level ->
+        [0] New events may be lost.
+       *[other] New events get no acknowledgement.
+    } { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $level ->
-        [0] It sends each event only once, so one that does not get through is lost.
-       *[other] It gets no acknowledgement for a new event, so it has to keep sending it while the client waits.
+    }, { $level ->
+        [0] and it sends each event only once, whether or not it gets through.
+       *[other] so it has to keep sending each new event while the client waits.
     }
     .concept = partition
     .short = No contact with the broker
-pubsub-says-unwanted = { $node } processed event { $place }, which it had never asked for, because the broker ignores the filters.
+pubsub-says-unwanted = { $node } processed an event that it never asked for. It was sent event { $place } because the broker ignores the filters that say which topics each subscriber wants.
     .concept = publish-subscribe
 pubsub-says-forgot-numbers = { $node } processed event { $place } twice. It kept the numbers of its events only in memory, so after a restart it did not recognise the copy.
     .concept = idempotency
 pubsub-says-publisher-restarted = { $node } has restarted and can publish again. It has forgotten any event that the broker had not acknowledged.
     .concept = crash-recovery
     .short = Publishing again
-pubsub-says-broker-restarted = { $node } has restarted, and carries on with the subscriptions and queues that are on its disk.
+pubsub-says-broker-restarted = { $node } can pass on events again. It has restarted, and carries on with the subscriptions and queues that are on its disk.
     .concept = crash-recovery
     .short = Continues from its disk
-pubsub-says-subscriber-restarted = { $node } has restarted, and can catch up on any events that the broker has queued for it.
+pubsub-says-subscriber-restarted = { $node } is back and can catch up. It has restarted, and can now receive any events that the broker has queued for it.
     .concept = crash-recovery
     .short = Back, and able to catch up
-pubsub-says-subscriber-missed = { $node } has restarted, but with at-most-once delivery the broker does not repeat the events that it sent in the meantime.
+pubsub-says-subscriber-missed = { $node } cannot catch up on missed events. It has restarted, but with at-most-once delivery the broker does not repeat the events that it sent in the meantime.
     .concept = publish-subscribe
     .short = Missed events stay lost
-pubsub-says-reconnected = All nodes can reach the broker again, so new and queued events can get through.
+pubsub-says-reconnected = New and queued events can get through. All nodes can reach the broker again.
     .concept = partition
 
 pubsub-control-level = Delivery guarantee

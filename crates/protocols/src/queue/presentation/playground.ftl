@@ -1,72 +1,75 @@
 # The texts of the playground.
 
 queue-says-rule = { $level ->
-        [0] With at-most-once delivery, the broker deletes a payment as it hands it out, so the payment is lost if that consumer fails.
-        [1] With at-least-once delivery, the broker keeps a payment until it is acknowledged, and may hand it out again after { $timeout }.
-       *[2] With effectively-once delivery, an unacknowledged payment may be handed out again after { $timeout }, but the ledger ignores numbers that it remembers.
+        [0] A payment is lost if its consumer fails. With at-most-once delivery, the broker deletes a payment as it hands it out.
+        [1] A payment may be delivered more than once. With at-least-once delivery, the broker keeps a payment until it is acknowledged, and may hand it out again after { $timeout }.
+       *[2] The ledger filters out repeated payments. With effectively-once delivery, an unacknowledged payment may be handed out again after { $timeout }, but the ledger ignores numbers that it remembers.
     }
     .concept = message-queue
-queue-says-delivers-once = Redelivery is switched off, so no other consumer takes over a payment whose consumer fails.
+queue-says-delivers-once = A payment gets no second attempt. Redelivery is switched off, so if its consumer fails, no other consumer takes over.
     .concept = message-queue
 queue-says-sent = { $node } has sent payment { $payment } to the broker. It does not need to know which consumer will do the work, or when.
     .concept = message-queue
-queue-says-stored = { $node } received payment { $payment } and queued it for the next free consumer.
+queue-says-stored = { $node } has queued payment { $payment }. The queue holds each payment for the next free consumer.
     .concept = message-queue
 queue-says-working = { $node } has received payment { $payment } from the broker. Its job is to check the payment and have it recorded in the ledger.
     .concept = message-queue
-queue-says-recorded = Payment { $payment } was delivered to a consumer, and { $node } has recorded it.
+queue-says-recorded = { $node } has recorded payment { $payment }. The broker delivered it to a consumer, which passed it on to be recorded.
     .concept = message-queue
     .short = { $payment } has gone all the way
-queue-says-redelivered = { $node } had no acknowledgement of payment { $payment } from { $earlier } within the visibility timeout of { $timeout }, so it delivered the payment again, to { $consumer }.
+queue-says-redelivered = { $node } delivered payment { $payment } again, to { $consumer }. It had no acknowledgement from { $earlier } within { $timeout }, which is how long the broker waits (the visibility timeout).
     .concept = timeout
     .short = { $payment } was delivered again
 queue-says-recorded-again = { $node } has recorded payment { $payment } more than once. The payment arrived again, and at this delivery level the ledger does not check for duplicates.
     .concept = idempotency
     .short = No check for duplicates
-queue-says-recognised = Payment { $payment } reached { $node } again, but the ledger recognised its number and did not record the copy.
+queue-says-recognised = { $node } ignored a copy of payment { $payment }. The payment arrived again, but the ledger recognised its number and did not record it a second time.
     .concept = idempotency
     .short = Duplicate ignored
-queue-says-failed = Payment { $payment } is a poison message: the program of { $node } failed on it, as that of any consumer would.
+queue-says-failed = { $node } failed to process payment { $payment }. It is a poison message, which means that the program of any consumer would fail on it.
     .concept = message-queue
     .short = A poison message
-queue-says-no-receipt = { $node } got no receipt for payment { $payment } from { $ledger } in time, so it gave up on that attempt.
+queue-says-no-receipt = { $node } gave up an attempt to record payment { $payment }. It got no receipt from { $ledger } in time, so it cannot tell whether the payment was recorded.
     .concept = timeout
-queue-says-dead-letter = Payment { $payment } was delivered { $deliveries ->
+queue-says-dead-letter = { $node } gave up on payment { $payment }. It was delivered { $deliveries ->
         [one] once
        *[other] { $deliveries } times
-    } without an acknowledgement, so { $node } moved it to the dead-letter queue, where it holds up no other payment.
+    } without an acknowledgement, so it was set aside in the dead-letter queue, where it holds up no other payment.
     .concept = message-queue
     .short = { $payment } is a dead letter
-queue-says-refused = The queue was full, so { $node } refused payment { $payment }.
+queue-says-refused = { $node } refused payment { $payment }. Its queue was full.
     .concept = message-queue
-queue-says-broker-stopped = { $nodes } is { $fault ->
+queue-says-broker-stopped = No new payment can reach the consumers. All payments go through { $nodes }, which is { $fault ->
         [down] down
        *[paused] paused
-    }, so no payment can pass from the producer to the consumers. { $count ->
+    }. { $count ->
         [0] Its queue is empty.
         [one] One payment waits in its queue until it is back.
        *[other] { $count } payments wait in its queue until it is back.
     }
     .concept = message-queue
     .short = No payment gets through
-queue-says-producer-stopped = { $nodes } is { $fault ->
+queue-says-producer-stopped = Clients cannot hand in new payments. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }, so clients cannot hand in new payments. Any that are already in the queue do not need the producer any more.
+    }, but payments that are already in the queue do not need it any more.
     .concept = message-queue
     .short = No new payments
-queue-says-producer-cut-off = { $nodes } is { $fault ->
+queue-says-producer-cut-off = { $level ->
+        [0] New payments may be lost without anybody noticing.
+       *[other] New payments cannot be confirmed.
+    } { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. { $level ->
-        [0] It sends each payment only once, so one that does not get through is lost without anybody noticing.
-       *[other] A new payment cannot be confirmed, so the producer has to keep sending it while the client waits.
+    }, { $level ->
+        [0] and it sends each payment only once, whether or not it gets through.
+       *[other] so it has to keep sending each new payment while the client waits.
     }
     .concept = partition
     .short = Payments are not confirmed
-queue-says-no-consumer = { $nodes } { $nodes ->
+queue-says-no-consumer = The broker has no contact with any consumer. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -74,14 +77,14 @@ queue-says-no-consumer = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, and no other consumer can take over. { $count ->
-        [0] The queue is empty, but new payments would pile up there.
+    }, and no other can take over. { $count ->
+        [0] New payments would pile up in the empty queue.
         [one] One payment is waiting in the queue.
        *[other] { $count } payments are waiting in the queue.
     }
     .concept = message-queue
     .short = Nobody can take over
-queue-says-fewer-consumers = { $nodes } { $nodes ->
+queue-says-fewer-consumers = { $others } can still take payments. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -89,32 +92,29 @@ queue-says-fewer-consumers = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, but { $others } can still take payments, because all consumers share one queue.
+    }, but all consumers share one queue, so any of them can do the work.
     .concept = fault-tolerance
     .short = Others can take over
-queue-says-ledger-stopped = { $nodes } is { $fault ->
+queue-says-ledger-stopped = No payment can be recorded. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }, so no payment can be recorded, and any consumer that tries gets no receipt.
+    }, so any consumer that tries gets no receipt.
     .concept = partial-failure
     .short = Nothing can be recorded
-queue-says-ledger-cut-off = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+queue-says-ledger-cut-off = { $nodes } cannot get receipts for payments. { $nodes ->
+        [one] It is
+       *[other] They are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so { $nodes ->
-        [one] it
-       *[other] they
-    } can still take payments from the queue, but cannot get a receipt for them.
+    }, but can still take payments from the queue.
     .concept = partition
     .short = No receipts from the ledger
-queue-says-acknowledged-early = A consumer acknowledged a payment before it was recorded, so the broker deleted the only stored copy.
+queue-says-acknowledged-early = The only stored copy of a payment was deleted. A consumer acknowledged the payment before it was recorded, so the broker thought that the work was done.
     .concept = message-queue
-queue-says-overtaken = A payment overtook an earlier one of the same partition, because the broker handed it out before that one was done.
+queue-says-overtaken = A payment overtook an earlier one. Both are in the same partition, a part of the queue that must stay in order, but the broker handed out the later one before the earlier one was done.
     .concept = message-queue
 queue-says-producer-restarted = { $node } has restarted and takes payments again. It has forgotten any that the broker had not confirmed.
     .concept = crash-recovery
@@ -125,10 +125,10 @@ queue-says-broker-restarted = { $node } has restarted with the queue on its disk
 queue-says-consumer-restarted = { $node } has restarted and asked the broker for work. It remembers nothing about any payment that it had before.
     .concept = crash-recovery
     .short = Ready for work again
-queue-says-ledger-restarted = { $node } has restarted with the payments on its disk, and can record new ones again.
+queue-says-ledger-restarted = { $node } can record payments again. It has restarted, and carries on with the payments that are on its disk.
     .concept = crash-recovery
     .short = Recording again
-queue-says-reconnected = All nodes can reach each other again, so payments can flow from the producer to the ledger.
+queue-says-reconnected = Payments can flow from the producer to the ledger. All nodes can reach each other again.
     .concept = partition
 
 queue-control-level = Delivery guarantee

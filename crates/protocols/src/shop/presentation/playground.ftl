@@ -3,23 +3,23 @@
 shop-says-rule = The gateway handles { $workers ->
         [one] one request
        *[other] up to { $workers } requests
-    } at a time, and the timeout for one step is { $timeout }. { $breaker ->
+    } at once. Each step times out after { $timeout }. { $breaker ->
         [0] There is no circuit breaker to stop calls to a failed payment service.
-        [one] The circuit breaker opens after one unanswered charge.
-       *[other] The circuit breaker opens after { $breaker } unanswered charges in a row.
+        [one] A circuit breaker stops calls to the payment service after one unanswered charge.
+       *[other] A circuit breaker stops calls to the payment service after { $breaker } unanswered charges in a row.
     }
     .concept = microservices
 shop-says-logging-in = A customer has placed order { $number }. Before anything else, { $node } has asked { $service } who the customer is.
     .concept = microservices
-shop-says-passed-on = The customer is logged in, so { $node } has passed order { $number } on to { $service }.
+shop-says-passed-on = { $node } has passed order { $number } on to { $service }. The customer is logged in, so the order can go ahead.
     .concept = microservices
-shop-says-browsing = A customer asked to see the goods, so { $node } called { $service }, which gets them from the database. Browsing needs no other service.
+shop-says-browsing = A customer has asked to see the goods. { $node } called { $service }, which gets them from the database. Browsing needs no other service.
     .concept = microservices
-shop-says-saga = { $node } is at step { $step } of 3 for order { $number }: { $step ->
-        [1] reserving an item
-        [2] charging the card
-       *[3] marking the order as complete
-    }. No transaction covers both stock and money, so a failed order has to be undone step by step.
+shop-says-saga = { $node } is { $step ->
+        [1] reserving an item for order { $number }
+        [2] charging the card for order { $number }
+       *[3] marking order { $number } as complete
+    }. This is step { $step } of 3. No transaction covers both stock and money, so a failed order has to be undone step by step.
     .concept = saga
     .short = { $step ->
         [1] The item comes first
@@ -29,51 +29,51 @@ shop-says-saga = { $node } is at step { $step } of 3 for order { $number }: { $s
 shop-says-cancelling = { $node } is undoing order { $number }. It keeps asking the database to release any reserved item until it gets a reply.
     .concept = saga
     .short = Undoing order { $number }
-shop-says-refunding = Order { $number } is cancelled, but the card may have been charged, so { $node } keeps asking for a refund until the payment service replies.
+shop-says-refunding = { $node } is asking for a refund of order { $number }. The order is cancelled, but the card may have been charged, so it keeps asking until the payment service replies.
     .concept = saga
     .short = Asking for a refund
-shop-says-completed = Order { $number } has gone through all the steps of its saga, so { $node } has stored it as complete.
+shop-says-completed = Order { $number } is complete. It has gone through all the steps of its saga, from reserving an item to the last one, in which { $node } stored it as complete.
     .concept = saga
     .short = Order { $number } is complete
-shop-says-cancelled = { $node } has cancelled order { $number }, so no item stays reserved for it.
+shop-says-cancelled = { $node } has cancelled order { $number }. No item stays reserved for that order.
     .concept = saga
     .short = Order { $number } is undone
-shop-says-refunded = { $node } had charged the card for the cancelled order { $number }, so it has returned the money.
+shop-says-refunded = { $node } has refunded order { $number }. It had already charged the card, but the order was cancelled, so it has returned the money.
     .concept = saga
     .short = Money returned
-shop-says-never-charged = { $node } was asked to refund order { $number }, but had no record of a charge. It has noted that it must refuse a late one.
+shop-says-never-charged = { $node } had nothing to refund for order { $number }. It was asked for a refund, but had no record of a charge. It has noted that it must refuse a charge that arrives late.
     .concept = idempotency
     .short = Nothing to refund
-shop-says-declined = The card for order { $number } was declined after an item had been reserved, so { $node } decided to undo the order.
+shop-says-declined = The card for order { $number } was declined. An item had already been reserved, so { $node } decided to undo the order.
     .concept = saga
     .short = No payment, so no order
-shop-says-in-doubt = { $node } had no reply about the charge for order { $number } within { $waited }. It could not tell whether the card was charged, so it decided to cancel and refund.
+shop-says-in-doubt = { $node } decided to cancel and refund order { $number }. It had no reply about the charge within { $waited }, so it could not tell whether the card was charged.
     .concept = timeout
     .short = No reply, so it cancels
-shop-says-failed-fast = Order { $number } failed without waiting for a timeout, because the circuit breaker kept { $node } from calling the payment service.
+shop-says-failed-fast = Order { $number } failed without waiting for a timeout. The payment service had failed to reply earlier, so the circuit breaker kept { $node } from calling it.
     .concept = circuit-breaker
     .short = Payment was not called
 shop-says-found-order = { $node } found the unfinished order { $number } on its disk. It did not know how far the order had got, so it asked for it to be cancelled unless it was complete.
     .concept = saga
-shop-says-sold-out = { $node } had no item left, so order { $number } failed at its first step.
+shop-says-sold-out = Order { $number } failed at its first step. { $node } had no item left to reserve.
     .concept = saga
-shop-says-timed-out = { $node } had no reply about request { $number } within { $waited }, so it gave the customer an error and freed its worker.
+shop-says-timed-out = Request { $number } ended in an error. { $node } had no reply within { $waited }, so it stopped waiting, told the customer, and freed its worker for another request.
     .concept = timeout
     .short = Timed out after { $waited }
-shop-says-full = Every worker of { $node } is waiting for a service, so further customers have to queue, even if they do not need that service.
+shop-says-full = Customers have to queue at { $node }. All its workers are waiting for a service, which holds up even those customers who do not need that service.
     .concept = microservices
     .short = Customers have to queue
-shop-says-breaker-open = The payment service did not reply in time, so { $node } has opened its circuit breaker. For { $pause }, it fails new orders instead of trying to charge them.
+shop-says-breaker-open = { $node } has stopped charging new orders. The payment service did not reply in time, so the circuit breaker has opened: for { $pause }, new orders fail instead of waiting for it.
     .concept = circuit-breaker
-shop-says-breaker-half-open = The circuit breaker of { $node } is half-open: one order may try the payment service, and a reply closes the breaker.
+shop-says-breaker-half-open = One order may try the payment service again. The circuit breaker of { $node } is half-open: if that order gets a reply, the breaker closes and lets all calls through.
     .concept = circuit-breaker
-shop-says-no-gateway = { $nodes } is { $fault ->
+shop-says-no-gateway = Customers can neither browse nor order. { $nodes }, the only entrance to the shop, is { $fault ->
         [down] down
        *[paused] paused
-    }. It is the only entrance to the shop, so customers can neither browse nor order, even if every service behind it is running.
+    }, so it does not help if every service behind it is running.
     .concept = microservices
     .short = The whole shop is closed
-shop-says-isolated = { $nodes } { $nodes ->
+shop-says-isolated = Every new request ends in a timeout. { $nodes } { $nodes ->
         [one] is
        *[other] are
     } { $fault ->
@@ -81,62 +81,59 @@ shop-says-isolated = { $nodes } { $nodes ->
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. The gateway has no service left to call, so every new request ends in a timeout.
+    }, and the gateway has no service left to call.
     .concept = partition
     .short = Every request times out
-shop-says-no-login = { $nodes } is { $fault ->
+shop-says-no-login = Customers cannot log in, so new orders time out. { $nodes }, which identifies customers, is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so customers cannot be identified, and new orders time out. Browsing does not need this service.
+    }. Browsing does not need this service.
     .concept = partial-failure
     .short = No login, so no orders
-shop-says-no-catalogue = { $nodes } is { $fault ->
+shop-says-no-catalogue = Customers cannot browse the goods. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so requests to browse the goods time out. Ordering does not need this service.
+    }, so their requests time out. Ordering does not need this service.
     .concept = partial-failure
     .short = Customers cannot browse
-shop-says-no-orders = { $nodes } is { $fault ->
+shop-says-no-orders = Customers who order get an error. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so customers who order get an error after a timeout. Browsing does not need this service.
+    }, so their requests time out. Browsing does not need this service.
     .concept = partial-failure
     .short = Orders time out
-shop-says-no-payment = { $nodes } is { $fault ->
+shop-says-no-payment = Attempts to charge a card get no reply. { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, so { $peer } gets no reply when it tries to charge a card. Browsing does not need this service.
+    }, so { $peer } cannot tell whether a customer has paid. Browsing does not need this service.
     .concept = partial-failure
     .short = New charges time out
-shop-says-no-database = { $nodes } is { $fault ->
+shop-says-no-database = One fault stops both browsing and ordering. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
-    }. The catalogue and the order service share it, so this one fault stops both browsing and ordering.
+    }, and the catalogue and the order service both depend on it.
     .concept = microservices
     .short = No browsing, no orders
-shop-says-database-cut-off = { $nodes } { $nodes ->
-        [one] is
-       *[other] are
+shop-says-database-cut-off = Every new request to { $nodes } times out. { $nodes ->
+        [one] That service is
+       *[other] Those services are
     } { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }, where the stock is kept, so every new request to { $nodes ->
-        [one] that service
-       *[other] those services
-    } times out.
+    }, and the stock is kept in that database.
     .concept = partition
     .short = Cannot reach the stock
-shop-says-unpaid = Order { $place } was completed without being paid, because the order service took the payment service’s silence for a success.
+shop-says-unpaid = Order { $place } was completed without being paid. No reply came from the payment service in time, and the order service took that silence for a success.
     .concept = saga
 shop-says-not-refunded = The customer paid for the cancelled order { $place }. The charge was not confirmed in time, and the order service skipped the refund.
     .concept = saga
@@ -146,10 +143,10 @@ shop-says-gateway-restarted = { $node } has restarted and takes requests again. 
 shop-says-stateless-restarted = { $node } has restarted. It keeps no state, so it has nothing to recover and can take calls at once.
     .concept = microservices
     .short = Taking calls again
-shop-says-restarted = { $node } has restarted with the records on its disk, and can handle orders again.
+shop-says-restarted = { $node } can handle orders again. It has restarted, and carries on with the records that are on its disk.
     .concept = crash-recovery
     .short = Taking calls again
-shop-says-reconnected = All services can reach each other again, so new calls and any outstanding cancellations or refunds can get through.
+shop-says-reconnected = All services can reach each other again. New calls can get through, and so can any outstanding cancellations or refunds.
     .concept = saga
 
 shop-control-timeout_ms = Timeout of a call
