@@ -5,6 +5,7 @@ use crate::parallel::for_each_on_all_cores;
 use faultline_lab::picture::Explanation;
 use faultline_lab::settings::Setting;
 use faultline_lab::{Session, library, protocols};
+use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 use toml::Value;
 
@@ -149,4 +150,19 @@ fn a_note_of_an_extension_is_not_given_a_line_of_the_core() {
     let explanation = about(played.notes("takes-snapshot")[0]);
     let algorithm = played.session.algorithm(&explanation).expect("Raft has pseudocode");
     assert_eq!((algorithm.applied, algorithm.is_extension), (None, true));
+}
+
+#[test]
+fn a_miner_that_is_asked_for_blocks_does_not_apply_the_line_of_the_one_that_asks() {
+    let story = faultline_lab::library_scenario("blockchain", "two-histories").expect("it exists");
+    let end = story.default_end();
+    let played = Played::until(story, end);
+    let is_question = |event: &u32| {
+        let delivery = played.run.log().get(*event).filter(|it| it.kind() == EventKind::Deliver);
+        let kind = delivery.map(|it| played.run.about().messages[usize::from(it.subkind())].id);
+        kind == Some("ask-for-blocks")
+    };
+    let event = (0..played.session.event_count()).find(is_question).expect("a miner asks");
+    let algorithm = played.session.algorithm(&about(event)).expect("it has pseudocode");
+    assert_eq!(algorithm.applied.map(|it| algorithm.lines[it.line].id), Some("serve"));
 }

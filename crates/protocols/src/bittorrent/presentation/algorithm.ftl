@@ -22,8 +22,7 @@ bittorrent-line-have = tell the peers that lack it, and cancel my other requests
 bittorrent-line-complete = **if** I have all pieces: become a seed
 
 bittorrent-line-unchoking = **in every round**, choose among the interested peers (if an upload slot is free, a newly interested peer gets it at once):
-bittorrent-line-give-back = **unless** I am a seed: in all slots but one, unchoke those that have recently sent me the most
-bittorrent-line-give-a-try = in the remaining slots, unchoke those that have waited longest
+bittorrent-line-give-back = unchoke those that have recently sent me the most, but give one slot, or as a seed all of them, to those that have waited longest
 bittorrent-line-choke = choke the others, except the peer that I am sending a piece to
 
 bittorrent-line-on-stall = **when** my download has made no progress for too long:

@@ -15,6 +15,9 @@ blockchain-line-follow = **else** save it, and mine on top of it
 blockchain-line-switch = **if** it is on another branch: abandon the blocks of my old branch
 blockchain-line-reverse = a payment that was only in those blocks is no longer confirmed
 
+blockchain-line-on-question = **when** a miner asks me for blocks:
+blockchain-line-serve = send it the block that it names and those before it, or else my newest block
+
 blockchain-line-attack = **as an attacker**, when I see a payment to the shop:
 blockchain-line-secret = mine a secret chain in which the coin goes back to its owner
 blockchain-line-catch-up = **if** the shop's payment is confirmed and I have caught up:

@@ -3,7 +3,7 @@
 election-line-watch = **to** make sure that there is a leader:
 election-line-check = regularly ask the leader whether it is still there
 election-line-suspect = **if** it has not answered by the next check: forget it
-election-line-start = **if** I know no leader: start an election, and start again if it takes too long
+election-line-start = **if** I know no leader, or object to the winner: start an election, and start again if it takes too long
 
 election-line-ring = **in the ring algorithm**, start an election by sending my number to the next server:
 election-line-acknowledge = acknowledge each message, and skip a server that does not acknowledge mine
