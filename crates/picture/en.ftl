@@ -29,8 +29,8 @@ picture-link-queue = queue: { $count } of { $whole }
 picture-link-overflow = { $count } queued, { $dropped } dropped
 picture-none = none
 picture-side = { $count ->
-    [1] cut off from one node
-   *[other] cut off from { $count } nodes
+    [1] cut off from the other node
+   *[other] cut off from the other { $count }
 }
 picture-message = message
 picture-lost-message = lost message

@@ -8,13 +8,22 @@ use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::scene::MessageState;
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::{Content, Graph, Tint};
+use faultline_kernel::illustration::{Content, Graph, Tint, Trace};
 
 const HEIGHT: f32 = 22.0;
 /// On a narrower stage, a legend that explains a ring has a second line.
 const NARROW: f32 = 520.0;
 const SECOND_LINE: f32 = 17.0;
 const SAMPLE: f32 = 13.0;
+
+/// The id of a protocol's text, and the traces that it explains.
+type TraceKind = (&'static str, fn(&Trace) -> bool);
+
+const TRACE_KINDS: [TraceKind; 3] = [
+    ("picture-trace", |trace| !trace.is_weak),
+    ("picture-weak-trace", |trace| trace.is_weak),
+    ("picture-bare-arrow", is_bare_arrow),
+];
 
 /// Draws the line at the bottom of an area, and returns its height.
 pub(super) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
@@ -104,10 +113,16 @@ fn lines(run: &ShownRun<'_>) -> Vec<(String, Paint, bool)> {
     if node_count(run) >= MANY {
         return vec![(run.plain("picture-message"), Paint::line(Colour::Ink, 1.5), true)];
     }
-    let line = |(id, is_weak)| {
+    let line = |(id, fits): &TraceKind| {
         let mut traces = run.illustration.traces.iter().flatten();
-        let trace = traces.find(|it| it.is_weak == is_weak && it.tint != Tint::Warning)?;
+        let trace = traces.find(|it| fits(it) && it.tint != Tint::Warning)?;
         Some((run.say_if_known(&[run.protocol.id, id], &[])?, traces::paint(trace), trace.is_arrow))
     };
-    [("picture-trace", false), ("picture-weak-trace", true)].into_iter().filter_map(line).collect()
+    TRACE_KINDS.iter().filter_map(line).collect()
+}
+
+/// An arrow that has neither words nor the colour of something, so the legend has to explain it.
+fn is_bare_arrow(trace: &Trace) -> bool {
+    let is_grey = matches!(trace.tint, Tint::Quiet | Tint::Plain);
+    trace.is_arrow && is_grey && !trace.is_weak && trace.words.is_none()
 }

@@ -64,15 +64,16 @@ pub(super) fn name(drawing: &mut Drawing<'_>) {
     }
     let has_areas = groups.len() == drawing.places.sides.len();
     for (index, nodes) in groups.iter().enumerate().take(if has_areas { usize::MAX } else { 3 }) {
+        let (run, rank) = (drawing.run, (nodes.len(), index));
+        let larger = || groups.iter().enumerate().filter(|it| (it.1.len(), it.0) > rank);
         // What follows for all sides alike is said once, on the largest.
         let is_said_elsewhere = |own: &Verdict| {
-            let (run, rank) = (drawing.run, (nodes.len(), index));
-            let larger = groups.iter().enumerate().filter(|it| (it.1.len(), it.0) > rank);
-            let mut others = larger.take(MANY).filter_map(|it| verdict(run, it.1));
+            let mut others = larger().take(MANY).filter_map(|it| verdict(run, it.1));
             !own.has_count(run) && others.any(|it| it.text(run) == own.text(run))
         };
         let Some(verdict) = verdict(drawing.run, nodes).filter(|it| !is_said_elsewhere(it)) else {
-            if is_split && has_areas {
+            // It is the smaller sides that count as cut off.
+            if has_areas && larger().next().is_some() {
                 let others = [("count", (drawing.places.count() - nodes.len()).into())];
                 let text = drawing.run.shared("picture-side", &others);
                 drawing.canvas.begin(Subject::Partition);

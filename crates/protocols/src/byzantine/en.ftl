@@ -179,4 +179,4 @@ byzantine-picture-obeys = { $order ->
 }
 byzantine-picture-is-forged = forgery
 byzantine-picture-told = “{ $order }” to
-byzantine-picture-heard = “{ $order }”
+byzantine-picture-heard = “{ $order }” from

@@ -203,6 +203,7 @@ chain-picture-pending = pending
 chain-picture-has-both = has { $old }, and { $update } pending
 
 # The graph.
+chain-picture-bare-arrow = passes writes on
 chain-picture-has-quorum = with the view service
 chain-picture-lacks-quorum = no view service in reach
 chain-picture-applied = applied

@@ -68,5 +68,6 @@ echo-picture-has-sent = sent
 echo-picture-resent = resent
 echo-picture-number = number { $number }
 echo-picture-came-back = got number { $number } back
+echo-picture-bare-arrow = asks this neighbour
 echo-picture-is-idle = idle
 echo-picture-reply-count = replies

@@ -146,6 +146,7 @@ election-picture-is-stopped = { $number } stopped
 election-picture-is-replaced = { $number } replaced
 
 # The graph.
+election-picture-bare-arrow = next on the ring
 election-picture-counted = { $count ->
     [0] no leader
     [one] 1 leader among { $whole }

@@ -236,6 +236,7 @@ mutex-picture-time-left = time left
 mutex-picture-has-waited = waited
 mutex-picture-nobody = nobody
 mutex-picture-quorum = quorum
+mutex-picture-bare-arrow = the token’s route
 mutex-picture-has-quorum = { $whole ->
     [1] coordinator within reach
    *[other] all servers are within reach

@@ -217,6 +217,7 @@ primarybackup-picture-only-copy = only { $server } has { $update }
 primarybackup-picture-backups-differ = the backups’ values differ
 
 # The graph.
+primarybackup-picture-bare-arrow = copies writes
 primarybackup-picture-has-quorum = with the view service
 primarybackup-picture-lacks-quorum = no view service in reach
 primarybackup-picture-applied = applied

@@ -223,6 +223,7 @@ pubsub-picture-recognises = known, so ignored
 pubsub-picture-has-missed = never gets event { $event }
 
 # The graph
+pubsub-picture-bare-arrow = sends events to
 pubsub-picture-has-quorum = { $count } of { $whole } can get new events
 pubsub-picture-lacks-quorum = no new deliveries here
 pubsub-picture-matches = { $count ->

@@ -187,6 +187,7 @@ shop-picture-look = look
 shop-picture-buy = buy
 shop-picture-free = free
 shop-picture-waiting = waiting
+shop-picture-bare-arrow = calls
 shop-picture-is-idle = idle
 shop-picture-undoes = undoes steps
 shop-picture-waits-for-database = awaits Database

@@ -5,6 +5,7 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::{Span, Time};
 use faultline_lab::picture::Subject;
 use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
+use faultline_sim::Party;
 use serde_json::{Value, json};
 
 /// A playground whose first request is done.
@@ -89,4 +90,32 @@ fn a_restarted_node_does_not_report_what_it_did_before_its_crash() {
         wait(&mut session, 10);
     }
     assert_shows(&session, 1, "no reader yet");
+}
+
+#[test]
+fn the_legend_says_what_arrows_without_words_mean() {
+    let legend = |protocol| {
+        texts(&playground(protocol).picture(STAGES[0]), |it| it == Subject::Legend).join(", ")
+    };
+    for (protocol, wanted) in [
+        ("chain", "passes writes on"),
+        ("echo", "asks this neighbour"),
+        ("election", "next on the ring"),
+        ("primarybackup", "copies writes"),
+        ("pubsub", "sends events to"),
+        ("shop", "calls"),
+    ] {
+        assert!(legend(protocol).contains(wanted), "{protocol}: {}", legend(protocol));
+    }
+    assert!(!legend("mutex").contains("token"), "its playground has a coordinator");
+}
+
+#[test]
+fn only_the_smaller_side_is_called_cut_off() {
+    let mut session = playground("echo");
+    let groups = vec![vec![Party::Node(NodeId(2))]];
+    apply(&mut session, Command::Intervene(Input::Cut { groups }));
+    wait(&mut session, 10);
+    let picture = session.picture(STAGES[0]);
+    assert_eq!(texts(&picture, |it| it == Subject::Partition), ["cut off from the other 2"]);
 }

@@ -77,7 +77,7 @@ balancer-says-suspected = The balancer still counts { $nodes } as failed. { $nod
 balancer-says-back = { $node } has put { $server } back into use. { $server } has answered a health check again, so it no longer counts as failed.
     .concept = heartbeat
     .short = Back in use
-balancer-says-balancer-stopped = No client can be served. The balancer { $nodes } is { $fault ->
+balancer-says-balancer-stopped = No client can be served. { $nodes } is { $fault ->
         [down] down
        *[paused] paused
     }, and every request has to pass through it, however many servers are running. It is a single point of failure.
