@@ -50,8 +50,9 @@ fn is_after_last_request(run: RunAt<'_>, sentence: &Sentence) -> bool {
     sentence.claims.iter().any(|it| matches!(it, Claim::Noted(noted) if Some(noted.time) > asked))
 }
 
-/// After a fault, its sentence comes before good news about earlier work, which would read as its
-/// result. A cut on which the protocol has nothing to say yet gets a sentence too.
+/// After a fault, its sentence comes before the general rule, and before good news about earlier
+/// work, which would read as its result. A cut on which the protocol has nothing to say yet gets a
+/// sentence too.
 fn led_by_last_fault(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
     let last = run.faults().pop().filter(|_| run.request_since_fault().is_none());
     let Some((_, time, fault)) = last else { return own };
@@ -61,13 +62,15 @@ fn led_by_last_fault(run: RunAt<'_>, own: Vec<Sentence>) -> Vec<Sentence> {
         _ => false,
     };
     let mut sentences = own;
-    let Some(place) = sentences.iter().position(tells_of_fault) else {
-        let cut = unexplained_cut(run).filter(|_| fault == Fault::Cut);
+    if fault == Fault::Cut && !sentences.iter().any(tells_of_fault) {
         let place = sentences.len().min(1);
-        sentences.splice(place..place, cut);
-        return sentences;
-    };
-    if sentences[..place].iter().all(|it| it.claims.iter().any(is_earlier)) {
+        sentences.splice(place..place, unexplained_cut(run));
+    }
+    let is_rule = |it: &Sentence| it.claims.iter().all(|claim| matches!(claim, Claim::Knob(..)));
+    let is_no_news = |it: &Sentence| is_rule(it) || it.claims.iter().any(is_earlier);
+    if let Some(place) = sentences.iter().position(tells_of_fault)
+        && sentences[..place].iter().all(is_no_news)
+    {
         sentences[..=place].rotate_right(1);
     }
     sentences
