@@ -1,20 +1,22 @@
-//! Reads from a run the recent past that lanes show.
+//! Reads from a run the recent past that lanes and boxes show.
 
 use super::run_reader::RunReader;
 use crate::run::space_time::{self, Arrow, SpaceTime};
 use crate::run::view_subject::{self, EVENTS_READ_MAX};
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_picture::internal::{
-    ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind,
+    ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind, Sending,
 };
 use faultline_sim::{
-    ErasedValue, EventKind, FlightView, Input, MessageId, RequestFate, ScheduledInput,
+    ErasedValue, EventKind, FlightView, Input, LossReason, MessageId, RequestFate, ScheduledInput,
 };
 
 /// How many events are read: the latest.
 const LOOKBACK: u32 = 3_000;
 /// How many milestones, and how many faults, are incidents: the latest.
 const INCIDENTS_MAX: usize = 2;
+/// How many losses are read: the latest.
+const LOSSES_READ: usize = 256;
 
 impl RunReader<'_> {
     /// Whether the event of an input is a fault or its repair.
@@ -23,6 +25,14 @@ impl RunReader<'_> {
         let input = self.log().get(event).and_then(|record| inputs.get(record.other as usize));
         input
             .is_some_and(|it| !matches!(it.input, Input::Request { .. }) && !it.input.fires_timer())
+    }
+
+    /// The events of the latest faults and repairs, the latest first.
+    fn faults(&self) -> Vec<u32> {
+        let index = self.play.log_index();
+        let inputs = index.events(EventKind::Input, 0, self.scene.moment.events);
+        let latest = inputs.iter().copied().rev().take(EVENTS_READ_MAX);
+        latest.filter(|event| self.is_fault(*event)).take(INCIDENTS_MAX).collect()
     }
 }
 
@@ -99,12 +109,26 @@ impl History for RunReader<'_> {
         };
         let violation = index.events(EventKind::Broken, 0, end).last();
         let milestones = index.milestones(end).iter().rev().take(INCIDENTS_MAX);
-        let inputs = index.events(EventKind::Input, 0, end).iter().rev().take(EVENTS_READ_MAX);
-        let faults = inputs.filter(|event| self.is_fault(**event)).take(INCIDENTS_MAX);
+        let faults = self.faults().into_iter();
         let mut all =
             Vec::from_iter(violation.and_then(|it| incident(IncidentKind::Violation, *it)));
         all.extend(milestones.filter_map(|event| incident(IncidentKind::Milestone, *event)));
-        all.extend(faults.filter_map(|event| incident(IncidentKind::Fault, *event)));
+        all.extend(faults.filter_map(|event| incident(IncidentKind::Fault, event)));
         all
+    }
+
+    fn stopped_messages(&self) -> Vec<Sending> {
+        let Some(&fault) = self.faults().first() else { return Vec::new() };
+        let index = self.play.log_index();
+        let losses = index.losses(self.scene.moment.events);
+        let latest = &losses[losses.len().saturating_sub(LOSSES_READ)..];
+        let stopped = |event: &u32| {
+            let loss = self.log().get(*event).filter(|_| *event > fault)?;
+            match loss.loss_reason() {
+                LossReason::Random | LossReason::DroppedByInput => None,
+                _ => self.sending(loss.cause),
+            }
+        };
+        latest.iter().filter_map(stopped).collect()
     }
 }

@@ -13,7 +13,7 @@ pub(crate) struct PictureKit {
     pub(crate) figure: fn(&Figure) -> Option<&dyn Drawn>,
     /// Lays out every view but the graph.
     pub(crate) cards: Option<Layout>,
-    /// The past of the run, which the graph does not read.
+    /// The past of the run, which the graph of discs does not read.
     pub(crate) history: Option<for<'a> fn(&'a RunReader<'a>) -> &'a dyn History>,
 }
 

@@ -124,7 +124,7 @@ impl<'a> RunReader<'a> {
     }
 
     /// The message that was sent in an event, if that went from one node to another.
-    fn sending(&self, event: u32) -> Option<Sending> {
+    pub(super) fn sending(&self, event: u32) -> Option<Sending> {
         let record = self.log().get(event)?;
         (record.kind() == EventKind::Send && record.node != record.other).then(|| Sending {
             event,

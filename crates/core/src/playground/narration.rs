@@ -100,7 +100,9 @@ impl SentenceRow {
     /// What the graph, the sequence diagram and the algorithm have to show for it.
     #[must_use]
     pub fn explanation(&self) -> Explanation {
-        Explanation::new(self.nodes.clone(), self.events.clone()).with_claims(&self.claims)
+        let mut explanation = Explanation::new(self.nodes.clone(), self.events.clone());
+        explanation.is_trouble = self.tone != Tone::Normal;
+        explanation.with_claims(&self.claims)
     }
 
     /// Its text up to the first full stop, and the rest with its leading space.

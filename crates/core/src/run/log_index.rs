@@ -5,7 +5,7 @@ use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Log};
 
 /// The lists of events: one for each kind of note, then these kinds, the milestones, the overflows,
-/// and then one for the deliveries at each node.
+/// the other losses, and then one for the deliveries at each node.
 const NOTE_KINDS: usize = 256;
 const OTHER_KINDS: [EventKind; 5] = [
     EventKind::Input,
@@ -16,7 +16,8 @@ const OTHER_KINDS: [EventKind; 5] = [
 ];
 const MILESTONES: usize = NOTE_KINDS + OTHER_KINDS.len();
 const OVERFLOWS: usize = MILESTONES + 1;
-const DELIVERIES: usize = OVERFLOWS + 1;
+const LOSSES: usize = OVERFLOWS + 1;
+const DELIVERIES: usize = LOSSES + 1;
 
 /// An index of a log. It is made when a picture first needs it, and then grows with the log.
 #[derive(Default)]
@@ -56,6 +57,8 @@ impl LogIndex {
                 self.lists[list].push(event);
             } else if record.is_overflow() {
                 self.lists[OVERFLOWS].push(event);
+            } else if record.kind() == EventKind::Lost {
+                self.lists[LOSSES].push(event);
             } else if record.kind() == EventKind::Deliver {
                 let list = DELIVERIES + record.node as usize;
                 self.lists.resize(self.lists.len().max(list + 1), Vec::new());
@@ -82,6 +85,11 @@ impl LogIndex {
     /// The losses before `end` that a full queue caused.
     pub(crate) fn overflows(&self, end: u32) -> &[u32] {
         self.before(OVERFLOWS, end)
+    }
+
+    /// All other losses before `end`.
+    pub(crate) fn losses(&self, end: u32) -> &[u32] {
+        self.before(LOSSES, end)
     }
 
     /// The deliveries at a node before `end`.

@@ -28,6 +28,8 @@ pub struct Explanation {
     pub selected: Option<NodeId>,
     /// The request of a client.
     pub request: Option<PastRequest>,
+    /// Whether it is bad news.
+    pub is_trouble: bool,
 }
 
 impl Explanation {

@@ -55,8 +55,8 @@ pub trait Source {
     /// The premise at the start, and after each change that is planned.
     fn planned_premises(&self) -> Vec<Vec<Statement>>;
 
-    /// What views other than the graph need beyond this. It is a trait of its own, so that the page
-    /// loads its code only with those views.
+    /// What all but the graph of discs need beyond this. It is a trait of its own, so that the page
+    /// loads its code only with them.
     fn history(&self) -> Option<&dyn History>;
 }
 
@@ -79,6 +79,9 @@ pub trait History {
     /// The last violation, the last two milestones and the last two faults, in this order, and of
     /// each kind the later one first.
     fn incidents(&self) -> Vec<Incident>;
+    /// The latest messages that cuts and crashes have stopped since the last fault or repair, the
+    /// earliest first.
+    fn stopped_messages(&self) -> Vec<Sending>;
 }
 
 /// An event that decides how a run goes on, with its causes.

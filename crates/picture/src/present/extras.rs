@@ -1,6 +1,7 @@
 //! Boxes, regions and a figure. A graph of discs does without them, and so the first load of the
 //! page does without their code.
 
+use super::obstacle::Obstacle;
 use super::placement::{self, Form, MANY, Placement, Size};
 use super::{Drawing, box_places, boxes};
 use crate::base::canvas::{Canvas, MARGIN};
@@ -21,6 +22,8 @@ const DOTS_BESIDE_FIGURE: Point = Point::new(320.0, 230.0);
 pub(super) trait Extras {
     fn place_boxes(&self, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> Option<Placement>;
     fn draw_box(&self, drawing: &mut Drawing<'_>, node: &SceneNode, size: Size);
+    /// Discs have steady traffic, whose losses show by themselves.
+    fn lost_message(&self, drawing: &Drawing<'_>) -> Option<Obstacle>;
     fn draw_regions(&self, drawing: &mut Drawing<'_>) -> Vec<Area>;
     fn name_regions(&self, drawing: &mut Drawing<'_>, areas: &[Area]);
     /// Returns the space that is left for the nodes, if there is a figure.
@@ -37,6 +40,10 @@ impl Extras for OnlyDiscs {
     }
 
     fn draw_box(&self, _: &mut Drawing<'_>, _: &SceneNode, _: Size) {}
+
+    fn lost_message(&self, _: &Drawing<'_>) -> Option<Obstacle> {
+        None
+    }
 
     fn draw_regions(&self, _: &mut Drawing<'_>) -> Vec<Area> {
         Vec::new()
@@ -57,6 +64,10 @@ impl Extras for Option<&dyn Drawn> {
 
     fn draw_box(&self, drawing: &mut Drawing<'_>, node: &SceneNode, size: Size) {
         boxes::draw(drawing, node, size);
+    }
+
+    fn lost_message(&self, drawing: &Drawing<'_>) -> Option<Obstacle> {
+        matches!(drawing.places.form, Form::Box(_)).then(|| Obstacle::of_lost_message(drawing))?
     }
 
     fn draw_regions(&self, drawing: &mut Drawing<'_>) -> Vec<Area> {

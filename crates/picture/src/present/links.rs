@@ -1,10 +1,8 @@
-//! The quiet lines between nodes, the links that are cut, and where a partition stops a node.
+//! The quiet lines between nodes, and the links that are cut.
 
 use super::placement::MANY;
-use super::{Drawing, box_places, labels, traces};
-use crate::base::canvas::Align;
-use crate::base::geometry::Rect;
-use crate::base::shapes::{Colour, Paint, Subject};
+use super::{Drawing, box_places, traces};
+use crate::base::shapes::{Paint, Subject};
 use crate::graph::network::{cut_direction, draw_cut, is_cut};
 use crate::graph::routes::Route;
 use crate::input::scene::LinkKind;
@@ -45,14 +43,6 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
             draw_cut(&mut drawing.canvas, link, &route, false);
         }
     }
-    if let Some((route, share)) = obstacle(drawing) {
-        let canvas = &mut drawing.canvas;
-        canvas.begin(Subject::Partition);
-        canvas.path(route.until(share), Paint::line(Colour::Warning, 1.6));
-        canvas.keep_clear(&route.until(share));
-        canvas.cross(route.at(share), 9.0, true);
-        canvas.taken.push(Rect::of(route.at(share)).grown(9.0));
-    }
 }
 
 fn working_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
@@ -72,40 +62,4 @@ fn working_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
         }
     }
     links
-}
-
-/// If the explanation is about a node that is cut off: its shortest route to a node that it needs
-/// beyond the partition, and the share of it that is open.
-fn obstacle(drawing: &Drawing<'_>) -> Option<(Route, f32)> {
-    let (scene, explanation) = (drawing.run.scene, &drawing.run.explanation);
-    let (node, among) = match (&explanation.reach, &explanation.blocked) {
-        (Some((node, among, count)), _) if 2 * count <= among.len() => (*node, &among[..]),
-        (None, Some((node, other))) => (*node, std::slice::from_ref(other)),
-        _ => return None,
-    };
-    if scene.is_down(node) || !drawing.is_present(node) {
-        return None;
-    }
-    let centre = |node| drawing.outline(node).centre();
-    let beyond =
-        among.iter().filter(|it| drawing.is_present(**it) && scene.is_partitioned(node, **it));
-    let nearest = beyond.min_by_key(|other| (centre(**other) - centre(node)).length() as u32)?;
-    let route = Route::between(&drawing.places.nodes, (node, *nearest));
-    let share = route.before(&drawing.places.walls)?;
-    Some((route, share))
-}
-
-/// Says what the cross at the partition means, if there is space right beside it.
-pub(super) fn name_obstacle(drawing: &mut Drawing<'_>) {
-    let Some((route, share)) = obstacle(drawing) else { return };
-    let (text, font) = (drawing.run.plain("picture-blocked"), labels::font(drawing, false));
-    let cross = Rect::of(route.at(share)).grown(9.0);
-    // Lost heartbeats end right at the partition, so the word keeps off it.
-    let area = drawing.places.area_at(route.at(0.0)).grown(-12.0);
-    let place = labels::around(&drawing.canvas, cross, font.measure(&text), area);
-    if let Some(rect) = place.found.filter(|rect| rect.gap_to(cross) < 15.0) {
-        drawing.canvas.begin(Subject::Partition);
-        labels::clear_ground(&mut drawing.canvas, rect);
-        drawing.canvas.text(rect.centre(), Align::Middle, &text, font, Colour::Warning);
-    }
 }

@@ -14,6 +14,7 @@ mod extras;
 mod labels;
 mod legend;
 mod links;
+mod obstacle;
 mod placement;
 mod queues;
 mod sides;
@@ -32,6 +33,7 @@ use crate::premise;
 use extras::{Extras, OnlyDiscs, fit};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Card, Graph, Row};
+use obstacle::Obstacle;
 use placement::{Form, MANY, Placement};
 
 /// On a larger stage than this, the picture is magnified, but at most so many times.
@@ -139,6 +141,10 @@ fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, extras: &dyn Extras, size: 
     let regions = extras.draw_regions(&mut drawing);
     links::draw(&mut drawing);
     traces::draw(&mut drawing);
+    let obstacle = extras.lost_message(&drawing).or_else(|| Obstacle::of_explanation(&drawing));
+    if let Some(obstacle) = &obstacle {
+        obstacle.draw(&mut drawing);
+    }
     let flights = traffic::draw(&mut drawing);
     draw_nodes(&mut drawing, extras);
     sides::name(&mut drawing);
@@ -149,7 +155,9 @@ fn draw<'a>(run: &'a ShownRun<'a>, graph: &'a Graph, extras: &dyn Extras, size: 
     details::draw(&mut drawing);
     emphasis::draw(&mut drawing, &flights);
     premise::draw_late(&mut drawing.canvas, run, whole);
-    links::name_obstacle(&mut drawing);
+    if let Some(obstacle) = &obstacle {
+        obstacle.name(&mut drawing);
+    }
     traces::name(&mut drawing);
     traffic::name(&mut drawing, &flights);
     drawing.canvas.picture

@@ -68,11 +68,12 @@ fn the_path_of_a_request_is_in_the_sequence_diagram() {
 }
 
 #[test]
-fn a_lost_message_is_in_the_sequence_diagram_while_the_graph_shows_the_wait() {
+fn a_lost_message_is_in_the_sequence_diagram_while_the_graph_names_it_and_the_wait() {
     let keys = json!({ "inputs": [crash(1, "n2"), request(2, "n1")] });
     let mut session = playground("rpc", &keys);
     assert!(!lines(&why(&mut session, 92), link(1, 2)).is_empty());
-    assert_eq!(texts(&session.picture(STAGES[0]), link(1, 2)), ["waits for a reply"]);
+    let picture = session.picture(STAGES[0]);
+    assert_eq!(texts(&picture, link(1, 2)), ["lost: Pay order 1", "waits for a reply"]);
 }
 
 #[test]

@@ -5,7 +5,6 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::{Span, Time};
 use faultline_lab::picture::Subject;
 use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
-use faultline_sim::Party;
 use serde_json::{Value, json};
 
 /// A playground whose first request is done.
@@ -113,9 +112,48 @@ fn the_legend_says_what_arrows_without_words_mean() {
 #[test]
 fn only_the_smaller_side_is_called_cut_off() {
     let mut session = playground("echo");
-    let groups = vec![vec![Party::Node(NodeId(2))]];
-    apply(&mut session, Command::Intervene(Input::Cut { groups }));
+    apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(2)]])));
     wait(&mut session, 10);
     let picture = session.picture(STAGES[0]);
-    assert_eq!(texts(&picture, |it| it == Subject::Partition), ["cut off from the other 2"]);
+    let mut headings = texts(&picture, |it| it == Subject::Partition);
+    headings.retain(|text| text.starts_with("cut off"));
+    assert_eq!(headings, ["cut off from the other 2"]);
+}
+
+#[test]
+fn the_message_that_a_fault_has_stopped_stays_marked_until_the_repair() {
+    let losses = |session: &Session| {
+        let picture = session.picture(STAGES[0]);
+        let on_links = texts(&picture, |it| matches!(it, Subject::Link(..))).join(" ");
+        on_links.replace("waits for a reply", "").trim().to_owned()
+    };
+    let (from, node) = (NodeId(0), NodeId(1));
+    for (fault, repair) in [
+        (Input::Crash { node }, Input::Restart { node }),
+        (Input::cut(&[vec![node]]), Input::Heal),
+        (Input::CutLink { from, to: node, both: true }, Input::Heal),
+    ] {
+        let mut session = playground("echo");
+        apply(&mut session, Command::Intervene(fault));
+        wait(&mut session, 10);
+        assert_eq!(losses(&session), "");
+        ask(&mut session, 0, json!({ "number": 2 }));
+        for _ in 0..5 {
+            wait(&mut session, 70);
+            assert_eq!(losses(&session), "lost: Echo 2?");
+        }
+        apply(&mut session, Command::Intervene(repair));
+        wait(&mut session, 1);
+        assert_eq!(losses(&session), "");
+    }
+}
+
+#[test]
+fn a_cut_is_explained_before_the_general_rule() {
+    let mut session = playground("pubsub");
+    let cut = Input::CutLink { from: NodeId(3), to: NodeId(4), both: true };
+    apply(&mut session, Command::Intervene(cut));
+    wait(&mut session, 10);
+    let explanation = session.narration().and_then(|narration| narration.explanation);
+    assert_eq!(explanation.map(|sentence| sentence.id), Some("cut-loses-messages"));
 }

@@ -1,0 +1,124 @@
+//! Where a fault stops a node, and what was lost there. A graph has at most one such mark.
+
+use super::{Drawing, labels};
+use crate::base::canvas::Align;
+use crate::base::geometry::Rect;
+use crate::base::shapes::{Colour, Paint, Subject};
+use crate::graph::message_words::of_sending;
+use crate::graph::network;
+use crate::graph::routes::Route;
+use crate::input::source::Sending;
+use faultline_kernel::NodeId;
+
+const CROSS_RADIUS: f32 = 9.0;
+/// Words that are further from the cross would seem to belong to something else.
+const LABEL_GAP_MAX: f32 = 30.0;
+
+/// A line from a node that ends in a cross.
+pub(super) struct Obstacle {
+    subject: Subject,
+    route: Route,
+    /// The share of the route that is open.
+    share: f32,
+    /// What to write beside the cross: the first of these that has space.
+    texts: Vec<String>,
+}
+
+impl Obstacle {
+    /// If the explanation is about a node that is cut off: its shortest route to a node that it
+    /// needs beyond the partition.
+    pub(super) fn of_explanation(drawing: &Drawing<'_>) -> Option<Self> {
+        let (scene, (node, among)) = (drawing.run.scene, stopped_node(drawing)?);
+        let centre = |node| drawing.outline(node).centre();
+        let beyond =
+            among.iter().filter(|it| drawing.is_present(**it) && scene.is_partitioned(node, **it));
+        let nearest =
+            beyond.min_by_key(|other| (centre(**other) - centre(node)).length() as u32)?;
+        let route = Route::between(&drawing.places.nodes, (node, *nearest));
+        let share = route.before(&drawing.places.walls)?;
+        let texts = vec![drawing.run.plain("picture-blocked")];
+        Some(Self { subject: Subject::Partition, route, share, texts })
+    }
+
+    /// While something is wrong or a client waits: the last message with news that a lasting fault
+    /// has stopped. Its link is chosen by its nodes, not by the time, so the mark stays in place.
+    pub(super) fn of_lost_message(drawing: &Drawing<'_>) -> Option<Self> {
+        let (run, scene) = (drawing.run, drawing.run.scene);
+        if run.direction.remark.is_none() || run.direction.position.is_some() {
+            return None;
+        }
+        let sender = stopped_node(drawing).map(|(node, _)| node);
+        let still_matters = |&Sending { way: way @ (from, to), kind, .. }: &Sending| {
+            !kind.routine
+                && drawing.is_present(from)
+                && drawing.is_present(to)
+                && !scene.is_down(from)
+                && network::is_severed(scene, way)
+                && sender.is_none_or(|node| node == from || node == to)
+        };
+        let is_named = |node| run.explanation.nodes.contains(&node);
+        let lost = run.source.history()?.stopped_messages().into_iter().rev().filter(still_matters);
+        let Sending { event, way: way @ (from, to), .. } =
+            lost.min_by_key(|it| (!is_named(it.way.0), !is_named(it.way.1), it.way))?;
+        if !run.explanation.is_trouble && run.source.open_requests().is_empty() {
+            return None;
+        }
+        let route = drawing.route(way);
+        let before_receiver = 1.0 - CROSS_RADIUS / route.length().max(2.0 * CROSS_RADIUS);
+        let share = network::obstacle(scene, &drawing.places.walls, way, &route)
+            .or(scene.is_down(to).then_some(before_receiver))?;
+        let (words, _) = of_sending(run, event)?;
+        let whole = run.shared("picture-was-lost", &[("words", words.into())]);
+        let texts = vec![whole, run.plain("picture-lost")];
+        Some(Self { subject: Subject::Link(from, to), route, share, texts })
+    }
+
+    fn cross(&self) -> Rect {
+        Rect::of(self.route.at(self.share)).grown(CROSS_RADIUS)
+    }
+
+    pub(super) fn draw(&self, drawing: &mut Drawing<'_>) {
+        let (canvas, line) = (&mut drawing.canvas, self.route.until(self.share));
+        canvas.begin(self.subject);
+        canvas.keep_clear(&line);
+        canvas.path(line, Paint::line(Colour::Warning, 1.6));
+        canvas.cross(self.cross().centre(), CROSS_RADIUS, true);
+        canvas.taken.push(self.cross());
+    }
+
+    /// Says what the cross means, if there is space right beside it.
+    pub(super) fn name(&self, drawing: &mut Drawing<'_>) {
+        let (cross, font) = (self.cross(), labels::font(drawing, false));
+        // Lost heartbeats end right at the partition, so the words keep off it.
+        let area = drawing.places.area_at(self.route.at(0.0)).grown(-12.0);
+        for (text, share) in self.texts.iter().flat_map(|text| [(text, 1.1), (text, 0.7)]) {
+            let lines = font.wrap(text, font.width(text) * share);
+            let place = labels::around(&drawing.canvas, cross, labels::measure(font, &lines), area);
+            if let Some(rect) = place.found.filter(|rect| rect.gap_to(cross) < LABEL_GAP_MAX) {
+                let (canvas, pitch) = (&mut drawing.canvas, font.line_height());
+                canvas.begin(self.subject);
+                labels::clear_ground(canvas, rect);
+                canvas.paragraph(
+                    rect.centre(),
+                    Align::Middle,
+                    &lines,
+                    font,
+                    pitch,
+                    Colour::Warning,
+                );
+                return;
+            }
+        }
+    }
+}
+
+/// The running node of which the explanation says that it is cut off, and the nodes that it needs.
+fn stopped_node<'a>(drawing: &Drawing<'a>) -> Option<(NodeId, &'a [NodeId])> {
+    let explanation = &drawing.run.explanation;
+    let (node, among) = match (&explanation.reach, &explanation.blocked) {
+        (Some((node, among, count)), _) if 2 * count <= among.len() => (*node, &among[..]),
+        (None, Some((node, other))) => (*node, std::slice::from_ref(other)),
+        _ => return None,
+    };
+    (!drawing.run.scene.is_down(node) && drawing.is_present(node)).then_some((node, among))
+}
