@@ -28,7 +28,7 @@ bittorrent-says-away = { $nodes } { $nodes ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, so the other peers carry on with whatever pieces they can still get.
+    }, but the other peers carry on with whatever pieces they can still get.
     .short = Trades nothing with the rest
     .concept = partial-failure
 bittorrent-says-no-harm = No download is affected. { $nodes } { $nodes ->
@@ -79,7 +79,7 @@ bittorrent-says-healed = The network has healed, so pieces can cross again. A pe
 bittorrent-says-kept-damaged = { $node } kept a damaged copy of piece { $piece }. Peers do not check hashes, so it did not notice that the data from { $peer } was wrong. It can now pass the damage on to others.
     .short = Kept a damaged piece
     .concept = security
-bittorrent-says-asked-once = The download of { $node } has stalled. It waited for { $waited } without a new piece and still did not ask again, because with these settings peers never ask twice.
+bittorrent-says-asked-once = { $node }’s download has stalled. That peer waited { $waited } without a new piece and still did not ask again, because with these settings peers never ask twice.
     .concept = retry
 
 bittorrent-control-swarm = Peers pass pieces on

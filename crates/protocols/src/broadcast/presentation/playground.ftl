@@ -43,7 +43,7 @@ broadcast-says-alone = { $nodes } { $nodes ->
     } no neighbours at the moment. A node takes part in broadcasts only after another has accepted it as a neighbour.
     .short = No neighbours
     .concept = membership
-broadcast-says-link-is-cut = { $node } and { $other } cannot be neighbours. Messages from { $node } to { $other } are lost, including the heartbeats that keep a link alive, so broadcasts have to take other links.
+broadcast-says-link-is-cut = { $node } and { $other } cannot stay neighbours. Messages from { $node } to { $other } are lost, including the heartbeats that keep a link alive, so broadcasts have to take other links.
     .concept = heartbeat
 broadcast-says-messages-are-lost = The network loses some messages. A node whose copy of a broadcast is lost can still ask for it, if an announcement reaches it over a lazy link.
     .concept = unreliable-network

@@ -16,7 +16,7 @@ chain-says-written-early = { $node } confirmed { $key } = { $value } without wai
 chain-says-asks-tail = { $node } has asked { $tail } which version to return. It had a write of { $key }, but did not know whether that write had reached the tail.
     .short = Asking the tail
     .concept = chain-replication
-chain-says-read = { $node } answered the read with { $key } = { $value }. A server that regards itself as the tail uses its own copy and asks nobody, because a write is meant to count only once it gets there.
+chain-says-read = { $node } answered the read with { $key } = { $value }. A server that regards itself as the tail uses its own copy and asks nobody, since writes are meant to count only after reaching the tail.
     .concept = chain-replication
 chain-says-read-clean = { $node } answered { $key } = { $value } without asking the tail. It knew that its last write of { $key } had already reached the tail.
     .concept = chain-replication
@@ -34,7 +34,7 @@ chain-says-old-tail = { $node } still thinks it is the tail. It has not heard th
 chain-says-tail-stopped = The tail, { $nodes }, is out of action. It answers no reads, and no write can get through the whole chain until it returns or is dropped.
     .short = The chain has lost its tail
     .concept = chain-replication
-chain-says-head-stopped = No new write can enter the chain. The head, { $nodes }, is out of action, and this lasts until it returns or is dropped. Reads at the tail do not depend on it.
+chain-says-head-stopped = No new write can enter the chain. The head, { $nodes }, is out of action, and first has to return or be dropped. Reads at the tail do not depend on it.
     .short = No new writes
     .concept = chain-replication
 chain-says-broken-link = New writes get stuck at { $node }. It cannot pass them on to { $next } until the chain is repaired. Reads at the tail do not depend on that link.

@@ -11,7 +11,7 @@ crdt-says-applies-blindly = Replicas apply updates without checking them. With t
 crdt-says-added = { $node } added “{ $item }” to its own copy. It gave this addition a unique tag, and answered the client without waiting for any other replica.
     .short = Added “{ $item }”
     .concept = replicated-data-type
-crdt-says-removed = { $node } removed “{ $item }” from its own copy. Each addition has a tag, and it marked those that it had seen for this item as removed, without waiting for any other replica.
+crdt-says-removed = { $node } removed “{ $item }” from its own copy. Each addition has a tag, and { $node } marked as removed all tags of this item that it had seen, without waiting for any other replica.
     .short = Removed “{ $item }”
     .concept = tombstone
 crdt-says-changed = { $node } made the change in its own copy. It answered the client without waiting for any other replica.
@@ -51,17 +51,17 @@ crdt-says-away-and-behind = { $nodes } { $nodes ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, so the rest carry on without waiting, and pass the update on once contact is restored.
+    }, but the rest carry on without waiting, and pass the update on once contact is restored.
     .short = Out of date
     .concept = eventual-consistency
 crdt-says-away-and-ahead = An update has not spread beyond { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That replica is
+       *[other] Those replicas are
     } { $fault ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, and no other running replica has the update yet. It was accepted because replicas never wait for each other.
+    }, and no other running one has the update, which was accepted because replicas never wait for each other.
     .short = Has what the rest lack
     .concept = eventual-consistency
 crdt-says-diverged = Each side has an update that the other lacks. { $nodes } { $nodes ->

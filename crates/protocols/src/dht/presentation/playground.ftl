@@ -37,8 +37,8 @@ dht-says-gap-is-open = The ring is not fully repaired yet. { $nodes } { $nodes -
     .short = Leaves a gap in the ring
     .concept = distributed-hash-table
 dht-says-bypassed = The ring now skips { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That node is
+       *[other] Those nodes are
     } { $fault ->
         [down] down
         [paused] paused

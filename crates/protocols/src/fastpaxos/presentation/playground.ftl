@@ -60,7 +60,7 @@ fastpaxos-says-chosen-classic = The value { $value } was chosen in classic round
     .concept = fast-paxos
 fastpaxos-says-chosen-after-collision = The value { $value } was chosen after a split vote. No value got the { $fast } votes needed in the fast round, so the coordinator used classic round { $round }, at the cost of an extra round trip.
     .concept = fast-paxos
-fastpaxos-says-sends = { $node } has sent { $value } straight to the acceptors. That saves the detour through a coordinator, but to win a fast round, it must be the first value to reach { $fast } of them.
+fastpaxos-says-sends = { $node } has sent { $value } straight to the acceptors. That saves the detour through a coordinator, but to win a fast round, this value must be the first to reach { $fast } acceptors.
     .short = Straight to the acceptors
     .concept = fast-paxos
 fastpaxos-says-prepares-fast = { $node } is preparing a fast round. It collects the acceptors' promises in advance, so that clients will not have to wait for this phase later.
@@ -85,10 +85,10 @@ fastpaxos-says-proposes = { $node } is proposing { $value } in round { $round }.
 fastpaxos-says-quorums = A fast round needs { $fast ->
         [one] one vote
        *[other] { $fast } votes for one value
-    }. With { $all ->
+    }. The cluster has { $all ->
         [one] one acceptor
        *[other] { $all } acceptors
-    }, a classic round, which goes through a coordinator, needs { $classic }.
+    }. A classic round, which goes through a coordinator, needs { $classic }.
     .concept = quorum
 
 fastpaxos-control-acceptors = Acceptors

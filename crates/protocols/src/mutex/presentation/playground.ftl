@@ -44,9 +44,9 @@ mutex-says-blocked = { $peer } is stuck waiting to enter. It still needs permiss
 mutex-says-holder-away = { $nodes } holds the grant but is { $fault ->
         [down] down
         [paused] paused
-        [one-way] cut off one way
+        [one-way] cut off in one direction
        *[cut] cut off
-    }. { $peer }, which gave it this permission, cannot tell whether it is in the critical section, { $takes ->
+    }. The coordinator, { $peer }, cannot tell whether { $nodes } is in the critical section, { $takes ->
         [0] so it lets nobody else in until the grant is returned.
        *[other] but takes the grant back if a waiting server asks again.
     }

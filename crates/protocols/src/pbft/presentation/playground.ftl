@@ -28,7 +28,7 @@ pbft-says-asks-all = { $node } now sends its request to all replicas. It got no 
     .short = No result, so it asks everyone
     .concept = timeout
 pbft-says-written = { $node } regards the write { $key } = { $value } as done. { $replies ->
-        [one] One replica said so, and it waits for no other
+        [one] It believed the first replica that said so
        *[other] It waited until { $replies } replicas had given it the same reply
     }.
     .concept = pbft

@@ -27,7 +27,7 @@ primarybackup-says-read = The read at { $node } returned { $key } = { $value }. 
     .concept = linearizability
 primarybackup-says-read-locally = { $node } answered { $key } = { $value } from its own copy. It did not check whether a newer value exists.
     .concept = consistency-models
-primarybackup-says-refused = { $node } turned the request away. It was not the primary, so the client has to ask again.
+primarybackup-says-refused = { $node } turned the request away. It was not the primary, which is the server that the client has to ask.
     .short = Turned the client away
     .concept = primary-backup
 primarybackup-says-old-primary = { $node } still thinks that it is the primary. It has not heard that the view service has dropped it and appointed { $first }.

@@ -14,7 +14,7 @@ pubsub-says-matched = { $count ->
         [0] No subscriber wants
         [one] One subscriber wants
        *[other] { $count } subscribers want
-    } event { $event }. { $node } compared its topic, { $topic }, with the filters that say which topics each subscriber has asked for.
+    } event { $event }. { $node } compared the event’s topic, { $topic }, with the filters that say which topics each subscriber has asked for.
     .concept = publish-subscribe
     .short = { $count ->
         [one] One filter matches
@@ -36,7 +36,7 @@ pubsub-says-processed-again = { $node } processed event { $event } more than onc
 pubsub-says-recognised = { $node } ignored a copy of event { $event }. It recognised the event’s number, so it only repeated its acknowledgement.
     .concept = idempotency
     .short = Duplicate ignored
-pubsub-says-backlog = { $node } has not acknowledged { $count ->
+pubsub-says-backlog = { $node } has yet to acknowledge { $count ->
         [one] one event. The broker keeps it
        *[other] { $count } events. The broker keeps them
     } on its disk. Each subscriber has its own queue, so this holds up nobody else.
@@ -49,8 +49,8 @@ pubsub-says-subscriber-away = { $level ->
         [0] { $nodes } may miss events for good.
        *[other] The broker keeps events for { $nodes }.
     } { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That subscriber is
+       *[other] Those subscribers are
     } { $fault ->
         [down] down
         [paused] paused
@@ -58,7 +58,7 @@ pubsub-says-subscriber-away = { $level ->
        *[cut] cut off from { $peer }
     }, { $level ->
         [0] and the broker sends each event only once, whether or not it arrives.
-       *[other] but each matching event stays in a queue until it is acknowledged, so it can still be delivered later.
+       *[other] but matching events stay queued until acknowledged, so they can still arrive later.
     }
     .concept = publish-subscribe
     .short = { $level ->
@@ -66,8 +66,8 @@ pubsub-says-subscriber-away = { $level ->
        *[other] The broker keeps its events
     }
 pubsub-says-not-subscribed = The broker queues no events for { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That subscriber is
+       *[other] Those subscribers are
     } { $fault ->
         [down] down
         [paused] paused

@@ -31,8 +31,8 @@ rpc-says-no-server = New calls from { $peer } get no reply. { $nodes } is { $fau
     .concept = partial-failure
     .short = Calls get no reply
 rpc-says-caller-stopped = Clients get no answer from { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That caller is
+       *[other] Those callers are
     } { $fault ->
         [down] down
        *[paused] paused

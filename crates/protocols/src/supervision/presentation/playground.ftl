@@ -54,8 +54,8 @@ supervision-says-not-running = Order { $order } was lost. It reached { $node } w
     .concept = actor-model
     .short = It was not running
 supervision-says-worker-stopped = Orders cannot get past { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That worker is
+       *[other] Those workers are
     } { $fault ->
         [down] down
        *[paused] paused
@@ -72,8 +72,8 @@ supervision-says-chain-cut = Any order from { $node } to { $next } is lost. The 
     .concept = partition
     .short = Orders get no further
 supervision-says-unsupervised = The supervisor cannot complete a restart of { $nodes }. { $nodes ->
-        [one] It is
-       *[other] They are
+        [one] That worker is
+       *[other] Those workers are
     } { $fault ->
         [down] down
         [paused] paused

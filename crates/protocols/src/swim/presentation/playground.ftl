@@ -66,7 +66,7 @@ swim-says-had-left = { $nodes } { $nodes ->
         [down] down
         [paused] paused
        *[cut] cut off
-    }, but outside the group there is no failure to detect.
+    }, but the group only detects failures of its current members.
     .concept = membership
 swim-says-other-side = To { $node }, members across the cut seem to have failed. Its own pings do not get through either, and it cannot tell a cut from a crash.
     .concept = partition
