@@ -92,7 +92,8 @@ fn a_link_brings_back_the_same_run() {
     for (id, scenario) in sampled_scenarios() {
         let mut session = open(&scenario);
         play_until(&mut session, Time(800_000));
-        let middle = session.events(0..session.end().events)[10].moment;
+        let events = session.events(0..session.end().events);
+        let middle = events[(events.len() / 2).min(10)].moment;
         apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(1) }));
         apply(&mut session, Command::Seek(middle));
         apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(0)]])));
