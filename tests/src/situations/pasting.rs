@@ -35,6 +35,8 @@ const LOGS: Spellings = &[
     ),
     ("n1: 1 1 2", &["1 1 2", "1, 1, 2", "112"]),
     ("Server 1: 2 3\nServer 2: 2", &["Server 1 2 3\nServer 2 2", "Server 1\t2\t3\nServer 2\t2"]),
+    ("Server S1: 2 3\nServer S2: 2", &["Server S1: 2 3 Server S2: 2"]),
+    ("server c1: 1", &["\"server\"c1: 1"]),
     ("leader: 1 4 term 8\na: 1", &["1 2 log index\nleader for term 8 1 4\n(a) 1"]),
     ("1: 1 2\n2: 1", &["1. 1 2\n2. 1", "(1) 12\n(2) 1", "server,1,2\n1,1,2\n2,1,"]),
     ("S1: 1 1 3\nS2: 1 1 3 4", &["    3 4\nS1: 3\nS2: 3 4"]),

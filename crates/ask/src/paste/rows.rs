@@ -185,7 +185,10 @@ fn unfolded(line: &str) -> Vec<String> {
     for part in line.split_inclusive(' ') {
         let name = part.split_once(':').map_or("", |it| it.0);
         if name.starts_with(char::is_alphabetic) && name.ends_with(|it: char| it.is_ascii_digit()) {
-            text.push(';');
+            // In `Server S1:`, the row begins with the word before.
+            let before = text.trim_end().rsplit([' ', ',', ';', '/']).next().unwrap_or_default();
+            let kind = if Key::of(before) == Some(Key::Node) { before.len() } else { 0 };
+            text.insert(text.trim_end().len() - kind, ';');
         }
         text += part;
     }
