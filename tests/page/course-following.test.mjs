@@ -42,6 +42,8 @@ slowTest("the bar, the clicker and Back lead through all kinds of item on a phon
   await bar(page).getByText("1 of 3").waitFor();
   assert.ok(await fits(page));
   await button(page, "Next: Raft").press("Enter");
+  // The story before it has the heading "Raft" too.
+  await bar(page).getByText("2 of 3").waitFor();
   await heading(page, "Raft").waitFor();
   assert.ok(await fits(page));
   assert.equal(await page.title(), "Raft · Week 3 · Faultline");
