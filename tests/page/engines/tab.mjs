@@ -45,8 +45,8 @@ async function launchChromium(cleanUps, { errors, size }) {
 /** Each engine: how it starts, and why it is skipped on this machine, if it is. */
 export const ENGINES = {
   Chromium: { start: launchChromium },
-  Firefox: { start: launchFirefox, skip: process.env.FIREFOX_MISSING },
-  WebKit: { start: launchWebKit, skip: process.env.WEBKIT_DRIVER_MISSING },
+  Firefox: { start: launchFirefox, skip: process.env.FIREFOX_MISSING || false },
+  WebKit: { start: launchWebKit, skip: process.env.WEBKIT_DRIVER_MISSING || false },
 };
 
 /** Serves the page so that it keeps its errors from the start, and returns its address. */
