@@ -2,25 +2,24 @@
 //! writes `NAME.js` and `NAME_bg.wasm` into the folder.
 //!
 //! With `--chunks` behind them, the functions marked as `wasm_split` become chunks of the program
-//! first: `split_CHUNK.wasm` for each, `shared.wasm` and others for what several of them need, and
+//! first: `split_CHUNK.wasm` for each, `chunk_NUMBER.wasm` for what several of them need, and
 //! `chunks.txt`, which says which files a chunk consists of.
 //!
 //! It is wasm-bindgen itself, used as a library: a quarter of the crates that its command line
 //! needs, and its version cannot differ from the one that the program was compiled with.
 
+mod grouping;
 mod merge;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use grouping::Piece;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::mem::take;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
-use wasm_split_cli_support::SplitWasm;
-
-/// What several chunks need is a file of its own if it is larger than this, in bytes before it is
-/// optimised: the rules that a family of protocols has in common, which no other protocol loads.
-const MERGED_BYTES_MAX: usize = 16 << 10;
+use wasmparser::{Parser, Payload};
 
 fn main() -> ExitCode {
     match run(std::env::args().skip(1).collect()) {
@@ -62,39 +61,61 @@ fn split(program: &Path, folder: &Path) -> Result<PathBuf> {
     // The page has a loader of its own: this is only the name under which the program imports it.
     options.link_name = "chunks.js";
     let split = wasm_split_cli_support::transform(options).map_err(|error| anyhow!("{error:#}"))?;
-    share(folder, &split)?;
+    share(folder, &split.prefetch_map.into_iter().collect())?;
     Ok(rest)
 }
 
-/// The chunk that every visitor soon needs, because it explains the words of stories.
-const FIRST_CHUNK: &str = "glossary";
-
-/// Merges the small files that several chunks need: those of the first chunk into
-/// `shared_first.wasm`, so that it brings nothing else, and the others into `shared.wasm`. Lists in
-/// `chunks.txt` the files of each chunk: a line has the name of the chunk, then theirs.
-fn share(folder: &Path, split: &SplitWasm) -> Result<()> {
-    let of_first = split.prefetch_map.get(FIRST_CHUNK).map_or(&[][..], Vec::as_slice);
-    let mut merged: BTreeMap<String, &str> = BTreeMap::new();
-    let mut modules: BTreeMap<&str, Vec<Vec<u8>>> = BTreeMap::new();
-    for path in &split.split_modules {
-        let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let module = fs::read(path)?;
-        if name.starts_with("chunk_") && module.len() < MERGED_BYTES_MAX {
-            fs::remove_file(path)?;
-            let file = if of_first.contains(&name) { "shared_first" } else { "shared" };
-            modules.entry(file).or_default().push(module);
-            merged.insert(name, file);
+/// Merges the pieces that several chunks need into fewer files. Lists in `chunks.txt` the files of
+/// each chunk: a line has the name of the chunk, then theirs.
+fn share(folder: &Path, pieces_of_chunks: &BTreeMap<String, Vec<String>>) -> Result<()> {
+    let chunks: Vec<&str> = pieces_of_chunks.keys().map(String::as_str).collect();
+    for chunk in grouping::COMMON_VISITS.concat() {
+        ensure!(chunks.contains(&chunk), "a common visit has the unknown chunk {chunk}");
+    }
+    let path = |name: &str| folder.join(name).with_extension("wasm");
+    let mut needed_by: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (chunk, names) in pieces_of_chunks {
+        for name in names.iter().filter(|name| name.starts_with("chunk_")) {
+            needed_by.entry(name).or_default().push(chunk);
         }
     }
-    for (file, modules) in &modules {
-        fs::write(folder.join(file).with_extension("wasm"), merge::merge(modules)?)?;
+    let (mut names, mut modules, mut pieces) = (Vec::new(), Vec::new(), Vec::new());
+    for (name, chunks) in needed_by {
+        let module = fs::read(path(name))?;
+        fs::remove_file(path(name))?;
+        pieces.push(Piece { bytes: content_bytes(&module)?, chunks });
+        names.push(name);
+        modules.push(module);
     }
-    let file = |name: &String| merged.get(name).map_or(name.clone(), |file| (*file).to_owned());
-    let line = |(chunk, files): (&String, &Vec<String>)| {
-        let files: BTreeSet<String> = files.iter().map(file).collect();
+    let mut file_of_piece = BTreeMap::new();
+    for (number, places) in grouping::files(&pieces, &chunks).into_iter().enumerate() {
+        let file = format!("chunk_{number}");
+        let parts: Vec<Vec<u8>> = places.iter().map(|it| take(&mut modules[*it])).collect();
+        fs::write(path(&file), merge::merge(&parts)?)?;
+        file_of_piece.extend(places.iter().map(|it| (names[*it], file.clone())));
+    }
+    let line = |(chunk, names): (&String, &Vec<String>)| {
+        let file = |name: &String| file_of_piece.get(name.as_str()).unwrap_or(name).clone();
+        let files: BTreeSet<String> = names.iter().map(file).collect();
         files.into_iter().fold(chunk.clone(), |line, file| line + " " + &file) + "\n"
     };
-    let lines: BTreeSet<String> = split.prefetch_map.iter().map(line).collect();
-    fs::write(folder.join("chunks.txt"), lines.into_iter().collect::<String>())?;
+    fs::write(folder.join("chunks.txt"), pieces_of_chunks.iter().map(line).collect::<String>())?;
     Ok(())
+}
+
+/// The bytes of a module's code and data, without its names.
+fn content_bytes(module: &[u8]) -> Result<usize> {
+    let mut bytes = 0;
+    for payload in Parser::new(0).parse_all(module) {
+        match payload? {
+            Payload::CodeSectionEntry(body) => bytes += body.as_bytes().len(),
+            Payload::DataSection(section) => {
+                for segment in section {
+                    bytes += segment?.data.len();
+                }
+            }
+            _ => {}
+        }
+    }
+    Ok(bytes)
 }

@@ -1,16 +1,13 @@
 //! Merges WebAssembly modules that fill the same memory and the same table.
-//!
-//! What several chunks of a program share is split into a file for each set of chunks that needs
-//! it: fifty tiny files for ten protocols. One file costs a few kilobytes and one request.
 
 use anyhow::{Result, anyhow, bail};
 use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{
     CodeSection, DataCountSection, DataSection, ElementSection, EntityType, FunctionSection,
-    ImportSection, Module, TypeSection,
+    ImportSection, Module, NameMap, NameSection, TypeSection,
 };
-use wasmparser::{Parser, Payload, TypeRef};
+use wasmparser::{CustomSectionReader, KnownCustom, Name, Parser, Payload, TypeRef};
 
 /// The module that does what all of these do together. They may import memories, tables and
 /// globals, but no functions: chunks call each other through the table.
@@ -30,6 +27,7 @@ struct Merged {
     elements: ElementSection,
     code: CodeSection,
     data: DataSection,
+    function_names: NameMap,
 }
 
 #[derive(PartialEq)]
@@ -83,16 +81,29 @@ impl Merged {
             }
             Payload::CodeSectionEntry(body) => numbers.parse_function_body(&mut self.code, body),
             Payload::DataSection(section) => numbers.parse_data_section(&mut self.data, section),
+            Payload::CustomSection(section) => return self.add_names(&section, numbers),
             // Exports are for the tools only: the chunks find each other through the table.
             Payload::Version { .. }
             | Payload::CodeSectionStart { .. }
             | Payload::DataCountSection { .. }
             | Payload::ExportSection(_)
-            | Payload::CustomSection(_)
             | Payload::End(_) => Ok(()),
             other => bail!("a chunk has a section that cannot be merged: {other:?}"),
         };
         added.map_err(|error| anyhow!("{error}"))
+    }
+
+    /// Keeps the names of functions, for `cargo xtask build --debug-names`.
+    fn add_names(&mut self, custom: &CustomSectionReader<'_>, numbers: &Renumbering) -> Result<()> {
+        let KnownCustom::Name(sections) = custom.as_known() else { return Ok(()) };
+        for section in sections {
+            let Name::Function(names) = section? else { continue };
+            for named in names {
+                let named = named?;
+                self.function_names.append(numbers.first_function + named.index, named.name);
+            }
+        }
+        Ok(())
     }
 
     fn add_import(
@@ -126,6 +137,8 @@ impl Merged {
         for Import { module, name, kind } in &self.imports {
             imports.import(module, name, *kind);
         }
+        let mut names = NameSection::new();
+        names.functions(&self.function_names);
         let mut module = Module::new();
         module
             .section(&self.types)
@@ -134,7 +147,8 @@ impl Merged {
             .section(&self.elements)
             .section(&DataCountSection { count: self.data.len() })
             .section(&self.code)
-            .section(&self.data);
+            .section(&self.data)
+            .section(&names);
         module.finish()
     }
 }
