@@ -134,7 +134,8 @@ pub trait Protocol: Sized + 'static {
         Illustration::default()
     }
 
-    /// The same as [`Self::illustrate`]. Faultline does not call it; released programs may.
+    /// The same as [`Self::illustrate`] in the usual view. Only the first protocol of the catalogue
+    /// has a reason to define it: the page's first load then lacks the code of its other views.
     fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
         Self::illustrate(moment)
     }

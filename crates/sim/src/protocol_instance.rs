@@ -315,7 +315,8 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
     }
 
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
-        P::illustrate(&self.illustrated(around, flights))
+        let moment = self.illustrated(around, flights);
+        if cfg!(feature = "chunks") { P::illustrate_usual(&moment) } else { P::illustrate(&moment) }
     }
 
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId> {

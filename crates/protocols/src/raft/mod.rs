@@ -273,6 +273,10 @@ impl faultline_kernel::Protocol for Raft {
         picture::illustrate(moment)
     }
 
+    fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
+        picture::illustrate_usual(moment)
+    }
+
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member.id)
     }
