@@ -82,7 +82,7 @@ pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
     let is_told = run.direction.position.is_some()
         && run.direction.has_premise
         && !run.points_at(Part::Premise);
-    if is_told || canvas.has_mark(Subject::Premise) {
+    if is_told || canvas.has_mark(Subject::Premise) || run.direction.hidden.has("rules") {
         return;
     }
     let (font, mut statements) = (font_for(stage), statements(run));

@@ -27,6 +27,8 @@ pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
 
 /// On a larger stage than this, a picture without a density is magnified.
 const SPACIOUS: Point = Point::new(960.0, 600.0);
+/// A few nodes in a picture for beginners need only this.
+const PLAIN: Point = Point::new(680.0, 460.0);
 const MAGNIFIED_MAX: f32 = 2.0;
 /// Up to so many boxes need less.
 const FEW_BOXES: usize = 5;
@@ -97,6 +99,7 @@ fn magnification(run: &ShownRun<'_>, graph: &Graph, size: Point) -> f32 {
     let shown = &run.illustration;
     let is_sparse =
         graph.box_lines.is_some() && run.scene.nodes.len() <= FEW_BOXES && shown.figure.is_none();
+    let is_plain = run.direction.hidden.has("rules") && run.scene.nodes.len() <= FEW_BOXES;
     let stated = match shown.density {
         Some(Density::Sparse) => Some([720, 390]),
         Some(Density::Medium) => Some([800, 436]),
@@ -106,6 +109,7 @@ fn magnification(run: &ShownRun<'_>, graph: &Graph, size: Point) -> f32 {
     let line = if run.direction.has_premise { premise::HEIGHT } else { 0.0 };
     let needed = match stated.filter(|_| !run.direction.view.is_empty() || graph.has_wide_boxes) {
         Some([wide, high]) => Point::new(f32::from(wide.max(1)), f32::from(high.max(1)) + line),
+        None if is_plain => PLAIN * if run.scene.nodes.len() == 1 { 0.7 } else { 1.0 },
         None => SPACIOUS * if is_sparse { 0.8 } else { 1.0 },
     };
     let factor = (size.x / needed.x).min(size.y / needed.y).clamp(1.0, MAGNIFIED_MAX);

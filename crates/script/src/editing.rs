@@ -4,6 +4,7 @@
 use crate::base::lab::Lab;
 use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
+use crate::reading::story_lines::PARTS;
 use crate::reading::{self, messages};
 use faultline_kernel::NodeId;
 use faultline_sim::internal::{Intervention, MessageAction};
@@ -12,7 +13,7 @@ use serde_json::Value;
 
 const KEYWORDS: &str = "times out|crash|restart|pause|resume|partition|cut|heal|deliver|only to|\
     is lost|is late|wait until|wait 200ms|expect|a violation|no violation|a client waits|\
-    the answer is|set|seed|title|view|show|hide|ask|because|task|goal|hint|using";
+    the answer is|set|seed|title|view|show|hide|ask|because|task|goal|hint|using|button";
 
 /// The words of one protocol.
 #[non_exhaustive]
@@ -67,7 +68,11 @@ pub fn suggestions(lab: &dyn Lab, text: &str, start: &str) -> Vec<String> {
         _ if start.starts_with(['>', '#']) => return Vec::new(),
         "set" => return cast.facts.knobs.iter().map(|knob| knob.id.to_owned()).collect(),
         "view" => return owned(&cast.facts.views),
-        "show" | "hide" => return owned(&["terms", "timers", "logs", "routine messages"]),
+        "show" | "hide" => {
+            let parts = PARTS.iter().filter_map(|(phrases, _)| phrases.split('|').next());
+            let messages = messages.iter().map(|(name, _)| *name);
+            return parts.chain(["everything"]).chain(messages).map(str::to_owned).collect();
+        }
         "expect" | "wait" | "-" => {
             let (about, vocabulary) = (cast.about(), cast.vocabulary);
             all.extend(about.roles.iter().map(|role| ["is ", role.id].concat()));

@@ -8,7 +8,7 @@ use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Explanation;
-use faultline_picture::internal::{self as layout, StoryPosition};
+use faultline_picture::internal::{self as layout, Hidden, StoryPosition};
 use std::cell::Cell;
 
 /// What a sentence points at, and where the layout last put its words.
@@ -40,6 +40,8 @@ pub(crate) struct Direction<'a> {
     story: Option<&'a Scenario>,
     /// The time in that story, unless the reader has left it.
     story_time: Option<Time>,
+    /// The step whose task the reader has left the story for.
+    task: Option<usize>,
     /// The id of the view.
     view: &'a str,
     selected: Option<NodeId>,
@@ -51,7 +53,8 @@ impl<'a> Direction<'a> {
     /// Shows a scenario without its story.
     pub(crate) fn new(scenario: &'a Scenario) -> Self {
         let (view, _) = scenario.view_and_subject();
-        Self { scenario, story: None, story_time: None, view, selected: None, remark: None }
+        let (story, story_time, task) = (None, None, None);
+        Self { scenario, story, story_time, task, view, selected: None, remark: None }
     }
 
     /// Tells the story of a scenario. There is no time once the reader has left it.
@@ -76,12 +79,17 @@ impl<'a> Direction<'a> {
         (is_pointing || time <= steps.last()?.at_us).then_some(position)
     }
 
+    /// The same for a reader who works on the task of this step.
+    pub(crate) fn in_task(self, task: Option<usize>) -> Self {
+        Self { task, ..self }
+    }
+
     /// The parts that the story hides now: those of this step, or of the one that it goes to.
-    pub(super) fn hidden(self) -> &'a [String] {
+    pub(crate) fn hidden(self) -> Hidden<'a> {
         let next = |time| self.steps().partition_point(|step| step.at_us < time);
-        let staging =
-            self.story.zip(self.story_time).and_then(|(it, time)| it.staging_of(next(time)));
-        staging.map_or(&[], |staging| &staging.hide)
+        let step = self.story_time.map(next).or(self.task);
+        let staging = self.story.zip(step).and_then(|(story, step)| story.staging_of(step));
+        Hidden(staging.map_or(&self.scenario.staging.hide, |staging| &staging.hide))
     }
 
     /// The same steps in this view, with the places, subject and premise of this scenario.
@@ -159,7 +167,8 @@ impl<'a> Direction<'a> {
         };
         layout::Direction {
             view,
-            has_premise: scenario.has_premise(),
+            has_premise: scenario.has_premise() && !self.hidden().has("rules"),
+            hidden: self.hidden(),
             pattern: scenario.staging.pattern(nodes).unwrap_or_default(),
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
             steps: self.steps().iter().enumerate().map(plain_step).collect(),

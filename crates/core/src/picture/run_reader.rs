@@ -21,7 +21,7 @@ use faultline_picture::internal::{
 use faultline_picture::{Picture, Point};
 use faultline_sim::{ClientId, EventKind, Input, Log, Party, Record};
 use std::any::Any;
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 
 /// Among how many events past messages and clients are looked for.
 const LOOKBACK: u32 = 2_000;
@@ -37,6 +37,8 @@ pub(crate) struct RunReader<'a> {
     kit: Option<&'static PictureKit>,
     guest_figure: Option<Box<dyn Drawn>>,
     stale_reads: OnceCell<Vec<PastRequest>>,
+    /// Whether the step hides terms and ballots.
+    is_unnumbered: Cell<bool>,
 }
 
 impl<'a> RunReader<'a> {
@@ -46,7 +48,8 @@ impl<'a> RunReader<'a> {
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
         let guest = play.protocol.hooks();
         let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
-        Self { play, scene, scenario, kit, guest_figure, stale_reads: OnceCell::new() }
+        let (stale_reads, is_unnumbered) = Default::default();
+        Self { play, scene, scenario, kit, guest_figure, stale_reads, is_unnumbered }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -71,16 +74,18 @@ impl<'a> RunReader<'a> {
             labels: Labels::default(),
         };
         hiding::of_illustration(&mut run.illustration, direction.hidden());
+        self.is_unnumbered.set(run.direction.hidden.has("terms"));
         // Between two steps only lanes look at the targets, to give their bars the space.
         let is_asked = run.lanes().is_some() || run.direction.step().is_some();
         run.labels = Labels::new(is_asked && run.direction.needs_labels());
         let mut broken = violations.iter().filter_map(|event| self.log().get(*event));
         let last = broken.rfind(|record| run.is_promised(record.time, record.node_id()));
-        run.violation = last.map(|record| Violation {
-            property: self.about().properties[usize::from(record.subkind())].id,
-            time: record.time,
-            node: record.node_id(),
-        });
+        run.violation =
+            last.filter(|_| !run.direction.hidden.has("rules")).map(|record| Violation {
+                property: self.about().properties[usize::from(record.subkind())].id,
+                time: record.time,
+                node: record.node_id(),
+            });
         run
     }
 
@@ -95,7 +100,8 @@ impl<'a> RunReader<'a> {
         let (play, moment) = (self.play, self.scene.moment);
         let past = PastOfRun { play, events: moment.events, subject };
         let world = play.run.view();
-        let mut illustration = world.illustrate(moment.time, &past, view);
+        let illustrator = protocol_catalogue::illustrator(self.about().id);
+        let mut illustration = world.illustrate_by(illustrator, moment.time, &past, view);
         view_subject::bring_into(&mut illustration, subject);
         illustration
     }
@@ -140,6 +146,12 @@ impl<'a> RunReader<'a> {
             && self.stale_reads.get_or_init(find).iter().any(|read| read.answer == answer)
     }
 
+    /// What a text says without its term or ballot, if these are hidden and it has such a form.
+    fn unnumbered(&self, id: &[&str], arguments: &[(&str, TextArgument)]) -> Option<String> {
+        let say = || words::say_if_known(&[id, &["unnumbered"]].concat(), arguments);
+        self.is_unnumbered.get().then(say)?
+    }
+
     fn argument(&self, value: Value) -> TextArgument {
         self.play.names().argument(self.about().id, value)
     }
@@ -151,7 +163,8 @@ impl Source for RunReader<'_> {
             Argument::Value(value) => (*name, self.argument(*value)),
             Argument::Text(text) => (*name, text.as_str().into()),
         });
-        words::say_if_known(id, &arguments.collect::<Vec<_>>())
+        let arguments: Vec<_> = arguments.collect();
+        self.unnumbered(id, &arguments).or_else(|| words::say_if_known(id, &arguments))
     }
 
     fn say_as_released(&self, id: &str, arguments: &[(&'static str, Argument)]) -> Option<String> {
@@ -159,7 +172,11 @@ impl Source for RunReader<'_> {
     }
 
     fn phrase(&self, phrase: &Phrase) -> String {
-        self.play.names().say(self.about().id, phrase)
+        let (protocol, names) = (self.about().id, self.play.names());
+        let id = phrase.id.filter(|_| self.is_unnumbered.get());
+        let say =
+            |id| self.unnumbered(&[protocol, "picture", id], &names.arguments(protocol, phrase));
+        id.and_then(say).unwrap_or_else(|| names.say(protocol, phrase))
     }
 
     fn show(&self, value: Value) -> String {

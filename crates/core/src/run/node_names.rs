@@ -72,19 +72,28 @@ impl NodeNames {
 
     /// A phrase in words. One without a text is its whole id, which the tests look for.
     pub(crate) fn say(&self, protocol: &str, phrase: &Phrase) -> String {
-        let arguments = phrase.args.iter().map(|(name, argument)| match argument {
-            Argument::Value(value) => (*name, self.argument(protocol, *value)),
-            Argument::Text(text) => (*name, text.as_str().into()),
-            Argument::Phrase(inner) => (*name, self.say(protocol, inner).into()),
-            _ => (*name, "".into()),
-        });
-        let arguments: Vec<_> = arguments.collect();
+        let arguments = self.arguments(protocol, phrase);
         let Some(id) = phrase.id else {
             let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
             return parts.join(", ");
         };
         let parts = [protocol, "picture", id];
         words::say_if_known(&parts, &arguments).unwrap_or_else(|| parts.join("-"))
+    }
+
+    /// The arguments of a phrase in words.
+    pub(crate) fn arguments(
+        &self,
+        protocol: &str,
+        phrase: &Phrase,
+    ) -> Vec<(&'static str, TextArgument)> {
+        let arguments = phrase.args.iter().map(|(name, argument)| match argument {
+            Argument::Value(value) => (*name, self.argument(protocol, *value)),
+            Argument::Text(text) => (*name, text.as_str().into()),
+            Argument::Phrase(inner) => (*name, self.say(protocol, inner).into()),
+            _ => (*name, "".into()),
+        });
+        arguments.collect()
     }
 }
 

@@ -23,8 +23,9 @@ pub(crate) const SUBJECT_MAX: usize = 8;
 /// How many settings a premise names at most, and those that are no knobs.
 pub(crate) const PREMISE_MAX: usize = 4;
 pub(crate) const PREMISE_SETTINGS: [&str; 4] = ["latency", "links", "disk", "load"];
-/// What a step can hide.
-pub(crate) const HIDDEN_PARTS: [&str; 4] = ["terms", "timers", "logs", "routine"];
+/// What a step can hide in any protocol.
+pub(crate) const HIDDEN_PARTS: &str = "terms timers logs routine roles commits votes counts areas \
+    chart key rules clients boxes links";
 
 /// How a scenario is presented. Its files have the keys of this in the steps, in the tables
 /// `names`, `places` and `moved_from`, and as `focus`, `subject`, `premise`, `known_as` and
@@ -50,6 +51,8 @@ pub struct Staging {
     pub(crate) known_as: String,
     /// The script that the scenario was made from, if any. It is kept only to be edited.
     pub(crate) script: String,
+    /// Some of [`HIDDEN_PARTS`], which are left out where no step decides. Files do not have it.
+    pub(crate) hide: Vec<String>,
 }
 
 /// The time of a step, and how many steps before it have that time too.
@@ -61,8 +64,10 @@ pub(crate) struct StepStaging {
     pub(crate) point: Option<Pointer>,
     /// The id of its own view, which is empty for the usual one.
     pub(crate) focus: Option<String>,
-    /// Some of [`HIDDEN_PARTS`], which its picture and the way to it leave out.
+    /// What its picture and the way to it leave out.
     pub(crate) hide: Vec<String>,
+    /// What the button that goes on from it says, unless that is the usual word.
+    pub(crate) button: Option<String>,
     pub(crate) task: TaskRules,
     /// The `known_as` of its question, and then that of each answer. Empty texts stand for those
     /// that have none, and the list is empty if all are.

@@ -11,12 +11,16 @@ use crate::scenario::staging::{HIDDEN_PARTS, NAME_CHARS_MAX, check_line};
 use crate::{Error, Scenario};
 use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
+use faultline_picture::internal::{HIDDEN_FIELD, HIDDEN_MESSAGE};
 use serde::{Deserialize, Serialize};
 
 /// How many steps a story may have.
 pub(crate) const STEPS_MAX: usize = 200;
 /// How many answers a question may offer.
 const ANSWERS_MAX: usize = 6;
+/// How many parts a step may hide, and how many characters the name of one or a button has at most.
+const HIDDEN_MAX: usize = 64;
+const WORDS_CHARS_MAX: usize = 48;
 
 /// A step of a story: what there is to say about a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -141,11 +145,10 @@ pub(crate) fn check_steps(
                 .map_err(|error| error.within("focus").within(place))?;
         }
         let hidden = scenario.staging_of(place).map_or(&[][..], |staging| &staging.hide);
-        if hidden.len() > HIDDEN_PARTS.len()
-            || hidden.iter().any(|it| !HIDDEN_PARTS.contains(&&**it))
-        {
-            let message = ["a step can hide ", &HIDDEN_PARTS.join(", ")].concat();
-            return Err(Error::new(message).within("hide").within(place));
+        check_hidden(hidden).map_err(|error| error.within("hide").within(place))?;
+        if let Some(words) = scenario.staging_of(place).and_then(|it| it.button.as_deref()) {
+            check_line(words, WORDS_CHARS_MAX)
+                .map_err(|error| error.within("button").within(place))?;
         }
         if let Some(staging) = scenario.staging_of(place).filter(|_| step.exercise.is_some()) {
             let checked = staging.task.check(step.at_us, members);
@@ -153,6 +156,19 @@ pub(crate) fn check_steps(
         }
     }
     Ok(())
+}
+
+/// A story may be played under another protocol, so any id of a message or a field is accepted.
+fn check_hidden(hidden: &[String]) -> Result<(), Error> {
+    let is_known = |name: &String| {
+        let has_id = name.starts_with(HIDDEN_MESSAGE) || name.starts_with(HIDDEN_FIELD);
+        (has_id && name.len() <= WORDS_CHARS_MAX) || HIDDEN_PARTS.split(' ').any(|it| it == name)
+    };
+    if hidden.len() <= HIDDEN_MAX && hidden.iter().all(is_known) {
+        return Ok(());
+    }
+    let parts = HIDDEN_PARTS.replace(' ', ", ");
+    Err(Error::new(["a step can hide ", &parts, ", message:ID and field:ID"].concat()))
 }
 
 fn check_step(

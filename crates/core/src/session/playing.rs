@@ -92,7 +92,11 @@ impl Session {
         if play.run.view().flights().next().is_none() {
             return TrafficLevel::Idle;
         }
-        let routine = |kind: u8| self.protocol.about.messages[usize::from(kind)].routine;
+        let hidden = self.direction().hidden();
+        let routine = |kind: u8| {
+            let kind = &self.protocol.about.messages[usize::from(kind)];
+            kind.routine || hidden.has_message(kind)
+        };
         let news =
             |message: &FlightView| message.transit != FlightStatus::Held && !routine(message.kind);
         if play.messages().iter().any(news) { TrafficLevel::Busy } else { TrafficLevel::Routine }

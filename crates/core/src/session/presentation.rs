@@ -53,6 +53,7 @@ impl Session {
             Some(draft) => Direction::of_story(draft, None).with_reader(self.selected, None),
             None if self.has_story() => {
                 Direction::of_story(&self.scenario, self.follows_story().then_some(now))
+                    .in_task(self.step_of_task())
                     .with_reader(self.selected, self.remark())
             }
             None => Direction::new(&self.scenario).with_reader(self.selected, self.remark()),

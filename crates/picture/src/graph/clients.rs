@@ -23,7 +23,11 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
     let run = drawing.run;
     // A client that has a lane is on the stage already, but only lanes of nodes show whom it asks.
     let has_lanes = run.lanes().is_some_and(|lanes| !lanes.nodes.is_empty());
-    let shown = if run.is_at_step() { at_step(run) } else { in_motion(run) };
+    let shown = match run.is_at_step() {
+        _ if run.direction.hidden.has("clients") => Vec::new(),
+        true => at_step(run),
+        false => in_motion(run),
+    };
     for (client, waiting) in shown {
         let has_lane = has_lanes && drawing.canvas.has_mark(Subject::Client(client.id));
         if drawing.is_present(client.node) && !has_lane {
@@ -182,7 +186,8 @@ fn heading(run: &ShownRun<'_>, client: &SceneClient) -> String {
 fn outcome(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> (String, Colour) {
     match client.state {
         // A time that ran on would change the picture in every frame.
-        RequestState::Waiting if !run.is_at_step() => {
+        // A story that hides parts of its picture is not about times.
+        RequestState::Waiting if !(run.is_at_step() && run.direction.hidden.0.is_empty()) => {
             (run.plain("picture-waiting"), Colour::Warning)
         }
         RequestState::Waiting => {

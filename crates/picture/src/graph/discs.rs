@@ -131,8 +131,10 @@ pub(super) fn write_lines(drawing: &mut NodeDrawing<'_>, lines: DiscLines) {
     }
     let shown = rows::in_lines(run, node, lines.count.saturating_sub(1)).into_iter();
     let shown = shown.map(|index| (index, &card.rows[index])).filter(|(_, row)| !is_ring(row));
+    let lacks_status = run.direction.hidden.has("roles") && statuses(run, node).is_empty();
     for ((index, row), line) in shown.zip(1..lines.count) {
-        let middle = lines.first + Point::new(0.0, float(line) * lines.step);
+        let line = float(line) - if lacks_status { 0.8 } else { 0.0 };
+        let middle = lines.first + Point::new(0.0, line * lines.step);
         match &row.content {
             Content::Log(cells, before) => {
                 let size = Point::new(lines.width, 2.0 * lines.font - 5.0);
@@ -164,7 +166,8 @@ fn write_row(drawing: &mut NodeDrawing<'_>, index: usize, middle: Point, lines: 
 /// What can be written beside a disc, the longest first. A name that is too long for the disc
 /// comes before the status.
 fn statuses(run: &ShownRun<'_>, node: &SceneNode) -> Vec<String> {
-    let mut parts = vec![node::status(run, node).unwrap_or_else(|| run.plain(node.role_word))];
+    let role = || (!run.direction.hidden.has("roles")).then(|| run.plain(node.role_word));
+    let mut parts = Vec::from_iter(node::status(run, node).or_else(role));
     parts.extend(run.card(node.id).chip.as_ref().map(|(chip, _)| run.say(chip)));
     let name = run.name(node.id);
     if name.chars().count() > 2 && name != run.source.short_name(node.id) {

@@ -42,7 +42,7 @@ pub(crate) fn height(run: &ShownRun<'_>, graph: &Graph, width: f32) -> f32 {
 /// Draws the line at the bottom of an area, and returns its height.
 pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
     let height = height(run, graph, area.size().x);
-    if height == 0.0 {
+    if height == 0.0 || run.direction.hidden.has("key") {
         return height;
     }
     let last_line = Point::new(area.left + 4.0, area.bottom - 7.0);

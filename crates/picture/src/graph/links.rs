@@ -61,7 +61,9 @@ fn quiet_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
     // At a step they would run through its regions, or clutter the graph beside its figure.
     let has_regions = run.illustration.regions.iter().any(|region| !region.nodes.is_empty());
     let is_busy = run.is_at_step() && (has_regions || run.illustration.figure.is_some());
-    if drawing.places.count() < MANY && !has_own_links && !is_busy {
+    if drawing.places.count() < MANY
+        && !(has_own_links || is_busy || run.direction.hidden.has("links"))
+    {
         links = working_links(drawing);
     }
     if links.len() > LINKS_MAX {

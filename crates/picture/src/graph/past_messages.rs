@@ -20,10 +20,11 @@ fn ended(
     Sending { event, way, kind }: Sending,
     (mut words, colour): (String, Colour),
 ) -> Option<Flight> {
-    if !(drawing.is_present(way.0) && drawing.is_present(way.1)) {
+    let run = drawing.run;
+    let is_hidden = run.direction.hidden.has_message(kind);
+    if is_hidden || !(drawing.is_present(way.0) && drawing.is_present(way.1)) {
         return None;
     }
-    let run = drawing.run;
     let mut flight = Flight::new(drawing, Subject::Link(way.0, way.1), way, kind);
     (flight.fate, flight.is_explained, flight.is_arrow) = (Fate::Arrived(None), true, true);
     if let Ending::Lost(reason) = run.source.ending_of(event)? {

@@ -1,5 +1,6 @@
 //! What a scenario adds to the picture of its run: its steps, and the places of nodes.
 
+use super::hidden::Hidden;
 use super::target::Target;
 use crate::base::geometry::{Point, Rect};
 use faultline_kernel::Time;
@@ -16,6 +17,8 @@ pub struct Direction<'a> {
     pub view: &'a str,
     /// Whether the picture keeps a line for the premise.
     pub has_premise: bool,
+    /// The parts that the story leaves out at this moment.
+    pub hidden: Hidden<'a>,
     /// The places of all nodes before any was moved, or none if a node had no place.
     pub pattern: Vec<[u16; 2]>,
     /// For each node, where its centre was put.

@@ -3,6 +3,7 @@
 pub(crate) mod clients;
 pub(crate) mod direction;
 pub(crate) mod explanation;
+pub(crate) mod hidden;
 pub(crate) mod labels;
 pub(crate) mod scene;
 pub(crate) mod selector;

@@ -77,7 +77,7 @@ fn check_sense(stage: &Stage<'_>, nodes: &[NodeId], test: &NodeTest) -> Result<(
                 return check_requested(stage, value);
             }
             let kind_instead = |node: &NodeId| match field(&stage.world().node_view(*node), id) {
-                Value::Number(_) => value.parse::<f64>().is_err().then_some("a number"),
+                Value::Number(_) => (!is_decimal(value)).then_some("a number"),
                 Value::Node(_) => named_node(stage, value).is_none().then_some("a node"),
                 Value::Nothing | Value::Span(_) | Value::Word(_) | Value::Label(_) => None,
             };
@@ -189,6 +189,12 @@ fn has_field(stage: &Stage<'_>, node: NodeId, id: &str, peers: &[NodeId], wanted
     });
     let (values, id) = (list(&Vec::from_iter(described)), id.replace('-', " "));
     (passes, if values.is_empty() { format!("has no {id}") } else { format!("has {id} {values}") })
+}
+
+/// Parsing the text as a float would add 18 kB to the page's player of scripts.
+fn is_decimal(text: &str) -> bool {
+    let digits = text.strip_prefix(['-', '+']).unwrap_or(text).replacen('.', "", 1);
+    !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn is_written_as(stage: &Stage<'_>, value: Value, wanted: &str) -> bool {

@@ -7,6 +7,7 @@ use crate::base::report::Remark;
 use crate::reading::cast::Cast;
 use crate::reading::conditions::Condition;
 use crate::reading::statement::StoryLine;
+use crate::reading::story_lines::EMPHASIS;
 use faultline_kernel::{Span, Time};
 use serde_json::{Value, json};
 
@@ -29,7 +30,7 @@ pub(super) struct Story<'a> {
     /// The view of the first step, and that of the next one.
     first_view: &'static str,
     view: &'static str,
-    hidden: Vec<&'static str>,
+    hidden: Vec<&'a str>,
     /// The line of a `view`, `show` or `hide` that no step has followed yet.
     unused_line: Option<usize>,
     question: Option<OpenQuestion<'a>>,
@@ -98,10 +99,18 @@ impl<'a> Story<'a> {
             StoryLine::Caption(text) => self.add_step(line, text, stage)?,
             StoryLine::View(view) => (self.view, self.unused_line) = (view, Some(line)),
             StoryLine::Show(parts, is_shown) => {
-                self.hidden.retain(|part| !parts.contains(part));
-                self.hidden.extend(parts.iter().filter(|_| !is_shown));
+                for part in parts {
+                    self.hidden.retain(|hidden| hidden != part);
+                    self.hidden.extend((!is_shown).then_some(part.as_str()));
+                }
                 self.unused_line = Some(line);
             }
+            StoryLine::Button(_) if self.steps_here == 0 => {
+                return refuse(
+                    "a button belongs below a caption, before the action that it starts",
+                );
+            }
+            StoryLine::Button(text) => self.steps[last]["button"] = json!(text),
             StoryLine::Question(text) => {
                 let step = self.free_step(line, text, stage)?;
                 self.steps[step]["question"] = json!({ "text": text, "because": "" });
@@ -119,12 +128,22 @@ impl<'a> Story<'a> {
             StoryLine::Because(text) if asks => {
                 self.steps[last]["question"]["because"] = json!(text)
             }
-            StoryLine::Because(_) | StoryLine::TaskRule(..) if self.task_line.is_none() => {
+            StoryLine::Because(_) | StoryLine::Goal(_) | StoryLine::TaskRule(..)
+                if self.task_line.is_none() =>
+            {
                 return refuse(
                     "this belongs directly below a “task” line, or “because” below “ask”",
                 );
             }
             StoryLine::Because(text) => self.steps[last]["exercise"]["shows"] = json!(text),
+            StoryLine::Goal(part) => {
+                let goal = &mut self.steps[last]["exercise"]["goal"];
+                for (key, value) in part.as_object().into_iter().flatten() {
+                    if !std::mem::replace(&mut goal[key], value.clone()).is_null() {
+                        return refuse("the task has such a line already");
+                    }
+                }
+            }
             StoryLine::TaskRule(key, _) if !self.steps[last]["exercise"][*key].is_null() => {
                 return refuse("the task has such a line already");
             }
@@ -169,8 +188,9 @@ impl<'a> Story<'a> {
         if self.view != self.first_view {
             step["focus"] = self.view.into();
         }
-        if !self.hidden.is_empty() {
-            step["hide"] = self.hidden.clone().into();
+        let hidden = Vec::from_iter(self.hidden.iter().copied().filter(|part| *part != EMPHASIS));
+        if !hidden.is_empty() {
+            step["hide"] = hidden.into();
         }
         self.steps.push(step);
         self.unused_line = None;
@@ -180,10 +200,24 @@ impl<'a> Story<'a> {
     }
 
     fn emphasise(&mut self, text: &str, stage: &Stage<'_>, since: u32) {
-        let targets = emphasis::targets(stage, text, since);
+        let text = if self.hidden.contains(&EMPHASIS) { "" } else { text };
+        let mut targets = emphasis::targets(stage, text, since);
+        targets.retain(|target| !self.is_hidden_message(target));
         if let Some(step) = self.steps.last_mut().filter(|_| !targets.is_empty()) {
             step["point"] = json!({ "on": targets });
         }
+    }
+
+    /// Pointing at such a message would leave a mark on its link that nothing explains.
+    fn is_hidden_message(&self, target: &str) -> bool {
+        let Some((_, id)) = target.split_once('#').filter(|(way, _)| way.contains('>')) else {
+            return false;
+        };
+        let is_routine = self.cast.about().messages.iter().any(|it| it.id == id && it.routine);
+        let hides = |part: &&str| {
+            part.strip_prefix("message:") == Some(id) || (is_routine && *part == "routine")
+        };
+        self.hidden.iter().any(hides)
     }
 
     /// Lets the run answer a question.

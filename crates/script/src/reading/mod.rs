@@ -9,7 +9,7 @@ pub(crate) mod messages;
 pub(crate) mod patterns;
 pub(crate) mod recognition;
 pub(crate) mod statement;
-mod story_lines;
+pub(crate) mod story_lines;
 mod words;
 
 use crate::base::lab::Lab;

@@ -71,13 +71,17 @@ pub(crate) enum StoryLine {
     Caption(String),
     View(&'static str),
     /// Parts of the picture, and whether they are shown from here on.
-    Show(Vec<&'static str>, bool),
+    Show(Vec<String>, bool),
+    /// What the button says that goes on from the last caption.
+    Button(String),
     Question(String),
     /// Without a condition it is right if no other answer is.
     Answer(String, Option<Condition>),
     /// What is shown after a question or a task.
     Because(String),
     Task(String),
-    /// A key of the task, and its value.
+    /// A part of the goal of the task.
+    Goal(Value),
+    /// Another key of the task, and its value.
     TaskRule(&'static str, Value),
 }

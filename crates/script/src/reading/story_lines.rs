@@ -1,19 +1,36 @@
 //! Reads the lines that tell the run: captions, views, questions and tasks.
 
-use super::cast::Cast;
+use super::cast::{Cast, Who};
 use super::conditions::{self, Claim, NodeTest};
 use super::lines::SourceLine;
+use super::messages;
 use super::statement::{Statement, StoryLine};
 use super::words::{self, Words, plain_letter};
 use crate::base::wording::{list, quoted};
+use faultline_sim::Condition as Health;
 use serde_json::{Value, json};
 
-/// What `show` and `hide` take: the words, and the name in a scenario.
-const PARTS: [(&str, &str); 4] = [
-    ("terms|term", "terms"),
+/// The outlines around what a caption names. A scenario hides them by not pointing.
+pub(crate) const EMPHASIS: &str = "emphasis";
+
+/// What `show` and `hide` take in every protocol: the words, and the name in a scenario.
+pub(crate) const PARTS: [(&str, &str); 16] = [
+    ("terms|term|ballots", "terms"),
     ("timers|timer", "timers"),
     ("logs|log", "logs"),
     ("routine messages|routine|heartbeats", "routine"),
+    ("roles", "roles"),
+    ("commits", "commits"),
+    ("votes", "votes"),
+    ("counts", "counts"),
+    ("areas", "areas"),
+    ("chart|the chart", "chart"),
+    ("key|the key", "key"),
+    ("rules", "rules"),
+    ("clients", "clients"),
+    ("boxes", "boxes"),
+    ("links", "links"),
+    (EMPHASIS, EMPHASIS),
 ];
 
 /// What `using` takes: the words, and the kinds of input that they allow.
@@ -30,7 +47,8 @@ type WithText = fn(String) -> StoryLine;
 type ReadWords = fn(&Cast<'_>, Words<'_>) -> Result<StoryLine, String>;
 
 /// The keywords that a text follows, and those that words follow.
-const TEXTS: [(&str, WithText); 5] = [
+const TEXTS: [(&str, WithText); 6] = [
+    ("button", StoryLine::Button),
     ("title", StoryLine::Title),
     ("ask", StoryLine::Question),
     ("because", StoryLine::Because),
@@ -39,11 +57,11 @@ const TEXTS: [(&str, WithText); 5] = [
 ];
 const COMMANDS: [(&str, ReadWords); 6] = [
     ("view", read_view),
-    ("show", |_, words| read_parts(words, true)),
-    ("hide", |_, words| read_parts(words, false)),
+    ("show", |cast, words| read_parts(cast, words, true)),
+    ("hide", |cast, words| read_parts(cast, words, false)),
     ("goal", read_goal),
     ("using", read_tools),
-    ("within", read_moves),
+    ("within", read_limit),
 ];
 
 /// `None` if the line is about the run itself.
@@ -52,7 +70,10 @@ pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Option<Result<Statemen
         true => Err("the text is missing".to_owned()),
         false => Ok(make(text.to_owned())),
     };
-    let text = |(keyword, make): (&str, _)| Some(with_text(line.text_after(keyword)?, make));
+    let text = |(keyword, make): (&str, _)| {
+        let text = line.text_after(keyword).filter(|_| cast.node(keyword).is_none())?;
+        Some(with_text(text, make))
+    };
     let command = |(keyword, read): (&str, ReadWords)| {
         Some(words::split(line.text_after(keyword)?).and_then(|words| read(cast, Words(&words))))
     };
@@ -90,8 +111,32 @@ fn read_list(
     Ok(found)
 }
 
-fn read_parts(words: Words<'_>, is_shown: bool) -> Result<StoryLine, String> {
-    read_list(words, &PARTS).map(|parts| StoryLine::Show(parts, is_shown))
+fn read_parts(cast: &Cast<'_>, mut words: Words<'_>, is_shown: bool) -> Result<StoryLine, String> {
+    let mut parts = Vec::new();
+    while !words.is_empty() || parts.is_empty() {
+        parts.extend(take_part(cast, &mut words)?);
+    }
+    Ok(StoryLine::Show(parts, is_shown))
+}
+
+/// The names in a scenario of what the next words stand for.
+fn take_part(cast: &Cast<'_>, words: &mut Words<'_>) -> Result<Vec<String>, String> {
+    let (messages, fields) = (messages::names(cast), &cast.facts.fields);
+    if words.take("everything|all") {
+        Ok(PARTS.iter().map(|(_, part)| (*part).to_owned()).collect())
+    } else if let Some((_, part)) = PARTS.iter().find(|(phrases, _)| words.take(phrases)) {
+        Ok(vec![(*part).to_owned()])
+    } else if let Some(index) = cast.take_one_of(words, &messages) {
+        let kinds = messages::kinds_of(cast, messages[index]).into_iter();
+        let id = |kind: u8| cast.about().messages[usize::from(kind)].id;
+        Ok(kinds.map(|kind| ["message:", id(kind)].concat()).collect())
+    } else if let Some(index) = cast.take_one_of(words, fields) {
+        Ok(vec![["field:", fields[index]].concat()])
+    } else {
+        let names = Vec::from_iter(PARTS.iter().filter_map(|(it, _)| it.split('|').next()));
+        let (word, names) = (quoted(words.first_text()), list(&names));
+        Err(format!("{word} is no message, no field, and none of {names}"))
+    }
 }
 
 fn read_tools(_: &Cast<'_>, words: Words<'_>) -> Result<StoryLine, String> {
@@ -99,9 +144,13 @@ fn read_tools(_: &Cast<'_>, words: Words<'_>) -> Result<StoryLine, String> {
     Ok(StoryLine::TaskRule("using", kinds.map(Value::from).collect()))
 }
 
-fn read_moves(_: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String> {
+fn read_limit(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String> {
+    if let Ok(span) = cast.span(words) {
+        return Ok(StoryLine::TaskRule("within_us", span.0.into()));
+    }
     let count = words.take_number().filter(|it| (1..=100).contains(it) && words.are("moves|move"));
-    let count = count.ok_or("write a limit of 1 to 100 moves, as in “within 2 moves”")?;
+    let count =
+        count.ok_or("write 1 to 100 moves or a time, as in “within 2 moves” or “within 1s”")?;
     Ok(StoryLine::TaskRule("interventions_max", count.into()))
 }
 
@@ -117,12 +166,29 @@ fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String>
     })) = conditions::read_count(cast, words)
     {
         json!({ "role": about.roles[usize::from(role)].id, "nodes": count.min(1_000) })
+    } else if let Some(goal) = read_health(cast, words) {
+        goal
     } else {
         return Err("a goal is a number of nodes in a role, as in “2 leaders”, or “PROPERTY is \
                     violated”, or “a client waits 1s”"
             .to_owned());
     };
-    Ok(StoryLine::TaskRule("goal", goal))
+    Ok(StoryLine::Goal(goal))
+}
+
+/// Reads `3 nodes are down` or `A is up`.
+fn read_health(cast: &Cast<'_>, words: Words<'_>) -> Option<Value> {
+    match conditions::read(cast, words).ok().filter(|it| it.is_wanted)?.claim {
+        Claim::Count { count, is_exact: true, test: NodeTest::Health(Health::Down) } => {
+            Some(json!({ "down": count }))
+        }
+        Claim::Nodes(nodes, NodeTest::Health(Health::Up)) => {
+            let id =
+                |who: &Who| if let Who::Node(node) = who { Some(node.to_string()) } else { None };
+            Some(json!({ "up": nodes.iter().map(id).collect::<Option<Vec<_>>>()? }))
+        }
+        _ => None,
+    }
 }
 
 /// Reads `Yes if x=1 is committed`. An answer that has "if" in its text needs quotation marks.

@@ -96,8 +96,8 @@ const OBJECTS: [Object; 15] = [
     Object {
         name: "step",
         section: (STORIES, "Steps"),
-        keys: "at!:time text!:text point:point focus:text hide:[text] question:question \
-               exercise:exercise",
+        keys: "at!:time text!:text point:point focus:text hide:[text] button:text \
+               question:question exercise:exercise",
         read_keys: || expected_by::<Scenario>(r#"{"steps":[{"?":0}]}"#),
     },
     Object {

@@ -1,9 +1,11 @@
 //! A story as it is published: with its author's captions, and no sentences of ours between them.
 
 use super::view::{StoryPhase, StoryView};
+use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
 use crate::session::Session;
-use faultline_kernel::Time;
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::internal::Intervention;
 
 /// Sets whether a session has no commentary between two steps, and so does not slow down for it.
 pub fn show_only(session: &mut Session, only_captions: bool) {
@@ -14,6 +16,29 @@ pub fn show_only(session: &mut Session, only_captions: bool) {
 #[must_use]
 pub fn are_shown_alone(session: &Session) -> bool {
     session.story.has_only_captions
+}
+
+/// What the button says that goes on, if the run is at a step whose author has named it.
+#[must_use]
+pub fn button(session: &Session) -> Option<String> {
+    let step = (session.is_at_step() && session.follows_story()).then(|| session.current_step())?;
+    let words = session.scenario.staging_of(step)?.button.as_deref()?;
+    Some(translated(words).to_owned())
+}
+
+/// Whether the next thing that the story does is done to this node: a fault, a request or a
+/// timeout.
+#[must_use]
+pub fn acts_next_on(session: &Session, wanted: NodeId) -> bool {
+    let inputs = &session.scenario.inputs;
+    let next = inputs.iter().map(|it| it.at).filter(|at| *at > session.cursor.time).min();
+    inputs.iter().filter(|it| Some(it.at) == next).any(|it| match it.input.decode() {
+        Intervention::Crash { node }
+        | Intervention::Restart { node }
+        | Intervention::Request { node, .. }
+        | Intervention::Fire { node, .. } => node == wanted,
+        _ => false,
+    })
 }
 
 /// Which texts of a story suit the picture. Steps count from 0.

@@ -131,6 +131,11 @@ impl Session {
         self.current_task().is_some() && !self.story.exercise_done
     }
 
+    /// The index of the step whose exercise the reader works on.
+    pub(in crate::session) fn step_of_task(&self) -> Option<usize> {
+        self.current_task().map(|task| task.step)
+    }
+
     /// The exercise of the step at which the reader is, or at which the reader left the story. Or
     /// that of a later step which was reached, and which starts before that moment.
     fn current_task(&self) -> Option<Task<'_>> {
