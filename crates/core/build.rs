@@ -191,7 +191,8 @@ fn later_fields(protocol_type: &str, folder: &Path) -> String {
         false => String::new(),
     };
     format!(
-        "narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), \
+        "illustrator: Some(faultline_sim::Illustrator::of::<{protocol_type}>()), \
+         narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), \
          playground: {start:?}, sandbox: {sandbox:?}"
     )
 }
@@ -199,7 +200,8 @@ fn later_fields(protocol_type: &str, folder: &Path) -> String {
 /// The source of a static with what belongs to a protocol.
 fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
     let kit = if name == "FIRST" { "GRIDS_ONLY" } else { "ALL_FIGURES" };
-    let later = later.as_deref().unwrap_or("narrator: None, playground: \"\", sandbox: \"\"");
+    let without = "illustrator: None, narrator: None, playground: \"\", sandbox: \"\"";
+    let later = later.as_deref().unwrap_or(without);
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
          words: &{name}_WORDS, picture_kit: &crate::picture::{kit}, {later}, \

@@ -1,23 +1,84 @@
-//! Writes what the header and the gallery of the page show of protocols that are not loaded.
+//! Writes what the header and the library of the page show of protocols that are not loaded.
 
 use faultline_catalogue::{Catalogue, words};
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::Path;
+use toml::{Table, Value};
+
+/// The file with a protocol's summary and the topics of its stories, from its folder.
+const FILE: &str = "presentation/listing.toml";
+const KEYS: [&str; 3] = ["summary", "thumbnail", "topics"];
+/// A protocol with more stories than this must have topics.
+const UNGROUPED_MAX: usize = 8;
 
 pub(crate) fn write(catalogue: &Catalogue, protocols: &Path, write: impl Fn(&str, String)) {
-    let (mut featured, mut groups) = (Vec::new(), String::new());
+    let (mut featured, mut groups, mut topics) = (Vec::new(), String::new(), String::new());
     // A table of messages must be sorted by id.
-    let mut descriptions = BTreeMap::new();
+    let (mut descriptions, mut thumbnails) = (BTreeMap::new(), BTreeMap::new());
     for (entry, listing) in catalogue.selected_listings() {
-        let id = &entry.id;
+        let (id, folder) = (&entry.id, protocols.join(&entry.id));
         if listing.is_featured {
             featured.push(id);
         }
-        groups += &format!("{id} {}\n", listing.group.as_deref().unwrap_or("other"));
-        let (file, about) = (protocols.join(id).join("en.ftl"), format!("{id}-about"));
-        descriptions.extend(words::read(&[file], |message| message == about));
+        let path = folder.join(FILE);
+        let file = read(&path).unwrap_or_else(|cause| panic!("{path:?}: {cause}"));
+        let group = listing.group.as_deref().unwrap_or("other");
+        groups += &format!("{id}\t{group}\t{}\n", crate::text_of(&file, "summary"));
+        let stories = crate::scenarios(&folder.join("scenarios"));
+        let listed = stories.iter().filter(|story| story.is_listed).map(|story| story.id.as_str());
+        topics += &topic_lines(id, &file, listed.collect())
+            .unwrap_or_else(|cause| panic!("{path:?}: {cause}"));
+        let about = format!("{id}-about");
+        descriptions.extend(words::read(&[folder.join("en.ftl")], |message| message == about));
+        let thumbnail = folder.join("presentation/thumbnail.svg");
+        words::rerun_if_changed(&thumbnail);
+        thumbnails.insert(id.clone(), fs::read_to_string(thumbnail).unwrap_or_default());
     }
     write("featured.rs", format!("&{featured:?}"));
     write("groups.txt", groups);
+    write("topics.txt", topics);
     write("descriptions.txt", words::write(&descriptions));
+    write("thumbnails.txt", words::write(&thumbnails));
+}
+
+/// A missing file counts as an empty one.
+fn read(path: &Path) -> Result<Table, String> {
+    words::rerun_if_changed(path);
+    let text = fs::read_to_string(path).unwrap_or_default();
+    let file: Table = text.parse().map_err(|error| format!("{error}"))?;
+    match file.keys().find(|key| !KEYS.contains(&key.as_str())) {
+        Some(key) => Err(format!("there is no key {key}; there are {}", KEYS.join(", "))),
+        None => Ok(file),
+    }
+}
+
+/// A line for each topic. Every one of the `stories` must be in exactly one.
+fn topic_lines(protocol: &str, file: &Table, mut stories: Vec<&str>) -> Result<String, String> {
+    let topics = file.get("topics").and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
+    if topics.is_empty() && stories.len() <= UNGROUPED_MAX {
+        return Ok(String::new());
+    }
+    let mut lines = String::new();
+    for topic in topics {
+        let (title, ids) = title_and_stories(topic).ok_or("a topic needs a title and stories")?;
+        for id in &ids {
+            let Some(index) = stories.iter().position(|story| story == id) else {
+                return Err(format!("{id} is not a listed story, or it is named twice"));
+            };
+            stories.remove(index);
+        }
+        lines += &format!("{protocol}\t{title}\t{}\n", ids.join(" "));
+    }
+    if stories.is_empty() {
+        Ok(lines)
+    } else {
+        Err(format!("add these stories to one of the [[topics]]: {}", stories.join(", ")))
+    }
+}
+
+fn title_and_stories(topic: &Value) -> Option<(&str, Vec<&str>)> {
+    let stories = topic.get("stories")?.as_array().filter(|stories| !stories.is_empty())?;
+    let ids = stories.iter().map(Value::as_str).collect::<Option<_>>()?;
+    Some((topic.get("title")?.as_str()?, ids))
 }

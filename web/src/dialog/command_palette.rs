@@ -331,8 +331,14 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         page(faultline_lab::diagram::LINK, ["page-own-diagram", "page-own-diagram-about"]);
     let script = page(WRITE_LINK, ["page-new-script", "page-new-script-about"]);
     let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
+    let tours = faultline_lab::listings::FEATURED.iter().map(|protocol| {
+        let request = ScenarioRequest::link(crate::state::tours::link(protocol));
+        let name = super::scenario_library::tour_title(protocol);
+        PaletteEntry::new(name, UserAction::Request(request))
+    });
     concepts
         .chain(playgrounds)
+        .chain(tours)
         .chain(scenarios)
         .chain([courses, practice, script, own_code, diagram, offline, theme, language])
 }

@@ -1,9 +1,8 @@
 # The texts of the dialogs. They are loaded with them.
 page-library-own-run = Start without a story
 page-playground-about = Try it yourself, with an explanation of whatever happens.
-page-library-more = { $count } more
 page-library-count = { $done } of { $count } done
-page-library-done = (done)
+page-library-done = (read)
 page-library-go-on = Go on: { $title }
 page-practice = Practice problems
 page-practice-about = Solve exam-style problems, or print exam sheets.
@@ -210,6 +209,8 @@ page-offline-impossible =
     This browser cannot keep a copy of the page here. To use it without a network, save it as a web
     page under Share.
 page-offline-single-file = This file has everything in it, and needs no network.
+page-own-course = Your own course
+page-own-course-about = Put stories and problems together, set them as homework, and grade it.
 page-own-diagram = Your own diagram
 page-own-diagram-about = Draw a space-time diagram for your slides, and get its timestamps.
 page-own-code-about = Write a node in JavaScript in the editor, and see what breaks your program.
@@ -232,6 +233,11 @@ page-library-stories = { $count ->
     [one] { $count } story
    *[other] { $count } stories
 }
+page-library-read = { $done } of { $count } read
+page-library-tour = { $system } in ten minutes
+page-library-tour-about = Start here. This tour adds one idea at a time, and lets you try each of them.
+page-first-course = New to distributed systems? Take the first course
+page-first-course-about = It leads from one lost message to five servers that agree.
 page-group-agreement = Reaching agreement
 page-group-spreading = Gossip and failure detection
 page-group-data = Replicating and partitioning data

@@ -140,7 +140,7 @@ fn view_create(page: &MenuPage<'_>) -> Html {
             }
             { item("page-own-code", "page-own-code-about", open_link(code::LINK)) }
             { item("page-own-diagram", "page-own-diagram-about", open_link(diagram::LINK)) }
-            { item("page-courses", "page-courses-about", open_link(COURSES_LINK)) }
+            { item("page-own-course", "page-own-course-about", open_link(COURSES_LINK)) }
             if may_write {
                 <DraftList send={page.send.clone()} />
             }

@@ -21,6 +21,7 @@ pub(crate) mod run_overlays;
 mod scenario_library;
 pub(crate) mod script_link;
 pub(crate) mod share;
+mod thumbnails;
 pub(crate) mod web_page;
 pub(crate) mod partition;
 
@@ -144,7 +145,7 @@ pub(crate) fn Modal(props: &Props) -> Html {
 }
 
 /// Closes the dialog before it sends an action, whose effect the dialog would cover.
-fn close_and(send: &Callback<UserAction>, action: UserAction) -> Callback<MouseEvent> {
+pub(crate) fn close_and(send: &Callback<UserAction>, action: UserAction) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |_| {
         send.emit(UserAction::ShowDialog(None));

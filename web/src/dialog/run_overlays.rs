@@ -22,6 +22,8 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) view_version: ViewVersion,
     /// Whether the page shows the run, and not the map, a still figure or a question.
     pub(crate) shows_run: bool,
+    /// Whether the run belongs to a tour, which takes none of the lab's commands.
+    pub(crate) is_tour: bool,
     /// Whether the run is the whole page, and not a part of a text.
     pub(crate) is_lab: bool,
     /// Whether the user may change the run.
@@ -65,7 +67,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
             </Help>
         },
         Dialog::CommandPalette => {
-            let (shows_run, editable) = (page.shows_run, page.editable);
+            let (shows_run, editable) = (page.shows_run && !page.is_tour, page.editable);
             let entries = Callback::from(move |()| match shows_run {
                 true => command_palette::palette_entries(&lab, editable),
                 false => command_palette::other_pages().collect(),

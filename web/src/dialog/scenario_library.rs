@@ -1,6 +1,8 @@
-//! The library: a gallery with a card for each system, and the stories of one of them.
+//! The library: a gallery with a picture of each system, and the stories of one, by topic.
 
+use super::thumbnails::{Thumbnails, use_thumbnails};
 use super::{Modal, close_and};
+use crate::actions::course_place::FIRST_COURSE_LINK;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
@@ -9,10 +11,12 @@ use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
+use crate::state::tours;
+use crate::widgets::header::short_title;
 use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::course::Progress;
 use faultline_lab::link::NO_SCENE;
-use faultline_lab::listings::{DESCRIPTIONS, GROUPS};
+use faultline_lab::listings::{DESCRIPTIONS, FEATURED, GROUPS, TOPICS};
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -54,12 +58,13 @@ pub(super) fn ScenarioLibrary(props: &Props) -> Html {
             });
         }
     });
+    let thumbnails = use_thumbnails(system.is_none());
     let (mut rows, progress) = (library(), use_progress());
     rows.retain(|row| faultline_lab::is_listed(row.protocol, row.id));
     let shelf = Shelf { props, rows: &rows, progress: &progress, system: system.setter() };
     let (title, content) = match *system {
         Some(protocol) => (protocol_title(protocol), shelf.view_system(protocol)),
-        None => (words::plain("page-all-systems"), shelf.view_gallery()),
+        None => (words::plain("page-all-systems"), shelf.view_gallery(&thumbnails)),
     };
     html! {
         <Modal {title} menu="library" send={props.send.clone()}>
@@ -77,57 +82,73 @@ struct Shelf<'a> {
     system: UseStateSetter<Option<&'static str>>,
 }
 
+/// A protocol in the gallery.
+struct System {
+    id: &'static str,
+    summary: &'static str,
+}
+
 impl Shelf<'_> {
-    fn view_gallery(&self) -> Html {
-        let view_group = |(group, protocols): (&str, Vec<&'static str>)| {
+    fn view_gallery(&self, thumbnails: &Thumbnails) -> Html {
+        let view_group = |(group, systems): (&str, Vec<System>)| {
             html! {
                 <section>
                     <h3>{ words::plain(&["page-group-", group].concat()) }</h3>
-                    <ul>{ for protocols.into_iter().map(|id| self.view_card(id)) }</ul>
+                    <ul>{ for systems.iter().map(|system| self.view_card(system, thumbnails)) }</ul>
                 </section>
             }
         };
+        let course = Card {
+            title: words::plain("page-first-course"),
+            summary: words::plain("page-first-course-about"),
+            onclick: self.follow(FIRST_COURSE_LINK.to_owned()),
+            ..Card::default()
+        };
         html! {
             <div key="gallery" class="gallery">
-                <p class="secondary-text">{ words::plain("page-help-about") }</p>
-                { self.view_go_on() }
+                <div class="library-starts">{ course.view() }{ self.view_go_on(None) }</div>
                 <>{ for groups().into_iter().map(view_group) }</>
             </div>
         }
     }
 
-    fn view_card(&self, protocol: &'static str) -> Html {
-        let stories = self.rows.iter().filter(|row| row.protocol == protocol);
-        let (count, done) =
-            (stories.clone().count(), stories.filter(|it| self.is_done(it)).count());
-        let counts = [("done", done.into()), ("count", count.into())];
-        let title = protocol_title(protocol);
+    fn view_card(&self, &System { id, summary }: &System, thumbnails: &Thumbnails) -> Html {
+        let stories = self.rows.iter().filter(|row| row.protocol == id);
+        let (count, read) =
+            (stories.clone().count(), stories.filter(|row| self.is_read(row)).count());
+        let word = if read == 0 { "page-library-stories" } else { "page-library-read" };
+        let title = protocol_title(id);
         html! {
             <li class="system-card">
-                <h4>{ &title }</h4>
-                <p>{ description(protocol) }</p>
-                <div role="group" aria-label={title}>
-                    <button type="button" class="quiet-button"
-                        onclick={close_and(&self.props.send, open_playground(protocol))}>
-                        { words::plain("page-playground") }
+                { thumbnails.view(id) }
+                <div role="group" aria-label={title.clone()}>
+                    <h4>
+                        <button type="button" title={words::plain("page-playground-go")}
+                            onclick={close_and(&self.props.send, open_playground(id))}>
+                            { title }
+                        </button>
+                    </h4>
+                    <button type="button" onclick={self.show(Some(id))}>
+                        { words::say(word, &[("done", read.into()), ("count", count.into())]) }
                     </button>
-                    <button type="button" class="quiet-button" onclick={self.show(Some(protocol))}>
-                        { words::say("page-library-stories", &counts) }
-                    </button>
-                    if done > 0 {
-                        <small>{ words::say("page-library-count", &counts) }</small>
-                    }
                 </div>
+                <p>{ words::translated(summary) }</p>
             </li>
         }
     }
 
     fn view_system(&self, protocol: &'static str) -> Html {
-        let (path, others): (Vec<_>, Vec<_>) =
-            self.rows.iter().filter(|row| row.protocol == protocol).partition(|row| row.in_path);
+        let view_topic = |(title, rows): (String, Vec<&LibraryRow>)| {
+            html! {
+                <section>
+                    <h3>{ title }</h3>
+                    <ul>{ for rows.into_iter().map(|row| self.view_story(row)) }</ul>
+                </section>
+            }
+        };
         html! {
             <div key={protocol} class="stories">
-                <p class="secondary-text">{ description(protocol) }</p>
+                <p class="secondary-text">{ words::plain(&[protocol, "-about"].concat()) }</p>
                 <p class="library-actions">
                     <button type="button"
                         onclick={close_and(&self.props.send, open_playground(protocol))}>
@@ -141,49 +162,61 @@ impl Shelf<'_> {
                         { words::plain("page-all-systems") }
                     </button>
                 </p>
-                { self.view_go_on() }
-                <h3>{ words::plain("page-library") }</h3>
-                <ol>{ for path.iter().map(|row| self.view_story(row)) }</ol>
-                if !others.is_empty() {
-                    <h3>{ words::say("page-library-more", &[("count", others.len().into())]) }</h3>
-                    <ul>{ for others.iter().map(|row| self.view_story(row)) }</ul>
-                }
+                <div class="library-starts">
+                    if FEATURED.contains(&protocol) {
+                        { self.view_tour(protocol) }
+                    }
+                    { self.view_go_on(Some(protocol)) }
+                </div>
+                <>{ for topics(protocol, self.rows).into_iter().map(view_topic) }</>
             </div>
         }
     }
 
+    fn view_tour(&self, protocol: &str) -> Html {
+        let card = Card {
+            title: tour_title(protocol),
+            summary: words::plain("page-library-tour-about"),
+            is_read: tours::is_finished(protocol),
+            onclick: self.follow(tours::link(protocol)),
+            ..Card::default()
+        };
+        card.view()
+    }
+
     fn view_story(&self, row: &LibraryRow) -> Html {
-        let is_open = self.props.open_scenario == (row.protocol, row.title.clone());
-        let is_done = self.is_done(row);
-        html! {
-            <li>
-                <button type="button" class={is_done.then_some("done")}
-                    onclick={self.open(row.protocol, row.id)}
-                    aria-current={is_open.then_some("true")}>
-                    <b>{ words::translated(&row.title) }</b>
-                    if is_done {
-                        <span class="visually-hidden">{ words::plain("page-library-done") }</span>
-                    }
-                    <small>{ words::translated(&row.summary) }</small>
-                </button>
-            </li>
-        }
+        let card = Card {
+            title: words::translated(&row.title).to_owned(),
+            summary: words::translated(&row.summary).to_owned(),
+            is_read: self.is_read(row),
+            is_open: self.props.open_scenario == (row.protocol, row.title.clone()),
+            onclick: self.open(row.protocol, row.id),
+        };
+        html! { <li>{ card.view() }</li> }
     }
 
-    /// The button for the story with which the reader can go on.
-    fn view_go_on(&self) -> Html {
-        let Some(row) = story_to_go_on(self.rows, self.progress) else { return Html::default() };
+    /// The button for the story with which the reader can go on, if it belongs in this list.
+    fn view_go_on(&self, protocol: Option<&str>) -> Html {
+        let is_listed = |row: &&LibraryRow| protocol.is_none_or(|id| id == row.protocol);
+        let rows: Vec<&LibraryRow> = self.rows.iter().filter(is_listed).collect();
+        let Some(row) = story_to_go_on(&rows, self.progress) else { return Html::default() };
         let title = [("title", words::translated(&row.title).into())];
-        html! {
-            <button type="button" class="go-on" onclick={self.open(row.protocol, row.id)}>
-                <b>{ words::say("page-library-go-on", &title) }</b>
-                <small>{ protocol_title(row.protocol) }</small>
-            </button>
-        }
+        let card = Card {
+            title: words::say("page-library-go-on", &title),
+            summary: protocol_title(row.protocol),
+            onclick: self.open(row.protocol, row.id),
+            ..Card::default()
+        };
+        card.view()
     }
 
-    fn is_done(&self, row: &LibraryRow) -> bool {
-        self.progress.library_standing(row.protocol, row.id).is_done
+    /// A course also wants every question answered and every task solved, but a list does not.
+    fn is_read(&self, row: &LibraryRow) -> bool {
+        self.progress.library_standing(row.protocol, row.id).has_ended
+    }
+
+    fn follow(&self, link: String) -> Callback<MouseEvent> {
+        close_and(&self.props.send, UserAction::Request(ScenarioRequest::link(link)))
     }
 
     fn open(&self, protocol: &str, scene: &str) -> Callback<MouseEvent> {
@@ -196,20 +229,65 @@ impl Shelf<'_> {
     }
 }
 
-/// The groups with their protocols, both in the order of the catalogue.
-fn groups() -> Vec<(&'static str, Vec<&'static str>)> {
-    let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-    for (protocol, group) in GROUPS.lines().filter_map(|line| line.split_once(' ')) {
+/// A button that opens something to read: a story, a tour or a course.
+#[derive(Default)]
+struct Card {
+    title: String,
+    summary: String,
+    is_read: bool,
+    is_open: bool,
+    onclick: Callback<MouseEvent>,
+}
+
+impl Card {
+    fn view(self) -> Html {
+        html! {
+            <button type="button" onclick={self.onclick}
+                class={if self.is_read { "story-card done" } else { "story-card" }}
+                aria-current={self.is_open.then_some("true")}>
+                <b>{ self.title }</b>
+                if self.is_read {
+                    <span class="visually-hidden">{ words::plain("page-library-done") }</span>
+                }
+                <small>{ self.summary }</small>
+            </button>
+        }
+    }
+}
+
+/// The three fields of each line of a listing.
+fn fields(listing: &'static str) -> impl Iterator<Item = [&'static str; 3]> {
+    listing.lines().filter_map(|line| {
+        let mut parts = line.split('\t');
+        Some([parts.next()?, parts.next()?, parts.next()?])
+    })
+}
+
+/// The groups with their systems, both in the order of the catalogue.
+fn groups() -> Vec<(&'static str, Vec<System>)> {
+    let mut groups: Vec<(&str, Vec<System>)> = Vec::new();
+    for [id, group, summary] in fields(GROUPS) {
+        let system = System { id, summary };
         match groups.iter_mut().find(|(name, _)| *name == group) {
-            Some((_, protocols)) => protocols.push(protocol),
-            None => groups.push((group, vec![protocol])),
+            Some((_, systems)) => systems.push(system),
+            None => groups.push((group, vec![system])),
         }
     }
     groups
 }
 
-fn description(protocol: &str) -> String {
-    words::plain(&[protocol, "-about"].concat())
+/// The stories of a protocol under the titles of their topics, or all under one if it has none.
+fn topics<'a>(protocol: &str, rows: &'a [LibraryRow]) -> Vec<(String, Vec<&'a LibraryRow>)> {
+    let stories = || rows.iter().filter(|row| row.protocol == protocol);
+    let mut topics = Vec::new();
+    for [_, title, ids] in fields(TOPICS).filter(|[id, ..]| *id == protocol) {
+        let rows = ids.split(' ').filter_map(|id| stories().find(|row| row.id == id));
+        topics.push((words::translated(title).to_owned(), rows.collect()));
+    }
+    if topics.is_empty() {
+        topics.push((words::plain("page-library"), stories().collect()));
+    }
+    topics
 }
 
 /// That the browser may delete the progress, if there is any.
@@ -223,16 +301,22 @@ fn view_reminder(progress: &Progress) -> Html {
     }
 }
 
-/// The first story that was begun and is not done, or else the next on the path after the last one
-/// that is done.
-fn story_to_go_on<'a>(rows: &'a [LibraryRow], progress: &Progress) -> Option<&'a LibraryRow> {
+/// The first story that was begun and not read to its end, or else the next on the path after the
+/// last one that was.
+fn story_to_go_on<'a>(rows: &[&'a LibraryRow], progress: &Progress) -> Option<&'a LibraryRow> {
     let standing = |row: &LibraryRow| progress.library_standing(row.protocol, row.id);
-    let begun = rows.iter().find(|row| standing(row).is_begun && !standing(row).is_done);
-    begun.or_else(|| {
-        let last = rows.iter().rposition(|row| standing(row).is_done)?;
+    let begun = rows.iter().find(|row| standing(row).is_begun && !standing(row).has_ended);
+    let next = || {
+        let last = rows.iter().rposition(|row| standing(row).has_ended)?;
         let mut others = rows[last..].iter().chain(&rows[..last]);
-        others.find(|row| row.in_path && !standing(row).is_done)
-    })
+        others.find(|row| row.in_path && !standing(row).has_ended)
+    };
+    begun.or_else(next).copied()
+}
+
+/// The title of a protocol's tour.
+pub(super) fn tour_title(protocol: &str) -> String {
+    words::say("page-library-tour", &[("system", short_title(protocol).into())])
 }
 
 #[cfg(test)]
@@ -241,7 +325,7 @@ mod tests {
 
     #[test]
     fn every_protocol_is_in_a_group_that_has_a_heading() {
-        let count: usize = groups().iter().map(|(_, protocols)| protocols.len()).sum();
+        let count: usize = groups().iter().map(|(_, systems)| systems.len()).sum();
         assert_eq!(count, faultline_lab::protocol_count());
         for (group, _) in groups() {
             let message = format!("\npage-group-{group} = ");

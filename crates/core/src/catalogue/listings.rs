@@ -3,7 +3,12 @@
 
 /// The protocols that the catalogue puts into the header.
 pub const FEATURED: &[&str] = include!(concat!(env!("OUT_DIR"), "/featured.rs"));
-/// A line for each protocol of the catalogue, with its id and its group.
+/// A line for each protocol of the catalogue: its id, its group and its summary, separated by tabs.
 pub const GROUPS: &str = include_str!(concat!(env!("OUT_DIR"), "/groups.txt"));
+/// A line for each topic: its protocol, its title and the ids of its stories, separated by tabs.
+/// A protocol with few stories may have none.
+pub const TOPICS: &str = include_str!(concat!(env!("OUT_DIR"), "/topics.txt"));
 /// The compiled messages that describe the protocols.
 pub const DESCRIPTIONS: &str = include_str!(concat!(env!("OUT_DIR"), "/descriptions.txt"));
+/// The SVG of each protocol's thumbnail under its id, in the form of compiled messages.
+pub const THUMBNAILS: &str = include_str!(concat!(env!("OUT_DIR"), "/thumbnails.txt"));

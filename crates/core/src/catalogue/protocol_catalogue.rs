@@ -36,6 +36,8 @@ pub(crate) struct ProtocolBundle {
     pub(crate) scenarios: &'static [BundledScenario],
     /// The code of its figures, in a type that only the layout knows.
     pub(crate) picture_kit: &'static (dyn std::any::Any + Sync + Send),
+    /// All its views. Guests need none, and the first load of the page has only the usual view.
+    illustrator: Option<faultline_sim::Illustrator>,
     /// Its playground. Guests have none, and neither has the first load of the page.
     pub(crate) narrator: Option<faultline_sim::Narrator>,
     /// The JSON of the scenario with which that starts; empty without one.
@@ -142,6 +144,11 @@ pub(crate) fn problems() -> &'static str {
 /// The entry of a protocol, if it exists.
 pub(crate) fn entry(id: &str) -> Option<&'static LoadableProtocol> {
     CATALOGUE.iter().find(|entry| entry.id == id)
+}
+
+/// What shows a protocol in any of its views, if that is loaded.
+pub(crate) fn illustrator(id: &str) -> Option<faultline_sim::Illustrator> {
+    entry(id)?.bundle()?.illustrator
 }
 
 /// The protocols that are loaded.
