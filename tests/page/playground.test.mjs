@@ -61,7 +61,7 @@ test("a slider keeps the focus and the playing state, and a button plays the run
   await slider.press("ArrowLeft");
   await user.node("n7").waitFor({ state: "detached" });
   assert.equal(await slider.inputValue(), "6");
-  await page.getByText("“Servers” set to 6").waitFor();
+  await situation.getByText("With 6 servers, a majority is 4.").waitFor();
   await user.press("Pause");
   await user.leader();
   await user.chooseView("Leaders and writes over time");
@@ -184,8 +184,8 @@ slowTest("the first screen, the library, Find and a concept lead to a playground
   await page.getByRole("dialog").getByRole("combobox").fill("echo playground");
   await page.getByRole("option", { name: /Playground/ }).first().click();
   await page.waitForURL(/p=echo&scene=playground/);
-  await page.goto(`${site}?#c=raft`);
-  await page.locator(".concept-text").getByRole("button", { name: "Open the playground" }).click();
+  await page.goto(`${site}?#c=raft&run`);
+  await page.locator(".to-playground").click();
   await page.waitForURL(/p=raft&scene=sandbox/);
   await user.actOnNode("n1", "Crash");
   await user.press("Stories");
@@ -213,7 +213,7 @@ test("a frame has the playground only as far as its options allow", async (t) =>
   const { user, page, site, situation } = await open(t, { query: "embed=1&t=300", scene: "none" });
   await page.getByRole("slider", { name: "Servers" }).press("ArrowRight");
   await user.node("n6").waitFor();
-  await user.press("Start again");
+  await user.press("Reset");
   await user.node("n6").waitFor({ state: "detached" });
   assert.match(await page.title(), /Your own run/);
   for (const [query, explains] of [["controls=play", false], ["edit=0&panels=playground", true]]) {

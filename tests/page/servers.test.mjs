@@ -6,7 +6,7 @@ import { extname, join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage } from "./harness.mjs";
-import { scenarioFragment } from "./page-object.mjs";
+import { scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
 
@@ -84,20 +84,23 @@ async function openHalf(t, address) {
 }
 
 test("while the program arrives there is progress, and the first picture as a still", async (t) => {
-  const { page, pageErrors, finish } = await openHalf(t, "?autoplay=0");
+  const { page, pageErrors, finish } = await openHalf(t, "?motion=reduced");
   const texts = async () => (await page.locator(".picture text").allTextContents()).sort();
   assert.ok(await page.locator(".still").isVisible());
-  const still = await texts();
+  const [still, place] = [await texts(), await page.locator(".still").boundingBox()];
+  const viewBox = await page.locator(".still").getAttribute("viewBox");
   finish();
-  await page.getByRole("button", { name: "Share" }).waitFor();
+  await tourLink(page).waitFor();
   assert.ok(still.includes("n5"));
   assert.deepEqual(still, await texts());
+  assert.deepEqual(await page.locator(".picture").boundingBox(), place);
+  assert.equal(await page.locator(".picture").getAttribute("viewBox"), viewBox);
   assert.equal(await page.locator(".still, .starting").count(), 0);
   assert.deepEqual(pageErrors, []);
 });
 
 test("a link to another run or a concept has progress without that picture", async (t) => {
-  for (const address of [`#${PAXOS}`, "#c=quorum", "?t=900"]) {
+  for (const address of [`#${PAXOS}`, "#c=quorum", "?t=900", "?embed=1"]) {
     const { page } = await openHalf(t, address);
     assert.equal(await page.locator(".picture text").count(), 0, address);
   }
@@ -124,7 +127,7 @@ test("from its own machine the page takes the plain program, with any content ty
       if (name.endsWith(".wasm")) response.setHeader("Content-Type", type);
       response.end(body);
     }, "", prepare);
-    await page.getByRole("button", { name: "Share" }).waitFor();
+    await tourLink(page).waitFor();
     assert.deepEqual(names.filter((it) => it.startsWith("page.wasm")), ["page.wasm", ...wanted]);
   }
 });

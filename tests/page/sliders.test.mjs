@@ -1,4 +1,4 @@
-// The playground's sliders act from now on, or say beforehand that they restart the run.
+// The playground's sliders act from now on or replay the run, and say what their value changes.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,14 +7,27 @@ import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** Opens a sandbox, paused after 300 ms. */
-async function open(t, protocol) {
-  const options = { fragment: scenarioFragment("sandbox", protocol), story: true, query: "t=300" };
+async function open(t, protocol, scene = "sandbox") {
+  const options = { fragment: scenarioFragment(scene, protocol), story: true, query: "t=300" };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   const { page } = user;
   const slider = (name) => page.getByRole("slider", { name });
   const shows = (id, text) =>
     page.locator(`[data-control=${id}]`).getByText(text, { exact: true }).waitFor();
-  return { user, page, slider, shows };
+  const explanation = page.getByRole("region", { name: "What is going on" });
+  /** Moves a slider in one go to the stop with this text. */
+  const slide = (name, text) => slider(name).evaluate(async (input, text) => {
+    for (let position = Number(input.min); position <= Number(input.max); position += 1) {
+      input.value = position;
+      input.dispatchEvent(new InputEvent("input", { bubbles: true }));
+      await new Promise((resolve) => setTimeout(resolve));
+      if (input.getAttribute("aria-valuetext").replace(/\s/g, " ") === text) {
+        return input.dispatchEvent(new Event("change", { bubbles: true }));
+      }
+    }
+    throw new Error(`the slider does not stop at ${text}`);
+  }, text);
+  return { user, page, slider, shows, slide, explanation };
 }
 
 test("a slow drag from 5 to 8 servers is one change of membership", async (t) => {
@@ -40,38 +53,71 @@ test("a slow drag from 5 to 8 servers is one change of membership", async (t) =>
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a restart is announced, and is undone in order with the loss before it", async (t) => {
-  const { user, page, slider, shows } = await open(t, "raft");
-  await slider("Loss").fill("40");
+test("a replay is announced, and is undone in order with the loss before it", async (t) => {
+  const { user, page, slider, shows, slide, explanation } = await open(t, "raft");
+  await slide("Loss", "40 %");
+  await explanation.getByText("40 % of the messages are lost").waitFor();
   const place = await slider("Heartbeat").boundingBox();
   await slider("Heartbeat").hover();
-  await page.getByText("Changing “Heartbeat” restarts the run.").waitFor();
-  for (const value of ["80", "120"]) {
-    await slider("Heartbeat").fill(value);
-    await page.getByText(new RegExp(`“Heartbeat” set to ${value}`)).waitFor();
+  await page.getByText("Changing “Heartbeat” replays the run").waitFor();
+  for (const value of ["80 ms", "200 ms"]) {
+    await slide("Heartbeat", value);
+    await explanation.getByText(new RegExp(`a heartbeat every ${value.replace(" ", "\\s")}`))
+      .waitFor();
   }
-  assert.deepEqual([await user.seconds(), await slider("Heartbeat").boundingBox()], [0, place]);
+  await explanation.getByText("although the leader is healthy").waitFor();
+  await page.getByRole("region", { name: "What happened" }).getByText(/40\s%/).waitFor();
+  assert.deepEqual([await user.seconds(), await slider("Heartbeat").boundingBox()], [0.3, place]);
   for (const [button, value] of [["Undo", 80], ["Undo", 50], ["Redo", 80], ["Undo", 50]]) {
     await user.press(button);
     await shows("heartbeat_ms", `${value} ms`);
   }
-  await user.waitForRedraw();
-  assert.deepEqual([await user.seconds(), await slider("Loss").inputValue()], [0.3, "40"]);
+  await shows("loss", /^40/);
   await user.press("Undo");
   await shows("loss", /^0/);
   assert.deepEqual(user.pageErrors, []);
 });
 
+test("a change is explained until the next action, and Start again keeps it", async (t) => {
+  const { user, page, shows, slide, explanation } = await open(t, "raft");
+  assert.ok(await user.button("Reset").isHidden());
+  await slide("Servers", "7");
+  const told = explanation.getByText("With 7 servers, a majority is 4.");
+  await page.locator(".going-on [aria-live]").getByText("With 7 servers").waitFor();
+  await user.press("Play");
+  await user.waitUntilAfter(0.32);
+  assert.ok(await told.isVisible());
+  await user.press("Pause");
+  await user.actOnNode("n2", "Crash");
+  await told.waitFor({ state: "detached" });
+  await user.press("Start again");
+  await user.button("You crashed n2.").waitFor({ state: "detached" });
+  await shows("servers", "7");
+  await user.press("Reset");
+  await shows("servers", "5");
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the explanation of a change gives way to the violation that it causes", async (t) => {
+  const { user, page, explanation } = await open(t, "onion", "playground");
+  await page.getByRole("switch", { name: "Skip the encryption" }).click();
+  await explanation.getByText("The request is no longer encrypted.").waitFor();
+  await user.press("Play");
+  await page.locator(".explanation.is-broken").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("the size of gossip leads from a newcomer to a swarm", async (t) => {
-  const { user, page, slider, shows } = await open(t, "rumour");
+  const { user, page, slider, shows, explanation } = await open(t, "rumour");
   await slider("Nodes").press("ArrowRight");
   await user.node("n31").waitFor();
   assert.equal(await user.seconds(), 0.3);
   await slider("Nodes").fill("9");
-  await page.getByText("“Nodes” set to 200").waitFor();
+  await explanation.getByText("has to reach 200 nodes").waitFor();
   await shows("nodes", "200");
   await slider("Nodes").fill("12");
   await page.locator(".page.swarm").first().waitFor();
+  await explanation.getByText(/has to reach 10\s000 nodes/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 

@@ -212,7 +212,7 @@ test("the story of a swarm waits, asks what the counts answer, and leads on", as
   await page.locator(".story").getByText("The answer is “No, some never do”.").waitFor();
   assert.match(await page.locator(".current").textContent(), /will never hear it/);
   await page.getByText("Next: A million nodes", { exact: true }).waitFor();
-  await press(page, "Previous step");
+  await press(page, "Back");
   await waitForClock(page, "Cycle 17");
   await press(page, "Crash a quarter");
   await press(page, "One slice forward");

@@ -1,9 +1,12 @@
-//! Controls that leave the past alone: they act from now on, or restart the run.
+//! Controls act from now on, or replay the run with what the reader has done.
 
 use super::step_by_step::{act, apply, assert_is_shared, press, sandbox, wait};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::playground::{ControlChange, ControlRow, size_control, with_size};
+use faultline_lab::playground::{
+    ControlChange, ControlRow, explain_change, explain_swarm_change, keeping_settings,
+    size_control, with_size,
+};
 use faultline_lab::{Command, Input, Scenario, Session, library_scenario};
 
 fn started(protocol: &str) -> Session {
@@ -29,7 +32,7 @@ fn slide(session: &mut Session, id: &str, value: u64) {
     assert_eq!(control(session, id).row.value, value);
 }
 
-fn restarted(session: &Session, id: &str, value: u64) -> Scenario {
+fn replayed(session: &Session, id: &str, value: u64) -> Scenario {
     match change(session, id, value) {
         Ok(ControlChange::Scenario(scenario)) => *scenario,
         other => panic!("{id} = {value}: {other:?}"),
@@ -48,7 +51,7 @@ fn loss_and_latency_apply_from_now_on_and_show_the_value_of_the_moment() {
     slide(&mut session, "latency", 90);
     wait(&mut session, 500);
     assert_is_shared(&session);
-    assert_eq!(values(&open(&restarted(&session, "heartbeat_ms", 70))), [60, 90]);
+    assert_eq!(values(&open(&replayed(&session, "heartbeat_ms", 70))), [60, 90]);
     apply(&mut session, Command::SeekTime(Time(50_000)));
     assert_eq!(values(&session), [0, 15]);
     apply(&mut session, Command::Undo);
@@ -70,7 +73,7 @@ fn servers_join_and_leave_without_a_new_election() {
         }
     }
     assert_is_shared(&session);
-    assert_eq!(present(&open(&restarted(&session, "heartbeat_ms", 70))), 8);
+    assert_eq!(present(&open(&replayed(&session, "heartbeat_ms", 70))), 8);
     apply(&mut session, Command::Undo);
     assert_eq!(present(&session), 2);
 }
@@ -131,12 +134,12 @@ fn only_sites_that_have_joined_gossip() {
 
 #[test]
 fn one_slider_leads_from_five_sites_to_a_swarm_and_back() {
-    let session = open(&restarted(&started("rumour"), "fanout", 2));
+    let session = open(&replayed(&started("rumour"), "fanout", 2));
     for size in [5, 200, 1_000] {
-        let graph = open(&restarted(&session, "nodes", size));
-        assert_eq!((present(&graph), graph.moment().time), (size, Time::ZERO));
+        let graph = open(&replayed(&session, "nodes", size));
+        assert_eq!((present(&graph), graph.moment().time), (size, Time(3_000)));
     }
-    let swarm = restarted(&session, "nodes", 1_000_000);
+    let swarm = replayed(&session, "nodes", 1_000_000);
     assert!(swarm.is_swarm() && swarm.inputs.len() == 1);
     assert_eq!(size_control(&swarm).map(|control| control.row.value), Some(1_000_000));
     let back = with_size(&swarm, 30).expect("it is allowed");
@@ -144,11 +147,70 @@ fn one_slider_leads_from_five_sites_to_a_swarm_and_back() {
 }
 
 #[test]
-fn more_acceptors_restart_paxos_without_the_readers_proposals() {
+fn more_acceptors_replay_the_readers_proposal_and_go_on_from_there() {
     let mut session = started("paxos");
     press(&mut session, "blue");
-    let larger = open(&restarted(&session, "acceptors", 5));
-    assert_eq!((present(&larger), larger.intervention_count()), (7, 0));
+    wait(&mut session, 500);
+    let mut larger = open(&replayed(&session, "acceptors", 5));
+    assert_eq!((present(&larger), larger.intervention_count()), (7, 1));
+    assert_eq!(larger.moment().time.0 / 1_000, 100);
+    wait(&mut larger, 500);
+    let text = larger.narration().expect("it has a playground").text();
+    assert!(text.contains("The value blue is chosen."), "{text}");
+}
+
+#[test]
+fn a_crash_is_replayed_at_another_size_but_an_earlier_size_is_not() {
+    let mut session = started("rumour");
+    slide(&mut session, "nodes", 32);
+    act(&mut session, Input::Crash { node: NodeId(1) });
+    assert_eq!(present(&open(&replayed(&session, "nodes", 200))), 200);
+    for size in [200, 10_000] {
+        let last = replayed(&session, "nodes", size).inputs.pop().map(|it| it.input);
+        assert_eq!(last, Some(Input::Crash { node: NodeId(1) }));
+    }
+}
+
+#[test]
+fn a_new_start_keeps_the_settings_and_drops_the_actions() {
+    let (start, mut session) = (sandbox("raft"), started("raft"));
+    act(&mut session, Input::Crash { node: NodeId(1) });
+    assert_eq!(keeping_settings(&session, &start), None);
+    slide(&mut session, "servers", 7);
+    slide(&mut session, "loss", 20);
+    let again = open(&keeping_settings(&session, &start).expect("the settings differ"));
+    assert_eq!((present(&again), control(&again, "loss").row.value), (7, 20));
+    assert_eq!(again.intervention_count(), start.inputs.len());
+}
+
+#[test]
+fn the_sentence_about_a_change_has_its_numbers_and_knows_the_thresholds() {
+    let told = |id, value| {
+        let mut session = started("raft");
+        let before = control(&session, id);
+        assert_eq!(explain_change(&session, &before), None);
+        match id {
+            "heartbeat_ms" => session = open(&replayed(&session, id, value)),
+            _ => slide(&mut session, id, value),
+        }
+        explain_change(&session, &before).expect(id).text
+    };
+    for (id, value, part) in [
+        ("servers", 7, "With 7 servers, a majority is 4. So 3 servers may fail."),
+        ("servers", 4, "a majority is 3. So one server may fail."),
+        ("heartbeat_ms", 20, "they can miss more heartbeats"),
+        ("heartbeat_ms", 100, "it takes fewer lost heartbeats"),
+        ("heartbeat_ms", 200, "although the leader is healthy"),
+        ("latency", 10, "committed sooner"),
+        ("latency", 100, "a candidate may give up"),
+        ("latency", 200, "followers may give up"),
+    ] {
+        assert!(told(id, value).contains(part), "{}", told(id, value));
+    }
+    let session = started("rumour");
+    let swarm = replayed(&session, "nodes", 10_000);
+    let sentence = explain_swarm_change(&swarm, &control(&session, "nodes")).expect("it changed");
+    assert!(sentence.text.contains("10\u{202f}000 nodes"), "{}", sentence.text);
 }
 
 #[test]

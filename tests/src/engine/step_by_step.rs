@@ -75,6 +75,31 @@ fn ten_moves_make_a_proposer_adopt_its_rivals_value_also_with_slow_disks() {
 }
 
 #[test]
+fn two_proposers_that_shut_each_other_out_are_called_a_livelock() {
+    let mut session = open(&sandbox("paxos"));
+    switch(&mut session);
+    for (proposer, value) in [(1, "blue"), (2, "green")] {
+        press(&mut session, value);
+        for acceptor in [3, 4] {
+            deliver(&mut session, acceptor, "Prepare");
+        }
+        if proposer == 2 {
+            deliver(&mut session, 3, "Accept");
+        }
+        deliver(&mut session, proposer, "Promise");
+        deliver(&mut session, proposer, "Promise");
+    }
+    let retry = session.inboxes().swap_remove(0).timers.swap_remove(0).fire;
+    act(&mut session, retry);
+    deliver(&mut session, 3, "Prepare");
+    let told = |session: &Session| session.narration().and_then(|it| it.explanation);
+    assert!(told(&session).is_some_and(|it| !it.text.contains("livelock")));
+    deliver(&mut session, 3, "Accept");
+    let text = told(&session).expect("a move is explained").text;
+    assert!(text.contains("livelock"), "{text}");
+}
+
+#[test]
 fn timers_and_clients_wait_and_then_go_on_with_the_time_that_they_had_left() {
     let workload = Workload::new(Span::millis(20), Time(40_000), u32::MAX);
     let mut session = open(&Scenario { workload: Some(workload), ..sandbox("raft") });

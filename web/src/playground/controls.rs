@@ -1,6 +1,7 @@
 //! The sliders, switches and choices of a playground, and what their values give up.
 
-use super::following::Setup;
+use super::following::{self, Setup};
+use super::last_change;
 use crate::actions::keyboard_shortcuts::{focus, moves_slider};
 use crate::actions::user_actions::UserAction;
 use crate::actions::{focus_keeper, handover};
@@ -29,7 +30,7 @@ const OUTCOME_MS: u32 = 8_000;
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) setup: Rc<Setup>,
-    /// Whether a note says what a change has done, and how to undo it. A figure has no *Undo*.
+    /// Whether a note says what else a change has done. A figure has no space for it.
     #[prop_or(true)]
     pub(crate) reports_changes: bool,
     pub(crate) send: Callback<UserAction>,
@@ -46,7 +47,7 @@ pub(crate) struct Controls {
     outcome: Option<Outcome>,
 }
 
-/// What the last change has done, or why it was refused.
+/// What else the last change has done, or why it was refused.
 struct Outcome {
     /// The epoch of the run that it is about.
     epoch: u32,
@@ -129,15 +130,20 @@ impl Controls {
         (self.moved, self.rest, self.pointed) = (None, None, None);
         let is_new = |it: &&ControlRow| it.row.value != value || lab.read(Session::pending);
         let Some(control) = find(ctx, id).filter(is_new) else { return };
-        match lab.read(|session| session.control_change(control, value)) {
+        let change = lab.read(|session| session.control_change(control, value));
+        if change.is_ok() && control.row.value != value {
+            last_change::note(control, following::tells_of_violation());
+        }
+        match change {
             Ok(ControlChange::Inputs(inputs)) => send.emit(UserAction::DoAll(inputs)),
             Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
                 send.emit(open_resized(control, &lab.read(Session::scenario), &scenario));
             }
             Ok(ControlChange::Scenario(scenario)) => {
-                if *reports_changes {
-                    let text = describe(ctx.props(), control, value, &scenario);
-                    self.tell(ctx, setup.epoch + 1, text);
+                let in_sight: Vec<_> = setup.controls.iter().map(|it| it.row.setting).collect();
+                let texts = lab.read(|it| side_effects::describe(it, &scenario, &in_sight));
+                if *reports_changes && !texts.is_empty() {
+                    self.tell(ctx, setup.epoch + 1, texts.join(" "));
                 }
                 send.emit(UserAction::PlayInstead(scenario));
             }
@@ -151,15 +157,11 @@ impl Controls {
         self.outcome = Some(Outcome { epoch, text, _expiry: expiry });
     }
 
-    /// Says beforehand that the control in the reader's hand will not keep the run.
+    /// Says beforehand that the control in the reader's hand will replay the run.
     fn warning(&self, ctx: &Context<Self>) -> Option<String> {
         let control = find(ctx, self.moved.map(|(id, _)| id).or(self.pointed)?)?;
-        let id = match control.effect(self.shown_value(control)) {
-            ControlEffect::Restarts => "page-playground-restarts",
-            ControlEffect::Replays => "page-playground-replays",
-            _ => return None,
-        };
-        Some(words::say(id, &[("name", control.row.name.as_str().into())]))
+        let replays = control.effect(self.shown_value(control)) != ControlEffect::FromNowOn;
+        replays.then(|| replay_warning(control))
     }
 
     fn shown_value(&self, control: &ControlRow) -> u64 {
@@ -254,15 +256,6 @@ fn find<'a>(ctx: &'a Context<Controls>, id: &str) -> Option<&'a ControlRow> {
     ctx.props().setup.controls.iter().find(|control| control.id == id)
 }
 
-/// What has become of the run, and what else has changed with the control.
-fn describe(props: &Props, control: &ControlRow, value: u64, changed: &Scenario) -> String {
-    let text = side_effects::value_text(&control.row, control.choice.as_ref(), value);
-    let arguments = [("name", control.row.name.as_str().into()), ("value", text.into())];
-    if control.effect(value) == ControlEffect::Restarts {
-        return words::say("page-playground-restarted", &arguments);
-    }
-    let in_sight: Vec<_> = props.setup.controls.iter().map(|it| it.row.setting).collect();
-    let mut texts = vec![words::say("page-playground-replayed", &arguments)];
-    texts.extend(props.lab.read(|session| side_effects::describe(session, changed, &in_sight)));
-    texts.join(" ")
+pub(crate) fn replay_warning(control: &ControlRow) -> String {
+    words::say("page-playground-replays", &[("name", control.row.name.as_str().into())])
 }

@@ -1,5 +1,6 @@
 //! The card with the one current explanation.
 
+use super::last_change::{ToldChange, use_until_read};
 use crate::actions::concepts_page::link;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, NodeId};
@@ -21,6 +22,8 @@ const HEADLINE_CHARS_MAX: usize = 90;
 pub(super) struct Props {
     /// There is none while the run is on its way to another moment.
     pub(super) sentence: Option<SentenceRow>,
+    /// What a new value of a control changes, which is shown instead for a while.
+    pub(super) change: Option<ToldChange>,
     pub(super) names: NodeNames,
     /// The numbers of the run and of its interventions, and the line of the journal at which it
     /// rests. They change when the reader acts.
@@ -41,8 +44,10 @@ pub(super) fn ExplanationCard(props: &Props) -> Html {
             }
         });
     });
-    let sentence = props.sentence.as_ref();
-    let announced = use_announcement(sentence.map(|it| (it.id, it.text.clone())), props.actions);
+    let change = use_until_read(props.change.clone());
+    let sentence = change.as_ref().map(|change| &change.sentence).or(props.sentence.as_ref());
+    let actions = (props.actions, change.as_ref().map(|change| change.number));
+    let announced = use_announcement(sentence.map(|it| (it.id, it.text.clone())), actions);
     let is_broken = sentence.is_some_and(|sentence| sentence.tone == Tone::Broken);
     let event = sentence.and_then(|sentence| sentence.explanation().events.first().copied());
     let send = props.send.clone();
@@ -63,7 +68,8 @@ pub(super) fn ExplanationCard(props: &Props) -> Html {
                     { sentence.map(|it| view_text(it, &props.names)).unwrap_or_default() }
                 </p>
                 <div class="explanation-links">
-                    <button type="button" class="explain-button" {onclick}>
+                    <button type="button" class="explain-button" {onclick}
+                        hidden={change.is_some()}>
                         { words::plain("page-why") }
                     </button>
                     { concept.unwrap_or_default() }
@@ -94,7 +100,10 @@ fn with_names(text: &str, names: &NodeNames) -> Html {
 /// The text for screen readers. They get each kind of sentence once after each action of the
 /// reader, and only if it lasts: a run that repeats itself stays quiet.
 #[hook]
-fn use_announcement(sentence: Option<(&'static str, String)>, actions: Actions) -> String {
+fn use_announcement(
+    sentence: Option<(&'static str, String)>,
+    actions: (Actions, Option<u32>),
+) -> String {
     let announced = use_state_eq(String::new);
     let heard = use_memo(actions, |_| RefCell::new(Vec::<&'static str>::new()));
     let (id, text) = sentence.unwrap_or_default();

@@ -1,5 +1,6 @@
 //! Reads the playground from the run before each picture is drawn, so that both show one moment.
 
+use super::last_change::{self, RunState, ToldChange};
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
@@ -7,7 +8,10 @@ use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
 use crate::state::reached_goals;
-use faultline_lab::playground::{ControlRow, Follower, Narration, start_scene};
+use faultline_lab::library_scenario;
+use faultline_lab::playground::{
+    ControlRow, Follower, Narration, SCENE, Tone, explain_change, keeping_settings, start_scene,
+};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -29,13 +33,16 @@ struct Followed {
     /// Its number among the runs that this tab has opened.
     run: u32,
     protocol: &'static str,
-    /// In a frame: the scenario that the host has chosen.
+    /// The scenario to which *Reset* returns. A frame and a course have chosen their own.
     start: Option<Scenario>,
+    /// The same with the reader's settings, if these are different.
+    start_as_set: Option<Scenario>,
     follower: Follower,
     /// What was read last, and whether the session was then on its way to another moment.
     version: Option<(ViewVersion, bool)>,
     narration: Option<Rc<Narration>>,
     setup: Option<Rc<Setup>>,
+    change: Option<ToldChange>,
     /// The goals that the reader has reached in this run.
     reached: Vec<&'static str>,
     /// The goals that were reached before the reader started again.
@@ -60,12 +67,39 @@ pub(crate) fn shown() -> Option<(Rc<Narration>, Rc<Setup>)> {
     FOLLOWED.with_borrow(|followed| followed.narration.clone().zip(followed.setup.clone()))
 }
 
-/// The action that starts the playground again. A frame and a course start their own run again.
-pub(super) fn start_again() -> UserAction {
+/// The sentence about the control that was just moved.
+pub(super) fn change() -> Option<ToldChange> {
+    FOLLOWED.with_borrow(|followed| followed.change.clone())
+}
+
+/// Whether the explanation that was read last tells of a violated property.
+pub(super) fn tells_of_violation() -> bool {
+    shown().is_some_and(|(narration, _)| is_broken(&narration))
+}
+
+fn is_broken(narration: &Narration) -> bool {
+    narration.explanation.as_ref().is_some_and(|sentence| sentence.tone == Tone::Broken)
+}
+
+/// Whether the settings differ from those with which the playground starts.
+pub(super) fn has_own_settings() -> bool {
+    FOLLOWED.with_borrow(|followed| followed.start_as_set.is_some())
+}
+
+/// The start of the playground with the reader's settings, if these are different.
+pub(super) fn start_as_set() -> Option<Scenario> {
+    FOLLOWED.with_borrow(|followed| followed.start_as_set.clone())
+}
+
+/// The action that starts the playground again with its original settings.
+pub(super) fn reset() -> UserAction {
     FOLLOWED.with_borrow_mut(|followed| {
         followed.starts_again = true;
-        let request = ScenarioRequest::library(followed.protocol, start_scene(followed.protocol));
-        match (course_place::fragment(), followed.start.clone()) {
+        let is_released = followed.start.as_ref().is_some_and(|start| start.library_id == SCENE);
+        let scene = if is_released { SCENE } else { start_scene(followed.protocol) };
+        let request = ScenarioRequest::library(followed.protocol, scene);
+        let of_host = followed.start.clone().filter(|_| page_url::view_options().embed);
+        match (course_place::fragment(), of_host) {
             (Some(item), _) => UserAction::Request(ScenarioRequest::link(item)),
             (None, Some(start)) => UserAction::Open(request, Box::new(Ok(start))),
             (None, None) => UserAction::Request(request),
@@ -73,21 +107,48 @@ pub(super) fn start_again() -> UserAction {
     })
 }
 
+/// See [`Followed::start`].
+fn start_of(session: &Session) -> Option<Scenario> {
+    let (opened, protocol) = (session.scenario_as_opened(), session.protocol());
+    if page_url::view_options().embed || course_place::fragment().is_some() {
+        return Some(opened);
+    }
+    let scene = if opened.library_id == SCENE { SCENE } else { start_scene(protocol) };
+    library_scenario(protocol, scene).ok()
+}
+
 impl Followed {
     fn for_next_run(self, lab: &LabHandle) -> Self {
         let protocol = lab.read(Session::protocol);
         let keeps_ticks = self.starts_again && self.protocol == protocol;
         let ticked = if keeps_ticks { [self.ticked, self.reached].concat() } else { Vec::new() };
-        let start = page_url::view_options().embed.then(|| lab.read(Session::scenario_as_opened));
+        let start = lab.read(start_of);
         Self { run: opened_runs(), protocol, start, ticked, ..Self::default() }
     }
 
     fn read(&mut self, lab: &LabHandle, epoch: u32) -> bool {
         let is_pending = lab.read(Session::pending);
         let version = (lab.view_version(epoch), is_pending);
-        if self.version.replace(version) == Some(version) {
-            return false;
-        }
+        let has_changed =
+            self.version.replace(version) != Some(version) && self.narrate(lab, epoch, is_pending);
+        let has_other_change = !is_pending && self.follow_change(lab, epoch);
+        has_changed || has_other_change
+    }
+
+    fn follow_change(&mut self, lab: &LabHandle, epoch: u32) -> bool {
+        let change = lab.read(|session| {
+            let now = || RunState {
+                actions: (self.run, epoch, session.intervention_count()),
+                time: session.moment().time,
+                is_paused: !session.playing() && !session.ended(),
+                is_broken: self.narration.as_deref().is_some_and(is_broken),
+            };
+            last_change::follow(now, |before| explain_change(session, before))
+        });
+        std::mem::replace(&mut self.change, change) != self.change
+    }
+
+    fn narrate(&mut self, lab: &LabHandle, epoch: u32, is_pending: bool) -> bool {
         let narration = if is_pending { None } else { lab.follow(&mut self.follower) };
         let Some(mut narration) = narration else { return self.fall_silent() };
         for goal in &mut narration.goals {
@@ -103,6 +164,7 @@ impl Followed {
         if is_new {
             let (controls, caution) = (narration.controls.clone(), lab.read(Session::caution));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
+            self.start_as_set = lab.read(|session| keeping_settings(session, self.start.as_ref()?));
         }
         let has_changed = is_new || self.narration.as_deref() != Some(&narration);
         self.narration = Some(Rc::new(narration));

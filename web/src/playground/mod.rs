@@ -8,14 +8,19 @@ pub(crate) mod journal;
 pub(crate) mod controls;
 pub(crate) mod following;
 mod goals;
+pub(crate) mod last_change;
 pub(crate) mod panel;
 
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Session, StoryPhase, load_protocol};
 use crate::browser::chunk::chunk;
 use crate::state::lab_handle::LabHandle;
+use controls::Controls;
+use faultline_lab::playground::ButtonRow;
 use faultline_wasm::view_options::ViewOptions;
+use following::Setup;
 use std::cell::Cell;
+use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
@@ -50,6 +55,10 @@ pub(crate) struct PlaygroundChunk {
     pub(crate) view: fn(&Props<'_>) -> Html,
     /// The protocol's buttons, for the toolbar of the stage.
     pub(crate) buttons: fn(&Callback<UserAction>) -> Html,
+    /// The parts that a figure shows. Most figures have no playground, and load none of them.
+    pub(crate) explanation: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    pub(crate) button: fn(&Callback<UserAction>, &ButtonRow) -> Html,
+    pub(crate) sliders: fn(LabHandle, Rc<Setup>, Callback<UserAction>) -> Html,
 }
 
 static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
@@ -57,6 +66,9 @@ static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     follow: following::follow,
     view: panel::view,
     buttons: panel::view_buttons,
+    explanation: panel::view_explanation,
+    button: panel::view_button,
+    sliders: |lab, setup, send| html! { <Controls {lab} {setup} reports_changes=false {send} /> },
 };
 
 chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::PlaygroundChunk);

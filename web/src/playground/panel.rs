@@ -63,8 +63,10 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     let Some((narration, _)) = following::shown() else { return Html::default() };
     let interventions = lab.read(Session::intervention_count);
     let actions = (opened_runs(), interventions, current_line(lab, &narration));
-    let sentence = narration.explanation.clone();
-    html! { <ExplanationCard {sentence} names={lab.names()} {actions} send={send.clone()} /> }
+    let (sentence, change) = (narration.explanation.clone(), following::change());
+    html! {
+        <ExplanationCard {sentence} {change} names={lab.names()} {actions} send={send.clone()} />
+    }
 }
 
 /// The event of the line of the journal to whose moment the reader has gone back.
@@ -125,7 +127,6 @@ fn view_footer(props: &Props<'_>) -> Html {
     let Props { lab, send, options, details, .. } = *props;
     let has_tools = options.has_tools();
     let search = send.reform(|_: MouseEvent| UserAction::ask_if_it_breaks());
-    let start_again = send.reform(|_: MouseEvent| following::start_again());
     let send = send.clone();
     let toggle_details = move |_: MouseEvent| {
         send.emit(UserAction::ShowDetails(!details));
@@ -137,13 +138,37 @@ fn view_footer(props: &Props<'_>) -> Html {
                 aria-expanded={details.to_string()} onclick={toggle_details}>
                 { words::plain("page-playground-details") }
             </button>
-            <button type="button" hidden={lab.has_story() || !has_tools} onclick={start_again}>
-                { words::plain("page-playground-again") }
-            </button>
+            if has_tools && !lab.has_story() {
+                { view_start_again(props) }
+            }
             <button type="button" class="to-search" hidden={!has_tools || !offers_solver()}
                 onclick={search}>
                 { words::plain("page-playground-search") }
             </button>
         </>
+    }
+}
+
+/// *Start again* keeps the settings. *Reset* is shown while they differ from those of the start.
+fn view_start_again(props: &Props<'_>) -> Html {
+    let (send, plays) = (props.send.clone(), !props.options.reduced_motion);
+    let start_again = move |_: MouseEvent| {
+        let Some(start) = following::start_as_set() else { return send.emit(following::reset()) };
+        send.emit(UserAction::PlayInstead(Box::new(start)));
+        if plays {
+            send.emit(UserAction::Do(Command::Play));
+        }
+    };
+    let reset = props.send.reform(|_: MouseEvent| following::reset());
+    html! {
+        <span class="to-start">
+            <button type="button" onclick={start_again}>
+                { words::plain("page-playground-again") }
+            </button>
+            <button type="button" disabled={!following::has_own_settings()} onclick={reset}
+                title={words::plain("page-playground-reset-settings")}>
+                { words::plain("page-playground-reset") }
+            </button>
+        </span>
     }
 }

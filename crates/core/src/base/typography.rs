@@ -1,5 +1,5 @@
-//! Characters that word processors put in the place of those that were typed, and names as users
-//! spell them.
+//! Characters that word processors put in the place of those that were typed, names as users spell
+//! them, and long numbers.
 
 /// The name that was meant: `Multi-Paxos` is `multipaxos`, and `cut_link` is `cut-link`. `None` if
 /// there is no such name, or more than one.
@@ -32,4 +32,21 @@ pub fn is_invisible(letter: char) -> bool {
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}'
             | '\u{feff}'
     )
+}
+
+/// The separator between groups of digits: a narrow space at which no line breaks.
+const DIGIT_GAP: char = '\u{202f}';
+
+/// A number with its digits in groups of three: `1 000 000`.
+#[must_use]
+pub fn group_digits(number: u64) -> String {
+    let plain = number.to_string();
+    let mut text = String::new();
+    for (index, digit) in plain.chars().enumerate() {
+        if index > 0 && (plain.len() - index).is_multiple_of(3) {
+            text.push(DIGIT_GAP);
+        }
+        text.push(digit);
+    }
+    text
 }

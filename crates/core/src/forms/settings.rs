@@ -187,16 +187,8 @@ impl Session {
     /// The scenario of the branch that is shown, without the others. The interventions of the user
     /// belong to it as those of any other scenario do.
     pub(crate) fn branch_as_scenario(&self) -> Scenario {
-        Scenario {
-            inputs: planned_inputs(&self.branch_run().play),
-            counting: crate::Counting::Events,
-            end: None,
-            branches: Vec::new(),
-            branch: 0,
-            moment: None,
-            check: None,
-            ..self.scenario()
-        }
+        let inputs = planned_inputs(&self.branch_run().play);
+        Scenario { inputs, ..self.scenario().without_positions() }
     }
 
     /// The same to be played with other settings, up to the same time. What was done to a message

@@ -7,10 +7,11 @@ use crate::scenario::Network;
 use crate::settings::{NetworkSetting, Setting, SettingScope};
 use crate::sources::library;
 use crate::{Error, Input, NodeId, Party, Scenario, Session};
-use faultline_kernel::Span;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::Resize;
+use faultline_kernel::{Span, Time};
 use faultline_sim::Condition;
+use faultline_sim::internal::Intervention;
 use faultline_sim::swarm::{TimeModel, check_inputs};
 
 /// The knob with which a protocol keeps nodes ready to join. None can join a swarm.
@@ -34,8 +35,11 @@ impl Session {
     /// Why that is impossible now, in words for the reader.
     pub fn control_change(&self, control: &ControlRow, value: u64) -> Result<ControlChange, Error> {
         let scenario = match (control.effect(value), control.row.setting) {
-            (ControlEffect::Replays, _) => self.with_setting(&control.row, value)?,
-            (ControlEffect::Restarts, _) => self.restarted_with(control, value)?,
+            (ControlEffect::Replays, _) => self.replayed_with(control, value)?,
+            (ControlEffect::Restarts, _) => {
+                let network = self.network_in_force();
+                with_size(&Scenario { network, ..self.branch_as_scenario() }, value)?
+            }
             (ControlEffect::FromNowOn, Setting::Network(_, setting)) => {
                 let value = value.clamp(control.row.min, control.row.max);
                 return Ok(ControlChange::Inputs(vec![self.network_input(setting, value)]));
@@ -119,29 +123,49 @@ impl Session {
         sides
     }
 
-    /// The run from its start, in which the other controls keep the values that they show.
-    fn restarted_with(&self, control: &ControlRow, value: u64) -> Result<Scenario, Error> {
-        let mut inputs = self.branch_run().play.inputs();
-        // The reader's own inputs have a position among the events.
-        inputs.retain(|scheduled| scheduled.after.is_none());
-        let network = self.network_in_force();
-        let mut scenario = Scenario { inputs, network, open_us: None, ..self.branch_as_scenario() };
-        if !control.steps.is_empty() && value > control.row.max {
-            return with_size(&scenario, value);
+    /// The run with another value and the same actions. It opens at the last of them, so that the
+    /// reader sees what comes of it under the new value.
+    fn replayed_with(&self, control: &ControlRow, value: u64) -> Result<Scenario, Error> {
+        let mut scenario = self.with_setting(&control.row, value)?;
+        if control.is_size() {
+            // An earlier change of the size would overrule this one.
+            scenario.inputs.retain(|it| !matches!(it.input.decode(), Intervention::Members { .. }));
         }
-        for size in self.controls().iter().filter(|other| !other.control.resizes.is_empty()) {
-            scenario.config.insert(size.id.to_owned(), size.row.value);
-        }
-        scenario.set(self.protocol_entry(), &control.row, value)?;
+        // An action at this very moment is planned a microsecond later.
+        let now = self.moment().time + Span(1);
+        let times = scenario.inputs.iter().map(|scheduled| scheduled.at);
+        scenario.open_us = Some(times.filter(|time| *time <= now).max().unwrap_or(Time::ZERO));
         Ok(scenario)
     }
+}
+
+/// The start of a playground with the settings that a session has at this moment; `None` if it has
+/// them already, or cannot have them.
+#[must_use]
+pub fn keeping_settings(session: &Session, start: &Scenario) -> Option<Scenario> {
+    let Scenario { config, workload, seed, .. } = session.opened_scenario();
+    let mut kept = Scenario {
+        config: config.clone(),
+        network: session.network_in_force(),
+        workload: *workload,
+        seed: *seed,
+        ..start.clone().without_positions()
+    };
+    kept.inputs.iter_mut().for_each(|scheduled| scheduled.after = None);
+    for size in session.controls().iter().filter(|control| !control.control.resizes.is_empty()) {
+        kept.config.insert(size.id.to_owned(), size.row.value);
+    }
+    let protocol = session.protocol_entry();
+    let settings =
+        |it: &Scenario| (protocol.values(it).ok(), it.network.clone(), it.workload, it.seed);
+    (settings(&kept) != settings(start) && kept.adapt_to_settings().is_ok()).then_some(kept)
 }
 
 /// The slider that takes a scenario from a few nodes to a swarm, if its protocol has one.
 #[must_use]
 pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
     let controls = Session::open(start_of(scenario).ok()?).ok()?.controls();
-    let mut control = controls.into_iter().find(|control| !control.steps.is_empty())?;
+    let mut control = controls.into_iter().find(ControlRow::is_size)?;
     control.control.resizes.clear();
     control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
     Some(control)
@@ -153,15 +177,15 @@ pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
 pub fn knob_controls(scenario: &Scenario) -> Vec<ControlRow> {
     let Ok(session) = start_of(scenario).and_then(Session::open) else { return Vec::new() };
     let mut controls = session.controls();
-    controls.retain(|it| it.steps.is_empty() && it.row.setting == Setting::Knob(it.id));
+    controls.retain(|it| !it.is_size() && it.row.setting == Setting::Knob(it.id));
     for control in &mut controls {
         control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
     }
     controls
 }
 
-/// The start of the playground with the knobs and the network of a scenario, and this many nodes.
-/// It is a swarm if they are too many for a graph.
+/// The start of the playground with the knobs and the network of a scenario, its later actions that
+/// still apply, and this many nodes. It is a swarm if they are too many for a graph.
 ///
 /// # Errors
 /// If the protocol has no [`size_control`], or cannot have so many nodes.
@@ -175,6 +199,9 @@ pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
     start.config.clone_from(&scenario.config);
     start.config.insert(knob.id.to_owned(), nodes);
     start.network = scenario.network.clone();
+    let begun = start.inputs.last().map(|scheduled| scheduled.at);
+    let actions = scenario.inputs.iter().filter(|it| Some(it.at) > begun);
+    start.inputs.extend(actions.filter(|it| suits_any_size(&it.input)).cloned());
     if nodes > knob.max {
         (start.time, start.slice_us) = (Some(TimeModel::EventDriven), Some(SWARM_SLICE));
         start.config.remove(SPARES);
@@ -184,6 +211,19 @@ pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
     }
     start.adapt_to_settings()?;
     Ok(start)
+}
+
+/// A partition that names all of its sides would leave new nodes on a side of their own.
+fn suits_any_size(input: &Input) -> bool {
+    match input.decode() {
+        Intervention::Cut { groups } => groups.len() == 1,
+        Intervention::Crash { .. }
+        | Intervention::CrashSome { .. }
+        | Intervention::Restart { .. }
+        | Intervention::Request { .. }
+        | Intervention::Heal => true,
+        _ => false,
+    }
 }
 
 fn start_of(scenario: &Scenario) -> Result<Scenario, Error> {

@@ -1,5 +1,6 @@
 //! The few settings that a playground keeps in sight.
 
+use super::round_values;
 use super::wording::say;
 use crate::settings::{NetworkSetting, Setting, SettingChoice, SettingRow, SettingScope};
 use crate::{Scenario, Session};
@@ -27,9 +28,9 @@ pub struct ControlRow {
 pub enum ControlEffect {
     /// It applies from this moment on.
     FromNowOn,
-    /// The run starts again, without what the reader has done.
+    /// The run becomes a swarm, which plays what the reader has done from its start.
     Restarts,
-    /// The run is replayed up to the same time, with what the reader has done.
+    /// The run is replayed with what the reader has done, and goes on from the last action.
     Replays,
 }
 
@@ -38,13 +39,19 @@ impl ControlRow {
     #[must_use]
     pub fn effect(&self, value: u64) -> ControlEffect {
         let is_resize = self.control.resizes.iter().any(|(size, _)| *size == value);
-        if self.control.replays {
-            ControlEffect::Replays
-        } else if is_resize || matches!(self.row.setting, Setting::Network(..)) {
+        let is_network = matches!(self.row.setting, Setting::Network(..));
+        if is_resize || (is_network && !self.control.replays) {
             ControlEffect::FromNowOn
-        } else {
+        } else if self.is_size() && value > self.row.max {
             ControlEffect::Restarts
+        } else {
+            ControlEffect::Replays
         }
+    }
+
+    /// Whether it is the slider for the number of nodes, which may lead to a swarm.
+    pub(super) fn is_size(&self) -> bool {
+        !self.control.steps.is_empty()
     }
 
     /// Shows a value, which a story or the form with all settings may have chosen freely.
@@ -52,7 +59,19 @@ impl ControlRow {
         self.row.value = value;
         self.row.min = self.row.min.min(value);
         self.row.max = self.row.max.max(value);
-        self.steps = self.control.steps.to_vec();
+        let range = self.row.min..=self.row.max;
+        if self.is_size() {
+            self.steps = self.control.steps.to_vec();
+        } else {
+            self.steps = round_values::stops(&range);
+            if range.contains(&self.row.default) {
+                self.add_stop(self.row.default);
+            }
+        }
+        self.add_stop(value);
+    }
+
+    fn add_stop(&mut self, value: u64) {
         if let Err(index) = self.steps.binary_search(&value)
             && !self.steps.is_empty()
         {

@@ -5,6 +5,7 @@
 //! The page has none of this in its first load.
 
 mod actions;
+mod change_sentence;
 mod circumstances;
 mod common_sentences;
 mod control_changes;
@@ -16,10 +17,14 @@ mod journal;
 mod moves;
 mod narration;
 mod requests;
+mod round_values;
 mod wording;
 
 pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, start_scene};
-pub use control_changes::{ControlChange, knob_controls, size_control, with_size};
+pub use change_sentence::{change_arguments, explain_change, explain_swarm_change};
+pub use control_changes::{
+    ControlChange, keeping_settings, knob_controls, size_control, with_size,
+};
 pub use controls::{ControlEffect, ControlRow};
 pub use faultline_kernel::playground::{Claim, Tone};
 pub use following::Follower;

@@ -112,18 +112,28 @@ impl SentenceRow {
         self.text.split_at(end("。").or_else(|| end(". ")).unwrap_or(self.text.len()))
     }
 
+    /// A sentence that is about no node and no event.
+    pub(super) fn plain(id: &'static str, text: String) -> Self {
+        Self {
+            id,
+            text,
+            short: None,
+            tone: Tone::Normal,
+            nodes: Vec::new(),
+            concept: None,
+            event: None,
+            claims: Vec::new(),
+            events: Vec::new(),
+        }
+    }
+
     /// An event in the words of the event list.
     pub(super) fn of_event(row: EventRow) -> Self {
         Self {
-            id: "event",
-            text: row.text,
-            short: None,
-            tone: Tone::Normal,
             nodes: row.node.into_iter().collect(),
-            concept: None,
             event: Some(row.event),
-            claims: Vec::new(),
             events: vec![row.event],
+            ..Self::plain("event", row.text)
         }
     }
 }

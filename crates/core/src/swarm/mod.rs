@@ -25,11 +25,12 @@ mod story_playback;
 mod table;
 mod swarm_texts;
 
+pub use crate::base::typography::group_digits;
 pub use journal::SwarmJournalLine;
 pub use run::{SliceProgress, SwarmRun};
 pub use session::SwarmSession;
 pub use sides::SwarmSide;
-pub use swarm_texts::{RoleCount, group_digits};
+pub use swarm_texts::RoleCount;
 pub use table::SliceRow;
 
 pub(crate) use metrics::{measure, metrics};

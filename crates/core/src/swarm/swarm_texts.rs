@@ -2,14 +2,12 @@
 
 use super::SwarmSession;
 use crate::Input;
+use crate::base::typography::group_digits;
 use crate::catalogue::words::{TextArgument, plain, say, say_if_known, seconds, word};
 use crate::run::input_sentences::input_text;
 use crate::run::node_names::NodeNames;
 use faultline_kernel::RoleShape;
 use faultline_sim::swarm::{DOWN, SliceCounts, TimeModel};
-
-/// The separator between groups of digits: a narrow space at which no line breaks.
-const DIGIT_GAP: char = '\u{202f}';
 
 /// How many nodes have a role, or are down.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -159,25 +157,11 @@ fn count_argument(count: u32) -> (&'static str, TextArgument) {
     ("count", group_digits(count.into()).into())
 }
 
-/// A number with its digits in groups of three: `1 000 000`.
-#[must_use]
-pub fn group_digits(number: u64) -> String {
-    let plain = number.to_string();
-    let mut text = String::new();
-    for (index, digit) in plain.chars().enumerate() {
-        if index > 0 && (plain.len() - index).is_multiple_of(3) {
-            text.push(DIGIT_GAP);
-        }
-        text.push(digit);
-    }
-    text
-}
-
 #[cfg(test)]
 mod tests {
     #[test]
     fn digits_are_in_groups_of_three() {
-        let read = |number| super::group_digits(number).replace(super::DIGIT_GAP, " ");
+        let read = |number| super::group_digits(number).replace('\u{202f}', " ");
         assert_eq!([0, 999, 1_000, 1_000_000].map(read), ["0", "999", "1 000", "1 000 000"]);
     }
 }

@@ -36,12 +36,13 @@ pub struct Control {
     pub value: Option<u64>,
     /// The only values at which the slider stops, in order; empty if it stops at all of them.
     pub steps: &'static [u64],
-    /// Whether a change replays the run, with its interventions, up to the same time. Otherwise a
-    /// setting of the network applies from now on, and a knob restarts the run.
+    /// Whether a new value of a network setting replays the run. Otherwise it applies from now on.
+    /// A new value of a knob always replays the run, unless it is one of [`Self::resizes`].
     pub replays: bool,
-    /// The sizes that need no restart, each with how the cluster gets there, or with the reason
+    /// The sizes that need no replay, each with how the cluster gets there, or with the reason
     /// why it cannot now: the message `control-ID`.
     pub resizes: Vec<(u64, Result<Resize, &'static str>)>,
+    numbers: Vec<(&'static str, u64)>,
 }
 
 /// A change of membership while the run goes on.
@@ -75,8 +76,8 @@ impl Control {
     /// A control with these values.
     #[must_use]
     pub fn of(sets: Controlled, range: RangeInclusive<u64>) -> Self {
-        let range = Some(range);
-        Self { sets, range, value: None, steps: &[], replays: true, resizes: Vec::new() }
+        let (range, resizes, numbers) = (Some(range), Vec::new(), Vec::new());
+        Self { sets, range, value: None, steps: &[], replays: true, resizes, numbers }
     }
 
     /// A slider for a knob.
@@ -98,7 +99,7 @@ impl Control {
         Self { steps, ..Self::knob(knob) }
     }
 
-    /// Keeps the control from rewriting the past: see [`Self::replays`].
+    /// Keeps a network setting from rewriting the past: see [`Self::replays`].
     #[must_use]
     pub fn without_replay(self) -> Self {
         Self { replays: false, ..self }
@@ -108,6 +109,20 @@ impl Control {
     #[must_use]
     pub fn showing(self, value: u32) -> Self {
         Self { value: Some(value.into()), ..self }
+    }
+
+    /// Adds a number that follows from the settings, such as the size of a majority. It is an
+    /// argument of the message `changed-ID` of every control. A name that ends in `_ms` is a time.
+    #[must_use]
+    pub fn with(mut self, name: &'static str, number: impl Into<u64>) -> Self {
+        self.numbers.push((name, number.into()));
+        self
+    }
+
+    /// What [`Self::with`] has added.
+    #[must_use]
+    pub fn numbers(&self) -> &[(&'static str, u64)] {
+        &self.numbers
     }
 }
 

@@ -2,6 +2,7 @@
 
 #[cfg(not(feature = "selection"))]
 mod cases;
+mod changes;
 mod claims;
 mod hostile_runs;
 #[cfg(not(feature = "selection"))]

@@ -17,11 +17,10 @@ use yew::prelude::*;
 
 impl SwarmPage {
     pub(super) fn view_column(&self, options: &ViewOptions) -> Html {
-        let [headline, reason] = self.swarm.explanation(&self.painter.sides(&self.swarm));
         let explanation = html! {
             <div class="going-on">
                 <section class="explanation" aria-label={words::plain("page-playground-going-on")}>
-                    <p tabindex="0"><strong>{ headline }</strong>{ " " }{ reason }</p>
+                    <p tabindex="0">{ self.view_explanation() }</p>
                 </section>
             </div>
         };

@@ -14,15 +14,17 @@ impl SwarmPage {
         let (send, playing) = (self.common.send.clone(), self.swarm.playing());
         let story = self.swarm.story();
         let is_told = story.as_ref().is_some_and(|it| !matches!(it.state, StoryPhase::Left(_)));
-        let explanation = (!is_told).then(|| {
-            let [headline, reason] = self.swarm.explanation(&self.painter.sides(&self.swarm));
-            html! { <p><strong>{ headline }</strong>{ " " }{ reason }</p> }
-        });
+        let explanation = (!is_told).then(|| html! { <p>{ self.view_explanation() }</p> });
         let sliders = self.figure_sliders();
         let (opened, linked) = (self.link.clone(), self.link.clone());
         Parts {
             title: footer::title(self.swarm.protocol(), self.swarm.title()),
-            told: story.map(|story| Told { story, now: self.swarm.time(), task: None }),
+            told: story.map(|story| Told {
+                story,
+                now: self.swarm.time(),
+                task: None,
+                button: None,
+            }),
             explanation,
             playing,
             timeline: self.view_slider(),
@@ -53,7 +55,9 @@ impl SwarmPage {
 
     fn view_knob(&self, mut control: ControlRow) -> Html {
         let row = control.row.clone();
-        control.steps = (row.min..=row.max).collect();
+        if control.steps.is_empty() {
+            control.steps = (row.min..=row.max).collect();
+        }
         let resize = self.change_setting.reform(move |value| (row.clone(), value));
         html! { <SizeSlider {control} {resize} /> }
     }

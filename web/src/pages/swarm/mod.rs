@@ -8,6 +8,7 @@ mod chart;
 mod chunk;
 mod column;
 mod counts_panel;
+mod explanation;
 mod figure;
 mod frame_loop;
 mod host_page;

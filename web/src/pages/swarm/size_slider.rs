@@ -1,8 +1,8 @@
 //! The slider for the number of nodes. At its lower end it leads back to the graph.
 //! A figure uses it for other knobs too.
 
-use crate::base::words;
-use crate::playground::controls::{KEY_REST_MS, restore_focus};
+use crate::playground::controls::{KEY_REST_MS, replay_warning, restore_focus};
+use crate::playground::last_change;
 use faultline_lab::playground::ControlRow;
 use faultline_lab::swarm::group_digits;
 use gloo::timers::callback::Timeout;
@@ -33,7 +33,13 @@ pub(super) fn SizeSlider(props: &Props) -> Html {
         let (moved_to, size_at) = (moved_to.setter(), size_at.clone());
         move |event: InputEvent| moved_to.set(size_at(event.target_unchecked_into()))
     };
-    let resize = props.resize.clone();
+    let (control, resize) = (props.control.clone(), props.resize.clone());
+    let resize = Callback::from(move |size| {
+        if size != control.row.value {
+            last_change::note(&control, false);
+        }
+        resize.emit(size);
+    });
     let onchange = move |event: Event| {
         let resize = resize.clone();
         let size = size_at(event.target_unchecked_into());
@@ -53,7 +59,7 @@ pub(super) fn SizeSlider(props: &Props) -> Html {
                     <b aria-hidden="true">{ group_digits(size) }</b>
                 </label>
             </div>
-            <p class="control-note" id={note}>{ words::plain("page-playground-restarts") }</p>
+            <p class="control-note" id={note}>{ replay_warning(&props.control) }</p>
         </div>
     }
 }

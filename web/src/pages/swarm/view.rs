@@ -13,7 +13,7 @@ use crate::dialog::menus::{self, MenuPage, Subject};
 use crate::figure;
 use crate::pages::listen::drop_file;
 use crate::pages::page::{page_class, playground_class};
-use crate::panel::story::Story;
+use crate::panel::story::{Story, decided_question};
 use crate::panel::story_announcer;
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
@@ -65,15 +65,17 @@ impl SwarmPage {
         } else {
             page_class(view_options, self.details, has_story)
         };
+        let story = self.swarm.story();
+        let decided = story.as_ref().and_then(|it| decided_question(it, &self.swarm.scenario()));
         html! {
             <div class={class + " swarm"}
                 ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <Header {run} tab={ColumnTab::of(has_story)} {editable} send={send.clone()} />
-                <Story title={self.swarm.title().to_owned()} story={self.swarm.story()}
+                <Story title={self.swarm.title().to_owned()} {story} {decided}
                     playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
                     plays_through={self.swarm.plays_through()} send={send.clone()}
-                    commentary={self.swarm.commentary()} />
+                    commentary={self.swarm.commentary()} now={self.swarm.time()} />
                 if has_column {
                     { self.view_column(view_options) }
                 }

@@ -18,6 +18,20 @@ const SEED_MAX: u64 = 1 << 53;
 const USUAL_INTERVAL: Span = Span::millis(50);
 
 impl Scenario {
+    /// The same without its branches and its positions among the events, which mean nothing under
+    /// other settings.
+    pub(crate) fn without_positions(self) -> Self {
+        Self {
+            counting: crate::Counting::Events,
+            end: None,
+            branches: Vec::new(),
+            branch: 0,
+            moment: None,
+            check: None,
+            ..self
+        }
+    }
+
     /// The knobs of its protocol, first those for the rules as they are, then the rules that can be
     /// broken.
     pub(crate) fn knob_rows(&self, protocol: &ProtocolEntry) -> [Vec<SettingRow>; 2] {

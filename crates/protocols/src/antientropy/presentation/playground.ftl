@@ -99,3 +99,20 @@ antientropy-goal-delete = Delete a key on every node
 antientropy-goal-resurrect = Make a deleted value come back
     .hint = Delete without a death certificate, or keep a node away until the certificate has expired.
     .shows = Without a record of the deletion, a node cannot tell a deleted value from one that it has not received yet.
+
+## What a new value of a control changes, and how to see it
+
+antientropy-changed-nodes = An update now has to reach { $value } nodes. Each node still compares its data with one random partner per round, and every node that has the update passes it on. Write, and watch it spread.
+antientropy-changed-pull = { $value ->
+        [0] Nodes now only offer their updates (push). A node that is behind has to wait until another happens to pick it
+       *[1] Nodes now also fetch what they are missing (pull). A node that is behind can catch up in its own next exchange
+    }. Write, and watch how long the last node takes.
+antientropy-changed-push = { $value ->
+        [0] Nodes now only fetch what they are missing (pull). A new update stays where it is until another node asks there
+       *[1] Nodes now also offer their updates (push). A node with a new update passes it on in its own next exchange
+    }. Write, and watch how soon a second node has it.
+antientropy-changed-certificate_ms = A death certificate is now kept for { $value }. A node that is away for longer can miss the deletion and bring the old value back. Crash a node, delete the key, and restart the node after that time.
+antientropy-changed-no_certificates = { $value ->
+        [0] A deletion leaves a death certificate again. It spreads like a write, and cancels the old copies. Delete the key, and watch it disappear everywhere.
+       *[1] A deletion now leaves no record. To the others, the node merely looks out of date, so they give the value back. Delete the key, and watch it return.
+    }

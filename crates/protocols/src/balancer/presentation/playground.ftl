@@ -125,3 +125,24 @@ balancer-goal-return = Bring that server back into use
 balancer-goal-overload = Build a queue of six requests at one server
     .hint = Slow the last server down, and shorten the time between requests.
     .shows = Equal shares overload a slow server. Now compare the policy “fewest requests”.
+
+## What a new value of a control changes, and how to see it
+
+balancer-changed-policy = { $value ->
+        [0] The balancer now picks a server at random. By chance, one server may get several requests in a row while another is idle.
+        [1] The balancer now picks the servers in turn. Each gets an equal share, however slow it is.
+        [2] The balancer now picks the server with the fewest requests. A slow server gets less work, because its requests stay open for longer.
+       *[3] The balancer now draws two servers and picks the one with fewer requests. That avoids the longest queue without comparing all of them.
+    } Slow the last server down, and compare the queues.
+balancer-changed-load = A request now arrives every { $value }. A server needs about { $work_ms } for one, so { $vs_before ->
+        [below] the servers have less time to spare, and queues are more likely
+       *[above] the servers have more time to spare, and queues are less likely
+    }. Watch the queue at each server.
+balancer-changed-slow = { $value ->
+        [one] The last server is now as fast as the others. Equal shares of the requests are an equal load again. Compare the queues.
+       *[other] The last server now takes { $value } times as long for a request. If it still gets an equal share, its queue may keep growing. Watch that queue, and then choose “fewest requests”.
+    }
+balancer-changed-check_ms = { $value ->
+        [0] The balancer no longer checks its servers. It keeps sending requests to a crashed one, and each of them waits for a timeout of { $timeout_ms }.
+       *[other] The balancer now checks each server every { $value }. It stops using a server that has missed three checks, and until then still sends it requests.
+    } Crash a server to see it.

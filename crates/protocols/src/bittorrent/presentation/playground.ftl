@@ -98,3 +98,18 @@ bittorrent-goal-finish-without-seed = Let everyone finish while the seed is down
 bittorrent-goal-one-server = Find out how long the download takes without sharing
     .hint = Stop peers from passing pieces on, and wait until all have the file.
     .shows = A single server has to upload the file once for each client, while a swarm shares that work.
+
+## What a new value of a control changes, and how to see it
+
+bittorrent-changed-swarm = { $value ->
+        [0] Peers no longer pass pieces on. The seed has to send all { $pieces } pieces to each of the { $leechers } peers by itself.
+       *[1] Peers now pass pieces on. Every peer that has a piece becomes another source, so the seed does not have to send everything.
+    } Watch how long the last peer takes.
+bittorrent-changed-rarest_first = { $value ->
+        [0] Peers now ask for pieces at random. The seed may send one piece several times while it has the only copy of another.
+       *[1] Peers now ask for the rarest piece first. So every piece soon has a copy away from the seed.
+    } Crash the seed early, and see whether the peers can finish.
+bittorrent-changed-leechers = Now { $value } peers want the file. { $swarm ->
+        [0] The seed sends every piece to each of them, so the time grows with their number.
+       *[1] Each of them also uploads, so the number of senders grows and shrinks with the demand.
+    } Watch how long the last peer takes.

@@ -94,3 +94,22 @@ blockchain-goal-orphan = Make a miner abandon a block
 blockchain-goal-reverse = Undo a confirmed payment
     .hint = Add an attacker with 70 % of the computing power, and pay the shop.
     .shows = Confirmations protect a payment only while honest miners do most of the work.
+
+## What a new value of a control changes, and how to see it
+
+blockchain-changed-confirmations = A payment now needs { $value ->
+        [one] one confirmation
+       *[other] { $value } confirmations
+    }. { $vs_before ->
+        [below] It counts sooner, but a shorter rival chain is enough to undo it
+       *[above] It counts later, but it takes a longer rival chain to undo it
+    }. Pay, and count the blocks until it is confirmed.
+blockchain-changed-block_ms = Miners now find a block about every { $value }. { $vs_before ->
+        [below] Payments are confirmed sooner, but two miners more often find a block before hearing of each other's
+       *[above] Payments take longer to confirm, but two miners less often find a block before hearing of each other's
+    }. Pay, and watch for forks.
+blockchain-changed-attack = { $value ->
+        [0] All miners are honest again. Each publishes its blocks at once and extends the longest chain that it knows. Pay, and count the confirmations.
+       *[1] The last miner is now an attacker with { $attacker_percent } % of the computing power. It mines a secret chain to take its payment back. Pay, and watch the two chains race.
+    }
+blockchain-changed-attacker_percent = The attacker now has { $value } % of the computing power. Above 50 %, its secret chain tends to outgrow the public one; below, it needs luck. Pay, and watch the two chains race.

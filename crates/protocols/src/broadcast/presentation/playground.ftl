@@ -71,3 +71,15 @@ broadcast-goal-repair-tree = Make a lazy link repair the tree
 broadcast-goal-miss = Make a running node miss a broadcast
     .hint = Cut a node off, then broadcast from another.
     .shows = The tree reaches only the nodes that are connected at the time. Catching up later takes another mechanism.
+
+## What a new value of a control changes, and how to see it
+
+broadcast-changed-nodes = A broadcast now has to reach { $value } nodes. Each has at most { $active } neighbours, and the tree needs only one copy for each receiver. Broadcast twice, and compare the number of messages.
+broadcast-changed-active = Each node now has at most { $value } neighbours. { $vs_before ->
+        [below] Fewer links mean fewer announcements, but also fewer spare links to repair the tree
+       *[above] More links mean more announcements, but also more spare links to repair the tree
+    }. Crash a node, and then broadcast.
+broadcast-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A broadcast can follow the tree without any repair. Broadcast, and watch the eager links.
+       *[other] The network now loses { $value } % of the messages. A node that misses a broadcast asks for it if an announcement reaches it over a lazy link. Broadcast, and watch the tree change.
+    }

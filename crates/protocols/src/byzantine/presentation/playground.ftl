@@ -102,3 +102,22 @@ byzantine-goal-defeat = Make a loyal lieutenant do the wrong thing
 byzantine-goal-expose-forgery = Catch the traitor forging an order
     .hint = Switch signatures on, make a lieutenant the traitor, and give a few orders.
     .shows = A signature lets a lieutenant check a report by himself, so he no longer needs a loyal majority.
+
+## What a new value of a control changes, and how to see it
+
+byzantine-changed-generals = { $copes ->
+        [0] With only { $value } generals, one traitor is too many. A loyal lieutenant cannot tell who is lying. Order attacks until the traitor misleads one.
+       *[1] With { $value } generals, the loyal ones can agree despite one traitor. { $signed ->
+                [0] They compare what they were told, and outvote him
+               *[1] He cannot forge the signature of a loyal general
+            }. Give an order, and compare the decisions.
+    }
+byzantine-changed-traitor = { $value ->
+        [0] No general is chosen as the traitor. The lieutenants cannot know that, so they still compare what they were told.
+        [1] The commander is now a traitor. He may give each lieutenant a different order, or none.
+       *[other] General { $value }, a lieutenant, is now a traitor. He may lie about the order that he got, or stay silent.
+    } Give an order, and compare the decisions.
+byzantine-changed-signed = { $value ->
+        [0] Orders are no longer signed. A traitor can lie about what he was told, so it takes four generals to outvote one.
+       *[1] Orders are now signed. A traitor cannot change a loyal commander's order unnoticed, so even three generals can agree.
+    } Give a few orders with three generals.

@@ -57,7 +57,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     sentences.push(order.is_none().then_some(idle));
     sentences.extend([order.and_then(|order| reason(now, order)), Some(limit(now))]);
     let controls = vec![
-        Control::slider("generals", 3..=7),
+        Control::slider("generals", 3..=7).with("copes", config.copes_with(1)),
         Control::slider("traitor", 0..=config.generals.into()),
         Control::knob("signed"),
     ];

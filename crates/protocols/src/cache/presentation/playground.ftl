@@ -98,3 +98,18 @@ cache-goal-purge = Get rid of an old copy before it expires
 cache-goal-without-origin = Read a page without any contact with the origin
     .hint = Crash the origin while an edge has a copy, then read there.
     .shows = A cache hides an outage, but only until its copies expire.
+
+## What a new value of a control changes, and how to see it
+
+cache-changed-ttl_ms = An edge now keeps a copy for { $value }. { $vs_before ->
+        [below] An outdated page goes away sooner, but the origin is asked more often
+       *[above] The origin is asked less often, but an outdated page can stay for longer
+    }. Read the page, change it, and read it again.
+cache-changed-purge = { $value ->
+        [0] The origin no longer tells the edges about changes. An edge serves its old copy until the { $ttl_ms } are over.
+       *[1] The origin now tells the edges when a page changes. They drop their copies without waiting for the { $ttl_ms } to run out.
+    } Read the page, change it, and read it again.
+cache-changed-edges = { $value ->
+        [one] A single edge now serves all readers. After one reader's miss, all of them get the cached copy. Read the page twice.
+       *[other] There are now { $value } edges. Each has its own cache, so each has to fetch a page once, and their copies can differ. Read the page at two of them.
+    }

@@ -59,3 +59,22 @@ canbus-goal-guard = Protect the bus from a babbling unit
 canbus-goal-overload = Make a unit miss a deadline without any fault
     .hint = Start again, and raise the time per frame until four frames no longer fit into 400 ms.
     .shows = On an overloaded bus the highest id suffers first, while the brake stays on time.
+
+## What a new value of a control changes, and how to see it
+
+canbus-changed-frame_ms = A frame now occupies the bus for { $value }. { $period_ms ->
+        [0] Every other unit has to wait until it is over. Give two units a frame to send.
+       *[other] { $vs_share_ms ->
+                [below] The frames of all { $units } units fit into their period of { $period_ms }. Watch the gaps on the bus.
+                [same] The frames of the { $units } units fill their period of { $period_ms }, with no time to spare. Give a unit an extra frame.
+               *[other] The frames of the { $units } units do not fit into their period of { $period_ms }. Watch the unit with the highest id.
+            }
+    }
+canbus-changed-guardian = { $value ->
+        [0] Nothing limits how often a unit sends. A babbling unit can starve all units with higher ids.
+       *[1] A guardian now limits how often each unit may send. Even a babbling unit has to leave gaps for the others.
+    } Make a unit send without a pause.
+canbus-changed-first_come = { $value ->
+        [0] The frame with the lowest id wins the bus again. The brake waits at most for the frame that is being sent.
+       *[1] The frame that has waited longest now wins the bus. Even the brake may have to wait for all the others.
+    } Give several units a frame, and the brake last.

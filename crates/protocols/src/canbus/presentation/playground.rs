@@ -27,8 +27,9 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     says.add(miss.map(|noted| Sentence::trouble("late").reporting(noted)));
     says.add(traffic(now));
 
+    let share_ms = now.config.period.map_or(0, |it| it.0 / 1_000 / u64::from(now.config.units));
     let controls = vec![
-        Control::slider("frame_ms", 30..=150),
+        Control::slider("frame_ms", 30..=150).with("share_ms", share_ms),
         Control::knob("guardian"),
         Control::knob("first_come"),
     ];

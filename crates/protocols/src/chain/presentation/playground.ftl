@@ -97,3 +97,22 @@ chain-goal-rejoin = Bring a crashed server back into the chain
 chain-goal-stale-read = Make a read return an old value
     .hint = Cut off the tail and wait until it is dropped. Write, then read at the old tail.
     .shows = Chain replication assumes that a silent server has stopped. A tail that is only cut off needs a lease to know when to stop answering.
+
+## What a new value of a control changes, and how to see it
+
+chain-changed-servers = { $value ->
+        [one] The chain is now a single server. It is both head and tail, and no other server has a copy. Write, and then crash it.
+       *[other] The chain now has { $value } servers. A write passes through all of them before it is confirmed, and survives as long as one is left. Write, and follow it to the tail.
+    }
+chain-changed-timeout_ms = A server is now dropped after { $value } of silence. { $vs_before ->
+        [below] The chain is repaired sooner, but a late ping is more easily taken for a crash
+       *[above] A late ping is less easily taken for a crash, but writes are stuck for longer after a real one
+    }. Crash a server, and then write.
+chain-changed-read_anywhere = { $value ->
+        [0] Only the tail answers reads again. It has only writes that every server has stored. Write, and then read.
+       *[1] Every server now answers reads. One that has an unacknowledged write first asks the tail which version to return. Write, select the head, and read at once.
+    }
+chain-changed-answer_early = { $value ->
+        [0] A write is confirmed only at the tail again. By then every server has stored it. Write, and follow it down the chain.
+       *[1] The head now confirms a write at once. Until the write reaches the tail, a read there returns the old value. Write, and read right after the answer.
+    }

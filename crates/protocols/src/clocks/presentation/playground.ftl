@@ -83,3 +83,16 @@ clocks-goal-beat-the-clock = Get that reply into the right place without fixing 
 clocks-goal-conflict = Make a server notice that two posts are concurrent
     .hint = Choose vector clocks. Post while a server is cut off, heal the network, and reply at that server.
     .shows = Of these clocks, only vectors show that neither author knew of the other's post.
+
+## What a new value of a control changes, and how to see it
+
+clocks-changed-order_by = { $value ->
+        [0] The chat is now sorted by wall clocks. A server whose clock is behind can stamp a reply earlier than the post that it answers. Post, and reply at that server.
+        [1] The chat is now sorted by Lamport timestamps. A reply always gets a higher number than the post that it answers. Post, and reply at the server whose clock is behind.
+        [2] The chat is now sorted by vector clocks. They also show when neither of two authors knew of the other's post. Post on both sides of a cut, then heal it and reply.
+       *[3] The chat is now sorted by hybrid timestamps. They stay close to the time of day, and still put a reply after its post. Post, and reply at the server whose clock is behind.
+    }
+clocks-changed-sync_ms = { $value ->
+        [0] The wall clocks are no longer corrected. A clock that is behind stays behind.
+       *[other] The servers now set their wall clocks by the first one every { $value }. That makes the error small, but not zero, because the answer takes time to arrive.
+    } Compare the clocks, then post and reply.

@@ -116,3 +116,23 @@ commit-goal-block = Leave a company unable to commit or abort
 commit-goal-take-over = Let the companies decide without the coordinator
     .hint = Choose three phases, book a trip, and crash the coordinator before it decides.
     .shows = The extra phase tells the survivors whether anyone can have committed, as long as silence really means a crash.
+
+## What a new value of a control changes, and how to see it
+
+commit-changed-participants = A trip now needs a yes from { $value } companies. A single missing vote aborts it, so { $vs_before ->
+        [below] there are fewer companies that can stop it
+       *[above] there are more companies that can stop it
+    }. Crash one, and then book a trip.
+commit-changed-phases = { $value ->
+        [2] The commit now has two phases. A company that has voted yes is stuck if the coordinator fails before announcing the decision.
+       *[other] The commit now has three phases. The extra one lets the companies finish without the coordinator, as long as silence means a crash.
+    } Book a trip, and crash the coordinator before it decides.
+commit-changed-places = { $value ->
+        [0] The companies now have no places. Each votes no, and one no is enough to abort. Book a trip to see it.
+        [one] Each company now has one place. Once it is taken, the company votes no, and the trip is aborted. Book two trips.
+       *[other] Each company now has { $value } places. Once they are taken, it votes no, and the trip is aborted. Book more than { $value } trips.
+    }
+commit-changed-give_up = { $value ->
+        [0] A company that has voted yes waits for the decision again. It may be stuck, but it never guesses.
+       *[1] A company now aborts if it does not learn the outcome in time. It is never stuck, but the others may have committed.
+    } Book a trip, and cut a company off after its vote has arrived.

@@ -122,3 +122,23 @@ crdt-goal-add-wins = Make an addition and a removal of the same item conflict
 crdt-goal-break-merge = Make a replica lose a change
     .hint = Switch to overwriting, make a change on each side of a cut, then heal the network.
     .shows = Keeping the newer copy throws concurrent changes away. A merge keeps them all.
+
+## What a new value of a control changes, and how to see it
+
+crdt-changed-replicas = There are now { $value } replicas. Each accepts changes without asking the others, and they merge later. Cut one off, make a change on each side, and heal the network.
+crdt-changed-by_operation = { $value ->
+        [0] Replicas now send their whole copies. Merging a copy twice or late does no harm, but the messages are larger.
+       *[1] Replicas now send single updates. The messages are smaller, but each must be applied exactly once, and after its causes.
+    } Add an item, and look at the messages.
+crdt-changed-overwrite = { $value ->
+        [0] Replicas merge their copies again. Changes that were made independently all survive.
+       *[1] A replica now keeps the newer copy instead of merging. Of two changes that were made independently, one is lost.
+    } Make a change on each side of a cut, and heal it.
+crdt-changed-apply_at_once = { $value ->
+        [0] Replicas check each update again. They apply it only once, and only after the updates that its author had seen.
+       *[1] Replicas now apply every update on arrival. One that comes twice or too early can make the copies differ for good.
+    } Raise the loss, and make several changes.
+crdt-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A change can reach the other replicas at the first attempt.
+       *[other] The network now loses { $value } % of the messages. That only delays changes, because replicas regularly ask one another what they have missed.
+    } Add an item, and watch the copies become equal.

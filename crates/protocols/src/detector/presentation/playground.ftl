@@ -73,3 +73,38 @@ detector-goal-suspect-each-other = Make two running nodes suspect each other
 detector-goal-false-alarm = Cause a false alarm without any crash or cut
     .hint = Shorten the timeout, or let the network lose messages.
     .shows = Every timeout trades quick detection against false alarms.
+
+## What a new value of a control changes, and how to see it
+
+detector-changed-timeout_ms = A node is now suspected after { $value } of silence. { $vs_heartbeat_ms ->
+        [above] Heartbeats come every { $heartbeat_ms }, so { $vs_before ->
+                [below] a crash is noticed sooner, but false alarms are more likely
+               *[above] false alarms are less likely, but a crash is noticed later
+            }. Crash a node, or raise the loss.
+       *[other] Heartbeats come only every { $heartbeat_ms }, so even healthy nodes are suspected. Watch the false alarms.
+    }
+detector-changed-phi_thousandths = A node is now suspected when φ reaches { $value } thousandths. { $vs_before ->
+        [below] A shorter silence is enough, so a crash is noticed sooner, but false alarms are more likely
+       *[above] It takes a longer silence, so false alarms are less likely, but a crash is noticed later
+    }. Crash a node, and watch φ rise.
+detector-changed-heartbeat_ms = Each node now sends a heartbeat every { $value }. { $accrual ->
+        [0] { $vs_timeout_ms ->
+                [below] With a timeout of { $timeout_ms }, it takes { $vs_before ->
+                        [below] more
+                       *[above] fewer
+                    } lost heartbeats to cause a false alarm. Raise the loss to see it.
+               *[other] The timeout is only { $timeout_ms }, so even healthy nodes are suspected. Watch the false alarms.
+            }
+       *[1] The others adapt to that rhythm, so they notice a crash { $vs_before ->
+                [below] sooner
+               *[above] later
+            }. Crash a node to see it.
+    }
+detector-changed-accrual = { $value ->
+        [0] The timeout is now fixed at { $timeout_ms }. It stays the same however often the heartbeats arrive.
+       *[1] The timeout now adapts to the heartbeats. A node is suspected once its silence is too unlikely, given the earlier gaps.
+    } Change the time between heartbeats, and crash a node.
+detector-changed-loss = { $value ->
+        [0] The network no longer loses heartbeats at random. Silence now means a crash, a cut or a delay. Crash a node, and watch the others notice.
+       *[other] The network now loses { $value } % of the heartbeats. If enough of them in a row are lost, a healthy node is suspected. Watch for false alarms.
+    }

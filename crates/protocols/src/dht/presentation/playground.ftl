@@ -95,3 +95,18 @@ dht-goal-long-lookup = Make a lookup ask four nodes or more
 dht-goal-two-rings = Split the ring into two rings
     .hint = Cut off every second node, and wait.
     .shows = Each side repairs its own ring, and Chord has no rule for merging the two afterwards.
+
+## What a new value of a control changes, and how to see it
+
+dht-changed-no_fingers = { $value ->
+        [0] Nodes have shortcuts (fingers) again. Each step of a lookup can cover about half of the remaining way.
+       *[1] Nodes now know only their successors. A lookup has to walk around the ring, so it takes more steps.
+    } Look up a few keys, and count the nodes that are asked.
+dht-changed-successors = { $value ->
+        [one] Each node now knows only one successor. If that one crashes, the node has no spare successor to turn to. Crash a node, and watch the one before it.
+       *[other] Each node now knows { $value } successors. It can skip crashed nodes as long as one of these is running. Crash neighbouring nodes, and watch the ring close.
+    }
+dht-changed-nodes = The ring now has { $value } nodes. { $no_fingers ->
+        [0] With shortcuts, twice as many nodes make a lookup at most about one step longer
+       *[1] Without shortcuts, the length of a lookup grows with the number of nodes
+    }. Look up a few keys, and count the steps.

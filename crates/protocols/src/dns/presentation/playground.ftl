@@ -107,3 +107,15 @@ dns-goal-old-address = Get an address that is out of date
 dns-goal-without-root = Look up a new name while the root is down
     .hint = Let the first lookup finish, crash the root, and look up ftp.
     .shows = A resolver also caches who is responsible for each zone, so it rarely needs the root.
+
+## What a new value of a control changes, and how to see it
+
+dns-changed-ttl_ms = A resolver now caches an address for { $value }. { $vs_before ->
+        [below] A new address is seen sooner, but the name servers are asked more often
+       *[above] The name servers are asked less often, but an old address stays in use for longer
+    }. Give www a new address, and look it up.
+dns-changed-zone_ttl_ms = A resolver now remembers for { $value } which server is responsible for a zone. After that time, a lookup has to begin at the root again. Crash the root, and look up ftp.
+dns-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A resolver does not have to repeat its queries to running servers.
+       *[other] The network now loses { $value } % of the messages. A resolver repeats a query after { $retry_ms } without a reply, but cached answers are as fast as ever.
+    } Look up ftp twice.

@@ -29,3 +29,14 @@ echo-goal-needless-retry = Cause a retry without any crash, cut or lost message
 echo-goal-survive-crash = Get a number back although its sender crashed
     .hint = Crash the sender while it waits, then restart it.
     .shows = The number was on the disk, so the node could continue where it had stopped.
+
+## What a new value of a control changes, and how to see it
+
+echo-changed-patience_ms = A node now asks again after { $value } without a reply. { $vs_round_trip_ms ->
+        [below] A round trip can take { $round_trip_ms }, so it may retry although nothing was lost. Send a number to see it.
+       *[other] A round trip takes at most { $round_trip_ms }, so a retry means that something has gone wrong. Crash the neighbour, and send a number.
+    }
+echo-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A running neighbour's reply comes back at the first attempt.
+       *[other] The network now loses { $value } % of the messages. If the request or the reply is lost, the node asks again after { $patience_ms }.
+    } Send a number, and count the attempts.

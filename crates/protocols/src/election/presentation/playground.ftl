@@ -68,3 +68,23 @@ election-goal-comeback = Let the first leader win its place back
 election-goal-two-leaders = Get a leader on each side of a cut
     .hint = Cut off the leader instead of crashing it, and wait.
     .shows = These algorithms treat silence as a crash. Raft and Paxos require a majority, so only one side of a cut can elect a leader.
+
+## What a new value of a control changes, and how to see it
+
+election-changed-algorithm = { $value ->
+        [0] Servers now elect their leader around a ring. Each passes on only higher numbers, so only the highest comes back.
+       *[1] Servers now use the bully algorithm. A candidate asks all servers with higher numbers, and leads if none of them answers.
+    } Crash the leader, and follow the messages.
+election-changed-servers = There are now { $value } servers. Of those that answer, the one with the highest number wins, and an election takes { $vs_before ->
+        [below] fewer
+       *[above] more
+    } messages. Crash the leader, and watch the election.
+election-changed-order = { $value ->
+        [0] The numbers now rise around the ring. The next server stops every number but the highest, so a ring election takes few messages.
+        [1] The numbers now fall around the ring. A number can travel far before a higher one stops it, so a ring election can take many messages.
+       *[2] The numbers are now mixed around the ring. In a ring election, each number travels until it meets a higher one.
+    } Crash the leader, and follow the messages.
+election-changed-answer_ms = A server now waits { $value } for an answer. { $vs_round_trip_ms ->
+        [below] A round trip can take { $round_trip_ms }, so a healthy server may be taken for crashed. Watch for needless elections.
+       *[other] That covers a round trip of { $round_trip_ms }, and it is the time lost on each server that is down. Crash the leader to see it.
+    }

@@ -106,3 +106,15 @@ fastpaxos-goal-collision = Make two values collide
 fastpaxos-goal-fall-back = Get a value chosen after the fast round times out
     .hint = Before any proposal, crash two of the five acceptors. Then ask for a value.
     .shows = A fast quorum is larger than a majority, so the fast path tolerates fewer crashes than the classic one.
+
+## What a new value of a control changes, and how to see it
+
+fastpaxos-changed-acceptors = With { $value } acceptors, a fast round needs { $fast } of them. A classic round needs { $classic }, but takes longer. Start again, crash acceptors until fewer than { $fast } are left, and ask for a value.
+fastpaxos-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A single value can reach the { $fast } acceptors that a fast round needs.
+       *[other] The network now loses { $value } % of the messages. A fast round needs { $fast } of the { $acceptors } acceptors, so it can fail, and then a classic round takes over.
+    } Start again, and ask for a value.
+fastpaxos-changed-bare_fast_quorum = { $value ->
+        [0] A fast round needs { $fast } of the { $acceptors } acceptors again. That is enough for a coordinator to tell which value may have won.
+       *[1] A majority of { $fast } now wins a fast round. After a collision, a coordinator may be unable to tell which value has won.
+    } Start again, pause, and ask for both values.

@@ -55,7 +55,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let sentences = sentences.into_iter().flatten().flatten();
     let sentences = sentences.map(|it| it.with("fast", fast).with("classic", classic)).collect();
     let controls = vec![
-        Control::slider("acceptors", 3..=7),
+        Control::slider("acceptors", 3..=7).with("fast", fast).with("classic", classic),
         Control::of(Controlled::Loss, 0..=60),
         Control::knob("bare_fast_quorum"),
     ];

@@ -62,3 +62,22 @@ game-goal-corrected = Make a player jump back
 game-goal-disagree = Make a screen disagree with the server for good
     .hint = Ignore corrections, and move both players onto the same square at once.
     .shows = Prediction is safe only because players accept the server’s answer in the end.
+
+## What a new value of a control changes, and how to see it
+
+game-changed-latency = From now on, a message takes up to { $value }. The server confirms a move only after a round trip of up to { $round_trip_ms }, { $predict ->
+        [0] and the screen waits that long
+       *[1] but prediction hides that from the player who moves
+    }. Move a player, and compare the screens.
+game-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. Each move can be confirmed after one round trip.
+       *[other] From now on, { $value } % of the messages are lost. Moves and updates are repeated, so the screens catch up, but they disagree for longer.
+    } Move a player, and compare the screens.
+game-changed-predict = { $value ->
+        [0] Screens now wait for the server. A move appears only after a round trip of up to { $round_trip_ms }.
+       *[1] Screens now predict their own moves. A move appears at once, and is taken back if the server disagrees.
+    } Move a player to see it.
+game-changed-skip_correction = { $value ->
+        [0] Players accept corrections again. After a wrong prediction, a player jumps to the square that the server chose.
+       *[1] Players now ignore corrections. After a wrong prediction, a screen keeps disagreeing with the server.
+    } Pause, and move both players onto the same square.

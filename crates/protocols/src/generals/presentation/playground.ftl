@@ -76,3 +76,28 @@ generals-goal-alone-despite-confirmations = Do it again when both want a confirm
 generals-goal-beat-the-odds = Attack together while messengers are being captured
     .hint = Let half of the messengers be captured, and send ten with each message.
     .shows = Sending more copies makes a failure as unlikely as you like, but never impossible.
+
+## What a new value of a control changes, and how to see it
+
+generals-changed-loss = { $value ->
+        [0] No messenger is captured at random any more. The generals cannot know that, so they still wait for the same confirmations. Plan an attack.
+       *[other] The enemy now captures { $value } % of the messengers. If a message that a general needs does not get through, the other may attack alone. Plan a few attacks.
+    }
+generals-changed-messengers = { $value ->
+        [one] A single messenger now carries each message. If he is captured, the message is lost.
+       *[other] Now { $value } messengers carry each message. It is lost only if all of them are captured, which can still happen.
+    } Let half of the messengers be captured, and plan a few attacks.
+generals-changed-first_wants = { $value ->
+        [0] The first general now attacks without any confirmation. If his plan does not arrive, he attacks alone. Cut the generals apart, and plan an attack.
+       *[other] The first general now wants { $value ->
+                [one] one confirmation
+               *[other] { $value } confirmations
+            }. If the last of the messages is lost, its sender cannot know. Plan an attack, and cut the generals apart before that message arrives.
+    }
+generals-changed-second_wants = { $value ->
+        [0] The second general now attacks as soon as he knows the plan. He cannot tell whether his confirmation has arrived. Plan an attack, and cut the generals apart before it does.
+       *[other] The second general now wants { $value ->
+                [one] one confirmation
+               *[other] { $value } confirmations
+            }. That only moves the risk to the last message. Plan an attack, and cut the generals apart before that message arrives.
+    }

@@ -76,3 +76,15 @@ globalsnapshot-goal-hold-up = Keep a snapshot from finishing
 globalsnapshot-goal-miscount = Make the count come out wrong
     .hint = Count without markers while a payment is on its way.
     .shows = Balances that are read at different moments need not add up to any state that the system could have been in.
+
+## What a new value of a control changes, and how to see it
+
+globalsnapshot-changed-nodes = The money is now spread over { $value } servers. A snapshot needs the balance of each, and a marker on every channel between them. Make a payment, and take a snapshot at once.
+globalsnapshot-changed-no_markers = { $value ->
+        [0] Snapshots use markers again. They show which payments were in transit, so the total is right.
+       *[1] Servers now report their balances without markers. Money in transit can be missed or counted twice.
+    } Make a payment, and take a snapshot at once.
+globalsnapshot-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. Payments and markers can arrive at the first attempt.
+       *[other] The network now loses { $value } % of the messages. Servers repeat each one until it is acknowledged, so a snapshot only takes longer.
+    } Take a snapshot, and check its total.

@@ -126,3 +126,33 @@ leaderless-goal-no-quorum = Make a request fail for lack of a quorum
 leaderless-goal-write-without-two = Crash two replicas, and still write
     .hint = At least W replicas must be left, and at least R, because a write first reads the current version.
     .shows = No replica is special, so there is no failover to wait for. Any quorum will do.
+
+## What a new value of a control changes, and how to see it
+
+leaderless-changed-replicas = { $value ->
+        [one] There is now a single replica
+       *[other] There are now N = { $value } replicas, with W = { $write_quorum } and R = { $read_quorum }
+    }. { $overlap ->
+        [0] R + W is not above N, so a read can miss a confirmed write. Write on one side of a cut, and read on the other.
+       *[1] Every read sees the latest confirmed write, and { $may_fail ->
+                [0] no replica may fail. Crash one
+                [one] one replica may fail. Crash one
+               *[other] { $may_fail } replicas may fail. Crash { $may_fail }
+            }, and then write.
+    }
+leaderless-changed-write_quorum = A write now waits for { $value } of the { $replicas } replicas. { $overlap ->
+        [0] With R = { $read_quorum }, R + W is not above N, so a read can miss a confirmed write. Write on one side of a cut, and read on the other.
+       *[1] With R = { $read_quorum }, every read meets it, and { $may_fail ->
+                [0] no replica may fail. Crash one
+                [one] one replica may fail. Crash one
+               *[other] { $may_fail } replicas may fail. Crash { $may_fail }
+            }, and then write.
+    }
+leaderless-changed-read_quorum = A read now waits for { $value } of the { $replicas } replicas. { $overlap ->
+        [0] With W = { $write_quorum }, R + W is not above N, so it can miss a confirmed write. Write on one side of a cut, and read on the other.
+       *[1] With W = { $write_quorum }, R + W is above N, so it sees the latest confirmed write. Crash replicas until fewer than { $value } are left, and read.
+    }
+leaderless-changed-early_reads = { $value ->
+        [0] A read now writes its result back before it answers. As long as R + W is above N, a later read cannot return an older value.
+       *[1] A read now answers without writing its result back. While a write is unfinished, one read may see it and a later one may not.
+    } Write, and read while the write is on its way.

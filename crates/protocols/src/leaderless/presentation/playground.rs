@@ -38,10 +38,13 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         Some(overlap(config)),
     ]);
     let all = u64::from(config.replica_count());
+    let (read, write) = (config.read_quorum, config.write_quorum);
     let controls = vec![
-        Control::slider("replicas", 1..=7),
-        Control::slider("write_quorum", 1..=all).showing(config.write_quorum.enough),
-        Control::slider("read_quorum", 1..=all).showing(config.read_quorum.enough),
+        Control::slider("replicas", 1..=7)
+            .with("overlap", read.intersects(write))
+            .with("may_fail", read.of - read.enough.max(write.enough)),
+        Control::slider("write_quorum", 1..=all).showing(write.enough),
+        Control::slider("read_quorum", 1..=all).showing(read.enough),
         Control::knob("early_reads"),
     ];
     let last = fresh_request(around).map(|request| ClientRequest::new(&request));

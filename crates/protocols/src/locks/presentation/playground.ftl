@@ -108,3 +108,22 @@ locks-goal-fence = Make the store refuse an old token
 locks-goal-lose-update = Lose an addition despite the lock
     .hint = Let the store ignore tokens. Cut off a worker after it has read the number, let the other one finish an addition, and heal.
     .shows = A lock with a lease is not enough by itself, because its holder can lose it without noticing.
+
+## What a new value of a control changes, and how to see it
+
+locks-changed-lease_ms = A lease now lasts { $value }. { $vs_work_ms ->
+        [above] A worker has to read and do { $work_ms } of work in that time, and a crashed holder blocks the others until it ends. Crash a worker that holds the lock.
+       *[other] The work takes { $work_ms }, so the lease runs out before a worker is done. Let a worker add 1, and watch it start over.
+    }
+locks-changed-work_ms = The work now takes { $value }. { $vs_lease_ms ->
+        [below] It has to fit into the lease of { $lease_ms }, together with the messages, and the other worker waits meanwhile. Let both workers add 1.
+       *[other] A lease lasts only { $lease_ms }, so it runs out before a worker is done. Let a worker add 1, and watch it start over.
+    }
+locks-changed-ignore_tokens = { $value ->
+        [0] The store checks tokens again. It refuses a late write from a worker whose lease has passed to another.
+       *[1] The store now ignores tokens. A late write from a worker whose lease has run out can overwrite newer work.
+    } Cut a worker off after it has read, let the other add 1, and heal.
+locks-changed-compare_and_set = { $value ->
+        [0] Workers use the lock again. One waits while the other reads and writes.
+       *[1] Workers now do without the lock. The store accepts a write only if the number is still the one that the worker read.
+    } Let both workers add 1 at the same time.

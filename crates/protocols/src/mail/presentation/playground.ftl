@@ -88,3 +88,19 @@ mail-goal-bounce = Make an email bounce
 mail-goal-duplicate = Get the same email into an inbox twice
     .hint = Ignore Message-IDs, and set the time between attempts to 15 ms.
     .shows = Retries create copies, and only the receiver can filter them out.
+
+## What a new value of a control changes, and how to see it
+
+mail-changed-retry_ms = A server now tries again every { $value }. { $vs_round_trip_ms ->
+        [below] A confirmation can take { $round_trip_ms }, so it may send copies of an email that has already arrived. Send an email to see it.
+       *[other] So an email waits up to that long after the next server is back. Crash Ben’s server, send him an email, and restart it.
+    }
+mail-changed-give_up_ms = A server now gives up after { $value }. An email survives a shorter outage of the next server, and bounces after a longer one. Crash Ben’s server, send him an email, and wait.
+mail-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. Each running server can take an email at the first attempt.
+       *[other] The network now loses { $value } % of the messages. A server tries again every { $retry_ms }, and a lost confirmation makes it send a second copy.
+    } Send an email, and follow it.
+mail-changed-ignore_ids = { $value ->
+        [0] Servers check Message-IDs again. A second copy of an email stays out of the inbox.
+       *[1] Servers now ignore Message-IDs. A second copy of an email goes into the inbox too.
+    } Set the time between attempts to 15 ms, and send an email.

@@ -121,3 +121,18 @@ mapreduce-goal-redo = Make a finished map task run again
 mapreduce-goal-backup = Have the same task given to two workers
     .hint = Set the time until a backup task to 50 ms, and count the words.
     .shows = Backups waste a little work, so that one slow machine cannot hold up the whole job.
+
+## What a new value of a control changes, and how to see it
+
+mapreduce-changed-workers = { $value ->
+        [one] A single worker now runs all tasks. It does one after the other, and nobody can take over from it.
+       *[other] Now { $value } workers share the tasks. Each runs one at a time, so up to { $value } run side by side.
+    } Count the words, and see how long the job takes.
+mapreduce-changed-map_tasks = { $value ->
+        [one] The text is now a single map task. Only one worker can work on it, while any others wait.
+       *[other] The text is now divided into { $value } map tasks. The coordinator gives each to the next free worker.
+    } Count the words, and watch which workers are busy.
+mapreduce-changed-backup_ms = { $value ->
+        [0] There are no backup tasks any more. The job waits for its slowest worker, unless that one is found to have failed.
+       *[other] A task that is not done after { $value } can now go to a second worker too. The first result counts, and the other is wasted work.
+    } Count the words, and pause a busy worker.

@@ -116,3 +116,18 @@ multicast-goal-two-balances = Make two servers end up with different balances
 multicast-goal-block = Hold up a message everywhere by crashing one server
     .hint = Crash the sequencer, then make a deposit.
     .shows = A total order needs coordination, so the servers have to wait when the one that they depend on fails.
+
+## What a new value of a control changes, and how to see it
+
+multicast-changed-order = { $value ->
+        [0] Servers now deliver messages as they arrive. Two servers can apply the same updates in different orders.
+        [1] Servers now deliver each sender's messages in order (FIFO). Messages of different senders can still swap places.
+        [2] Servers now deliver a message only after its causes. Concurrent messages can still swap places.
+        [3] A sequencer now numbers all messages. Every server delivers them in that order, but all depend on the sequencer.
+       *[4] The servers now agree on a timestamp for each message. All deliver in that order, but each message waits for every server.
+    } Deposit and add interest at once, and compare the balances.
+multicast-changed-servers = The group now has { $value } servers. Every update goes to all of them, and their balances match only if they apply the updates in the same order. Deposit and add interest at once.
+multicast-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. They can still overtake each other on the way.
+       *[other] The network now loses { $value } % of the messages. Servers ask for what they have missed, so a message may arrive after newer ones.
+    } Send several updates, and see which are held back.

@@ -115,3 +115,31 @@ multipaxos-goal-lease-read = Get a safe read without any messages
 multipaxos-goal-stale-read = Make a read return an old value
     .hint = Let leaders read without a lease, and cut off the leader. Write at its successor, then read at the old leader.
     .shows = A leader cannot tell by itself that it has been replaced. It needs replies from the others, or a lease.
+
+## What a new value of a control changes, and how to see it
+
+multipaxos-changed-servers = { $value ->
+        [one] A single server now chooses every command alone. Nobody can take over from it. Write, and then crash it.
+       *[other] With { $value } servers, a leader needs { $promises } to promise and { $phase2_quorum } to accept. { $overlap ->
+                [0] These groups need not overlap, so a new leader can miss a chosen command. Cut the leader off, and write on both sides.
+               *[1] It can go on as long as it reaches that many. Crash one server after another, and write each time.
+            }
+    }
+multipaxos-changed-phase2_quorum = A command is now chosen once { $value } of the { $servers } servers { $value ->
+        [one] accepts
+       *[other] accept
+    } it. { $overlap ->
+        [0] A new leader hears from only { $promises }, so it can miss a chosen command. Cut the leader off, and write on both sides.
+       *[1] A new leader hears from { $promises }, so it finds every chosen command. Crash followers one by one, and write each time.
+    }
+multipaxos-changed-lease_ms = { $value ->
+        [0] The leader no longer has a lease. { $stale_reads ->
+                [0] A read has to go through the log like a write
+               *[1] It still answers reads from memory, and so may miss a newer write
+            }. Read, and count the messages.
+       *[other] Each heartbeat now gets the leader a lease of { $value }. While it can rely on that, it answers reads alone, but a successor has to wait for the lease to end. Read, and then crash the leader.
+    }
+multipaxos-changed-stale_reads = { $value ->
+        [0] A leader without a lease reads through the log again. One that has been replaced cannot answer.
+       *[1] A leader now answers reads from memory even without a lease. One that has been replaced can return an old value.
+    } Cut the leader off, write at its successor, and read at the old leader.

@@ -46,7 +46,9 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         Some(reads(now)),
     ]);
     let controls = vec![
-        Control::slider("servers", 1..=7),
+        Control::slider("servers", 1..=7)
+            .with("promises", config.phase1_quorum.enough)
+            .with("overlap", config.phase1_quorum.intersects(config.phase2_quorum)),
         Control::slider("phase2_quorum", 1..=config.servers.into())
             .showing(config.phase2_quorum.enough),
         Control::slider("lease_ms", 0..=1_000),

@@ -146,3 +146,23 @@ mutex-goal-two-inside = Get two servers inside at once
 mutex-goal-quorum = Enter by quorum while a server is down
     .hint = Choose Maekawa, wait until nobody is inside, crash n2, and ask to enter at n4.
     .shows = A failure matters only to the servers whose quorum contains the failed one, and to those that wait for them.
+
+## What a new value of a control changes, and how to see it
+
+mutex-changed-algorithm = { $value ->
+        [0] A coordinator now lets one server in at a time. That takes few messages, but all servers depend on it.
+        [1] A token now goes around a ring. Only the server that has it may enter, and one crash stops the token.
+        [2] All servers now keep the same queue of requests (Lamport). A server enters when it is first and has heard from all others.
+        [3] A server now needs a reply from all others (Ricart and Agrawala). One that has an earlier request delays its reply.
+       *[4] A server now asks only its own quorum (Maekawa). Any two quorums share a server, which lets only one in.
+    } Ask to enter, and follow the messages.
+mutex-changed-nodes = Now { $value } servers share the critical section. { $algorithm ->
+        [0] Entering takes the same few messages, because only the coordinator is asked
+        [1] The token has to pass all of them on its way around
+        [4] A server asks only its quorum, which grows more slowly than the group
+       *[other] A server has to hear from all the others before it enters
+    }. Ask to enter, and count the messages.
+mutex-changed-take_back = { $value ->
+        [0] The coordinator waits for a silent holder again. That is safe, but a holder that has crashed blocks the others.
+       *[1] The coordinator now takes a grant back from a silent holder. If that one is only slow, two servers are inside at once.
+    } Ask to enter at two servers.

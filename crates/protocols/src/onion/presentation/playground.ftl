@@ -57,3 +57,20 @@ onion-goal-retry = Break a circuit, and still get the page
 onion-goal-exposed = Let a single relay learn both ends
     .hint = Skip the encryption.
     .shows = A detour alone hides nothing from the first relay. The layers keep it from reading the rest of the route.
+
+## What a new value of a control changes, and how to see it
+
+onion-changed-relays = Ann now picks her circuit from { $value } relays. With { $spies ->
+        [0] no spies
+        [one] one spy
+       *[other] { $spies } spies
+    } among them, the observer has both ends of about { $linked_percent } % of the circuits. Load the page a few times.
+onion-changed-spies = { $value ->
+        [0] No relay is a spy any more. Nobody compares what enters a circuit with what leaves it.
+        [one] One relay is now a spy. It cannot be both the first and the last relay, so it never sees both ends of an encrypted circuit.
+       *[other] Now { $value } of the { $relays } relays are spies. The observer needs both the first and the last relay, and has them in about { $linked_percent } % of the circuits.
+    } Load the page a few times.
+onion-changed-skip_encryption = { $value ->
+        [0] The request is wrapped in layers of encryption again. Each relay learns only the nodes before and after it.
+       *[1] The request is no longer encrypted. The first relay can read the whole route, and so learns who visits which website.
+    } Load the page to see it.

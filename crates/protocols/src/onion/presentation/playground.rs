@@ -34,9 +34,11 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         says.stopped(&[SENDER, config.website()], &Sentence::trouble("end-stopped"));
         says.stopped(&[config.observer()], &Sentence::normal("observer-stopped"));
     }
+    let pairs = |count: u32| count * count.saturating_sub(1);
+    let linked_percent = 100 * pairs(config.spies) / pairs(config.relays);
     let controls = vec![
-        Control::slider("relays", 3..=6).without_replay(),
-        Control::slider("spies", 0..=6).without_replay(),
+        Control::slider("relays", 3..=6),
+        Control::slider("spies", 0..=6).with("linked_percent", linked_percent),
         Control::knob("skip_encryption"),
     ];
     let buttons = vec![Button::request::<OnionRouting>(Phrase::new("visit"), SENDER, Request {})];

@@ -121,3 +121,16 @@ partitioning-goal-move-most = Make more than half of the keys move at once
 partitioning-goal-block-read = Make a read wait for a server that is out of reach
     .hint = Crash a server, then read one of its keys.
     .shows = Partitioning limits a failure to some of the keys. Keeping those available too takes replication.
+
+## What a new value of a control changes, and how to see it
+
+partitioning-changed-rule = { $value ->
+        [0] A key's server is now the remainder of a division. When the number of servers changes, most keys move.
+        [1] A key now belongs to the next server on a ring. A new server takes keys only from its neighbours.
+       *[2] A key now belongs to the server with the highest bid. A new server takes only the keys for which it bids highest.
+    } Add a server, and count the keys that move.
+partitioning-changed-keys = The servers now share { $value } keys. Each key has one owner, which follows from the key and the list of servers. Add a server, and count the keys that move.
+partitioning-changed-virtual_nodes = { $value ->
+        [one] Each server now has one position on the ring. The gaps differ a lot, and so do the shares of keys.
+       *[other] Each server now has { $value } positions on the ring. The more it has, the more even the shares of keys tend to be.
+    } Add a server, and see where its keys come from.

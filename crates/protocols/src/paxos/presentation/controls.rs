@@ -2,6 +2,7 @@
 
 use crate::paxos::{Decree, Paxos, Request};
 use crate::shared::declare::role_groups::nodes;
+use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Phrase;
@@ -11,14 +12,16 @@ use faultline_kernel::playground::{Button, Control, Situation};
 const VALUES: [&str; 3] = ["blue", "green", "amber"];
 
 pub(super) fn controls(now: &Situation<'_, Paxos>) -> Vec<Control> {
-    let (config, all) = (now.config, u64::from(now.config.roles.acceptors));
-    let controls = [
-        Control::slider("acceptors", 1..=7),
-        Control::slider("phase1_quorum", 1..=all).showing(config.phase1_quorum.enough),
-        Control::slider("phase2_quorum", 1..=all).showing(config.phase2_quorum.enough),
+    let (first, second) = (now.config.phase1_quorum, now.config.phase2_quorum);
+    let acceptors = Control::slider("acceptors", 1..=7)
+        .with("overlap", first.intersects(second))
+        .with("may_fail", first.of - first.enough.max(second.enough));
+    vec![
+        acceptors,
+        Control::slider("phase1_quorum", 1..=first.of.into()).showing(first.enough),
+        Control::slider("phase2_quorum", 1..=first.of.into()).showing(second.enough),
         Control::knob("ignore_accepted"),
-    ];
-    controls.map(Control::without_replay).into()
+    ]
 }
 
 pub(super) fn buttons(now: &Situation<'_, Paxos>) -> Vec<Button> {

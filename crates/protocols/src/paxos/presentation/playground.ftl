@@ -31,7 +31,7 @@ paxos-says-preempted = { $node } abandoned ballot { $ballot }. { $acceptor } ref
 paxos-says-timed-out = { $node } gave up waiting for ballot { $ballot }. Too few acceptors had replied when its timer ran out.
     .short = too few replies
     .concept = quorum
-paxos-says-duel = The proposers keep interrupting each other. Each new ballot makes the acceptors refuse the one before it.
+paxos-says-duel = The proposers keep interrupting each other, which is called a livelock. Each new ballot makes the acceptors refuse the one before it, so both stay busy and neither finishes.
     .concept = flp
 paxos-says-defers = { $node } leaves the proposing to { $leader }. It regards { $leader } as the leader, so it starts no rival ballot.
     .concept = leader-election
@@ -86,7 +86,7 @@ paxos-says-reports-are-ignored = A second value could be chosen. Proposers now i
 
 ## Faults
 
-paxos-says-blocked = { $node } cannot reach enough acceptors. It reaches { $count } of the { $all }, and each new ballot needs { $enough }.
+paxos-says-blocked = { $node } cannot reach enough acceptors. It reaches { $count } of the { $all }, and each new ballot needs a quorum of { $enough }, so it has to wait.
     .short = reaches { $count }, needs { $enough }
     .concept = quorum
 paxos-says-enough-left = { $node } can still finish a ballot. It has lost contact with { $away }, but { $count } of the { $all } acceptors are enough.
@@ -154,3 +154,46 @@ paxos-goal-block = Keep a ballot from finishing in time
 paxos-goal-two-values = Get two different values chosen
     .hint = Let proposers ignore reported values, then ask for green after blue is chosen.
     .shows = Agreement depends on later proposers both hearing of the chosen value and adopting it.
+
+## What a new value of a control changes, and how to see it
+
+paxos-changed-acceptors = { $overlap ->
+        [0] With { $value } acceptors, quorums of { $phase1_quorum } and { $phase2_quorum } need not overlap. A proposer can miss a chosen value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+       *[1] { $value ->
+                [one] A single acceptor now decides alone
+               *[other] With { $value } acceptors, a ballot needs { $phase1_quorum } of them to promise and { $phase2_quorum } to accept
+            }. { $may_fail ->
+                [0] So no acceptor may fail. Start again, crash one
+                [one] So one acceptor may fail. Start again, crash one
+               *[other] So { $may_fail } acceptors may fail. Start again, crash { $may_fail }
+            }, and then propose a value.
+    }
+paxos-changed-phase1_quorum = A proposer now needs { $value ->
+        [one] one promise
+       *[other] { $value } promises
+    } before it proposes. { $overlap ->
+        [0] A value is chosen by { $phase2_quorum } of the { $acceptors } acceptors, so it can miss that value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+       *[1] At least { $phase2_quorum } of the { $acceptors } acceptors { $phase2_quorum ->
+                [one] holds
+               *[other] hold
+            } a chosen value, so it always hears of that value. { $may_fail ->
+                [0] But no acceptor may fail: start again, crash one
+                [one] One acceptor may fail: start again, crash one
+               *[other] Up to { $may_fail } acceptors may fail: start again, crash { $may_fail }
+            }, and propose.
+    }
+paxos-changed-phase2_quorum = A value is now chosen once { $value ->
+        [one] one acceptor accepts
+       *[other] { $value } acceptors accept
+    } it. { $overlap ->
+        [0] A later proposer hears from only { $phase1_quorum } of the { $acceptors }, so it can miss that value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+       *[1] A later proposer hears from { $phase1_quorum } of the { $acceptors }, so it always learns of that value. { $may_fail ->
+                [0] But no acceptor may fail: start again, crash one
+                [one] One acceptor may fail: start again, crash one
+               *[other] Up to { $may_fail } acceptors may fail: start again, crash { $may_fail }
+            }, and propose.
+    }
+paxos-changed-ignore_accepted = { $value ->
+        [0] Proposers adopt reported values again. If a promise reports an accepted value, the proposer gives up its own. Propose green after blue is chosen, and watch blue win again.
+       *[1] Proposers now ignore the values that acceptors report. Each proposes its own, even if another is already chosen. Propose green after blue is chosen, and both will be chosen.
+    }

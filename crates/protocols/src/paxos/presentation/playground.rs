@@ -24,7 +24,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let (config, around, roles) = (now.config, now.around, now.config.roles);
     let [proposers, acceptors, learners]: [Vec<NodeId>; 3] =
         [roles.proposers(), roles.acceptors(), roles.learners()].map(|ids| nodes(ids).collect());
-    let mut sentences = vec![violation(now), answer(now), duel(now)];
+    let mut sentences = vec![violation(now), answer(now), livelock(now)];
     let mut newest_first = proposers.clone();
     let newest = now.last_note(&[note::PREPARES]).map(|prepares| prepares.node);
     newest_first.rotate_left(proposers.iter().position(|id| Some(*id) == newest).unwrap_or(0));
@@ -145,13 +145,28 @@ fn answer(now: &Now<'_>) -> Option<Sentence> {
     Some(Sentence::normal(id).reporting(reason).claim(Claim::Request(request)))
 }
 
-fn duel(now: &Now<'_>) -> Option<Sentence> {
+/// While the reader goes step by step, no time passes after the last fault.
+fn livelock(now: &Now<'_>) -> Option<Sentence> {
+    let [first, second] = preempted_in_turn(now).or_else(|| refused_in_turn(now))?;
+    (first.time >= now.around.last_fault_at())
+        .then(|| Sentence::trouble("duel").claim(Claim::Noted(second)).claim(Claim::Noted(first)))
+}
+
+/// The notes of two proposers that have given up their ballots one after the other.
+fn preempted_in_turn(now: &Now<'_>) -> Option<[Noted; 2]> {
     let [.., first, second] = now.notes(&[note::IS_PREEMPTED, note::LEARNS])[..] else {
         return None;
     };
     let are_refusals = [first.kind, second.kind] == [note::IS_PREEMPTED; 2];
-    (are_refusals && first.node != second.node && first.time > now.around.last_fault_at())
-        .then(|| Sentence::trouble("duel").claim(Claim::Noted(second)).claim(Claim::Noted(first)))
+    (are_refusals && first.node != second.node).then_some([first, second])
+}
+
+/// The refusal of a proposal, and then of the one whose ballot had shut it out.
+fn refused_in_turn(now: &Now<'_>) -> Option<[Noted; 2]> {
+    let notes = now.notes(&[note::REFUSES_ACCEPT, note::ACCEPTS, note::LEARNS]);
+    let mut refusals = notes.into_iter().rev().take_while(|it| it.kind == note::REFUSES_ACCEPT);
+    let second = refusals.next()?;
+    Some([refusals.find(|first| first.value("promised") == second.value("ballot"))?, second])
 }
 
 /// How far the ballot of a running proposer has come.

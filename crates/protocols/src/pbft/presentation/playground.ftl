@@ -113,3 +113,25 @@ pbft-goal-outvote = Read the right value although a replica lies
 pbft-goal-fool = Make the client believe a lie
     .hint = Make replica 3 a traitor and let clients believe the first reply. Read until the traitor is the fastest.
     .shows = Agreement among the replicas is no help to a client that trusts a single one of them.
+
+## What a new value of a control changes, and how to see it
+
+pbft-changed-f = The system now tolerates { $value ->
+        [one] one faulty replica
+       *[other] { $value } faulty replicas
+    }. That takes { $replicas } replicas, of which { $quorum } must agree on each request. Crash { $value ->
+        [one] one
+       *[other] { $value }
+    } and write, then crash one more.
+pbft-changed-traitor = { $value ->
+        [0] No replica is chosen as the traitor. The replicas cannot know that, so { $quorum } of them still have to agree. Write, and follow the votes.
+        [1] Replica 1, the first primary, is now a traitor. It may give a request different numbers, or none, until the others replace it. Write, and follow the votes.
+       *[other] Replica { $value } is now a traitor. It may vote for anything or lie to the client, which waits for { $replies ->
+                [one] only one reply
+               *[other] { $replies } matching replies
+            }. Read, and compare the replies.
+    }
+pbft-changed-believe_first = { $value ->
+        [0] A client waits for { $replies } matching replies again. At least one of them comes from an honest replica.
+       *[1] A client now believes the first reply. If a traitor is the fastest, the client believes a lie.
+    } Make replica 3 a traitor, and read a few times.

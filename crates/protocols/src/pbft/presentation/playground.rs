@@ -43,7 +43,10 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         sentence.with_count("replies", config.replies()).with("replicas", config.replicas())
     };
     let controls = vec![
-        Control::slider("f", 1..=2),
+        Control::slider("f", 1..=2)
+            .with("replicas", config.replicas())
+            .with("quorum", config.quorum() as u64)
+            .with("replies", config.replies() as u64),
         Control::slider("traitor", 0..=config.replicas().into()),
         Control::knob("believe_first"),
     ];

@@ -94,3 +94,22 @@ primarybackup-goal-two-primaries = Have two servers act as the primary
 primarybackup-goal-lose-write = Lose a write that was confirmed
     .hint = Confirm writes without waiting. Pause the run, cut off the primary, and write before it is replaced.
     .shows = Asynchronous replication answers sooner, but a failover loses whatever had not been copied yet.
+
+## What a new value of a control changes, and how to see it
+
+primarybackup-changed-servers = { $value ->
+        [one] The primary now has no backup. It has nobody to wait for, but nobody can take over. Write, and then crash it.
+       *[other] There are now { $value } servers: a primary and its backups. Each backup gets every write, so that it can take over. Write, and then crash the primary.
+    }
+primarybackup-changed-timeout_ms = A server is now dropped after { $value } of silence. { $vs_before ->
+        [below] A backup takes over sooner, but a late ping is more easily taken for a crash
+       *[above] A late ping is less easily taken for a crash, but a failover takes longer
+    }. Crash the primary to see it.
+primarybackup-changed-asynchronous = { $value ->
+        [0] The primary waits for its backups again. Any of them can take over without losing a confirmed write.
+       *[1] The primary now confirms a write without waiting for its backups. A failover loses what they have not received.
+    } Pause, cut the primary off, and write.
+primarybackup-changed-local_reads = { $value ->
+        [0] Only the primary answers reads again. It first checks with its backups that it has not been replaced.
+       *[1] Every server now answers reads from its own copy. One that has missed a write returns an old value.
+    } Cut a backup off, write, and then read at that backup.

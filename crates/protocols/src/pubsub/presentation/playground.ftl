@@ -143,3 +143,23 @@ pubsub-goal-duplicate = Make a subscriber process an event twice
 pubsub-goal-recognise = Have a duplicate filtered out by “exactly once”
     .hint = Choose “exactly once”, keep losing messages, and publish a few orders.
     .shows = Messages still arrive twice. It is the receiver’s memory that makes each event count once.
+
+## What a new value of a control changes, and how to see it
+
+pubsub-changed-level = { $value ->
+        [0] Events are now delivered at most once. Nothing is sent again, so a lost event stays lost.
+        [1] Events are now delivered at least once. They are sent again until they are acknowledged, so one may be processed twice.
+       *[2] Events now take effect exactly once. They are still sent again, but a receiver recognises a copy by its number.
+    } Raise the loss, and publish a few orders.
+pubsub-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. An event can reach its subscribers at the first attempt.
+       *[other] The network now loses { $value } % of the messages. { $level ->
+                [0] Nothing is sent again, so subscribers miss events
+                [1] After a lost acknowledgement an event is sent again, and may be processed twice
+               *[other] Events are sent again, and receivers filter out the copies
+            }.
+    } Publish a few orders.
+pubsub-changed-subscribers = The broker now has { $value ->
+        [one] one subscriber
+       *[other] { $value } subscribers
+    }. The publisher still sends each event once, and the broker copies it for those that want its topic. Publish an order, and follow it.

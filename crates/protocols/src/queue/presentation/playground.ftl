@@ -147,3 +147,22 @@ queue-goal-recognise = Deliver a payment twice, but record it once
 queue-goal-dead-letter = Send a payment to the dead-letter queue
     .hint = Send a poison message, and wait for three deliveries.
     .shows = Without a limit on deliveries, one bad message would block its partition for ever.
+
+## What a new value of a control changes, and how to see it
+
+queue-changed-level = { $value ->
+        [0] A payment is now delivered at most once. If its consumer fails, it is lost. Send a payment, and crash the consumer that gets it.
+        [1] A payment is now delivered at least once. Without an acknowledgement in time it is delivered again, and may be recorded twice. Set the visibility timeout to 40 ms, and send one.
+       *[2] A payment now takes effect once. It may be delivered again, but the ledger recognises its number. Set the visibility timeout to 40 ms, and send one.
+    }
+queue-changed-visibility_ms = The broker now waits { $value } for an acknowledgement. { $level ->
+        [0] With “at most once” that changes nothing, because no payment is delivered again. Choose another guarantee to see it.
+       *[other] Then it delivers the payment again, so { $vs_before ->
+                [below] a crashed consumer holds it up for less time, but a slow one more easily causes a duplicate
+               *[above] a slow consumer less easily causes a duplicate, but a crashed one holds it up for longer
+            }. Send a payment.
+    }
+queue-changed-consumers = { $value ->
+        [one] A single consumer now takes all payments. They wait in the queue while it is busy or down.
+       *[other] Now { $value } consumers share the queue. Each payment goes to one that is free, so several can be processed at once.
+    } Send a few payments quickly.

@@ -1,7 +1,7 @@
 //! The sliders and buttons of the playground.
 
 use super::spare::{is_absent, newest_configuration};
-use crate::raft::quorum::ServerSet;
+use crate::raft::quorum::{ServerSet, majority};
 use crate::raft::{Command, Configuration, Key, Node, Raft, Request};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -17,13 +17,16 @@ type Now<'a> = Situation<'a, Raft>;
 const SLIDER_MAX: u32 = 9;
 
 pub(super) fn controls(now: &Now<'_>) -> Vec<Control> {
-    let controls = [
-        size(now),
+    let size = size(now);
+    let voters = size.value.and_then(|it| u32::try_from(it).ok()).unwrap_or(now.config.servers);
+    let half_timeout_ms = now.config.election_timeout.min.0 / 2_000;
+    let latency = Control::of(Controlled::Latency, 5..=200).without_replay();
+    vec![
+        size.with("majority", majority(voters)).with("may_fail", voters.saturating_sub(1) / 2),
         Control::slider("heartbeat_ms", 10..=400),
-        Control::of(Controlled::Loss, 0..=80),
-        Control::of(Controlled::Latency, 5..=200),
-    ];
-    controls.map(Control::without_replay).into()
+        Control::of(Controlled::Loss, 0..=80).without_replay(),
+        latency.with("half_timeout_ms", half_timeout_ms),
+    ]
 }
 
 /// Clients ask the selected server, or else the newest leader. If there are two leaders, the

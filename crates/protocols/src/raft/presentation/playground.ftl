@@ -192,3 +192,38 @@ raft-goal-two-leaders = Have two leaders at the same time
 raft-goal-overwrite = Make a server delete an entry from its log
     .hint = Cut the leader off and send it a write. Heal the network once the others have a new leader.
     .shows = Being in a log is not enough. An entry is safe only once it is committed.
+
+## What a new value of a control changes, and how to see it
+
+raft-changed-servers = { $value ->
+        [one] A single server is a majority by itself. It commits without waiting for anyone, but nobody can take over. Crash it, and then write.
+       *[other] With { $value } servers, a majority is { $majority }. { $may_fail ->
+                [0] So neither of them may fail. Crash one, and then write.
+                [one] So one server may fail. Crash one and write, then crash a second and write again.
+               *[other] So { $may_fail } servers may fail. Crash { $may_fail } and write, then crash one more and write again.
+            }
+    }
+raft-changed-heartbeat_ms = The leader now sends a heartbeat every { $value }. { $vs_election_min_ms ->
+        [below] Followers wait at least { $election_min_ms }, so { $vs_before ->
+                [below] they can miss more heartbeats before they start an election, but there are more messages
+               *[above] there are fewer messages, but it takes fewer lost heartbeats to start an election
+            }. Raise the loss to see it.
+       *[other] Followers give up after { $election_min_ms } to { $election_max_ms }, so they may start an election although the leader is healthy. Watch their timeouts and the term.
+    }
+raft-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. The leader sends again whatever a follower has missed. Write, and watch the logs become equal.
+       *[other] From now on, { $value } % of the messages are lost. The leader sends lost entries again, but a follower that hears nothing for { $election_min_ms } to { $election_max_ms } starts an election. That is now { $vs_before ->
+                [below] less
+               *[above] more
+            } likely. Write, and watch the timeouts.
+    }
+raft-changed-latency = From now on, a message takes up to { $value }. { $vs_half_timeout_ms ->
+        [below] A write needs a round trip of up to { $round_trip_ms }, so it is committed { $vs_before ->
+                [below] sooner
+               *[above] later
+            } than before. Write, and watch the replies come back.
+       *[other] { $vs_election_min_ms ->
+                [below] A round trip can take { $round_trip_ms }, and an election timeout as little as { $election_min_ms }, so a candidate may give up before its votes arrive
+               *[other] An election timeout can be as short as { $election_min_ms }, so followers may give up before a new leader's first heartbeat arrives
+            }. Crash the leader, and count the terms.
+    }

@@ -79,3 +79,22 @@ rpc-goal-pay-twice = Get one order paid twice
 rpc-goal-recognise = Make a repeated call harmless
     .hint = Keep the short timeout, and switch on idempotency keys.
     .shows = Retries make a call happen at least once, and the key makes it happen at most once.
+
+## What a new value of a control changes, and how to see it
+
+rpc-changed-timeout_ms = The shop now calls again after { $value } without a reply. A call takes { $work_ms } of work and a round trip of up to { $round_trip_ms }; with a shorter timeout, it is repeated although nothing was lost. Pay for an order.
+rpc-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A call is repeated only if the bank is slow or out of reach.
+       *[other] The network now loses { $value } % of the messages. After a lost reply the shop calls again, { $keys ->
+                [0] and the bank pays twice
+               *[1] and the bank recognises the call by its key
+            }.
+    } Pay for a few orders.
+rpc-changed-keys = { $value ->
+        [0] Calls no longer carry idempotency keys. To the bank, a repeated call looks like a new payment.
+       *[1] Each call now carries an idempotency key. The bank recognises a repeated call, and pays only once.
+    } Set the timeout to 25 ms, and pay for an order.
+rpc-changed-back_off = { $value ->
+        [0] The shop now calls again as soon as its timeout runs out. A bank in trouble gets a call every { $timeout_ms }.
+       *[1] The shop now pauses before it calls again, twice as long each time. That takes load off a bank in trouble.
+    } Crash the bank, pay, and watch the gaps between the calls.

@@ -17,20 +17,24 @@ const SIZES: &[u64] =
     &[5, 10, 20, 30, 31, 32, 40, 60, 100, 200, 500, 1_000, 10_000, 100_000, 1_000_000];
 
 pub(super) fn controls(now: &Now<'_>) -> Vec<Control> {
-    let controls = [
+    vec![
         size(now),
         Control::slider("fanout", 1..=4),
         Control::slider("k", 1..=6),
-        Control::of(Controlled::Loss, 0..=80),
-    ];
-    controls.map(Control::without_replay).into()
+        Control::of(Controlled::Loss, 0..=80).without_replay(),
+    ]
+}
+
+/// The site that was told first. Before any is told, the first site stands in for it.
+pub(super) fn origin(now: &Now<'_>) -> NodeId {
+    now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node)
 }
 
 pub(super) fn buttons(now: &Now<'_>) -> Vec<Button> {
     let sites: Vec<NodeId> = (0..site_count(now)).map(NodeId).collect();
     let is_unaware = |site| now.memory(site).is_some_and(|it| it.state() == State::Susceptible);
     let listener = now.around.target_among(&[those(&sites, &is_unaware), sites].concat());
-    let origin = now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node);
+    let origin = origin(now);
     let tell = Button::request::<Rumour>(Phrase::new("tell"), listener, Request {});
     let mut buttons = vec![tell];
     if !is_absent(now, origin) {

@@ -101,6 +101,10 @@ rumour-says-no-harm = Every node already has the rumour. So it does no harm that
     }.
     .short = already has the rumour
     .concept = fault-tolerance
+rumour-says-outlived-source = The rumour has reached everyone although its source is down. Every node that hears it passes it on, so gossip has no single point of failure.
+    .concept = fault-tolerance
+rumour-says-outlasted-partition = The rumour has outlasted the partition. It spread further after the network healed, and all { $sites } nodes know it.
+    .concept = partition
 rumour-says-down-unaware = { $nodes } { $nodes ->
         [one] is
        *[other] are
@@ -209,3 +213,43 @@ rumour-goal-die-out = Make the rumour miss a node without any crash or cut
 rumour-goal-cross-partition = Get the rumour to a node that was cut off
     .hint = Cut off a node that has not heard it, and heal the network before the others stop.
     .shows = A rumour outlasts a short partition. After a long one, a second mechanism such as anti-entropy has to fill the gaps.
+
+## What a new value of a control changes, and how to see it
+
+rumour-changed-nodes = The rumour now has to reach { $value } nodes. Every node that hears it passes it on, so { $vs_before ->
+        [below] halving the group saves
+       *[above] doubling the group adds
+    } only a round or two. Start again, and watch how fast it spreads.
+rumour-changed-fanout = Each node now gossips with { $value ->
+        [one] one random partner
+       *[other] { $value } random partners
+    } in every round. { $vs_before ->
+        [below] A round costs fewer messages, but the rumour needs more rounds
+       *[above] The rumour needs fewer rounds, but each round costs more messages
+    }. Watch how fast the number of nodes that know it grows.
+rumour-changed-k = { $coin ->
+        [0] { $blind ->
+                [0] A node now stops spreading the rumour once { $value ->
+                        [one] one partner has
+                       *[other] { $value } partners in a row have
+                    } replied “Knew it”
+               *[1] A node now spreads the rumour for { $value ->
+                        [one] one round
+                       *[other] { $value } rounds
+                    }
+            }
+       *[1] After each { $blind ->
+                [0] unnecessary contact
+               *[1] round
+            }, a node now stops with a chance of 1 in { $value }
+    }. { $vs_before ->
+        [below] Stopping sooner saves messages, but more nodes may be missed
+       *[above] Going on for longer costs more messages, but makes it less likely that a node is missed
+    }. See who has not heard it when the spreading ends.
+rumour-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. Each contact with a node that has not heard the rumour can now pass it on.
+       *[other] From now on, { $value } % of the messages are lost. Nobody resends them, but every round is another chance, so the rumour still spreads, { $vs_before ->
+                [below] and faster than before
+               *[above] only more slowly
+            }.
+    } Start again to watch it from the beginning.

@@ -1,6 +1,6 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
-use super::controls::{buttons, controls};
+use super::controls::{buttons, controls, origin};
 use crate::rumour::protocol_info::{note, property};
 use crate::rumour::{Message, Rumour, State};
 use crate::shared::presentation::sentences::{
@@ -36,6 +36,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let epidemic = Epidemic::of(now);
     let mut sentences = violations(now, REASONS);
     sentences.extend(request(now, &epidemic));
+    sentences.extend(outlasted_partition(now, &epidemic));
     let (mut progress, outages) =
         (progress(now, &epidemic), Outage::all(now.around, &epidemic.sites));
     // Once the rumour has moved on, its progress says more than a repair does.
@@ -61,8 +62,22 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     sentences.extend(network_trouble(now.around, &epidemic.sites));
     sentences.push(stopping_rule(now));
     sentences.extend(useless_contact(now));
-    let origin = now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node);
-    Playground::new(sentences, controls(now), buttons(now), &goals(now, &epidemic, origin))
+    Playground::new(sentences, controls(now), buttons(now), &goals(now, &epidemic))
+}
+
+fn has_outlived_origin(now: &Now<'_>, epidemic: &Epidemic) -> bool {
+    let has_spread_since = now.note_since_fault(&[note::LEARNS]).is_some();
+    epidemic.unaware.is_empty() && has_spread_since && now.around.down.contains(&origin(now))
+}
+
+fn outlasted_partition(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
+    if !epidemic.unaware.is_empty() || !has_healed(now.around) {
+        return None;
+    }
+    let last = now.note_since_fault(&[note::LEARNS])?;
+    let sentence = Sentence::normal("outlasted-partition").claim(Claim::Noted(last));
+    let sentence = sentence.with_count("sites", epidemic.sites.len());
+    Some(sentence.claim_each(&epidemic.sites, &|site| state_of(now, site)))
 }
 
 impl Epidemic {
@@ -135,6 +150,10 @@ fn harmless(now: &Now<'_>, outage: &Outage) -> Sentence {
 }
 
 fn crashes(now: &Now<'_>, epidemic: &Epidemic, down: &Outage) -> Vec<Sentence> {
+    if has_outlived_origin(now, epidemic) {
+        let sentence = down.sentence("outlived-source");
+        return vec![sentence.claim_each(&now.node_ids(), &|site| state_of(now, site))];
+    }
     if epidemic.unaware.is_empty() {
         return vec![harmless(now, down)];
     }
@@ -219,12 +238,12 @@ fn stopping_rule(now: &Now<'_>) -> Sentence {
     with_knob(with_knob(Sentence::normal(id), "k", now.config.k), "blind", now.config.blind.into())
 }
 
-fn goals(now: &Now<'_>, epidemic: &Epidemic, origin: NodeId) -> [(&'static str, bool); 3] {
+fn goals(now: &Now<'_>, epidemic: &Epidemic) -> [(&'static str, bool); 3] {
     let all_know = epidemic.unaware.is_empty();
     let has_died = epidemic.has_begun() && !epidemic.is_alive && !all_know;
     let has_spread_since = now.note_since_fault(&[note::LEARNS]).is_some();
     [
-        ("lose-origin", all_know && has_spread_since && now.around.down.contains(&origin)),
+        ("lose-origin", has_outlived_origin(now, epidemic)),
         (
             "die-out",
             has_died && now.around.faults.is_empty() && now.last_note(&[note::RESIZES]).is_none(),

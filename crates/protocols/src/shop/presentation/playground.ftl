@@ -167,3 +167,28 @@ shop-goal-exhaust = Make a customer queue at the gateway
 shop-goal-fail-fast = Make an order fail without waiting for a timeout
     .hint = Let one failure open the breaker, crash Payment, and order again after the first order has failed.
     .shows = A circuit breaker turns slow failures into quick ones, which keeps workers free.
+
+## What a new value of a control changes, and how to see it
+
+shop-changed-timeout_ms = A service now waits { $value } for a reply. { $vs_before ->
+        [below] A dead service ties up a worker for less time, but a slow reply more easily counts as a failure
+       *[above] A slow reply less easily counts as a failure, but a dead service ties up a worker for longer
+    }. Crash Payment, and place an order.
+shop-changed-breaker = { $value ->
+        [0] There is no circuit breaker any more. Every order waits for its timeout while Payment is down.
+       *[other] The circuit breaker now opens after { $value ->
+                [one] one call
+               *[other] { $value } calls in a row
+            } without a reply. For { $breaker_ms }, orders then fail at once instead of waiting.
+    } Crash Payment, and place several orders.
+shop-changed-workers = The gateway now has { $value ->
+        [one] one worker
+       *[other] { $value } workers
+    }. A request ties one up until it is answered, and when none is free, even browsing has to wait. Crash Payment, place { $value ->
+        [one] an order
+       *[other] { $value } orders
+    }, and browse.
+shop-changed-assume_paid = { $value ->
+        [0] A timeout of Payment cancels the order again. The shop asks for a refund, in case the card was charged.
+       *[1] A timeout of Payment now counts as paid. An order can be completed although no card was charged.
+    } Crash Payment, and place an order.

@@ -117,3 +117,19 @@ supervision-goal-recover = Complete an order after a worker has failed
 supervision-goal-escalate = Make the supervisor give up
     .hint = Make a worker fail more often than the limit allows.
     .shows = When small restarts do not help, the failure moves up the tree, and a larger part is restarted.
+
+## What a new value of a control changes, and how to see it
+
+supervision-changed-strategy = { $value ->
+        [0] The supervisor now restarts only the worker that failed. A worker that depends on it keeps its old address, and loses orders.
+        [1] The supervisor now restarts all workers when one fails. All get fresh addresses, but the healthy ones lose their state too.
+       *[2] The supervisor now restarts the failed worker and all later ones. Those depend on it, while the earlier ones keep running.
+    } Make Worker B fail, and then send an order.
+supervision-changed-restarts_max = { $value ->
+        [0] The supervisor now gives up at the first failure. The failure moves up the tree, where a larger part is restarted. Make a worker fail.
+       *[other] The supervisor now allows { $value ->
+                [one] one restart
+               *[other] { $value } restarts
+            } within { $period_ms }. At the next failure it gives up, and the failure moves up the tree. Make a worker fail again and again.
+    }
+supervision-changed-workers = An order now passes through { $value } workers. Each needs the address of the one that was started before it. Make one fail, and see which are restarted.

@@ -124,3 +124,25 @@ swim-goal-refute = Make a member prove that it is still alive
 swim-goal-declared-in-error = Let a member find out that it was declared faulty
     .hint = Keep a member cut off until the others list it as faulty, then heal the network.
     .shows = No timeout can tell a crash from a long silence, so a member that was wrongly removed needs a way back.
+
+## What a new value of a control changes, and how to see it
+
+swim-changed-members = The group now has { $value } members. Each still pings only one other member per period, and news travels on those pings. Crash a member, and watch the others find out.
+swim-changed-indirect = { $value ->
+        [0] A member no longer asks for help after a missing ack. One lost message is enough to suspect a healthy member.
+       *[other] After a missing ack, a member now asks { $value ->
+                [one] one helper
+               *[other] up to { $value } helpers
+            } to ping for it. One answer is enough to prevent a false alarm.
+    } Raise the loss, and watch for suspicions.
+swim-changed-suspicion_multiplier = A suspected member now has { $value ->
+        [one] one period
+       *[other] { $value } periods
+    } to object, scaled with the size of the group. { $vs_before ->
+        [below] A crash is confirmed sooner, but a healthy member is more easily declared faulty
+       *[above] A healthy member is less easily declared faulty, but a crash is confirmed later
+    }. Cut a member off briefly.
+swim-changed-loss = { $value ->
+        [0] The network no longer loses messages at random. A missing ack now means a crash, a cut or a delay. Crash a member, and watch the others find out.
+       *[other] The network now loses { $value } % of the messages. A healthy member sometimes seems not to answer, and has to refute the suspicion. Watch for false alarms.
+    }

@@ -73,3 +73,24 @@ telephone-goal-hand-over = Take a call into the other cell
 telephone-goal-drop = Lose a call by moving into a full cell
     .hint = Move Ann to Cell B, make Ben and Cleo dial, and move Ann back.
     .shows = A reservation holds in one cell only. Real networks often keep a few circuits for handovers.
+
+## What a new value of a control changes, and how to see it
+
+telephone-changed-phones = There are now { $value } phones. { $vs_circuits ->
+        [above] A cell has only { $circuits ->
+                [one] one circuit
+               *[other] { $circuits } circuits
+            }, so they cannot all talk in the same cell
+       *[other] A cell has { $circuits } circuits, which is enough for all of them
+    }. Make every phone dial.
+telephone-changed-circuits = Each cell now has { $value ->
+        [one] one circuit
+       *[other] { $value } circuits
+    }. A call keeps one to itself, so { $vs_phones ->
+        [below] the { $phones } phones cannot all talk in the same cell
+       *[other] that is enough for all { $phones } phones
+    }. Make every phone dial.
+telephone-changed-overbook = { $value ->
+        [0] A full cell refuses new calls again. The caller hears the busy tone, and the other calls are not disturbed.
+       *[1] A full cell now accepts new calls anyway. Two calls then share a circuit, which disturbs both.
+    } Start more calls than a cell has circuits.

@@ -66,3 +66,18 @@ video-goal-stall = Make the video stall
 video-goal-wasted-copy = Make the player receive a chunk that it does not need
     .hint = Let the player retry after 400 ms.
     .shows = A slow chunk looks like a lost one, and every extra copy takes bandwidth from the chunks behind it.
+
+## What a new value of a control changes, and how to see it
+
+video-changed-reservoir = The player now takes the lowest bit rate until it has more than { $value } seconds in its buffer. { $vs_before ->
+        [below] The quality rises sooner, but less is in reserve
+       *[above] More is in reserve, but the quality rises later
+    }. Slow the link down, and watch the buffer.
+video-changed-retry_ms = The player now asks again after { $value } without its chunk. { $vs_before ->
+        [below] A lost chunk is replaced sooner, but a slow one is more easily fetched twice
+       *[above] A slow chunk is less easily fetched twice, but a lost one is replaced later
+    }. Slow the link down, and watch the requests.
+video-changed-always_highest = { $value ->
+        [0] The player chooses the bit rate by its buffer again. When the buffer shrinks, it gives up quality to keep playing.
+       *[1] The player now always asks for the best quality. On a slow link, its buffer runs empty and the video stalls.
+    } Slow the link down to see it.

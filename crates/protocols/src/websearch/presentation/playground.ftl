@@ -48,3 +48,22 @@ websearch-goal-hedged = Get a fast result with the help of a replica
 websearch-goal-partial = Get a partial result
     .hint = With hedged requests off, crash a shard, search, and wait for the deadline.
     .shows = A deadline limits the wait, at the price of a few missing pages.
+
+## What a new value of a control changes, and how to see it
+
+websearch-changed-shards = { $value ->
+        [one] The index is now a single shard
+       *[other] A query now waits for { $value } shards
+    }. With { $slow_percent } slow searches in 100, about { $slow_queries } of 100 queries meet a slow shard. Search a few times, and compare how long it takes.
+websearch-changed-slow_percent = { $value ->
+        [0] No search is slow any more. Every shard that is running replies quickly.
+       *[other] A shard is now slow in { $value } of 100 searches. A query needs every shard, so about { $slow_queries } of 100 queries meet a slow one.
+    } Search a few times, and compare how long it takes.
+websearch-changed-deadline_ms = The front end now waits at most { $value }. A slow search takes { $slow_ms }, { $vs_slow_ms ->
+        [above] so there may be time to wait for it. Crash a shard, and search to get a partial result.
+       *[other] so the result comes without the pages of a slow shard, unless a replica steps in. Search until a shard is slow.
+    }
+websearch-changed-hedge = { $value ->
+        [0] The front end no longer sends hedged requests. A query has to wait for its slowest shard.
+       *[1] The front end now also asks a replica when a shard has not replied after { $hedge_after_ms }. Both are rarely slow at once.
+    } Search until a shard is slow.

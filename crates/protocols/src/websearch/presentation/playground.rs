@@ -31,8 +31,11 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     says.add(result);
     let query = now.memory(FRONT_END).and_then(Node::current_query);
     says.add(query.filter(|query| query.result.is_none()).map(|query| waiting(now, query)));
+    let all_fast_ppm =
+        (0..config.shards).fold(1_000_000_u32, |ppm, _| ppm * (100 - config.slow_percent) / 100);
+    let slow_queries = (1_005_000 - all_fast_ppm) / 10_000;
     let controls = vec![
-        Control::sizes("shards", &[1, 2, 3, 4, 20, 50, 100]).without_replay(),
+        Control::sizes("shards", &[1, 2, 3, 4, 20, 50, 100]).with("slow_queries", slow_queries),
         Control::slider("slow_percent", 0..=100),
         Control::slider("deadline_ms", 50..=500),
         Control::knob("hedge"),
