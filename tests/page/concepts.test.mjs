@@ -40,13 +40,14 @@ const heading = (page, name) => page.getByRole("heading", { level: 1, name, exac
 const caption = (page) => page.getByRole("region", { name: "In the picture" });
 const storyOf = (page) => page.getByRole("region", { name: "Story" });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
+const link = (page, name) => page.getByRole("link", { name, exact: true });
 
 test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {
   const { page, pageErrors, user } = await open(t, "");
   await page.getByRole("link", { name: "Map" }).click();
   await heading(page, "How it all hangs together").waitFor();
   await map(page).getByRole("link", { name: "Raft" }).click();
-  await heading(page, "Raft").waitFor();
+  await link(page, "See it run").click();
   await user.actOnNode("n1", "Crash");
   await user.press("Open the lab");
   await heading(page, /^Raft·/).waitFor();
@@ -57,7 +58,9 @@ test("from the first page to the map, to a concept, into the lab, and back again
   await page.goBack();
   await heading(page, /^Raft·/).waitFor();
   await page.goBack();
-  await heading(page, "Raft").waitFor();
+  await caption(page).waitFor();
+  await page.goBack();
+  await link(page, "See it run").waitFor();
   await page.goBack();
   await heading(page, "How it all hangs together").waitFor();
   await page.goBack();
@@ -68,6 +71,9 @@ test("from the first page to the map, to a concept, into the lab, and back again
 /** Looks at the page of a concept, and returns its title. */
 async function readConcept(page, user) {
   const title = await page.getByRole("heading", { level: 1 }).innerText();
+  assert.deepEqual(await cutTitles(page), [], title);
+  await page.locator(".see-it").click();
+  await page.locator(".opening, .still-figure").first().waitFor();
   const isStill = await page.getByRole("figure")
     .filter({ hasText: /takes its place|does not simulate/ })
     .isVisible();
@@ -76,9 +82,8 @@ async function readConcept(page, user) {
   assert.equal(await page.getByText("Try it.").isVisible(), !isStill, title);
   assert.ok(await page.getByRole("heading", { level: 1 }).evaluate((it) =>
     it.getBoundingClientRect().top > 0), `${title} opens at its top`);
-  assert.deepEqual(await cutTitles(page), [], title);
   const shown = page.locator(".concept-text");
-  assert.ok((await shown.innerText()).length > 1000, title);
+  assert.ok((await shown.textContent()).length > 1000, title);
   return title;
 }
 
@@ -97,7 +102,7 @@ slowTest("links lead through the course, and back to it from the concepts beside
     await heading(page, name).waitFor();
   }
   assert.equal(seen.size, Number(count));
-  const goToMap = () => page.getByRole("link", { name: "Map", exact: true }).click();
+  const goToMap = () => link(page, "Map").first().click();
   await goToMap();
   await page.getByText(new RegExp(`You have read ${seen.size} of \\d+\\.`)).waitFor();
   const unread = map(page).locator(".region-graph .concept:not(.read, .guest)");
@@ -129,8 +134,9 @@ test("a concept lights all that it builds on, and its lines end at the boxes", a
   await heading(page, "Agreement").waitFor();
   await page.mouse.move(0, 0);
   await map(page).getByRole("link", { name: "Term", exact: true }).focus();
-  assert.deepEqual((await titles(lit)).sort(), ["Consensus", "Distributed systems",
-    "Leader election", "Message passing", "Partial failure", "Quorum", "Term", "Timeout"]);
+  assert.deepEqual((await titles(lit)).sort(), ["Concurrency", "Consensus", "Distributed systems",
+    "Leader election", "Message passing", "Operating systems", "Partial failure", "Quorum", "Term",
+    "Timeout"]);
   // The style sheet and the lines agree on where the boxes are, in the grid and in the list.
   for (const width of [1030, 320]) {
     await page.setViewportSize({ width, height: 800 });
@@ -166,7 +172,7 @@ for (const reducedMotion of [...atNight("no-preference"), "reduce"]) {
   test(`a page rests at its idea, and its story asks from the start: ${reducedMotion}`,
     async (t) => {
       const { page, pageErrors, user } =
-        await open(t, "c=mutual-exclusion", { query: "", reducedMotion });
+        await open(t, "c=mutual-exclusion&run", { query: "", reducedMotion });
       const [, step] = /Step (\d+) of/.exec(await caption(page).innerText());
       assert.ok(Number(step) > 1);
       await user.waitUntilStill();
@@ -187,7 +193,7 @@ for (const reducedMotion of [...atNight("no-preference"), "reduce"]) {
 }
 
 test("the caption gives way to the story when the reader uses the run", async (t) => {
-  const { page, pageErrors, user } = await open(t, "c=raft");
+  const { page, pageErrors, user } = await open(t, "c=raft&run");
   await user.press("Crash");
   assert.ok(await caption(page).isVisible(), "a tool alone changes nothing");
   await user.node("n1").click();
@@ -202,7 +208,8 @@ test("the caption gives way to the story when the reader uses the run", async (t
 });
 
 test("on a phone the picture and its caption are on the first screen", async (t) => {
-  const { page, pageErrors } = await open(t, "c=paxos", { viewport: { width: 390, height: 844 } });
+  const viewport = { width: 390, height: 844 };
+  const { page, pageErrors } = await open(t, "c=paxos&run", { viewport });
   const { y, height } = await caption(page).getByRole("paragraph").boundingBox();
   assert.ok(y + height <= 844, `the caption ends at ${y + height}`);
   assert.deepEqual(pageErrors, []);
@@ -230,12 +237,13 @@ test("still figures are readable on a phone, and a story takes their place", asy
   const files = await readdir(new URL("../../crates/concepts/figures/", import.meta.url));
   const ids = files.filter((name) => name.endsWith(".svg")).map((name) => name.slice(0, -4));
   const sample = ids.filter((_, index) => NIGHTLY || index % 10 === 0);
-  for (const id of [...sample, "transparency"]) {
+  for (const id of [...sample, "operating-systems", "transparency"]) {
     const file = new URL(`../../crates/concepts/texts/${id}.toml`, import.meta.url);
     const text = await readFile(file, "utf8");
     const [, title] = /^title = "(.*)"/m.exec(text);
-    await page.goto(page.url().replace(/#.*/, `#c=${id}`));
+    await page.goto(page.url().replace(/#.*/, `#c=${id}&run`));
     await heading(page, title).waitFor();
+    if (await page.locator(".fold[open]").count() === 0) await page.getByText("In depth").click();
     assert.deepEqual(await page.locator(".drawing > svg").evaluate(unreadableWords), [], id);
     // With a caption of its own the run keeps its place, and the figure stands in the text.
     const showsRun = /^caption = /m.test(text);
@@ -249,7 +257,7 @@ test("still figures are readable on a phone, and a story takes their place", asy
 });
 
 test("a still figure leaves space for its whole caption", async (t) => {
-  const { page } = await open(t, "c=quorum");
+  const { page } = await open(t, "c=quorum&run");
   for (const [width, height] of [[1280, 800], [1366, 650], [1920, 1080], [360, 700]]) {
     await page.setViewportSize({ width, height });
     const [figure, drawing, caption] = await Promise.all(["", ".drawing > svg", "figcaption"]
@@ -260,7 +268,7 @@ test("a still figure leaves space for its whole caption", async (t) => {
 });
 
 slowTest("the run of a concept is large, and takes any request and other settings", async (t) => {
-  const { page, pageErrors, user } = await open(t, "c=name-service");
+  const { page, pageErrors, user } = await open(t, "c=name-service&run");
   const { width, height } = await page.locator(".stage").boundingBox();
   assert.ok(width >= 900 && height >= 580, `the stage has ${width} × ${height} pixels`);
   await user.press("Request");
@@ -284,6 +292,7 @@ slowTest("the run of a concept is large, and takes any request and other setting
   assert.ok(panel.width === 390 && panel.y > 0, "on a phone they are in sight, and as wide as it");
   await page.goto(page.url().replace("fallacies", "snapshot"));
   await heading(page, "Log compaction").waitFor();
+  await page.getByText("In depth").click();
   await user.press("Definition");
   assert.match(await page.locator(".depth-text").innerText(), /up to index i saves/, "no stars");
   assert.deepEqual(pageErrors, []);
@@ -316,26 +325,7 @@ test("the map is walked with the arrow keys, and Enter opens a concept", async (
   assert.notEqual(name, "Distributed systems");
   await page.keyboard.press("Enter");
   await heading(page, name).waitFor();
-  // The map around a concept works in the same way. What comes first is on its left.
-  await map(page).getByRole("link", { name, exact: true }).focus();
-  await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Enter");
-  await heading(page, "Distributed systems").waitFor();
   assert.deepEqual(pageErrors, []);
-});
-
-test("the concepts with the most neighbours show them all without scrolling", async (t) => {
-  for (const id of ["consensus", "replication"]) {
-    const { page } = await open(t, `c=${id}`);
-    for (const name of ["Know this first", "Its parts", "Related"]) {
-      await map(page).getByRole("heading", { name }).waitFor();
-    }
-    const inSight = await map(page).getByRole("link").evaluateAll((links) => links.map((link) => {
-      const { x, y, width, height } = link.getBoundingClientRect();
-      return document.elementFromPoint(x + width / 2, y + height - 2) === link;
-    }));
-    assert.ok(inSight.length > 12 && inSight.every(Boolean), `${id}: ${inSight}`);
-  }
 });
 
 test("the command palette finds concepts", async (t) => {
@@ -355,14 +345,14 @@ test("an unknown concept is a message, and the page works", async (t) => {
   await heading(page, /The first leader/).waitFor();
 });
 
-const PLACES = [["map", /hangs together/], ["c=raft", "Raft"],
-  ["c=map-communication", "Communication"], ["c=cloud-computing", "Cloud computing"],
-  ["c=transparency", "Transparency"]];
+const PLACES = [["map", /hangs together/], ["c=raft", "Raft"], ["c=raft&run", "Raft"],
+  ["c=map-communication", "Communication"], ["c=cloud-computing&run", "Cloud computing"],
+  ["c=transparency&run", "Transparency"]];
 const SIZES = [[320, 568, "light"],
   ...atNight([390, 844, "dark"], [1280, 800, "light"], [1920, 1080, "dark"])];
 for (const [width, height, theme] of SIZES) {
   // A region and a still figure have one layout for wide windows, and one for narrow ones.
-  for (const [place, title] of PLACES.slice(0, [1280, 320].includes(width) ? PLACES.length : 2)) {
+  for (const [place, title] of PLACES.slice(0, [1280, 320].includes(width) ? PLACES.length : 3)) {
     test(`${place} fits into ${width} pixels, and axe finds no violations`, async (t) => {
       const viewport = { width, height };
       const { page, pageErrors } =

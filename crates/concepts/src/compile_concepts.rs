@@ -187,10 +187,25 @@ mod tests {
     }
 
     #[test]
+    fn the_first_concept_has_the_neighbours_that_a_newcomer_looks_for() {
+        let map = concepts().map;
+        let around = map.neighbours(map.get(FIRST).expect("it is the first"));
+        let before: Vec<&str> = around.before.iter().map(|(_, it)| &*it.id).collect();
+        assert_eq!(before, ["concurrency", "operating-systems"]);
+        assert!(around.after.iter().any(|(_, it)| it.id == "microservices"));
+        for related in ["cloud-computing", "blockchain", "load-balancing"] {
+            assert!(around.related.iter().any(|it| it.id == related), "{related}");
+        }
+    }
+
+    #[test]
     fn every_concept_builds_on_the_first_one_and_has_an_id_that_means_nothing_else() {
         let map = concepts().map;
+        // These are also about a single computer.
+        let earlier = ["concurrency", "operating-systems", "race-condition", "transactions"];
         for ConceptSummary { id, .. } in &map.concepts {
-            assert!(map.foundations(id).iter().any(|it| it.id == FIRST), "{id}");
+            let builds_on_first = map.foundations(id).iter().any(|it| it.id == FIRST);
+            assert_eq!(builds_on_first, !earlier.contains(&&**id), "{id}");
             // These are other files, and the addresses of regions.
             assert!(!["map", "atlas", "search"].contains(&&**id) && !id.starts_with("map-"));
         }

@@ -7,6 +7,8 @@ pub(crate) enum ConceptsPage {
     Map,
     /// The page of the concept with this id, or a region of the map. It may not exist.
     Concept(String),
+    /// The page of a concept with its run or its diagram in the place of its graph.
+    Example(String),
     /// A page about courses, which `course/` draws. [`super::course_place`] says which.
     Course,
 }
@@ -16,7 +18,10 @@ impl ConceptsPage {
     pub(crate) fn in_fragment(fragment: &str) -> Option<Self> {
         match fragment.split_once('=') {
             None if fragment == "map" => Some(Self::Map),
-            Some(("c", id)) => Some(Self::Concept(id.to_owned())),
+            Some(("c", rest)) => Some(match rest.strip_suffix("&run") {
+                Some(id) => Self::Example(id.to_owned()),
+                None => Self::Concept(rest.to_owned()),
+            }),
             _ => None,
         }
     }
@@ -26,6 +31,7 @@ impl ConceptsPage {
         match self {
             Self::Map => "map".to_owned(),
             Self::Concept(id) => ["c=", id].concat(),
+            Self::Example(id) => ["c=", id, "&run"].concat(),
             Self::Course => super::course_place::COURSES_LINK.to_owned(),
         }
     }
@@ -48,7 +54,7 @@ mod tests {
         for run in ["", "p=raft&scene=first-leader", "s1=abc", "map=1", "scene=c"] {
             assert_eq!(ConceptsPage::in_fragment(run), None, "{run}");
         }
-        for place in [ConceptsPage::Map, concept] {
+        for place in [ConceptsPage::Map, concept, ConceptsPage::Example("quorum".to_owned())] {
             assert_eq!(ConceptsPage::in_fragment(&place.fragment()), Some(place));
         }
     }

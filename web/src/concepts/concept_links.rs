@@ -99,6 +99,8 @@ pub(super) fn sign(svg: &'static str) -> Html {
 pub(super) fn move_focus() -> Callback<KeyboardEvent> {
     Callback::from(|event: KeyboardEvent| {
         let direction = match event.key().as_str() {
+            // With Alt these keys go through the browser's history.
+            _ if event.alt_key() || event.meta_key() => return,
             "ArrowRight" => [1.0, 0.0],
             "ArrowLeft" => [-1.0, 0.0],
             "ArrowDown" => [0.0, 1.0],
@@ -107,10 +109,6 @@ pub(super) fn move_focus() -> Callback<KeyboardEvent> {
         };
         let Some(focused) = document().active_element() else { return };
         let Ok(Some(nav)) = focused.closest("nav") else { return };
-        let middle = |element: &Element| {
-            let area = element.get_bounding_client_rect();
-            [area.left() + area.width() / 2.0, area.top() + area.height() / 2.0]
-        };
         let here = middle(&focused);
         let distance = |link: &HtmlElement| {
             let there = middle(link);
@@ -128,6 +126,12 @@ pub(super) fn move_focus() -> Callback<KeyboardEvent> {
         event.prevent_default();
         event.stop_propagation();
     })
+}
+
+/// The middle of an element in the window.
+pub(super) fn middle(element: &Element) -> [f64; 2] {
+    let area = element.get_bounding_client_rect();
+    [area.left() + area.width() / 2.0, area.top() + area.height() / 2.0]
 }
 
 fn elements(within: &Element, name: &str) -> Vec<HtmlElement> {

@@ -8,6 +8,7 @@ use crate::base::lab::link::{library_link, library_link_at};
 use crate::base::words::{self, TextArgument};
 use crate::browser::mount_page::add_styles;
 use crate::glossary::{fetch_file, map};
+use faultline_concepts::ConceptSummary;
 use faultline_concepts::atlas::{Atlas, Region};
 use faultline_concepts::page::Page;
 use std::cell::RefCell;
@@ -21,7 +22,7 @@ const REGION: &str = "map-";
 static ATLAS: OnceLock<Atlas> = OnceLock::new();
 
 thread_local! {
-    /// The pages of the concepts that were opened, by their ids.
+    /// The pages of the concepts that were fetched, by their ids.
     static PAGES: RefCell<BTreeMap<String, Rc<Page>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
@@ -37,7 +38,7 @@ pub(super) fn page(id: &str) -> Option<Rc<Page>> {
 
 /// The region that a place shows.
 pub(super) fn region(place: &ConceptsPage) -> Option<&'static Region> {
-    let ConceptsPage::Concept(id) = place else { return None };
+    let (ConceptsPage::Concept(id) | ConceptsPage::Example(id)) = place else { return None };
     atlas()?.region(id.strip_prefix(REGION)?)
 }
 
@@ -57,7 +58,7 @@ pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
             include_str!("text.css"),
             include_str!("map.css"),
             include_str!("main_path.css"),
-            include_str!("neighbours.css"),
+            include_str!("graph.css"),
             include_str!("still_figure.css"),
         ));
     });
@@ -65,25 +66,38 @@ pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
         let Some(atlas) = fetch_file("atlas").await else { return Fetched::Unavailable };
         ATLAS.get_or_init(|| atlas);
     }
-    let is_region = region(&place).is_some();
     // A place without a run has the first scenario behind it, for the way into the lab.
-    let id = match place {
-        ConceptsPage::Concept(id) if !is_region => id,
+    let id = match &place {
+        ConceptsPage::Concept(id) | ConceptsPage::Example(id) if region(&place).is_none() => id,
         _ => return Fetched::Place(String::new()),
     };
     // The id comes from the address: only one that the map knows becomes the name of a file.
-    let Some(concept) = map().and_then(|map| map.get(&id)) else {
-        return Fetched::Unknown(words::say("page-no-concept", &[("id", TextArgument::from(id))]));
+    let Some(concept) = map().and_then(|map| map.get(id)) else {
+        let id = TextArgument::from(id.clone());
+        return Fetched::Unknown(words::say("page-no-concept", &[("id", id)]));
     };
-    if page(&id).is_none() {
-        let Some(page) = fetch_file(&id).await else { return Fetched::Unavailable };
-        PAGES.with_borrow_mut(|pages| pages.insert(id.clone(), Rc::new(page)));
+    if !fetch_page(concept).await {
+        return Fetched::Unavailable;
     }
-    remember_visit(&id);
+    remember_visit(id);
+    // The graph does not wait for the protocol of the run.
+    Fetched::Place(if super::has_run(&place) { run_link(concept) } else { String::new() })
+}
+
+/// Fetches the page of a concept unless it is there; `false` if that fails.
+pub(super) async fn fetch_page(concept: &ConceptSummary) -> bool {
+    if page(&concept.id).is_none() {
+        let Some(page) = fetch_file(&concept.id).await else { return false };
+        PAGES.with_borrow_mut(|pages| pages.insert(concept.id.clone(), Rc::new(page)));
+    }
+    true
+}
+
+/// The fragment of a link to the run of a concept, at its opening. It is empty if there is none.
+pub(super) fn run_link(concept: &ConceptSummary) -> String {
     let (protocol, scenario) = concept.live.scenario.split_once('/').unwrap_or_default();
-    let opens_at = page(&id).and_then(|page| Some(Time(page.opening.as_ref()?.at_us)));
-    let run = opens_at.map(|time| library_link_at(protocol, scenario, time, None));
-    Fetched::Place(run.unwrap_or_default())
+    let opens_at = page(&concept.id).and_then(|page| Some(Time(page.opening.as_ref()?.at_us)));
+    opens_at.map(|time| library_link_at(protocol, scenario, time, None)).unwrap_or_default()
 }
 
 /// The fragment of a link to a scenario such as `raft/first-leader`.

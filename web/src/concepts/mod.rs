@@ -1,5 +1,5 @@
-//! The concepts of the field: a map of them, and a page for each with a run that shows it.
-//! It draws what surrounds that run.
+//! The concepts of the field: a map of them, and a page for each with the graph of its neighbours
+//! and a run that shows it. It draws what surrounds that run.
 //!
 //! All of it is a chunk of the program, which fetches its texts from files beside the page. This
 //! file is the border: the first load calls nothing else.
@@ -7,7 +7,9 @@
 mod page;
 mod opening;
 mod text;
-mod neighbours;
+mod graph;
+mod graph_arrows;
+mod navigation;
 mod still_figure;
 mod request_choice;
 mod whole_map;
@@ -44,7 +46,6 @@ pub(crate) struct HtmlAroundRun {
     pub(crate) above_run: Html,
     pub(crate) over_run: Html,
     pub(crate) below_run: Html,
-    pub(crate) neighbours: Html,
 }
 
 /// The functions of the chunk.
@@ -99,6 +100,11 @@ pub(crate) fn send_request(node: NodeId) -> bool {
 pub(crate) fn concept(place: &ConceptsPage) -> Option<&'static ConceptSummary> {
     match place {
         ConceptsPage::Map | ConceptsPage::Course => None,
-        ConceptsPage::Concept(id) => glossary::map()?.get(id),
+        ConceptsPage::Concept(id) | ConceptsPage::Example(id) => glossary::map()?.get(id),
     }
+}
+
+/// Whether the place shows the run of a concept.
+pub(crate) fn has_run(place: &ConceptsPage) -> bool {
+    matches!(place, ConceptsPage::Example(_)) && concept(place).is_some_and(ConceptSummary::has_run)
 }

@@ -1,128 +1,216 @@
 //! What a place consists of: the map, one of its regions, or the page of a concept.
 
-use super::neighbours::view_neighbours;
+use super::graph::ConceptGraph;
+use super::navigation::{OpensAtTop, open_in_place};
 use super::opening::Opening;
 use super::region::RegionGraph;
 use super::request_choice::RequestChoice;
 use super::still_figure::{FigurePlace, view_figure};
-use super::text::{ConceptText, PtrEqPage};
+use super::text::{ConceptText, PtrEqPage, view_task};
 use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
+use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
-use crate::actions::user_actions::Tool;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::Time;
 use crate::base::words;
-use crate::browser::tab_title;
+use crate::browser::{page_url, tab_title};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::Header;
-use faultline_concepts::{ConceptSummary, Level};
-use gloo::utils::document;
+use crate::widgets::icons::{Icon, icon, icon_of_path};
+use crate::widgets::shared_widgets::playground_button;
+use faultline_concepts::ConceptSummary;
+use faultline_concepts::page::Page;
+use std::rc::Rc;
 use yew::prelude::*;
+
+const GRAPH_ICON: &str = "M7 2h4v4H7zM2 12h4v4H2zM12 12h4v4h-4zM9 6v3M4 12V9h10v3";
 
 /// See [`super::view`].
 pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
-    let top = html! { <OpensAtTop place={props.place.fragment()} /> };
-    let header = html! { <Header send={props.send.clone()} /> };
     let opened = super::concept(props.place).and_then(|it| Some((it, fetch::page(&it.id)?)));
-    let Some((concept, page)) = opened else {
-        let region = fetch::region(props.place);
-        tab_title::set(&region.map_or_else(|| words::plain("page-map"), |it| it.title.clone()));
-        let map = match region {
-            Some(region) => html! { <RegionGraph key={region.id.clone()} {region} /> },
-            None => html! { <WholeMap /> },
-        };
-        return HtmlAroundRun {
-            class: "with-map without-run",
-            header,
-            above_run: html! { <>{ top }{ map }</> },
-            ..Default::default()
-        };
-    };
+    let Some((concept, page)) = opened else { return view_map(props) };
     if course_place::open().is_none() {
         tab_title::set(&concept.title);
     }
-    let figure = fetch::atlas().and_then(|atlas| atlas.figure(&concept.id));
-    let place = match &page.opening {
-        None => FigurePlace::InsteadOfRun,
-        Some(opening) if opening.caption.is_empty() => FigurePlace::BeforeRun,
-        Some(_) => FigurePlace::InText,
+    let page = ConceptPage { props, concept, page };
+    match props.place {
+        ConceptsPage::Example(_) => page.with_example(),
+        _ if page_url::view_options().is_figure() => page.as_figure(),
+        _ => page.with_graph(),
+    }
+}
+
+fn view_map(props: &PlaceProps<'_>) -> HtmlAroundRun {
+    let region = fetch::region(props.place);
+    tab_title::set(&region.map_or_else(|| words::plain("page-map"), |it| it.title.clone()));
+    let map = match region {
+        Some(region) => html! { <RegionGraph key={region.id.clone()} {region} /> },
+        None => html! { <WholeMap /> },
     };
-    let mut figure = figure.map(|it| view_figure(it, &page.drawing, place));
-    let in_text = figure.take_if(|_| matches!(place, FigurePlace::InText));
-    let opening = page.opening.as_ref().map(|opening| {
-        let lab = props.lab.clone();
-        html! {
-            <Opening key={opened_runs()} scenario={concept.live.scenario.as_str()}
-                moment={Time(opening.at_us)} caption={opening.caption.clone()}
-                figure={figure.take()} view_version={lab.view_version(0)} {lab}
-                send={props.send.clone()} />
-        }
-    });
-    let (key, send) = (concept.id.clone(), props.send.clone());
-    let requests = (props.tool == Some(Tool::Request)).then(|| {
-        html! { <RequestChoice key={key.clone()} lab={props.lab.clone()} send={send.clone()} /> }
-    });
     HtmlAroundRun {
-        class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
-        header,
-        above_run: html! {
-            <>
-                { top }
-                { view_head(concept) }
-                <>{ for figure }</>
-            </>
-        },
-        over_run: requests.unwrap_or_default(),
-        below_run: html! {
-            <>
-                <div class="opening-area">{ for opening }</div>
-                <ConceptText {key} {concept} page={PtrEqPage(page)} figure={in_text} {send} />
-            </>
-        },
-        neighbours: view_neighbours(concept),
+        class: "with-map without-run",
+        header: html! { <Header send={props.send.clone()} /> },
+        above_run: html! { <><OpensAtTop place={props.place.fragment()} />{ map }</> },
+        ..Default::default()
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct OpensAtTopProps {
-    place: String,
+/// The page of a concept: a column of text beside either its graph or its example.
+struct ConceptPage<'a> {
+    props: &'a PlaceProps<'a>,
+    concept: &'static ConceptSummary,
+    page: Rc<Page>,
 }
 
-/// Scrolls to the top when another place is shown.
-#[component]
-fn OpensAtTop(props: &OpensAtTopProps) -> Html {
-    use_effect_with(props.place.clone(), |_| {
-        // Which of the two scrolls depends on the width of the window.
-        for scrolled in [".place", ".place > .column"] {
-            if let Ok(Some(element)) = document().query_selector(scrolled) {
-                element.set_scroll_top(0);
-            }
+impl ConceptPage<'_> {
+    fn with_graph(&self) -> HtmlAroundRun {
+        let (concept, send) = (self.concept, self.props.send.clone());
+        let label = if self.opens_with_run() { "page-see-it-run" } else { "page-see-example" };
+        let button = self.link_to(self.example(), "primary-button see-it", icon(Icon::Play), label);
+        // The run of the concept is not open yet, so the header has to ask for it.
+        let run = fetch::run_link(concept);
+        let of_header = send.reform(move |action| match action {
+            UserAction::OpenLab => UserAction::Request(ScenarioRequest::link(run.clone())),
+            action => action,
+        });
+        HtmlAroundRun {
+            class: "with-concept without-run",
+            header: html! { <Header send={of_header} /> },
+            above_run: self.view_above(html! { <ConceptGraph {concept} is_figure=false {send} /> }),
+            over_run: Html::default(),
+            below_run: self.view_below(button),
         }
-    });
-    Html::default()
-}
-
-/// The region and the level of a concept, its title, and what it is.
-fn view_head(concept: &ConceptSummary) -> Html {
-    let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
-    html! {
-        <div class="concept-head">
-            <div class="breadcrumb">
-                if let Some(region) = region {
-                    <a href={fetch::region_link(region)}>{ &region.title }</a>
-                }
-                <span>{ words::plain(level_word(concept.level)) }</span>
-            </div>
-            <h1>{ &concept.title }</h1>
-            <p>{ &concept.sentence }</p>
-        </div>
     }
-}
 
-fn level_word(level: Level) -> &'static str {
-    match level {
-        Level::Beginner => "page-level-beginner",
-        Level::Intermediate => "page-level-intermediate",
-        Level::Advanced => "page-level-advanced",
+    fn with_example(&self) -> HtmlAroundRun {
+        let PlaceProps { lab, tool, send, .. } = *self.props;
+        let concept = self.concept;
+        let opening = self.page.opening.as_ref().map(|opening| {
+            html! {
+                <Opening key={opened_runs()} scenario={concept.live.scenario.as_str()}
+                    moment={Time(opening.at_us)} caption={opening.caption.clone()}
+                    figure={self.figure_at(FigurePlace::BeforeRun)} lab={lab.clone()}
+                    view_version={lab.view_version(0)} send={send.clone()} />
+            }
+        });
+        let requests = (tool == Some(Tool::Request)).then(|| {
+            let key = concept.id.clone();
+            html! { <RequestChoice {key} lab={lab.clone()} send={send.clone()} /> }
+        });
+        let protocol = concept.live.scenario.split('/').next().filter(|_| concept.has_run());
+        HtmlAroundRun {
+            class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
+            header: html! { <Header send={send.clone()} /> },
+            above_run: self
+                .view_above(self.figure_at(FigurePlace::InsteadOfRun).unwrap_or_default()),
+            over_run: requests.unwrap_or_default(),
+            below_run: self.view_below(html! {
+                <>
+                    <div class="opening-area">{ for opening }</div>
+                    { view_task(&concept.live.task, send) }
+                    { playground_button(send, protocol, "to-playground", "page-playground-go") }
+                </>
+            }),
+        }
+    }
+
+    /// The graph alone, with the sentence of its centre as the caption.
+    fn as_figure(&self) -> HtmlAroundRun {
+        let (concept, send) = (self.concept, self.props.send.clone());
+        let href = page_url::share_url(&self.props.place.fragment(), "");
+        let open = words::plain("page-concept-open");
+        HtmlAroundRun {
+            class: "with-map without-run graph-alone",
+            above_run: html! {
+                <>
+                    <ConceptGraph {concept} is_figure=true {send} />
+                    <div class="graph-caption">
+                        <h1 class="visually-hidden">{ &concept.title }</h1>
+                        <p>{ &concept.sentence }</p>
+                        <a class="quiet-button" {href} target="_blank" title={open.clone()}
+                            aria-label={open}>{ icon(Icon::Open) }</a>
+                    </div>
+                </>
+            },
+            ..Default::default()
+        }
+    }
+
+    /// The way back to the map, the title, what the concept is, and the tabs with their `picture`.
+    fn view_above(&self, picture: Html) -> Html {
+        let concept = self.concept;
+        let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
+        let graph = ConceptsPage::Concept(concept.id.clone());
+        let example = if self.opens_with_run() { "page-tab-run" } else { "page-tab-example" };
+        html! {
+            <>
+                <OpensAtTop place={self.props.place.fragment()} />
+                <div class="concept-head">
+                    <div class="breadcrumb">
+                        <a href="#map">{ words::plain("page-map") }</a>
+                        if let Some(region) = region {
+                            <a href={fetch::region_link(region)}>{ &region.title }</a>
+                        }
+                    </div>
+                    <h1>{ &concept.title }</h1>
+                    <p>{ &concept.sentence }</p>
+                </div>
+                <div class="concept-tabs">
+                    { self.link_to(graph, "quiet-button", icon_of_path(GRAPH_ICON),
+                        "page-neighbours") }
+                    { self.link_to(self.example(), "quiet-button", icon(Icon::Play), example) }
+                    <a class="quiet-button to-map" href="#map">
+                        { words::plain("page-whole-map") }
+                    </a>
+                </div>
+                { picture }
+            </>
+        }
+    }
+
+    /// The text keeps its place in the document, so that what is unfolded stays so.
+    fn view_below(&self, first: Html) -> Html {
+        html! {
+            <>
+                <div>{ first }</div>
+                <ConceptText concept={self.concept} page={PtrEqPage(self.page.clone())}
+                    figure={self.figure_at(FigurePlace::InText)} send={self.props.send.clone()} />
+            </>
+        }
+    }
+
+    /// A link to one of the two tabs. In a course both are the same item.
+    fn link_to(&self, place: ConceptsPage, class: &'static str, icon: Html, label: &str) -> Html {
+        let href = ["#", &place.fragment()].concat();
+        let current = (place == *self.props.place).then_some("true");
+        let onclick = course_place::open().map(|_| open_in_place(place, self.props.send));
+        html! {
+            <a {class} {href} aria-current={current} {onclick}>{ icon }{ words::plain(label) }</a>
+        }
+    }
+
+    fn example(&self) -> ConceptsPage {
+        ConceptsPage::Example(self.concept.id.clone())
+    }
+
+    fn figure_place(&self) -> FigurePlace {
+        match &self.page.opening {
+            None => FigurePlace::InsteadOfRun,
+            Some(opening) if opening.caption.is_empty() => FigurePlace::BeforeRun,
+            Some(_) => FigurePlace::InText,
+        }
+    }
+
+    /// Whether the example begins with the run, and not with a diagram.
+    fn opens_with_run(&self) -> bool {
+        self.figure_place() == FigurePlace::InText
+    }
+
+    /// The diagram of the concept, if it has one that belongs at this place.
+    fn figure_at(&self, place: FigurePlace) -> Option<Html> {
+        let figure = fetch::atlas()?.figure(&self.concept.id)?;
+        (self.figure_place() == place).then(|| view_figure(figure, &self.page.drawing, place))
     }
 }

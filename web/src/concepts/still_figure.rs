@@ -6,7 +6,7 @@ use faultline_concepts::atlas::{FigureCard, FigureRow, StillFigure};
 use yew::prelude::*;
 
 /// Where a figure stands.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum FigurePlace {
     /// The concept has no run.
     InsteadOfRun,

@@ -1,8 +1,7 @@
-//! The text of a concept: what to try, four depths, and all that follows them.
+//! The text of a concept: four depths, mistakes, questions and stories, all folded away.
 
 use super::fetch::scenario_link;
 use super::linked_text::paragraphs;
-use super::neighbours::view_neighbours;
 use crate::actions::concepts_page::link;
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
@@ -11,11 +10,12 @@ use crate::base::lab::{library, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary;
-use crate::widgets::shared_widgets::playground_button;
+use crate::widgets::icons::{Icon, icon};
 use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
 use faultline_lab::problem::kinds_for_concept;
 use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// A page that is fetched once: comparing its address is enough.
@@ -36,57 +36,85 @@ pub(super) struct Props {
     pub(super) send: Callback<UserAction>,
 }
 
-/// The depths of a text, with their names in the browser's storage.
-const DEPTHS: [(&str, &str); 4] = [
-    ("child", "page-depth-child"),
+/// The name of the depth for a child in the browser's storage. It has a fold of its own.
+const CHILD: &str = "child";
+/// The other depths, with their names there.
+const DEPTHS: [(&str, &str); 3] = [
     ("intuition", "page-depth-intuition"),
     ("definition", "page-depth-definition"),
     ("deep", "page-depth-deep"),
 ];
 
-/// Everything below the story.
+/// The folds, and the link to what comes next.
 #[component]
 pub(super) fn ConceptText(props: &Props) -> Html {
     let saved = || {
         let depth = load_setting(StorageKey::Depth);
-        DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or(1)
+        DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or_default()
     };
     let depth = use_state(saved);
+    let starts_for_child =
+        use_memo((), |()| load_setting(StorageKey::Depth).as_deref() == Some(CHILD));
+    let other = DEPTHS[*depth].0;
+    let ontoggle = Callback::from(move |event: Event| {
+        let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
+        // Without storage the fold is closed after a reload.
+        let _ = save_setting(StorageKey::Depth, if is_open { CHILD } else { other });
+    });
     let (concept, text) = (props.concept, &props.page.0.text);
     let tab = |(place, (name, word)): (usize, &(&'static str, &str))| {
         let (depth, name) = (depth.clone(), *name);
         let chosen = (*depth == place).to_string();
         let onclick = Callback::from(move |_: MouseEvent| {
             depth.set(place);
-            // Without storage the choice lasts until another page is opened.
+            // Without storage the choice lasts until the reader leaves the concepts.
             let _ = save_setting(StorageKey::Depth, name);
         });
         html! {
             <button type="button" aria-pressed={chosen} {onclick}>{ words::plain(word) }</button>
         }
     };
-    let shown = [&text.child, &text.intuition, &text.definition, &text.deep_dive][*depth];
-    let protocol = concept.live.scenario.split('/').next().filter(|_| concept.has_run());
-    html! {
-        <div class="concept-text">
-            { view_neighbours(concept) }
+    let shown = [&text.intuition, &text.definition, &text.deep_dive][*depth];
+    let in_depth = html! {
+        <>
             <>{ for props.figure.clone() }</>
-            { view_task(&concept.live.task, &props.send) }
-            { playground_button(&props.send, protocol, "to-playground", "page-playground-go") }
-            { view_own_diagram(concept) }
             <div class="depths" role="group" aria-label={words::plain("page-depths")}>
                 { for DEPTHS.iter().enumerate().map(tab) }
             </div>
             <div class="depth-text">{ paragraphs(shown, concept) }</div>
-            { view_misconceptions(text) }
-            { view_questions(text) }
-            { view_problems(concept) }
-            { view_scenarios(concept) }
             { view_systems(text) }
             { view_terms(concept) }
-            { view_next(concept, &props.send) }
             { view_sources(text) }
+        </>
+    };
+    let questions = html! {
+        <>{ view_questions(text) }{ view_problems(concept) }{ view_own_diagram(concept) }</>
+    };
+    let fold = |title: &str, content: Html| {
+        html! { <details class="fold">{ view_folded(concept, title, content) }</details> }
+    };
+    html! {
+        <div class="concept-text">
+            <details class="fold" open={*starts_for_child} {ontoggle}>
+                { view_folded(concept, "page-depth-child", paragraphs(&text.child, concept)) }
+            </details>
+            { fold("page-in-depth", in_depth) }
+            { fold("page-misconceptions", view_misconceptions(text)) }
+            { fold("page-questions", questions) }
+            { fold("page-similar-stories", view_scenarios(concept)) }
+            { view_next(concept, &props.send) }
         </div>
+    }
+}
+
+/// The title and the content of a fold. The fold stays open for the next concept, and the key
+/// closes the answers within it.
+fn view_folded(concept: &'static ConceptSummary, title: &str, content: Html) -> Html {
+    html! {
+        <>
+            <summary>{ words::plain(title) }{ icon(Icon::Chevron) }</summary>
+            <div key={concept.id.as_str()}>{ content }</div>
+        </>
     }
 }
 
@@ -103,7 +131,7 @@ fn view_own_diagram(concept: &ConceptSummary) -> Html {
 }
 
 /// What to try in the run, if there is one. Where it names the settings, it has a button for them.
-fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html {
+pub(super) fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html {
     let settings = words::plain("page-settings");
     let text = task.split_once(&settings).map_or_else(
         || html! { task },
@@ -144,24 +172,14 @@ fn view_misconceptions(text: &Text) -> Html {
             <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }<>{ for see }</></p></li>
         }
     };
-    html! {
-        <section>
-            <h2>{ words::plain("page-misconceptions") }</h2>
-            <ul class="misconceptions">{ for text.misconceptions.iter().map(item) }</ul>
-        </section>
-    }
+    html! { <ul class="misconceptions">{ for text.misconceptions.iter().map(item) }</ul> }
 }
 
 fn view_questions(text: &Text) -> Html {
     let item = |it: &faultline_concepts::Question| {
         html! { <details><summary>{ &it.question }</summary><p>{ &it.answer }</p></details> }
     };
-    html! {
-        <section>
-            <h2>{ words::plain("page-questions") }</h2>
-            <>{ for text.questions.iter().map(item) }</>
-        </section>
-    }
+    text.questions.iter().map(item).collect()
 }
 
 /// Links to the kinds of problem that practise the concept.
@@ -186,7 +204,6 @@ fn view_problems(concept: &ConceptSummary) -> Html {
 
 /// Links to the scenarios that show the concept.
 fn view_scenarios(concept: &ConceptSummary) -> Html {
-    let title = if concept.has_run() { "page-see-it-happen" } else { "page-similar-stories" };
     let rows = library();
     let link = |scenario: &String| {
         let (protocol, id) = scenario.split_once('/')?;
@@ -198,12 +215,7 @@ fn view_scenarios(concept: &ConceptSummary) -> Html {
             </a></li>
         })
     };
-    html! {
-        <section>
-            <h2>{ words::plain(title) }</h2>
-            <ul class="scenario-cards">{ for concept.more.iter().filter_map(link) }</ul>
-        </section>
-    }
+    html! { <ul class="scenario-cards">{ for concept.more.iter().filter_map(link) }</ul> }
 }
 
 fn view_systems(text: &Text) -> Html {
@@ -264,7 +276,6 @@ fn view_next(concept: &ConceptSummary, send: &Callback<UserAction>) -> Html {
             <a class="next-concept" href={link(&next.id)}>
                 <small>{ title }</small>
                 <b>{ &next.title }</b>
-                <span>{ &next.sentence }</span>
             </a>
         }
     });

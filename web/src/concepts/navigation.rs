@@ -1,0 +1,49 @@
+//! Going from one page about concepts to another.
+
+use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::course_place;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::user_actions::UserAction;
+use gloo::utils::document;
+use yew::prelude::*;
+
+/// Makes a link open its place without a change of the address, and without leaving a course.
+pub(super) fn open_in_place(
+    place: ConceptsPage,
+    send: &Callback<UserAction>,
+) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |event: MouseEvent| {
+        // With these keys the link opens in another tab or window.
+        if event.ctrl_key() || event.meta_key() || event.shift_key() {
+            return;
+        }
+        event.prevent_default();
+        send.emit(UserAction::Request(ScenarioRequest {
+            adds_to_history: false,
+            course: course_place::open(),
+            ..ScenarioRequest::link(place.fragment())
+        }));
+    })
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) place: String,
+}
+
+/// Scrolls to the top when another place is shown.
+#[component]
+pub(super) fn OpensAtTop(props: &Props) -> Html {
+    use_effect_with(props.place.clone(), |_| scroll_to_top());
+    Html::default()
+}
+
+pub(super) fn scroll_to_top() {
+    // Which of them scrolls depends on the width of the window.
+    for scrolled in [".place", ".place > .column", ".concept-graph"] {
+        if let Ok(Some(element)) = document().query_selector(scrolled) {
+            element.set_scroll_top(0);
+        }
+    }
+}
