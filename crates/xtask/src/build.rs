@@ -109,6 +109,9 @@ pub(crate) fn sources() -> Result<Vec<PathBuf>> {
             .map(paths::in_repo)
             .to_vec();
     files.push(paths::in_repo("examples/course.toml"));
+    for folder in ["examples/scripts", "examples/tours"] {
+        files.extend(build_fingerprint::files_under(&paths::in_repo(folder))?);
+    }
     files.push(paths::in_repo("packages/npm/scripts.mjs"));
     files.extend(build_fingerprint::files_under(&paths::in_repo("packages/npm/src"))?);
     files.extend(build_fingerprint::files_under(&paths::in_repo("web"))?);

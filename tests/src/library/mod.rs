@@ -32,6 +32,9 @@ mod stories_in_motion;
 #[cfg(not(feature = "selection"))]
 mod story_editor;
 mod tasks;
+mod thumbnails;
+#[cfg(not(feature = "selection"))]
+mod tours;
 mod views;
 #[cfg(not(feature = "selection"))]
 mod why;

@@ -9,4 +9,5 @@ pub(crate) mod handover;
 pub(crate) mod keyboard_shortcuts;
 pub(crate) mod page_turn;
 pub(crate) mod scenario_request;
+pub(crate) mod tour_place;
 pub(crate) mod user_actions;

@@ -2,8 +2,9 @@
 
 use super::concepts_page::ConceptsPage;
 use super::course_place::CoursePlace;
+use super::tour_place::TourPlace;
 use crate::base::lab::link;
-use crate::browser::page_url;
+use crate::browser::{loader, page_url};
 use std::rc::Rc;
 
 /// The fragment that opens the editor of scripts.
@@ -23,6 +24,8 @@ pub(crate) struct ScenarioRequest {
     pub(crate) undo_links: Vec<String>,
     /// Its place in a course. That is known once it is loaded: see `opening/scenario_loading.rs`.
     pub(crate) course: Option<Rc<CoursePlace>>,
+    /// Its place in a tour. Loading finds it, unless it is given.
+    pub(crate) tour: Option<TourPlace>,
 }
 
 /// Where a scenario comes from.
@@ -34,6 +37,8 @@ pub(crate) enum Source {
     File(Rc<[u8]>),
     /// The map or the page of a concept, with the run that it shows.
     ConceptsPage(ConceptsPage),
+    /// The run of the first screen.
+    FirstScreen,
 }
 
 /// What the user sees of a scenario that is not open yet.
@@ -50,8 +55,9 @@ pub(crate) enum OpeningStatus {
 
 impl ScenarioRequest {
     fn of(source: Source) -> Self {
-        let (undo_links, script, course) = (Vec::new(), None, None);
-        Self { source, adds_to_history: true, opens_editor: false, script, undo_links, course }
+        let (undo_links, script, course, tour) = (Vec::new(), None, None, None);
+        let (adds_to_history, opens_editor) = (true, false);
+        Self { source, adds_to_history, opens_editor, script, undo_links, course, tour }
     }
 
     /// The editor of scripts, with this text or else with the user's own.
@@ -78,7 +84,10 @@ impl ScenarioRequest {
 
     /// The scenario that the address names now.
     pub(crate) fn address() -> Self {
-        Self { adds_to_history: false, ..Self::link(page_url::link()) }
+        let is_first = page_url::fragment().is_empty() && loader::has_first_screen();
+        let request =
+            if is_first { Self::of(Source::FirstScreen) } else { Self::link(page_url::link()) };
+        Self { adds_to_history: false, ..request }
     }
 
     /// The scenario of a link from the embedding page, which cannot lead to a concept.
@@ -95,7 +104,7 @@ impl ScenarioRequest {
     pub(crate) fn place(&self) -> Option<&ConceptsPage> {
         match &self.source {
             Source::ConceptsPage(place) => Some(place),
-            Source::Link(_) | Source::File(_) => None,
+            Source::Link(_) | Source::File(_) | Source::FirstScreen => None,
         }
     }
 

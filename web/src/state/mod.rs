@@ -7,4 +7,5 @@ pub(crate) mod progress;
 pub(crate) mod reached_goals;
 pub(crate) mod shown_run;
 pub(crate) mod story_drafts;
+pub(crate) mod tours;
 pub(crate) mod typed_texts;

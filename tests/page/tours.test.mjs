@@ -1,0 +1,208 @@
+// The tours: from the first screen to the recap, with any input, and with no dead end.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { atNight, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import { tourLink } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+import { waitForRedraw } from "./timing.mjs";
+
+const MAIN = ".tour .story-controls .story-continue";
+const PHONE = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
+const STEPS_MAX = 60;
+
+async function open(t, address = "", options = {}) {
+  const site = await servePage(t);
+  const profile = { reducedMotion: "reduce", ...options };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], profile);
+  await page.goto(site + address);
+  const card = page.locator(".tour .current");
+  /** Does something, and waits until the run has reached another caption. */
+  const changed = async (act) => {
+    const before = await card.innerText();
+    await act();
+    await page.waitForFunction((before) =>
+      (document.querySelector(".tour .current[aria-current]")?.innerText ?? before) !== before,
+    before);
+  };
+  const has = async (selector) => (await page.locator(selector).count()) > 0;
+  /** Gives the first answer, or else presses the main button. */
+  const goOn = async (press = (page, selector) => page.locator(selector).first().click()) => {
+    const asks = await has(".tour .answer:enabled");
+    await changed(() => press(page, asks ? ".tour .answer" : MAIN));
+    if (asks) await page.locator(".tour-verdict").waitFor();
+  };
+  return { page, pageErrors, site, card, changed, has, goOn };
+}
+
+/** The words on the screen, and how far the buttons reach beyond it. */
+function measure(page) {
+  return page.evaluate(() => {
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    let words = 0;
+    while (walker.nextNode()) {
+      const element = walker.currentNode.parentElement;
+      const isShown = element.checkVisibility({ visibilityProperty: true })
+        && element.getBoundingClientRect().width > 1 && !element.closest(".visually-hidden")
+        && getComputedStyle(element).fontSize !== "0px";
+      if (isShown) words += walker.currentNode.data.match(/\S*[\p{L}\p{N}]\S*/gu)?.length ?? 0;
+    }
+    const buttons = document.querySelector(".tour .story-controls").getBoundingClientRect();
+    return { words, overflow: buttons.bottom - innerHeight };
+  });
+}
+
+/** Tabs to an element, and presses it. */
+async function pressByKeys(page, selector) {
+  const isThere = () => page.evaluate((it) => document.activeElement.matches(it), selector);
+  for (let presses = 0; !(await isThere()); presses += 1) {
+    assert.ok(presses < 40, `Tab does not reach ${selector}`);
+    await page.keyboard.press(selector.includes(".answer") && presses < 3 ? "Shift+Tab" : "Tab");
+  }
+  await page.keyboard.press("Enter");
+}
+
+const INPUTS = {
+  mouse: [{}, (page, selector) => page.locator(selector).first().click()],
+  keyboard: [{}, pressByKeys],
+  phone: [PHONE, (page, selector) => page.locator(selector).first().tap()],
+};
+const BY_DAY = [["raft", "mouse"], ["paxos", "keyboard"], ["rumour", "phone"]];
+const AT_NIGHT = atNight(["raft", "keyboard"], ["raft", "phone"], ["paxos", "mouse"],
+  ["paxos", "phone"], ["rumour", "mouse"], ["rumour", "keyboard"]);
+
+for (const [tour, input] of [...BY_DAY, ...AT_NIGHT]) {
+  test(`the tour of ${tour} is read to its recap: ${input}`, async (t) => {
+    const [profile, press] = INPUTS[input];
+    const { page, pageErrors, card, has, goOn } = await open(t, "", profile);
+    await tourLink(page).waitFor();
+    const link = `a[href="#tour=${tour}"]`;
+    if (!(await page.locator(link).first().isVisible())) await press(page, ".menu-button");
+    await press(page, input === "keyboard" ? link : `${link}:visible`);
+    await card.waitFor();
+    const words = [];
+    while (!(await has(".tour.recap"))) {
+      assert.ok(words.length < STEPS_MAX, "the tour does not end");
+      await waitForRedraw(page);
+      const seen = await measure(page);
+      words.push(seen.words);
+      assert.ok(seen.overflow <= 1, `the caption does not fit: ${await card.innerText()}`);
+      await goOn(press);
+    }
+    words.sort((one, other) => one - other);
+    const median = words[words.length >> 1];
+    t.diagnostic(`${words.length} steps; words: median ${median}, most ${words.at(-1)}`);
+    assert.ok(words.length > 20 && median <= 80, `${words}`);
+    assert.equal(await page.locator(".tour-ways button").count(), 3);
+    assert.equal(await page.locator(".tour-chapters .icon").count(), 5);
+    assert.deepEqual(await axeViolations(page), []);
+    await press(page, ".tour-ways .primary-button");
+    await page.locator(".with-playground").waitFor();
+    assert.equal(await page.locator(`.header-bar ${link}`).count(), 0, "it is finished");
+    assert.deepEqual(pageErrors, []);
+  });
+}
+
+test("a tour remembers its step, and Back crosses its scripts", async (t) => {
+  const { page, site, card, changed } = await open(t, "#tour=raft&chapter=2");
+  const first = await card.innerText();
+  await changed(() => page.locator(".node-button").first().click());
+  const second = await card.innerText();
+  await page.goto(`${site}?theme=dark#tour=raft`);
+  assert.equal(await card.innerText(), second);
+  assert.deepEqual(await axeViolations(page), []);
+  await changed(() => page.keyboard.press("PageUp"));
+  assert.equal(await card.innerText(), first);
+  await changed(() => page.locator(".story-back").click());
+  assert.match(await card.innerText(), /consensus/);
+  await page.waitForURL(/chapter=1$/);
+  // Its question was passed over, and can still be answered.
+  await changed(() => page.locator(".story-back").click());
+  await changed(() => page.locator(".story-back").click());
+  await page.locator(".tour .answer:enabled").first().waitFor();
+});
+
+test("a failed task gives a hint, and can be tried again", async (t) => {
+  const { page, card, has, goOn } = await open(t, "#tour=raft&chapter=3");
+  await card.waitFor();
+  while (!(await has(".tour .exercise"))) await goOn();
+  const crash = (node) => page.locator(`.node-button[data-node=${node}]`).click();
+  await crash("n2");
+  await card.getByRole("button", { name: "Run and watch" }).click();
+  await card.getByText("Hint:").waitFor();
+  await page.locator(".story-back").click();
+  for (const node of ["n2", "n3", "n5"]) await crash(node);
+  await page.locator(".tour .exercise.done").waitFor();
+  await goOn();
+  assert.match(await card.innerText(), /heartbeats/);
+});
+
+const TASKS = [["raft", 4, ["n2"]], ["paxos", 2, ["n3", "n5"]], ["rumour", 3, ["n1", "n4", "n5"]]];
+for (const [tour, chapter, nodes] of TASKS) {
+  test(`the task in chapter ${chapter} of ${tour} can be solved`, async (t) => {
+    const { page, card, has, goOn } = await open(t, `#tour=${tour}&chapter=${chapter}`);
+    await card.waitFor();
+    while (!(await has(".tour .exercise"))) await goOn();
+    for (const node of nodes) await page.locator(`.node-button[data-node=${node}]`).click();
+    await page.locator(".tour .exercise.done").waitFor();
+  });
+}
+
+test("a frame shows one chapter, and a wrong link says what is wrong", async (t) => {
+  const address = "?embed=1#tour=gossip&chapter=4";
+  const { page, site, card, has, goOn } = await open(t, address);
+  const first = await card.innerText();
+  assert.equal(await page.locator(".tour-chapters li").count(), 1);
+  while (await has(`${MAIN}.primary-button`)) await goOn();
+  await goOn();
+  assert.equal(await card.innerText(), first);
+  assert.equal(await page.evaluate(() => localStorage.getItem("faultline-tour-rumour")), null);
+  await page.goto(`${site}#tour=raft&chapter=9`);
+  await page.getByText("the tour has 5 chapters").waitFor();
+  await page.goto(`${site}#tour=<b>`);
+  await page.getByText("there is no tour").waitFor();
+});
+
+test("Share offers the tour, its chapter, and its script", async (t) => {
+  const { page, site } = await open(t, "#tour=paxos&chapter=3");
+  await page.getByRole("button", { name: "Share" }).click();
+  const fields = page.locator("dialog textarea");
+  await fields.first().waitFor();
+  const [link, whole, chapter] = await fields.evaluateAll((all) => all.map((it) => it.value));
+  assert.equal(link, `${site}#tour=paxos&chapter=3`);
+  assert.match(whole, /embed=1[^"]*#tour=paxos"/);
+  assert.match(chapter, /embed=1[^"]*#tour=paxos&chapter=3"/);
+  await page.getByRole("button", { name: "Edit a copy of this script" }).click();
+  await page.locator(".with-script").getByText("title Higher ballots").waitFor();
+});
+
+const KEYS = ["PageDown", "PageDown", "PageUp", "Space", "ArrowRight", "ArrowLeft", "End", "Home",
+  "Control+z", "Shift+L", "n", "w", "m", "Escape", "Delete"];
+
+for (const [seed, tour] of [[1, "raft"], ...atNight([2, "paxos"], [3, "rumour"], [4, "raft"])]) {
+  test(`no random action leads to a dead end: ${tour}, seed ${seed}`, async (t) => {
+    const { page, pageErrors, card, has } = await open(t, `#tour=${tour}`);
+    await card.waitFor();
+    let state = seed;
+    const below = (count) => (state = state * 48_271 % 2_147_483_647) % count;
+    const clickAny = (selector) => page.evaluate(([selector, draw]) => {
+      const all = document.querySelectorAll(selector);
+      all[draw % all.length]?.click();
+    }, [selector, below(1_000)]);
+    const actions = [
+      () => page.keyboard.press(KEYS[below(KEYS.length)]),
+      () => clickAny(".node-button"),
+      () => clickAny(".tour:not(.recap) .current button, .tour .story-back"),
+    ];
+    // Two random actions for every three presses of a clicker, which alone has to reach the end.
+    for (let round = 0; !(await has(".tour.recap")); round += 1) {
+      assert.ok(round < 3 * STEPS_MAX, `stuck at: ${await card.innerText()}`);
+      for (let count = 0; count < 2; count += 1) await actions[below(actions.length)]();
+      await page.evaluate(() => document.activeElement.blur());
+      for (let count = 0; count < 3; count += 1) await page.keyboard.press("PageDown");
+      assert.notEqual((await card.innerText()).trim(), "");
+    }
+    assert.equal(await page.getByRole("alert").count(), 0);
+    assert.deepEqual(pageErrors, []);
+  });
+}

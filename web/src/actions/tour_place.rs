@@ -1,0 +1,13 @@
+//! Where in a tour the page is. `tour/` says what that means.
+
+/// A step of one of a tour's scripts. Both count from 0.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct TourPlace {
+    /// The id of the protocol that the tour is about.
+    pub(crate) protocol: &'static str,
+    pub(crate) script: usize,
+    /// The step at which the script opens; the last one if there are fewer.
+    pub(crate) step: usize,
+    /// Whether a frame shows only the chapter of this script.
+    pub(crate) is_one_chapter: bool,
+}

@@ -1,0 +1,42 @@
+//! When a tour stands beside the run.
+
+use super::RunPage;
+use super::screen::Screen;
+use crate::actions::tour_place::TourPlace;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::pages::page::Page;
+use crate::tour::{self, TourChunk};
+use yew::Html;
+
+impl RunPage {
+    /// The functions of tours and the place in one, if one is open.
+    pub(super) fn tour(&self) -> Option<(&'static TourChunk, TourPlace)> {
+        let Screen::Tour(place) = self.screen else { return None };
+        Some((tour::tour::loaded()?, place))
+    }
+
+    /// What an action means on this screen.
+    pub(super) fn meaning(&self, action: UserAction) -> UserAction {
+        match self.tour() {
+            Some((tour, place)) => (tour.meaning)(action, place, &self.lab),
+            None => action,
+        }
+    }
+
+    /// Goes to what lies after the story, or else before it.
+    pub(super) fn go_beyond(&mut self, forward: bool) {
+        match self.tour().and_then(|(tour, place)| (tour.beyond)(place, forward)) {
+            Some(request) => self.request(request),
+            None => self.leave_story(forward),
+        }
+    }
+
+    /// The column of the tour, if one is open.
+    pub(super) fn view_tour(&self, playing: bool) -> Option<Html> {
+        let (tour, place) = self.tour()?;
+        let (lab, send) = (self.lab.clone(), self.common.send.clone());
+        let (view_version, shares) =
+            (self.view_version, self.common.dialog.get() == Some(Dialog::Share));
+        Some((tour.view)(tour::Props { place, lab, view_version, playing, shares, send }))
+    }
+}

@@ -1,0 +1,74 @@
+//! The scripts in `examples/tours/`. Those with the same title are a chapter, and the last one is
+//! the recap.
+
+use crate::actions::tour_place::TourPlace;
+use crate::base::words;
+use crate::state::tours;
+use crate::widgets::header::short_title;
+use std::ops::Range;
+
+/// What stands in a fragment between the tour and the number of its chapter.
+pub(super) const CHAPTER: &str = "&chapter=";
+
+/// The id of each tour's protocol, and its scripts.
+const TOURS: &[(&str, &[&str])] = include!(concat!(env!("OUT_DIR"), "/tours.rs"));
+
+/// A tour.
+#[derive(Clone, Copy)]
+pub(super) struct Tour {
+    pub(super) protocol: &'static str,
+    pub(super) scripts: &'static [&'static str],
+}
+
+impl Tour {
+    pub(super) fn all() -> impl Iterator<Item = Self> {
+        TOURS.iter().map(|&(protocol, scripts)| Self { protocol, scripts })
+    }
+
+    pub(super) fn of(place: TourPlace) -> Self {
+        Self::all().find(|it| it.protocol == place.protocol).expect("a place is made from a tour")
+    }
+
+    pub(super) fn title(self) -> String {
+        words::say("page-tour-title", &[("system", short_title(self.protocol).into())])
+    }
+
+    /// The title and the scripts of each chapter.
+    pub(super) fn chapters(self) -> Vec<(&'static str, Range<usize>)> {
+        let mut chapters: Vec<(&str, Range<usize>)> = Vec::new();
+        for (index, script) in self.scripts[..self.recap()].iter().enumerate() {
+            let title = script.lines().find_map(|it| it.strip_prefix("title ")).unwrap_or_default();
+            match chapters.last_mut() {
+                Some((last, scripts)) if *last == title => scripts.end += 1,
+                _ => chapters.push((title, index..index + 1)),
+            }
+        }
+        chapters
+    }
+
+    /// The index of a script's chapter. The recap comes after the last.
+    pub(super) fn chapter_of(self, script: usize) -> usize {
+        self.chapters().partition_point(|(_, scripts)| scripts.end <= script)
+    }
+
+    /// The index of the recap's script.
+    pub(super) fn recap(self) -> usize {
+        self.scripts.len() - 1
+    }
+}
+
+/// The scripts among which a reader can move from a place.
+pub(super) fn reach(place: TourPlace) -> Range<usize> {
+    let tour = Tour::of(place);
+    let chapter = tour.chapters().into_iter().nth(tour.chapter_of(place.script));
+    chapter.filter(|_| place.is_one_chapter).map_or(0..tour.scripts.len(), |it| it.1)
+}
+
+/// The fragment that leads to the chapter of a place. That of the recap names only the tour.
+pub(super) fn fragment(place: TourPlace) -> String {
+    let (tour, link) = (Tour::of(place), tours::link(place.protocol));
+    if place.script == tour.recap() {
+        return link;
+    }
+    format!("{link}{CHAPTER}{}", tour.chapter_of(place.script) + 1)
+}

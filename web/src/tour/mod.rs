@@ -1,0 +1,64 @@
+//! The tours: scripts that are read one after the other, with one caption and two buttons.
+//!
+//! All of it is the chunk `tour`. This file is the border: the first load calls nothing else.
+
+mod caption;
+mod column;
+mod contents;
+mod moves;
+mod opening;
+mod record;
+mod share;
+
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::tour_place::TourPlace;
+use crate::actions::user_actions::UserAction;
+use crate::browser::chunk::chunk;
+use crate::opening::scenario_loading::{LoadOutcome, Loading};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
+use yew::prelude::*;
+
+/// What the column of a tour is given.
+#[derive(Clone, Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) place: TourPlace,
+    pub(crate) lab: LabHandle,
+    pub(crate) view_version: ViewVersion,
+    pub(crate) playing: bool,
+    /// Whether the dialog *Share* is open.
+    pub(crate) shares: bool,
+    pub(crate) send: Callback<UserAction>,
+}
+
+/// The functions of the chunk.
+pub(crate) struct TourChunk {
+    open: fn(&mut ScenarioRequest) -> Loading<'_>,
+    pub(crate) view: fn(Props) -> Html,
+    /// What an action means in a tour.
+    pub(crate) meaning: fn(UserAction, TourPlace, &LabHandle) -> UserAction,
+    /// The request for the script after or before this one, if there is one.
+    pub(crate) beyond: fn(TourPlace, bool) -> Option<ScenarioRequest>,
+    /// The fragment that leads to the chapter.
+    pub(crate) fragment: fn(TourPlace) -> String,
+}
+
+static TOUR: TourChunk = TourChunk {
+    open: |request| Box::pin(opening::open(request)),
+    view: |props| html! { <column::Column ..props /> },
+    meaning: moves::meaning,
+    beyond: moves::beyond,
+    fragment: contents::fragment,
+};
+
+chunk!(tour, crate::tour::TOUR, crate::tour::TourChunk);
+
+/// Loads the tours, and gives the request its place in one.
+pub(crate) fn load(request: &mut ScenarioRequest) -> Loading<'_> {
+    Box::pin(async {
+        tour::load().await;
+        match tour::loaded() {
+            Some(chunk) => (chunk.open)(request).await,
+            None => LoadOutcome::Unavailable,
+        }
+    })
+}

@@ -1,0 +1,76 @@
+//! Finds the place that a link to a tour means, and plays the script of that place.
+
+use super::contents::{CHAPTER, Tour};
+use super::record::Record;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::tour_place::TourPlace;
+use crate::base::lab::{Scenario, link, load_protocol};
+use crate::base::words;
+use crate::browser::{mount_page, page_url};
+use crate::glossary::glossary;
+use crate::opening::scenario_loading::LoadOutcome;
+use crate::state::tours::TOUR_PREFIX;
+use faultline_lab::script;
+use faultline_wasm::view_options::excerpt;
+use std::sync::Once;
+
+/// See [`super::load`].
+pub(super) async fn open(request: &mut ScenarioRequest) -> LoadOutcome {
+    static STYLES_AND_TEXTS: Once = Once::new();
+    STYLES_AND_TEXTS.call_once(|| {
+        script::enable_player();
+        words::add(include_str!(concat!(env!("OUT_DIR"), "/tour.txt")));
+        // Without its styles a tour is ugly, and still works.
+        let _ = mount_page::add_styles(include_str!("tour.css"));
+    });
+    let place = match request.tour.map_or_else(|| place_in(&request.fragment()), Ok) {
+        Ok(place) => place,
+        Err(reason) => return LoadOutcome::Scenario(Box::new(Err(reason))),
+    };
+    let text = Tour::of(place).scripts[place.script];
+    // No tour has another view than the graph, which the first load draws.
+    if let Some(protocol) = script::missing_protocol(text)
+        && !load_protocol(protocol).await
+    {
+        return LoadOutcome::Unavailable;
+    }
+    // It draws the emphasis in captions.
+    if !glossary::load().await {
+        return LoadOutcome::Unavailable;
+    }
+    request.tour = Some(place);
+    let scenario = script::play(text).into_scenario().map_err(|error| error.to_string());
+    LoadOutcome::Scenario(Box::new(scenario.map(|scenario| opened_at(scenario, place))))
+}
+
+/// What a script does before its first caption only sets the scene, so that is not shown.
+fn opened_at(scenario: Scenario, place: TourPlace) -> Scenario {
+    let step = scenario.steps.get(place.step).or(scenario.steps.last());
+    Scenario { open_us: step.map(|step| step.at_us), ..scenario }
+}
+
+/// A link leads to where the reader was, unless it names another chapter.
+fn place_in(text: &str) -> Result<TourPlace, String> {
+    let mut fragment = link::clean(text).map_err(|error| error.to_string())?;
+    fragment.make_ascii_lowercase();
+    let rest = fragment.strip_prefix(TOUR_PREFIX).unwrap_or(&fragment);
+    let (name, number) = rest.split_once(CHAPTER).map_or((rest, None), |it| (it.0, Some(it.1)));
+    let tour = Tour::all().find(|it| Some(it.protocol) == script::protocol(name));
+    let tour =
+        tour.ok_or_else(|| words::say("page-tour-unknown", &[("name", excerpt(name).into())]))?;
+    let Record { script, step, .. } = Record::of(tour);
+    let last = TourPlace { protocol: tour.protocol, script, step, is_one_chapter: false };
+    let Some(number) = number else { return Ok(last) };
+    let chapters = tour.chapters();
+    let chapter = number.parse().ok().and_then(|it: usize| chapters.get(it.checked_sub(1)?));
+    let Some((_, scripts)) = chapter else {
+        let arguments = [("name", excerpt(number).into()), ("count", chapters.len().into())];
+        return Err(words::say("page-tour-no-chapter", &arguments));
+    };
+    let options = page_url::view_options();
+    let is_one_chapter = options.embed || options.is_figure();
+    if scripts.contains(&script) && !is_one_chapter {
+        return Ok(last);
+    }
+    Ok(TourPlace { script: scripts.start, step: 0, is_one_chapter, ..last })
+}

@@ -1,0 +1,12 @@
+page-tour-title = { $system } in ten minutes
+page-tour-chapters = Chapters
+page-tour-read = (read)
+page-tour-skip = Skip this task
+page-tour-playground = Open the playground
+page-tour-stories = More stories
+page-tour-ask = Ask a question
+page-tour-embed = HTML that embeds the whole tour
+page-tour-embed-chapter = HTML that embeds this chapter
+page-tour-edit = Edit a copy of this script
+page-tour-unknown = there is no tour “{ $name }”
+page-tour-no-chapter = the tour has { $count } chapters, and “{ $name }” is none of them
