@@ -5,6 +5,9 @@
 // `cargo xtask serve` and Trunk; `cargo xtask build` puts a script of `loading/` before it.
 
 const meta = (name) => document.querySelector(`meta[name="${name}"]`).content;
+/** An option that is about the run, or an encoded `#` or `=`, which may hide a link or one. */
+const RUN_OPTION =
+  /\b(embed|figure|panels|controls|autoplay|until|loop|start|speed|t|edit)=|%(25)?(23|3d)/i;
 let hasStopped = false;
 
 /** This script runs as early as it can: the rest of the page may not have been parsed yet. */
@@ -25,6 +28,7 @@ const loader = globalThis.faultlineLoader = {
   editor: () => import(new URL("editor.js", location.href)),
   query: () => location.search,
   fragment: () => location.hash,
+  hasFirstScreen: () => self === top && !RUN_OPTION.test(loader.query()),
   language,
   singleFile: () => loader.text("faultline.html"),
   isSingleFile: () => false,
@@ -135,6 +139,8 @@ function prepareShell() {
     const isOn = ["1", "true", "yes"].includes(options.get(name));
     document.querySelector(".shell")?.classList.toggle(name, isOn);
   }
+  const isFirstScreen = /^#?$/.test(loader.fragment() ?? "") && loader.hasFirstScreen();
+  document.querySelector(".shell")?.classList.toggle("first-screen", isFirstScreen);
   let savedTheme = null;
   try { savedTheme = localStorage.getItem("faultline-theme"); } catch { /* A sandboxed frame. */ }
   document.documentElement.dataset.theme = options.get("theme") ?? savedTheme ?? "auto";

@@ -53,6 +53,7 @@ function fetchForFigure() {
     self !== top && "host_messages",
     location.hash.startsWith("#script=") && "player",
     location.hash.startsWith("#s1=") && "link_reader",
+    ...(location.hash.startsWith("#tour=") ? ["tour", "glossary"] : []),
     protocol !== first && protocol,
   ];
   const needed = Object.entries(CHUNK_FILES).filter(([chunk]) => chunks.includes(chunk));

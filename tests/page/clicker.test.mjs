@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
+import { storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
-import { waitForRedraw } from "./timing.mjs";
+import { waitForRedraw, waitUntilStill } from "./timing.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Frame} Frame */
@@ -62,7 +63,7 @@ async function clickThrough(page, scope) {
     assert.ok(presses < 80, "the story ends");
     await page.keyboard.press("PageDown");
     await waitForRedraw(scope);
-    const shown = await scope.locator(".question .verdict").allInnerTexts();
+    const shown = await scope.locator(".question .verdict, .decided").allInnerTexts();
     shown.forEach((text) => verdicts.add(text));
   }
   return [...verdicts];
@@ -74,13 +75,20 @@ for (const fragment of [STORY, ...atNight("p=rumour&scene=ten-thousand")]) {
     const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
     await page.goto(`${site}?${CRAWLING}#${fragment}`);
     const verdicts = await clickThrough(page, page);
-    assert.equal(verdicts.length, await page.locator(".question").count());
     assert.ok(verdicts.length > 0 && verdicts.every((text) => text.startsWith("The answer is")));
-    const steps = await page.locator(".story-steps > li").count();
-    await page.keyboard.press("PageUp");
-    await page.keyboard.press("PageUp");
-    await page.locator(".story-steps > .ahead").first().waitFor();
-    assert.equal(await page.locator(".story-steps > li").count(), steps);
+    const { steps } = await storyProgress(page);
+    const questions = new Set();
+    for (let step = steps; step > 1; step -= 1) {
+      for (const text of await page.locator(".question-text").allInnerTexts()) questions.add(text);
+      // From the verdict of the last question, the first press leads to its step.
+      for (let presses = 0; (await storyProgress(page)).step === step; presses += 1) {
+        assert.ok(presses < 2, `the story goes back from step ${step}`);
+        await page.keyboard.press("PageUp");
+        await waitUntilStill(page);
+      }
+      assert.deepEqual(await storyProgress(page), { step: step - 1, steps });
+    }
+    assert.equal(verdicts.length, questions.size);
     assert.equal(await page.title(), `${await page.locator("h1 b").innerText()} · Faultline`);
     assert.deepEqual(pageErrors, []);
   });
@@ -153,7 +161,7 @@ test("tabs are named after concepts and the map, whose texts a clicker scrolls",
   const { page } = await openMonitoredPage(t, browser, [site], { viewport });
   await page.goto(`${site}?autoplay=0#map`);
   await page.waitForFunction(() => document.title === "Map · Faultline");
-  await page.goto(`${site}?autoplay=0#c=raft`);
+  await page.goto(`${site}?autoplay=0#c=raft&run`);
   await page.waitForFunction(() => document.title === "Raft · Faultline");
   await page.keyboard.press("PageDown");
   await page.waitForFunction(() => Number(document.querySelector(".column")?.scrollTop) > 100);

@@ -10,7 +10,7 @@ import {
   link, solveOwnStory, visit,
 } from "./course-user.mjs";
 import { axeViolations, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
-import { press } from "./page-object.mjs";
+import { hasStepsAhead, press } from "./page-object.mjs";
 import { browser, ownBrowser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -103,24 +103,28 @@ slowTest("two tabs add to the progress, and a file takes it to another browser",
   assert.deepEqual([...pageErrors, ...second.pageErrors], []);
 });
 
-test("outside of courses the list of stories has ticks, and says where to go on", async (t) => {
-  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft&scene=learner");
+test("a skipped task ticks a story in the list, but not in a course", async (t) => {
+  const site = await servePage(t);
+  const { page, pageErrors } = await visit(t, browser, site, "p=raft&scene=first-leader");
   const story = page.getByRole("region", { name: "Story" });
   const title = await story.getByRole("heading").innerText();
-  while ((await story.locator(".ahead").count()) > 0) await page.keyboard.press("PageDown");
+  while (await hasStepsAhead(story)) await page.keyboard.press("PageDown");
   await page.waitForFunction(() => localStorage.getItem("faultline-progress"));
   await page.reload();
   await press(page, "All systems");
   const card = page.getByRole("dialog").getByRole("group", { name: "Raft" });
-  await card.getByText(/^1 of \d+ done/).waitFor();
-  await button(card, /stories/).click();
+  await button(card, /^1 of \d+ read/).click();
   const done = page.getByRole("dialog").getByRole("listitem", { includeHidden: true });
-  assert.match(await done.filter({ hasText: "(done)" }).textContent(), new RegExp(`^${title}`));
+  assert.match(await done.filter({ hasText: "(read)" }).textContent(), new RegExp(`^${title}`));
   assert.deepEqual(await axeViolations(page), []);
   const goOn = button(page, /^Go on: /);
   const next = (await goOn.locator("b").innerText()).slice("Go on: ".length);
   await goOn.click();
   await heading(page, next).waitFor();
+  await press(page, "All systems");
+  await button(page, /Take the first course/).click();
+  await heading(page, "A first course in distributed systems").waitFor();
+  await page.getByText(/^0 of 12 done/).waitFor();
   assert.deepEqual(pageErrors, []);
 });
 
@@ -218,7 +222,7 @@ slowTest("work in a story of a short link counts for its item, also after a relo
   const { page, pageErrors } = await visit(t, browser, await servePage(t), `${fragment}&item=1`);
   const story = page.getByRole("region", { name: "Story" });
   await story.waitFor();
-  while ((await story.locator(".ahead").count()) > 0) await page.keyboard.press("PageDown");
+  while (await hasStepsAhead(story)) await page.keyboard.press("PageDown");
   await page.waitForFunction(() => localStorage.getItem("faultline-progress"));
   await page.goto(`${page.url().split("#")[0]}#courses`);
   await page.reload();
@@ -234,6 +238,6 @@ test("a whole link of an earlier release counts for its story of the library", a
   const { told, frame } = await openHost(t, "allow-scripts", fragment);
   const story = frame.getByRole("region", { name: "Story" });
   await story.click();
-  while ((await story.locator(".ahead").count()) > 0) await story.press("PageDown");
+  while (await hasStepsAhead(story)) await story.press("PageDown");
   assert.equal((await told("it.type === 'end'")).story, "raft/learner");
 });

@@ -25,7 +25,7 @@ const titles = (page) => items(page).locator("> div:first-child > :first-child")
  */
 async function putTogether(page) {
   await button(page, "Create").click();
-  await button(page, /^Courses/).click();
+  await button(page, /^Your own course/).click();
   await heading(page, "Courses").waitFor();
   assert.deepEqual(await axeViolations(page), []);
   await button(page, "New course").click();

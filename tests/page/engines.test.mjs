@@ -122,6 +122,10 @@ async function runsASharedProgram({ tab, site, shared }) {
 async function readsAConcept({ tab, site }) {
   await tab.goto(`${site}?autoplay=0#c=raft`);
   await tab.waitFor("h1", "Raft");
+  await tab.screenshot("concept-graph");
+  assert.ok(!overlap(await tab.box(".concept-text"), await tab.box(".concept-graph")));
+  await tab.goto(`${site}?autoplay=0&lang=en#c=raft&run`);
+  await tab.waitFor(".opening");
   await tab.waitFor(".node-button");
   await tab.screenshot("concept");
   assert.ok(!overlap(await tab.box(".concept-text"), await tab.box(".stage")));

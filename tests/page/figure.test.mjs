@@ -155,8 +155,8 @@ test("a swarm is a figure too", async (t) => {
   await button(page, "Pause").click();
   await assertLayout(page);
   await page.getByRole("slider", { name: "Fan-out" }).press("ArrowRight");
-  // The changed swarm has no story, and explains its counts.
-  await caption(page).locator("p > strong", { hasText: /rumour/ }).waitFor();
+  // The changed swarm has no story, and explains the change.
+  await caption(page).locator("p > strong", { hasText: "2 random partners" }).waitFor();
   await page.locator("[data-control=fanout] b", { hasText: "2" }).waitFor();
   await page.setViewportSize({ width: 320, height: 600 });
   await assertLayout(page, { shareMin: 0.55, rowsMax: 2 });

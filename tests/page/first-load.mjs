@@ -5,6 +5,7 @@ import { extname, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
 import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage } from "./harness.mjs";
+import { tourLink } from "./page-object.mjs";
 import { holdTimers } from "./timing.mjs";
 
 /** The page fetches its glossary, three chunks and its offline copy this long after it is built. */
@@ -39,7 +40,7 @@ export async function firstLoad(t, browser, { compresses }) {
   const options = { prepare: holdTimers(GLOSSARY_DELAY_MS), serviceWorkers: "allow" };
   const { page, close } = await openMonitoredPage(t, browser, [site], options);
   await page.goto(site);
-  await page.getByRole("button", { name: "Share" }).waitFor();
+  await tourLink(page).waitFor();
   await page.waitForLoadState("networkidle");
   await close();
   return files;

@@ -3,9 +3,11 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
-import { PageUser } from "./page-object.mjs";
+import { atNight, axeViolations, openMonitoredPage, serveHost, servePage, slowTest }
+  from "./harness.mjs";
+import { PageUser, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { ADDRESS_MS, controlClock } from "./timing.mjs";
 
 const CONTROLS = "a[href], button, summary, select, input, [role=slider]";
 const CONTROLS_MAX = 25;
@@ -20,7 +22,62 @@ const controls = (scope) => scope.locator(`:is(${CONTROLS}):not(.node-button, .w
 const boxes = (locator) =>
   locator.evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
 
-test("the first screen has one obvious action, few controls and one typeface", async (t) => {
+/** Opens the page with an empty address. */
+async function openFirst(t, options) {
+  const site = await servePage(t);
+  const opened = await openMonitoredPage(t, browser, [site], options);
+  await opened.page.goto(site);
+  await tourLink(opened.page).waitFor();
+  return { site, ...opened };
+}
+
+test("the first screen has a cluster with a leader, a sentence and two ways in", async (t) => {
+  const { site, page, pageErrors } = await openFirst(t, { prepare: controlClock });
+  const names = await controls(page).evaluateAll((all) =>
+    all.map((it) => it.getAttribute("aria-label") ?? it.textContent));
+  assert.deepEqual(names.slice(names.indexOf("Menu") + 1),
+    ["Learn Raft in ten minutes", "Open the playground", "Pause"]);
+  assert.equal(await tourLink(page).getAttribute("href"), "#tour=raft");
+  const labels = await page.locator(".picture text").allTextContents();
+  assert.ok(labels.includes("leader") && labels.length <= 12, labels.join());
+  await page.getByRole("button", { name: "Pause" }).click();
+  await page.clock.runFor(100);
+  const picture = await page.locator(".picture").innerHTML();
+  await page.clock.fastForward(2 * ADDRESS_MS);
+  assert.equal(await page.locator(".picture").innerHTML(), picture);
+  assert.equal(page.url(), site);
+
+  await page.getByRole("link", { name: "Open the playground" }).click();
+  await page.locator(".playground").waitFor();
+  await page.getByRole("link", { name: "Faultline" }).click();
+  await tourLink(page).waitFor();
+  await page.getByRole("button", { name: "Pause" }).waitFor();
+  await page.goBack();
+  await page.locator(".playground").waitFor();
+  assert.deepEqual(pageErrors, []);
+});
+
+test("on a small phone the first screen fits, and with reduced motion it is still", async (t) => {
+  const viewport = { width: 320, height: 568 };
+  const { page } = await openFirst(t, { viewport, hasTouch: true, reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  const [stage] = await boxes(page.locator(".stage"));
+  for (const box of await boxes(page.locator(".welcome :is(h1, a)"))) {
+    assert.ok(box.top >= stage.bottom && box.bottom <= 568 && box.right <= 320);
+  }
+  assert.deepEqual(await axeViolations(page), []);
+});
+
+test("a frame without a fragment opens the first story", async (t) => {
+  const site = await servePage(t);
+  const host = await serveHost(t, `<iframe width="1200" height="700" src="${site}"></iframe>`);
+  const { page } = await openMonitoredPage(t, browser, [site, host]);
+  await page.goto(host);
+  await page.frameLocator("iframe").getByRole("heading", { level: 1, name: /The first leader/ })
+    .waitFor();
+});
+
+test("the first story has one obvious action, few controls and one typeface", async (t) => {
   const { page, pageErrors } = await open(t);
   const names = await controls(page).evaluateAll((all) =>
     all.map((it) => it.getAttribute("aria-label") ?? it.textContent));
@@ -35,7 +92,7 @@ test("the first screen has one obvious action, few controls and one typeface", a
 
 /** At most two clicks, and the controls that they show: one more click uses any of these. */
 const ROUTES = [
-  [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash", "Step by step"],
+  [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash"],
   [["Ask"], "Can this entry be lost", "Is it safe with a changed rule", "Paste logs"],
   [["Stories"], "A leader is cut off", "Start without a story"],
   [["All systems", "\\d+ stories"], "Two candidates at once", "Open the playground"],
@@ -49,12 +106,12 @@ const ROUTES = [
   [["Share"], "QR code", "Web page", "Embed"],
   [["Share", "Export"], "Picture .PNG", "Events .CSV", "Mermaid", "Save as GIF", "Print"],
   [["Details"], "Settings", "Many runs", "Story$", "Space-time diagram", "Logs", "Clients", "Chart",
-    "Two runs", "Play until", "Why"],
+    "Two runs", "Play until", "Why", "Step by step"],
   [["Practise"], "Make exam sheets"],
-  [["Create", "Courses"], "New course"],
+  [["Create", "Your own course"], "New course"],
 ];
 
-slowTest("every feature is within three clicks of the first screen", async (t) => {
+slowTest("every feature is within three clicks of the first story", async (t) => {
   const user = await open(t);
   const { page } = user;
   const [start] = page.url().split("#");
@@ -76,21 +133,29 @@ slowTest("every feature is within three clicks of the first screen", async (t) =
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the header and the gallery open playgrounds, and every system has a card", async (t) => {
-  const user = await open(t);
+/** For `prepare`: the reader has finished the tour of a protocol. */
+const finishTour = (protocol) => (page) =>
+  page.addInitScript((id) => localStorage.setItem(`faultline-tour-${id}`, "finished"), protocol);
+
+test("the header opens tours and then playgrounds, and every system has a card", async (t) => {
+  const user = await open(t, { prepare: finishTour("rumour") });
   const { page } = user;
+  assert.equal(await page.getByRole("link", { name: "Paxos" }).getAttribute("href"), "#tour=paxos");
   await page.getByRole("link", { name: "Gossip" }).click();
   await user.heading(/^Gossip.*Playground/).waitFor();
   const current = page.locator(":is(.header-bar, .column-tabs) [aria-current]");
   assert.deepEqual(await current.allInnerTexts(), ["Gossip", "Playground"]);
   await user.press("All systems");
-  const echo = page.getByRole("listitem").filter({ hasText: /^EchoA node sends a number/ });
-  await echo.waitFor();
+  const echo = page.getByRole("listitem").filter({ hasText: /^\s*Echo1 storyA message goes/ });
+  await echo.locator("svg").waitFor({ state: "attached" });
   const file = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
   const ids = (await readFile(file, "utf8")).match(/^id = /gm);
   assert.equal(await page.locator(".system-card").count(), ids.length);
   const descriptions = await page.locator(".system-card > p").allTextContents();
-  assert.deepEqual(descriptions.filter((text) => !text.includes(" ")), [], "none is only an id");
+  assert.deepEqual(descriptions.filter((text) => !text.includes(" ")), [], "each has a summary");
+  const pictures = await page.locator(".thumbnail > svg").evaluateAll((all) =>
+    all.map((it) => it.innerHTML));
+  assert.equal(new Set(pictures).size, ids.length, "each has a picture of its own");
   assert.deepEqual(await axeViolations(page), []);
   await echo.click();
   await user.heading(/^Echo.*Playground/).waitFor();
@@ -117,7 +182,7 @@ test("Escape or a click beside a menu closes it", async (t) => {
 });
 
 test("the header and the playback controls stay in place", async (t) => {
-  const user = await open(t);
+  const user = await open(t, { prepare: finishTour("paxos") });
   const fixed = user.page.locator(".header-bar > *, .column-tabs > *, .round-button, .timeline");
   const before = await boxes(fixed);
   await user.press("Next milestone");

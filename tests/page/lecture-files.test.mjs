@@ -12,7 +12,7 @@ import { GifReader } from "omggif";
 import {
   DIST, atNight, axeViolations, openMonitoredPage, servePage, slowTest,
 } from "./harness.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("node:test").TestContext} TestContext */
@@ -104,7 +104,7 @@ const pagesOf = (pdf) => Number(pdf.toString("latin1").match(/\/Type \/Page\b/g)
 
 test("a handout is saved as one file, and is all that the page prints", async (t) => {
   const user = await open(t, STORY);
-  const steps = await user.page.locator(".story-steps > li").count();
+  const { steps } = await storyProgress(user.page);
   await user.press("Share");
   await user.press("Export");
   assert.doesNotMatch((await download(user, "Save as HTML")).bytes.toString(), /<h2>Answers/);

@@ -23,6 +23,7 @@ test("a diagram is drawn, kept, saved, asked as a question and embedded", async 
   const site = await servePage(t);
   const viewport = { width: 1280, height: 800 };
   const { page, pageErrors } = await visit(t, browser, site, "c=vector-clock", { viewport });
+  await page.getByText("Questions", { exact: true }).click();
   await link(page, "Draw your own space-time diagram").click();
   const [text, findings] = [page.getByRole("textbox"), page.locator(".diagram-findings")];
   await button(page, "Create").click();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { firstLoad, total } from "./first-load.mjs";
 import { atNight, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
-import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
@@ -16,12 +16,13 @@ const PLAIN_FIRST_LOAD_MAX = 845_000;
 test("the page opens with a running cluster, without errors and without requests to other hosts",
   async (t) => {
     const site = await servePage(t);
-    const user = await PageUser.open(t, browser, site, { query: "", prepare: controlClock });
-    assert.equal((await user.nodes()).length, 5);
-    await user.button("Pause").waitFor();
-    const first = await user.seconds();
+    const { page, pageErrors } =
+      await openMonitoredPage(t, browser, [site], { prepare: controlClock });
+    await page.goto(site);
+    await page.getByRole("button", { name: "Pause" }).waitFor();
+    assert.equal(await page.locator(".picture .node[data-of]").count(), 5);
     // Within a second a message is visible and moves.
-    await user.page.evaluate(() => {
+    await page.evaluate(() => {
       const look = (lastMessage, lastPlace) => {
         const message = document.querySelector(".message");
         const place = JSON.stringify(message?.getBoundingClientRect());
@@ -30,11 +31,9 @@ test("the page opens with a running cluster, without errors and without requests
       };
       look();
     });
-    await user.page.clock.runFor(1_000);
-    assert.ok(await user.page.evaluate(() => globalThis.hasMoved));
-    // While messages are in flight, virtual time is much slower than real time.
-    await user.waitUntilAfter(first);
-    assert.deepEqual(user.pageErrors, []);
+    await page.clock.runFor(1_000);
+    assert.ok(await page.evaluate(() => globalThis.hasMoved));
+    assert.deepEqual(pageErrors, []);
   });
 
 for (const [compresses, limit] of [[true, FIRST_LOAD_MAX], [false, PLAIN_FIRST_LOAD_MAX]]) {
@@ -77,11 +76,14 @@ for (const [width, height, embed, hasTouch = false] of SIZES) {
       const options = { viewport: { width, height }, hasTouch };
       const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
       await page.addInitScript(recordFirstDrawing);
-      await page.goto(`${site}?embed=${embed}&motion=full#${scenarioFragment("first-leader")}`);
-      await page.getByRole("button", { name: "Continue" }).waitFor();
-      const [atFirst, now] =
-        await page.evaluate(() => [globalThis.atFirst, globalThis.positions()]);
-      assert.deepEqual(atFirst, [...now, false]);
+      const story = `?embed=${embed}&motion=full#${scenarioFragment("first-leader")}`;
+      for (const [address, name] of [[story, "Continue"], ["?motion=full", "Pause"]]) {
+        await page.goto(site + address);
+        await page.getByRole("button", { name }).waitFor();
+        const [atFirst, now] =
+          await page.evaluate(() => [globalThis.atFirst, globalThis.positions()]);
+        assert.deepEqual(atFirst, [...now, false], address);
+      }
       assert.deepEqual(pageErrors, []);
     });
 }
@@ -90,7 +92,7 @@ test("the page works below any path of a server", async (t) => {
   const site = await servePage(t, "/teaching/lab/");
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
   await page.goto(`${site}teaching/lab/`);
-  await page.getByRole("button", { name: "Share" }).waitFor();
+  await tourLink(page).waitFor();
   assert.deepEqual(pageErrors, []);
 });
 
@@ -105,5 +107,5 @@ test("after a panic the page shows the version, the address and the message", as
   assert.match(report, /^Faultline \d+\.\d+\.\d+\nhttp.*leader-crash\n\nindex out of bounds$/);
   assert.deepEqual(await axeViolations(page), []);
   await page.getByRole("button", { name: "Reload without the scenario" }).click();
-  await page.getByRole("button", { name: "Share" }).waitFor();
+  await tourLink(page).waitFor();
 });

@@ -290,11 +290,24 @@ export class PageUser {
 /** The fragment of the address for a scenario of the library. */
 export const scenarioFragment = (scene, protocol = "raft") => `p=${protocol}&scene=${scene}`;
 
+/** The link to the tour, which only the first screen has. */
+export const tourLink = (page) => page.getByRole("link", { name: "Learn Raft in ten minutes" });
+
+/** The number of a story's current step, and how many steps it has. */
+export const storyProgress = (scope) =>
+  scope.locator(".story-progress").evaluate(({ value, max }) => ({ step: value, steps: max }));
+
+/** Whether a story has steps after the current one. */
+export async function hasStepsAhead(scope) {
+  const { step, steps } = await storyProgress(scope);
+  return step < steps;
+}
+
 /** Opens a story with the dialog that lists them all. */
 export async function openStory(page, protocol, title) {
   await press(page, "All systems");
   const dialog = page.getByRole("dialog");
   const card = dialog.getByRole("group", { name: protocol, exact: true });
-  await card.getByRole("button", { name: /^\d+ stor/ }).click();
+  await card.getByRole("button", { name: /^\d+ (stor|of)/ }).click();
   await dialog.getByRole("button", { name: new RegExp(`^${title}`) }).first().click();
 }

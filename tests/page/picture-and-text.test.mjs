@@ -85,7 +85,8 @@ test("a row of the figure acts as its node, and a client says why", async (t) =>
 });
 
 test("a name in a step lights its node, and a node lights its names", async (t) => {
-  const user = await open(t, { story: true });
+  const fragment = scenarioFragment("leader-cut-off");
+  const user = await open(t, { story: true, fragment, query: "speed=1" });
   const name = user.page.locator("[aria-current=step] .node-name").first();
   await name.hover();
   const id = await name.getAttribute("data-node");

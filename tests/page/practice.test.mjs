@@ -9,6 +9,7 @@ import { browser } from "./shared-browser.mjs";
 test("a student practises a problem, and a teacher prints it as an exam", async (t) => {
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "c=paxos");
+  await page.getByText("Questions", { exact: true }).click();
   await page.locator('a[href="#practice=paxos-value"]').click();
   await button(page, "Check answer").click();
   await page.getByRole("alert").getByText("Choose an answer first.").waitFor();

@@ -29,11 +29,11 @@ async function open(t, address = "?autoplay=0") {
 const PAGE_CHUNKS = [
   "playground_panel",
   "dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer",
-  "link_reader",
+  "link_reader", "system_pictures",
 ];
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
-  files.filter((name) => !/^(shared|chunk_)/.test(name) && !PAGE_CHUNKS.includes(name));
+  files.filter((name) => !name.startsWith("chunk_") && !PAGE_CHUNKS.includes(name));
 const isSamePage = (page) => page.evaluate(() => globalThis.isSamePage === true);
 const heading = (page, name) => page.getByRole("heading", { level: 1, name });
 const openPaxos = (page) => openStory(page, "Paxos", "Two phases");
@@ -171,4 +171,19 @@ test("the stories of a protocol are listed with their summaries on a fresh page"
   const summaries = page.locator(".library .stories li small");
   await summaries.first().filter({ hasText: /\w/ }).waitFor();
   assert.deepEqual([(await summaries.allInnerTexts()).includes(""), pageErrors], [false, []]);
+});
+
+test("a list begins with its tour, and has every story under a topic", async (t) => {
+  const { page, pageErrors } = await open(t);
+  await press(page, "All systems");
+  const stories = page.getByRole("group", { name: "Raft" }).getByRole("button").last();
+  const count = parseInt(await stories.innerText());
+  await stories.click();
+  const list = page.locator(".stories");
+  assert.equal(await list.getByRole("heading").first().innerText(), "Elections");
+  const titles = await list.locator(".story-card b").allInnerTexts();
+  assert.deepEqual([titles[0], new Set(titles).size], ["Raft in ten minutes", count + 1]);
+  await list.locator(".story-card").first().click();
+  await page.waitForURL(/#tour=raft/);
+  assert.deepEqual(pageErrors, []);
 });

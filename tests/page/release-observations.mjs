@@ -49,7 +49,7 @@ async function address(user, site, { query, fragment, playing }) {
 async function concept({ page }, site, { fragment, leadsTo = "mapreduce" }) {
   await page.goto(`${site}?autoplay=0#${fragment}`);
   return async () => ({
-    depths: await visible(page.getByRole("button", { name: "Deep dive" })),
+    depths: await visible(page.locator(".fold").filter({ hasText: "Deep dive" })),
     map: await visible(page.locator(`a[href$='#c=${leadsTo}']`)),
     warns: await warns(page),
   });
@@ -82,6 +82,7 @@ async function storage(user, site, { local, session, fragment }) {
   await user.press("Help");
   kept.shortcuts = await page.getByRole("checkbox", { name: /^Single keys/ }).isChecked();
   await page.goto(`${site}?autoplay=0#c=gossip`);
+  await page.getByText("In depth").click();
   kept.deep = await user.button("Deep dive").getAttribute("aria-pressed");
   await page.goto(`${site}?autoplay=0&lang=en#map`);
   return async () => ({ ...kept, read: await page.locator(".read").count() });

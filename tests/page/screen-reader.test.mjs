@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, servePage } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
@@ -111,7 +111,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
       if (width < 1280) await tabTo(main);
       questions += 1;
     }
-    assert.equal(steps + 1, await page.locator(".story-steps > li").count());
+    assert.equal(steps + 1, (await storyProgress(page)).steps);
     assert.ok(questions > 0);
     await assertHeard(page, step.locator(".exercise > p").first());
     await keyboard.press("Enter");

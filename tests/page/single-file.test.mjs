@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { DIST, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
-import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
+import { PageUser, openStory, scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 const SLOT = '<script id="faultline-opens" type="application/json">';
@@ -44,7 +44,7 @@ async function saveAsWebPage(user) {
 
 test("the file has all protocols and concepts, and requests nothing", async (t) => {
   const user = await openFromDisk(t, "all.html", empty());
-  await user.heading(/The first leader/).waitFor();
+  await tourLink(user.page).waitFor();
   await openStory(user.page, "Paxos", "Two phases");
   await user.heading(/Two phases/).waitFor();
   await user.press("Help");

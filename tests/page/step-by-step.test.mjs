@@ -12,6 +12,13 @@ const RAFT = "p=raft&scene=first-leader&t=1000";
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { fragment: RAFT, story: true, ...options });
 
+/** A story shows the tool only with its details, but *Find* always has it. */
+async function beginInStory(user) {
+  await user.press("Find");
+  await user.page.getByRole("dialog").getByRole("combobox").fill("step hold back");
+  await user.page.keyboard.press("Enter");
+}
+
 /** The buttons with this name in a node's inbox that are not done yet. */
 const waiting = (user, node, name) =>
   user.page.getByRole("group", { name: `Inbox of ${node}`, exact: true })
@@ -20,7 +27,7 @@ const waiting = (user, node, name) =>
 for (const [width, height] of [[1280, 800], ...atNight([390, 844], [320, 568])]) {
   test(`the reader elects a leader by hand, and no button moves: ${width} pixels`, async (t) => {
     const user = await open(t, { viewport: { width, height } });
-    await user.press("Step by step");
+    await beginInStory(user);
     await waiting(user, "n3", /^Fire the timer/).click();
     assert.equal(await user.page.locator(".inbox").count(), 5);
     await waiting(user, "n1", /^Drop .* from n3/).click();
@@ -46,7 +53,7 @@ for (const [width, height] of [[1280, 800], ...atNight([390, 844], [320, 568])])
 
 test("a click on a message in the picture delivers it, and one button delivers all", async (t) => {
   const user = await open(t);
-  await user.press("Step by step");
+  await beginInStory(user);
   await waiting(user, "n3", /^Fire the timer/).click();
   const message = user.page.locator(".picture .message[data-to=n5] polyline").last();
   const { x, y, width, height } = await message.boundingBox();

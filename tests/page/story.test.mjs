@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
-import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { PageUser, hasStepsAhead, scenarioFragment, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** A page with its story, as a first visitor sees it. */
@@ -56,13 +56,47 @@ for (const [width, height, embed] of SIZES) {
       text = await stopped();
     }
     assert.ok(answered > 0 && texts.size >= 5, `${answered} questions, ${texts.size} steps`);
-    assert.equal(await steps.locator("li.ahead").count(), 0);
+    assert.equal(await hasStepsAhead(steps), false);
     await user.press("Next story");
     await current.getByText(/ran out at the same moment/).waitFor();
     await stopped();
     assert.deepEqual(user.pageErrors, []);
   });
 }
+
+test("a story shows one step at a time, and Back leads through all earlier ones", async (t) => {
+  const fragment = "p=raft&scene=first-leader&t=439800";
+  const { user, steps, current } = await open(t, { fragment });
+  const { steps: count } = await storyProgress(steps);
+  let later = "none";
+  for (let step = count; step > 0; step -= 1) {
+    await user.waitUntilStill();
+    assert.deepEqual(await storyProgress(steps), { step, steps: count });
+    assert.ok(!(await steps.textContent()).includes(later), `step ${step} stands alone`);
+    later = await current.locator("> p").textContent();
+    assert.equal(await user.button("Back").isDisabled(), step === 1);
+    if (step > 1) await user.button("Back").press("Enter");
+  }
+  assert.ok(await user.button("Back").evaluate((it) => it.matches(":focus")));
+});
+
+test("a verdict that comes together with the next step stands above it", async (t) => {
+  const { user, current } = await open(t);
+  const isLeader = { at_us: 176_900, node: "n4", field: "role", value: "leader" };
+  const answers = [{ text: "It wins", if: isLeader }, { text: "It loses" }];
+  const question = { text: "Does n4 win?", because: "It has three votes.", answers };
+  await user.dropFile(JSON.stringify({
+    format: 1, protocol: "raft", version: 3, seed: 4, open_us: 170_000, steps: [
+      { at_us: 170_000, text: "n4 waits.", question },
+      { at_us: 176_900, text: "The election is over." },
+      { at_us: 176_900, text: "Heartbeats begin." },
+    ],
+  }));
+  await user.press("It loses");
+  await current.getByText("The election is over.").waitFor();
+  assert.match(await current.innerText(),
+    /^The answer is “It wins”. It has three votes.\s+The election is over.\s+Heartbeats begin./);
+});
 
 test("an intervention leaves the story, and one press leads back", async (t) => {
   const { user, stopped } = await open(t);

@@ -17,7 +17,7 @@ const FIRST_WORDS = ("crash restart pause resume partition isolate cut heal deli
 const PHRASES =
   /\b(times? out|only to|(is|are) (lost|late)|picks|loses its disk|(?<=wait )until)\b/gi;
 /** The start of a line whose rest the reader sees. */
-const TOLD = /^\s*([>＞-]|(title|ask|because|task|hint)\b)/i;
+const TOLD = /^\s*([>＞-]|(title|ask|because|task|hint|button)\b)/i;
 const SILENT = /^\s*([#＃]|```|~~~|$)/;
 const TITLE = /^\s*title\b/i;
 const PLACEHOLDERS = /\b(N|NODES?|TEXT)\b/g;

@@ -16,6 +16,8 @@ interface Loader {
   /** The options and the link, with or without `?` and `#`. */
   query(): string;
   fragment(): string;
+  /** Whether an empty link opens the first screen: not in a frame, or with options of the run. */
+  hasFirstScreen(): boolean;
   /** The entry in `<meta name="languages">` of the language to show. `asked` may be empty. */
   language(asked: string, isEmbedded: boolean): string;
   /** The whole page as one HTML file, and whether this is such a file. */

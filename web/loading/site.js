@@ -193,10 +193,8 @@ function program() {
     if (!progress) return;
     progress.value = bytes / Number(programBytes);
     progress.parentNode.hidden = false;
-    // The still picture is that of the first run at its start.
-    if (!location.hash && !/\bt=|%/.test(location.search)) {
-      find(".picture").before(find("#still-picture").content);
-    }
+    // The still picture is that of the first screen.
+    find(".first-screen .picture")?.before(find("#still-picture").content);
   };
   const timer = setTimeout(() => {
     isSlow = true;

@@ -1,10 +1,10 @@
-// The first picture of the page, which a slow connection shows while the program arrives. The
-// program draws it itself, here in Node, into a document that is not displayed.
+// The picture of the first screen, which a slow connection shows while the program arrives.
+// The program draws it itself, here in Node, into a document that is not displayed.
 
 import { asClassic, requirePackage } from "./tools.mjs";
 
 /** The place of the picture in a window of 1280 by 800 pixels. Other windows scale it. */
-const SCENE = { clientWidth: 940, clientHeight: 563 };
+const SCENE = { clientWidth: 768, clientHeight: 748 };
 /** How long the program has for its first picture. */
 const DRAWING_MS = 60_000;
 
@@ -31,7 +31,12 @@ export async function stillPicture(html, script, program) {
   window.setTimeout = () => 0;
   // The global object of a script is not the instance that stands for it.
   window.Window = { [Symbol.hasInstance]: () => true };
-  window.faultlineLoader = { query: () => "", fragment: () => "", language: () => "en,English" };
+  window.faultlineLoader = {
+    query: () => "",
+    fragment: () => "",
+    hasFirstScreen: () => true,
+    language: () => "en,English",
+  };
   window.eval(asClassic(script));
   const { default: start } = await window.faultlineLoader.script();
   await start({ module_or_path: await WebAssembly.compile(program) });

@@ -26,6 +26,7 @@ mod ask;
 mod problem;
 mod own_diagram;
 mod script_editor;
+mod tour;
 mod course;
 mod pages;
 

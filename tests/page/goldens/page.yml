@@ -1,11 +1,11 @@
 - banner:
   - text: Faultline
   - link "Raft":
-    - /url: "#p=raft&scene=sandbox"
+    - /url: "#tour=raft"
   - link "Paxos":
-    - /url: "#p=paxos&scene=sandbox"
+    - /url: "#tour=paxos"
   - link "Gossip":
-    - /url: "#p=rumour&scene=sandbox"
+    - /url: "#tour=rumour"
   - button "All systems"
   - link "Map":
     - /url: "#map"

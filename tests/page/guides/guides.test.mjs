@@ -18,6 +18,7 @@ before(async () => { browser = await launch(); });
 after(() => browser?.close());
 
 async function openStory(guide) {
+  await guide.press("Open the playground");
   await guide.press("Stories");
   await guide.page.getByRole("dialog").waitFor();
   await guide.press("A leader is cut off");
@@ -48,6 +49,7 @@ async function skipUntil(page, locator) {
 test("a student's first ten minutes go as the guide says", async (t) => {
   const guide = new Guide("student");
   const page = await guide.open(t, browser, await servePage(t));
+  await guide.control("Learn Raft in ten minutes").waitFor();
   await openStory(guide);
   for (let steps = 0; steps < 5 && !(await guide.control("No").count()); steps++) {
     await guide.press("Continue");
@@ -76,7 +78,7 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await page.getByRole("option", { name: /^Concept · Quorum/ }).first().waitFor();
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Quorum" }).waitFor();
-  await guide.control("Play the story").waitFor();
+  await guide.control("See an example").waitFor();
   await guide.picture("student-concept.webp");
   await guide.press("Map");
   await page.waitForURL(/#map/);
@@ -144,7 +146,7 @@ async function setHomework(guide) {
   const { page } = guide;
   await guide.press("Create");
   await page.getByRole("dialog").waitFor();
-  await guide.press("Courses");
+  await guide.press("Your own course");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   // The editor gives each problem a random seed, on which the right answers depend.
   await page.evaluate(() => { Math.random = () => 0.5; });
@@ -197,7 +199,7 @@ test("a lecturer's first lecture and homework go as the guide says", async (t) =
     copyFileSync(receipt, join(own, "receipt.txt"));
   }
   const page = await guide.open(t, browser, site);
-  await guide.control("Stories").waitFor();
+  await guide.control("Open the playground").waitFor();
   await drop(page, { "week-5.toml": course });
   await guide.press("Grade receipts");
   await guide.field("Choose a folder…").setInputFiles(join(folder, "receipts"));

@@ -127,7 +127,7 @@ export async function assertSiteWorks(t, site) {
   await page.goto(`${site}#p=code`);
   await assertProgramRuns(page);
   await page.goto(`${site}#c=quorum`);
-  await page.getByRole("heading", { name: "Often misunderstood" }).waitFor();
+  await page.getByText("Common mistakes").waitFor();
   assert.deepEqual(pageErrors, []);
 }
 

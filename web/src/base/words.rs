@@ -131,7 +131,9 @@ mod tests {
         let swarm = table(include_str!(concat!(env!("OUT_DIR"), "/swarm.txt")));
         let ask = table(include_str!(concat!(env!("OUT_DIR"), "/ask.txt")));
         let script = table(include_str!(concat!(env!("OUT_DIR"), "/script.txt")));
+        let tour = table(include_str!(concat!(env!("OUT_DIR"), "/tour.txt")));
         let later = [
+            &tour,
             &script,
             &ask,
             &figure,

@@ -19,6 +19,10 @@ extern "C" {
     /// The fragment of the address, or else the one that a single file carries.
     pub(crate) fn fragment() -> String;
 
+    /// Whether an empty link opens the first screen, and not the first story.
+    #[wasm_bindgen(js_name = hasFirstScreen)]
+    pub(crate) fn has_first_screen() -> bool;
+
     /// The entry of the language to show in the page's list: its tag, a comma, and its name.
     pub(crate) fn language(asked: &str, is_embedded: bool) -> String;
 

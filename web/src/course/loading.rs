@@ -97,7 +97,7 @@ async fn open(
         Source::Link(text) if text == DROPPED_LINK => of_dropped_files().await?,
         Source::Link(text) => of_link(text, is_by_host).await?,
         Source::File(bytes) => of_file(bytes, is_by_host).await?,
-        Source::ConceptsPage(_) => Screen::List.into(),
+        Source::ConceptsPage(_) | Source::FirstScreen => Screen::List.into(),
     };
     let (mut screen, mut notice) = match target {
         Target::Screen(screen, notice) => (screen, notice),

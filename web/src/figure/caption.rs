@@ -17,6 +17,8 @@ pub(crate) struct Told {
     pub(crate) story: StoryView,
     pub(crate) now: Time,
     pub(crate) task: Option<TaskView>,
+    /// The author's words for *Next*.
+    pub(crate) button: Option<String>,
 }
 
 /// A story at one moment, with all its steps.
@@ -86,7 +88,8 @@ impl<'a> Telling<'a> {
             false => reduced_motion && story.state == StoryPhase::Continues,
         };
         let button = |forward: bool, word: &str, is_enabled: bool| {
-            let (send, name) = (send.clone(), words::plain(word));
+            let own = self.told.button.clone().filter(|_| forward);
+            let (send, name) = (send.clone(), own.unwrap_or_else(|| words::plain(word)));
             let presses = usize::from(is_enabled) * (1 + usize::from(forward && is_twice));
             let onclick = move |_: MouseEvent| {
                 (0..presses).for_each(|_| send.emit(UserAction::TurnPage(forward)));

@@ -7,12 +7,11 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, Session, StoryPhase};
 use crate::base::words;
 use crate::diagram::painter::Painter;
-use crate::playground::controls::Controls;
+use crate::playground;
 use crate::playground::following::{self, Setup};
-use crate::playground::{self, panel};
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::timeline::Timeline;
-use faultline_lab::captions::Place;
+use faultline_lab::captions::{self, Place};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -85,7 +84,8 @@ fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
 
 fn told(lab: &LabHandle) -> Option<Told> {
     let now = lab.read(|session| session.moment().time);
-    Some(Told { story: lab.story()?, now, task: lab.read(Session::task) })
+    let (task, button) = (lab.read(Session::task), lab.read(captions::button));
+    Some(Told { story: lab.story()?, now, task, button })
 }
 
 /// The parts at this moment.
@@ -93,11 +93,11 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
     let Props { lab, view_version, options, playback_refs, send } = *props;
     let (playing, task) = (lab.read(Session::playing), lab.read(Session::task));
     let is_own_run = task.is_none() && playground::extent(lab, options, false).is_some();
-    let shown = following::shown().filter(|_| is_own_run && playground::loaded(lab).is_some());
-    let (narration, setup) = shown.unzip();
+    let chunk = playground::loaded(lab).filter(|_| is_own_run);
+    let (narration, setup) = chunk.and(following::shown()).unzip();
     let told = told(lab);
     let explanation = match (&narration, &told) {
-        (Some(_), _) => Some(panel::view_explanation(lab, send)),
+        (Some(_), _) => chunk.map(|chunk| (chunk.explanation)(lab, send)),
         (None, Some(_)) => None,
         (None, None) => Some(html! { <p>{ lab.read(Session::status_line).map(|it| it.text) }</p> }),
     };
@@ -105,7 +105,7 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
     // A click on a node does what these would.
     let is_fault = |input: &Input| matches!(input, Input::Crash { .. } | Input::Restart { .. });
     let buttons = buttons.filter(|button| !is_fault(&button.input)).take(BUTTONS_MAX);
-    let buttons: Html = buttons.map(|button| panel::view_button(send, button)).collect();
+    let buttons: Html = buttons.filter_map(|button| Some((chunk?.button)(send, button))).collect();
     let controls = setup.iter().flat_map(|setup| &setup.controls);
     let (opened, linked) = (lab.clone(), lab.clone());
     Parts {
@@ -135,13 +135,15 @@ fn sliders(
     send: Callback<UserAction>,
 ) -> Callback<Vec<String>, Html> {
     Callback::from(move |ids: Vec<String>| {
-        let Some(all) = &all else { return Html::default() };
+        let (Some(all), Some(chunk)) = (&all, playground::loaded(&lab)) else {
+            return Html::default();
+        };
         let mut controls = all.controls.clone();
         controls.retain(|control| ids.iter().any(|id| id == control.id));
         if controls.is_empty() {
             return Html::default();
         }
         let setup = Rc::new(Setup { epoch: all.epoch, controls, caution: None });
-        html! { <Controls lab={lab.clone()} {setup} reports_changes=false send={send.clone()} /> }
+        (chunk.sliders)(lab.clone(), setup, send.clone())
     })
 }

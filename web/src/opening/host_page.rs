@@ -60,8 +60,8 @@ pub(crate) struct ReceivedRequest {
     pub(crate) request: HostRequest,
     /// Not so for what an option in a loaded link asks for.
     pub(crate) is_answered: bool,
-    /// What the page does in place of a request that opens a course.
-    pub(crate) opens_course: Option<UserAction>,
+    /// What the page does in place of a request that opens a course or a tour.
+    pub(crate) opens_place: Option<UserAction>,
 }
 
 /// The embedding page, and what it was told last.
@@ -193,8 +193,7 @@ async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, load_swarm_page: Loa
         match ours.map(|messages| (messages.read)(&message)) {
             None => {}
             Some(Ok((id, request))) => {
-                let request =
-                    ReceivedRequest { id, request, is_answered: true, opens_course: None };
+                let request = ReceivedRequest { id, request, is_answered: true, opens_place: None };
                 pass_on(&message, request, load_swarm_page).await;
             }
             Some(Err(refusal)) => post(&refusal),
@@ -213,8 +212,8 @@ async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page:
                 if let Err(reason) = &*read {
                     return refuse(value, reason);
                 }
-                if scenario.course.is_some() {
-                    message.opens_course = Some(UserAction::Open(scenario.clone(), read));
+                if scenario.course.is_some() || scenario.tour.is_some() {
+                    message.opens_place = Some(UserAction::Open(scenario.clone(), read));
                 }
             }
             LoadOutcome::Unavailable => {
@@ -233,7 +232,7 @@ async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page:
         end_of_task().await;
     }
     for request in options.into_iter().flatten() {
-        emit(ReceivedRequest { id: None, request, is_answered: false, opens_course: None });
+        emit(ReceivedRequest { id: None, request, is_answered: false, opens_place: None });
     }
 }
 

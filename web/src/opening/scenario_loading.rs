@@ -13,6 +13,7 @@ use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_files::scenario_files;
 use crate::opening::script_player;
 use crate::opening::warnings::unknown_fragment_text;
+use crate::state::tours::TOUR_PREFIX;
 use crate::widgets::shared_widgets::close_button;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -46,6 +47,8 @@ thread_local! {
     pub(crate) static LOAD_DIAGRAM: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
     /// The same for the editor of scripts.
     pub(crate) static LOAD_SCRIPT: Cell<Option<LoadScript>> = const { Cell::new(None) };
+    /// The same for tours.
+    pub(crate) static LOAD_TOUR: Cell<Option<LoadTour>> = const { Cell::new(None) };
 }
 
 /// The loading of a part of the page, which gives `false` if it fails.
@@ -59,6 +62,8 @@ pub(crate) type LoadSwarmPage = fn() -> Preparing;
 pub(crate) type LoadCourse = for<'a> fn(&'a mut ScenarioRequest, LoadSwarmPage) -> Loading<'a>;
 /// Gives a request its script for the editor. If that is impossible, the outcome so far stands.
 pub(crate) type LoadScript = for<'a> fn(&'a mut ScenarioRequest, LoadOutcome) -> Loading<'a>;
+/// Loads the script that a request for a tour leads to.
+pub(crate) type LoadTour = fn(&mut ScenarioRequest) -> Loading<'_>;
 /// The loading of a scenario.
 pub(crate) type Loading<'a> = Pin<Box<dyn Future<Output = LoadOutcome> + 'a>>;
 
@@ -101,7 +106,9 @@ impl ScenarioRequest {
             link_writer::load().await;
         }
         let mut loaded = LoadOutcome::Unavailable;
-        if !self.asks_to_write() {
+        if let Some(load_tour) = LOAD_TOUR.get().filter(|_| self.source.is_tour()) {
+            loaded = load_tour(self).await;
+        } else if !self.asks_to_write() {
             loaded = self.load_and_read(load_swarm_page).await;
         }
         if let Some(load_course) = LOAD_COURSE.get().filter(|_| self.source.is_about_courses()) {
@@ -151,7 +158,7 @@ impl ScenarioRequest {
     /// A warning about a part of the link that could not be understood.
     pub(crate) fn unknown_part(&self) -> Option<String> {
         match &self.source {
-            _ if self.script.is_some() || self.asks_to_write() => None,
+            _ if self.script.is_some() || self.asks_to_write() || self.source.is_tour() => None,
             Source::Link(fragment) => {
                 let nearest = link_reader::loaded().and_then(|nearest| nearest(fragment));
                 words::join_sentences([
@@ -160,7 +167,7 @@ impl ScenarioRequest {
                 ])
             }
             Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
-            Source::ConceptsPage(_) => None,
+            Source::ConceptsPage(_) | Source::FirstScreen => None,
         }
     }
 
@@ -180,6 +187,7 @@ impl ScenarioRequest {
                 }
             }
             Source::ConceptsPage(place) => place.fragment(),
+            Source::FirstScreen => String::new(),
         }
     }
 
@@ -252,6 +260,11 @@ impl Source {
         LoadOutcome::Scenario(Box::new(scenario))
     }
 
+    fn is_tour(&self) -> bool {
+        let names_tour = |fragment: String| fragment.starts_with(TOUR_PREFIX);
+        matches!(self, Self::Link(text) if link::clean(text).is_ok_and(names_tour))
+    }
+
     /// For a file this is known once the reader of files is loaded.
     fn is_about_courses(&self) -> bool {
         match self {
@@ -262,7 +275,7 @@ impl Source {
             Self::File(bytes) => {
                 scenario_files::loaded().is_some_and(|it| (it.is_about_courses)(bytes))
             }
-            Self::ConceptsPage(_) => false,
+            Self::ConceptsPage(_) | Self::FirstScreen => false,
         }
     }
 
@@ -275,6 +288,7 @@ impl Source {
             },
             // Its scenario is known only after its text is fetched.
             Self::ConceptsPage(_) => link::decode(""),
+            Self::FirstScreen => faultline_lab::first_screen_scenario(),
         }
         .map_err(|error| error.to_string())
     }
@@ -285,7 +299,7 @@ impl Source {
                 script_player::missing_protocol(fragment).or_else(|| missing_protocol(fragment))
             }
             Self::File(bytes) => (scenario_files::loaded()?.missing_protocol)(bytes),
-            Self::ConceptsPage(_) => None,
+            Self::ConceptsPage(_) | Self::FirstScreen => None,
         }
     }
 }

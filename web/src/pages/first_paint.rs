@@ -14,7 +14,7 @@ use crate::diagram::svg_element::set;
 use crate::figure::figure_view;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::{page_class, playground_class};
-use crate::pages::run_page::RunPage;
+use crate::pages::run_page::{RunPage, first_screen, screen::Screen};
 use crate::playground::{self, Extent};
 use crate::widgets::frame_loop;
 
@@ -23,16 +23,13 @@ const FIRST_FRAMES: u32 = 2;
 
 /// Draws the first frames, then builds the page around the diagram.
 pub(crate) async fn render(start: RunPageProps) {
-    // Its styles decide the size of the stage.
-    let is_playground = playground::extent(&start.lab, &start.view_options, false)
-        == Some(Extent::Whole)
-        && playground::load(&start.lab).await;
+    let class = class_of_shell(&start).await;
     // A figure must not wait for frames: it gets none while it is out of view.
     if start.view_options.is_figure() && figure_view::load().await {
         return mount_page::replace::<RunPage>(start);
     }
     let mut last_frame_ms = now_ms();
-    if attach_painter(&start, is_playground).is_some() {
+    if attach_painter(&start, &class).is_some() {
         start.lab.draw();
         for _ in 0..FIRST_FRAMES {
             // Only the page knows where a run pauses.
@@ -60,15 +57,25 @@ pub(crate) fn show_sentence(text: &str) {
     }
 }
 
+/// The classes with which the stage has the same size in the shell as in the page.
+async fn class_of_shell(start: &RunPageProps) -> String {
+    let (lab, options) = (&start.lab, &start.view_options);
+    if start.screen == Screen::First {
+        [first_screen::CLASS, " shell"].concat()
+    } else if playground::extent(lab, options, false) == Some(Extent::Whole)
+        // Its styles come with it.
+        && playground::load(lab).await
+    {
+        playground_class(options, options.details) + " shell"
+    } else {
+        page_class(options, options.details, lab.read(Session::has_story))
+    }
+}
+
 /// Adds the diagram to the shell; `None` if the page has no shell.
-fn attach_painter(start: &RunPageProps, is_playground: bool) -> Option<()> {
+fn attach_painter(start: &RunPageProps, class: &str) -> Option<()> {
     let find = |selector: &str| gloo::utils::document().query_selector(selector).ok().flatten();
-    let has_story = start.lab.read(Session::has_story);
-    let class = match is_playground {
-        true => playground_class(&start.view_options, start.view_options.details) + " shell",
-        false => page_class(&start.view_options, start.view_options.details, has_story),
-    };
-    set(&find(".page")?, "class", &class);
+    set(&find(".page")?, "class", class);
     if !start.view_options.has_tools() {
         find(".tools-area")?.remove();
     }

@@ -2,7 +2,7 @@
 
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
-use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, Session, Time, link};
 use crate::base::words::{self, join_sentences};
@@ -10,14 +10,14 @@ use crate::browser::mount_page;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::opening::scenario_loading::{
-    LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LoadOutcome, loading_text,
+    LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, loading_text,
 };
 use crate::opening::warnings::{cannot_open, invalid_options_text};
-use crate::pages::run_page::RunPage;
+use crate::pages::run_page::screen::Screen;
+use crate::pages::run_page::{RunPage, first_screen};
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
-use crate::{code, course, figure, language, own_diagram, script_editor};
-use std::rc::Rc;
+use crate::{code, course, figure, language, own_diagram, script_editor, tour};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -27,12 +27,7 @@ pub(crate) struct RunPageProps {
     pub(crate) lab: LabHandle,
     pub(crate) view_options: ViewOptions,
     pub(crate) banner: Option<String>,
-    /// What is shown instead of the lab.
-    pub(crate) place: Option<ConceptsPage>,
-    /// The question with which the tab *Ask* opens.
-    pub(crate) question: Option<String>,
-    /// The text with which the editor of scripts opens.
-    pub(crate) script: Option<Rc<str>>,
+    pub(crate) screen: Screen,
     /// The scenario in the address, if it could not be loaded.
     pub(crate) opening: OpeningStatus,
     /// Whether the address names something that could not be opened, and stays as it is.
@@ -50,7 +45,15 @@ pub(crate) async fn open_initial_scenario() {
     LOAD_CODE.set(Some(code::load));
     LOAD_DIAGRAM.set(Some(own_diagram::load));
     LOAD_SCRIPT.set(Some(script_editor::load));
+    LOAD_TOUR.set(Some(tour::load));
     let mut request = ScenarioRequest::address();
+    // A host's messages and options are about the run of a concept, so a frame opens with that.
+    if let Source::ConceptsPage(ConceptsPage::Concept(id)) = &request.source
+        && view_options.embed
+        && !view_options.is_figure()
+    {
+        request.source = Source::ConceptsPage(ConceptsPage::Example(id.clone()));
+    }
     let title = request.protocol_title();
     let when_slow = move || first_paint::show_sentence(&loading_text(&title));
     let loaded = request.load(swarm::load, when_slow).await;
@@ -75,7 +78,7 @@ pub(crate) async fn open_initial_scenario() {
     }
     course_place::enter(None);
     let first = link::decode("").map_err(|error| error.to_string());
-    match first.and_then(|first| run_page(first, &view_options, banner)) {
+    match first.and_then(|first| run_page(first, Screen::Lab, &view_options, banner)) {
         Ok(props) => {
             first_paint::render(RunPageProps { opening, keeps_address: true, ..props }).await
         }
@@ -93,12 +96,16 @@ async fn show(
     if scenario.is_swarm() {
         return swarm::show(scenario, view_options.clone(), banner).await;
     }
-    let props = run_page(scenario, view_options, banner)?;
-    match (request.place().cloned(), request.question(), request.script.clone()) {
-        (None, None, None) => first_paint::render(props).await,
-        // The shell has the layout of a run.
-        (place, question, script) => {
-            mount_page::replace::<RunPage>(RunPageProps { place, question, script, ..props });
+    let props = run_page(scenario, Screen::of(request), view_options, banner)?;
+    match props.screen {
+        Screen::First | Screen::Lab => first_paint::render(props).await,
+        // The shell has none of the other layouts.
+        _ => {
+            if view_options.is_figure() {
+                // A run that is opened later is shown as a figure.
+                figure::figure_view::load().await;
+            }
+            mount_page::replace::<RunPage>(props);
         }
     }
     Ok(())
@@ -127,13 +134,7 @@ async fn show_other_page(
         // Without it the run is shown as in any other frame.
         figure::figure_view::load().await;
     }
-    let place = request.place().cloned();
-    mount_page::replace::<RunPage>(RunPageProps {
-        place,
-        question: request.question(),
-        script: request.script.clone(),
-        ..run_page(scenario, &view_options, banner)?
-    });
+    mount_page::replace::<RunPage>(run_page(scenario, Screen::of(request), &view_options, banner)?);
     Ok(())
 }
 
@@ -168,13 +169,17 @@ pub(crate) fn open_session(
 /// Opens a run with the view options.
 fn run_page(
     scenario: Scenario,
+    screen: Screen,
     view_options: &ViewOptions,
     banner: Option<String>,
 ) -> Result<RunPageProps, String> {
     let lab = LabHandle::open(open_session(scenario, view_options)?);
     let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
     let through = view_options.plays_without_reader() && !stands;
-    lab.start(view_options, through)?;
+    lab.start(&screen.options_at_start(view_options), through)?;
+    if screen == Screen::First {
+        first_screen::start(&lab, view_options)?;
+    }
     let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
     let start_time = lab.read(|session| session.moment().time);
     let view_options = view_options.clone();
@@ -183,9 +188,7 @@ fn run_page(
         lab,
         view_options,
         banner,
-        place: None,
-        question: None,
-        script: None,
+        screen,
         opening,
         keeps_address: false,
         start_time,

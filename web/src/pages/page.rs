@@ -76,7 +76,7 @@ pub(super) trait Page {
 
     fn common(&mut self) -> &mut CommonState;
 
-    /// The fragment of a link to what the page shows; `None` while it cannot be written.
+    /// The fragment of a link to what the page shows; `None` if the address stays as it is.
     fn fragment(&self) -> Option<String>;
 
     /// Whether the user has changed the run since it was opened.
@@ -87,7 +87,7 @@ pub(super) trait Page {
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool;
 
     /// Called when the scenario of a request has replaced the run.
-    fn opened(&mut self, _request: &ScenarioRequest) {}
+    fn opened(&mut self, _request: &ScenarioRequest, _view_options: &ViewOptions) {}
 
     /// Opens a dialog, behind which the run pauses, or closes the open one.
     fn show_dialog(&mut self, dialog: Option<Dialog>);
@@ -97,7 +97,7 @@ pub(super) trait Page {
 
     /// Answers a message of the embedding page.
     fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
-        let reply = match message.opens_course {
+        let reply = match message.opens_place {
             Some(open) => {
                 self.common().send.emit(open);
                 MessageToHost::Reply
@@ -209,7 +209,7 @@ pub(super) trait Page {
         let opened = self.replace(scenario, view_options);
         if opened {
             course_place::enter(request.course.as_ref());
-            self.opened(request);
+            self.opened(request, view_options);
         }
         let common = self.common();
         common.banner = join_sentences([common.banner.take(), request.unknown_part()]);

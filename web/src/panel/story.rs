@@ -1,4 +1,4 @@
-//! The story of the scenario: its steps up to now, a question, and the buttons that go on.
+//! A story: its current step with a question or a task, and the buttons that go on.
 
 use crate::actions::course_place;
 use crate::actions::focus_keeper::OPEN_QUESTION;
@@ -6,17 +6,16 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, QuestionView, Session, StepView, StoryPhase, StoryView, TaskView};
-use crate::base::lab::{LibraryRow, TaskState, link::library_link};
+use crate::base::lab::{LibraryRow, TaskState, Time, link::library_link};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use crate::glossary::{self, marked, unmarked};
-use crate::panel::task::{view_earlier_task, view_task};
+use crate::panel::task::{view_task, view_unchecked_task};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{playground_button, scroll_story_to};
-use faultline_lab::Commentary;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use faultline_lab::{Commentary, Scenario};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// What the story of a run is given.
@@ -41,11 +40,23 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
     let (title, story) = (lab.read(|session| session.title().to_owned()), lab.story());
     let names = lab.names();
     let (plays_through, task) = (lab.read(Session::plays_through), lab.read(Session::task));
-    let commentary = lab.read(Session::commentary);
+    let (commentary, now) = lab.read(|session| (session.commentary(), session.moment().time));
+    let decided = lab.read(|it| decided_question(story.as_ref()?, it.opened_scenario()));
     html! {
         <Story {title} {story} {names} {task} {playing} {plays_through} {details} {glossary}
-            {commentary} playground={props.playground} offers_why={props.offers_why} {send} />
+            {commentary} {decided} button={lab.read(faultline_lab::captions::button)}
+            {now} playground={props.playground}
+            offers_why={props.offers_why} {send} />
     }
+}
+
+/// The question of the step before, if the run decides it at the very moment of the current step.
+pub(crate) fn decided_question(story: &StoryView, scenario: &Scenario) -> Option<QuestionView> {
+    let moment = story.moments.get(story.steps.len().checked_sub(1)?)?;
+    let before = story.moments.partition_point(|time| time < moment).checked_sub(1)?;
+    let question = story.steps.get(before)?.question.clone()?;
+    let decided_at = scenario.steps.get(before)?.question.as_ref()?.decided_at();
+    (decided_at == *moment && question.outcome.is_some()).then_some(question)
 }
 
 /// What a story is given.
@@ -53,8 +64,15 @@ pub(crate) fn RunStory(props: &RunStoryProps) -> Html {
 pub(crate) struct Props {
     pub(crate) title: String,
     pub(crate) story: Option<StoryView>,
+    /// The moment that the picture shows.
+    pub(crate) now: Time,
     /// What takes the place of the current step while the run is between two steps.
     pub(crate) commentary: Option<Commentary>,
+    /// A question whose verdict has no moment of its own, and so stands above the current step.
+    pub(crate) decided: Option<QuestionView>,
+    /// The author's words for *Continue*.
+    #[prop_or_default]
+    pub(crate) button: Option<String>,
     /// The names that light their nodes.
     #[prop_or_default]
     pub(crate) names: NodeNames,
@@ -80,62 +98,57 @@ pub(crate) struct Props {
 /// The column with a story, if there is one.
 #[component]
 pub(crate) fn Story(props: &Props) -> Html {
-    let list = use_node_ref();
+    let card = use_node_ref();
     let Props { title, story, .. } = props;
     let told = story.as_ref().map_or(0, |story| story.steps.len());
     use_effect_with((title.clone(), told, props.commentary.is_some()), {
-        let list = list.clone();
-        move |_| scroll_to_current(&list)
+        let card = card.clone();
+        move |_| card.cast::<Element>().into_iter().for_each(|card| card.set_scroll_top(0))
     });
     // What the run answers, and how an exercise stands, is below the text.
     let verdicts = story.as_ref().and_then(|story| story.steps.last()).map(has_verdict);
     let task = props.task.as_ref().map(|task| task.state);
     use_effect_with((verdicts, task, props.commentary.clone()), {
-        let list = list.clone();
+        let card = card.clone();
         move |_| {
-            scroll_story_to(list.cast::<HtmlElement>().and_then(|list| {
-                let latest = ".commentary p:last-child, .current .verdict:not([hidden])";
-                list.query_selector(latest).ok().flatten()
+            scroll_story_to(card.cast::<Element>().and_then(|card| {
+                let latest = ".commentary p:last-child, .verdict:not([hidden])";
+                card.query_selector(latest).ok().flatten()
             }))
         }
     });
     let Some(story) = story else { return Html::default() };
-    let steps = story.steps.iter().enumerate();
-    let step = |(place, step)| view_step(props, story, place, step);
-    let ahead = story.moments.len() - story.steps.len();
+    let Some(step) = story.steps.last() else { return Html::default() };
     // What it says may not be so in another run.
     let left = matches!(story.state, StoryPhase::Left(true)).then_some("left");
-    let progress = words::say(
-        "page-story-progress",
-        &[("step", story.steps.len().into()), ("count", story.moments.len().into())],
-    );
+    let has_task = step.exercise.is_some().then_some("has-task");
+    let count = story.moments.len();
+    let position = [("step", told.into()), ("count", count.into())];
+    let position = words::say("page-story-progress", &position);
+    // The summary may tell of later events. It is in sight only while there is no caption yet.
+    let waits =
+        !props.playing && props.commentary.as_ref().is_some_and(|it| it.is_before_first_step);
+    let is_past = props.now > story.moments[told - 1];
+    let (class, content) = match &props.commentary {
+        Some(commentary) => (None, view_commentary(step, commentary)),
+        None => (question_class(step, is_past), view_step(props, story, step)),
+    };
     html! {
-        <section class={classes!("story", props.playing.then_some("runs"), left)}
-            aria-label={words::plain("page-story")}>
+        <section class={classes!("story", left, has_task)} aria-label={words::plain("page-story")}>
             <header class="story-head">
                 <h2>{ words::translated(title) }</h2>
-                <p class={summary_class(props, story)}>{ &story.summary }</p>
+                <p class={(!waits).then_some("visually-hidden")}>{ &story.summary }</p>
             </header>
-            <progress class="story-progress" max={story.moments.len().to_string()}
-                value={story.steps.len().to_string()} aria-label={progress}></progress>
-            <ol class="story-steps" ref={list}>
-                { for steps.map(step) }
-                <>
-                    { for (0..ahead).map(|_| html! { <li class="ahead" aria-hidden="true"></li> }) }
-                </>
-            </ol>
+            <progress class="story-progress" max={count.to_string()} value={told.to_string()}
+                title={position.clone()} aria-label={position}></progress>
+            <div class="story-steps" ref={card}>
+                <div key={told} class={classes!("current", class)} aria-current="step">
+                    { content }
+                    { view_why_button(props, story) }
+                </div>
+            </div>
             { view_controls(props, story) }
         </section>
-    }
-}
-
-/// The summary may tell of later events, so it is in sight only while the story is at its start.
-/// On the way to the first step it keeps its space, so that nothing moves when it appears.
-fn summary_class(props: &Props, story: &StoryView) -> Option<&'static str> {
-    match &props.commentary {
-        Some(it) if it.is_before_first_step => props.playing.then_some("awaited"),
-        None if story.steps.len() == 1 => None,
-        _ => Some("visually-hidden"),
     }
 }
 
@@ -143,71 +156,66 @@ fn has_verdict(step: &StepView) -> bool {
     step.question.as_ref().is_some_and(|question| question.outcome.is_some())
 }
 
-/// The space above the current step, in pixels.
-const MARGIN_PX: i32 = 12;
-
-/// Scrolls the list of steps so that the current one is at its top.
-fn scroll_to_current(list: &NodeRef) {
-    let Some(list) = list.cast::<HtmlElement>() else { return };
-    let current = list.query_selector(".current").ok().flatten();
-    if let Some(current) = current.and_then(|step| step.dyn_into::<HtmlElement>().ok()) {
-        list.set_scroll_top(current.offset_top() - MARGIN_PX);
-    }
-}
-
-fn view_step(props: &Props, story: &StoryView, place: usize, step: &StepView) -> Html {
-    let current = place + 1 == story.steps.len();
-    if let Some(commentary) = props.commentary.as_ref().filter(|_| current) {
-        return view_commentary(props, place, step, commentary);
-    }
-    let go_there = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::GoToStep(place)));
-    let text = match current {
-        true => html! { <p>{ glossary::explain(&step.text, &props.names) }</p> },
-        // A step that was read leads back to its moment.
-        false => html! { <button type="button" onclick={go_there}>{ marked(&step.text) }</button> },
-    };
-    // A question that was skipped can no longer be answered here.
-    let is_live = |it: &&QuestionView| current || it.chosen.is_some() || it.outcome.is_some();
-    let question = step.question.as_ref().filter(is_live);
-    let exercise = match (props.task.as_ref().filter(|_| current), &step.exercise) {
+/// The current step. *Back* and *Continue* go by moments, so all steps of its moment are shown.
+fn view_step(props: &Props, story: &StoryView, step: &StepView) -> Html {
+    let place = story.steps.len() - 1;
+    let first = story.moments.partition_point(|time| *time < story.moments[place]);
+    let text = |it: &StepView| html! { <p>{ glossary::explain(&it.text, &props.names) }</p> };
+    let decided = props.decided.as_ref().filter(|_| !has_verdict(step)).and_then(view_verdict);
+    let exercise = match (&props.task, &step.exercise) {
         (Some(task), _) => view_task(task, props.playing, place, &props.send),
-        (None, Some(exercise)) => view_earlier_task(&exercise.text),
+        (None, Some(exercise)) => view_unchecked_task(&exercise.text),
         (None, None) => Html::default(),
     };
     html! {
-        <li key={place} class={classes!(current.then_some("current"), question_class(step))}
-            aria-current={current.then_some("step")}>
-            { text }
-            <>{ for question.map(|question| view_question(&props.send, story, question)) }</>
+        <>
+            <>{ for decided.map(|verdict| html! { <p class="decided">{ verdict }</p> }) }</>
+            <>{ for story.steps[first..].iter().map(text) }</>
+            <>{ for step.question.iter().map(|it| view_question(&props.send, story, it)) }</>
             { exercise }
-        </li>
+        </>
     }
 }
 
-/// The step that the run has left recedes, and the events since then follow it. A question that the
-/// run is about to answer stays in sight.
-fn view_commentary(props: &Props, place: usize, step: &StepView, commentary: &Commentary) -> Html {
+/// The events since the step that the run has left, which recedes until there are some. A question
+/// that the run is about to answer stays in sight.
+fn view_commentary(step: &StepView, commentary: &Commentary) -> Html {
     let step = Some(step).filter(|_| !commentary.is_before_first_step);
     let question = step.and_then(|step| step.question.as_ref()).filter(|it| it.outcome.is_none());
-    let earlier = [step.map(|step| &step.text), question.map(|question| &question.text)];
-    let receded = |text: &String| {
-        html! { <p class="receded">{ glossary::explain(text, &props.names) }</p> }
-    };
+    let text = step.map(|step| &step.text).filter(|_| commentary.sentences.is_empty());
+    let receded = question.map(|question| &question.text).or(text);
     html! {
-        <li key={place} class="current" aria-current="step">
-            { for earlier.into_iter().flatten().map(receded) }
+        <>
+            <>{ for receded.map(|text| html! { <p class="receded">{ marked(text) }</p> }) }</>
             <div class="commentary">
                 { for commentary.sentences.iter().map(|text| html! { <p>{ text }</p> }) }
             </div>
-        </li>
+        </>
     }
 }
 
-/// Whether the run has answered the question of a step: where there is little space, the question
-/// then takes the place of the text or of the buttons.
-fn question_class(step: &StepView) -> Option<&'static str> {
-    let question = step.question.as_ref()?;
-    Some(if question.outcome.is_some() { "answered" } else { "asks" })
+/// The first step only sets the scene, a question is the reader's to think about, and the details
+/// have a *Why?* of their own.
+fn view_why_button(props: &Props, story: &StoryView) -> Html {
+    let is_offered = props.offers_why
+        && !props.details
+        && story.steps.len() > 1
+        && story.state != StoryPhase::Asks;
+    html! {
+        <button type="button" class="story-why explain-button" hidden={!is_offered}
+            onclick={props.send.reform(|_: MouseEvent| UserAction::ExplainCurrent)}>
+            { words::plain("page-why") }
+        </button>
+    }
+}
+
+/// Whether a step asks, or the run has gone past it and answered. Then its text is about an earlier
+/// moment, and the verdict takes its place.
+fn question_class(step: &StepView, is_past: bool) -> Option<&'static str> {
+    match step.question.as_ref()?.outcome {
+        Some(_) => is_past.then_some("answered"),
+        None => Some("asks"),
+    }
 }
 
 /// A question with its answers, and the verdict once the run has given it.
@@ -234,23 +242,26 @@ pub(crate) fn view_question(
             </button>
         }
     };
-    let verdict = verdict(question).map(|(verdict, because)| match because {
-        Some(because) => html! { <><b>{ verdict }</b>{ " " }{ marked(because) }</> },
-        None => html! { verdict },
-    });
     html! {
         <div class="question" role="group" tabindex="-1" aria-label={unmarked(&question.text)}>
             <p class="question-text">{ marked(&question.text) }</p>
             <div class="answers">{ for question.answers.iter().enumerate().map(answer) }</div>
-            if let Some(verdict) = verdict {
+            if let Some(verdict) = view_verdict(question) {
                 <p class="verdict">{ verdict }</p>
             }
         </div>
     }
 }
 
+fn view_verdict(question: &QuestionView) -> Option<Html> {
+    verdict(question).map(|(verdict, because)| match because {
+        Some(because) => html! { <><b>{ verdict }</b>{ " " }{ marked(because) }</> },
+        None => html! { verdict },
+    })
+}
+
 /// Which answer is right and why, once the run has said it. Graded homework has a remark instead.
-pub(super) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)> {
+pub(crate) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)> {
     if course_place::is_graded() {
         let remark = question.chosen.map_or("page-graded-first-counts", |_| "page-graded-recorded");
         return Some((words::plain(remark), None));
@@ -261,22 +272,30 @@ pub(super) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)>
     Some((words::say(id, &[("answer", answer)]), Some(because.as_str())))
 }
 
-/// At the first step there is nothing to go back to.
-fn back_class(props: &Props, story: &StoryView) -> Classes {
-    let is_past_step = props.commentary.as_ref().is_some_and(|it| !it.is_before_first_step);
-    let is_at_start = story.steps.len() <= 1 && !is_past_step;
-    classes!("story-back", "quiet-button", is_at_start.then_some("at-start"))
+/// At the first step there is nothing to go back to. The button stays, and so does the focus.
+fn view_back_button(props: &Props, story: &StoryView) -> Html {
+    let is_at_start = story.moments.first().is_none_or(|first| props.now <= *first);
+    let back = move |_: MouseEvent| match is_at_start {
+        true => UserAction::Redraw,
+        false => UserAction::Do(Command::PreviousStep),
+    };
+    html! {
+        <button type="button" class="story-back" onclick={props.send.reform(back)}
+            aria-disabled={is_at_start.then_some("true")}>
+            { icon(Icon::Chevron) }{ words::plain("page-story-back") }
+        </button>
+    }
 }
 
 fn next_story(title: &str) -> String {
     words::say("page-story-next-title", &[("title", words::translated(title).into())])
 }
 
-/// The buttons below the steps: back, continue, and what else the page can show.
+/// The buttons below the step: back, continue, and what else the page can show.
 fn view_controls(props: &Props, story: &StoryView) -> Html {
     let send = &props.send;
-    let back = send.reform(|_: MouseEvent| UserAction::Do(Command::PreviousStep));
-    let back_name = words::plain("page-story-back");
+    let details = props.details;
+    let show_details = send.reform(move |_: MouseEvent| UserAction::ShowDetails(!details));
     let alone = props.send.reform(|_: MouseEvent| UserAction::Do(Command::Play));
     let of_library = |row: &LibraryRow| [library_link(row.protocol, row.id), row.title.clone()];
     let is_solved =
@@ -316,10 +335,12 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
         true => ("page-pause", Some(UserAction::PlayOrPause)),
         false => (word, action),
     };
+    let own = props.button.clone().filter(|_| state == StoryPhase::Continues && !alone_now);
+    let label = own.unwrap_or_else(|| words::plain(word));
     let waits = props.playing && !alone_now;
     let action = action.filter(|_| !waits && (state != StoryPhase::Asks || alone_now));
     html! {
-        <div class={classes!("story-controls", props.offers_why.then_some("offers-why"))}>
+        <div class="story-controls">
             <p class="next-story" hidden={remark.is_none()}>{ remark.unwrap_or_default() }</p>
             <div class="story-alone" hidden={!is_over && !is_solved}>
                 <button type="button" class="text-button" onclick={alone}
@@ -328,19 +349,23 @@ fn view_controls(props: &Props, story: &StoryView) -> Html {
                 </button>
                 { playground_button(send, props.playground, "text-button", "page-playground-go") }
             </div>
-            <button type="button" class={back_class(props, story)} onclick={back}
-                title={back_name.clone()}>
-                { icon(Icon::Chevron) }{ back_name }
+            { view_back_button(props, story) }
+            { view_main_button(send, label, action) }
+            <button type="button" class="story-details quiet-button" onclick={show_details}
+                aria-expanded={details.to_string()}>
+                { words::plain("page-details") }
             </button>
-            { view_main_button(send, word, action) }
-            { view_panel_buttons(props, story) }
         </div>
     }
 }
 
 /// It is never `disabled`, which would take the focus from it. While a question waits for its
 /// answer, it leads there.
-fn view_main_button(send: &Callback<UserAction>, word: &str, action: Option<UserAction>) -> Html {
+fn view_main_button(
+    send: &Callback<UserAction>,
+    label: String,
+    action: Option<UserAction>,
+) -> Html {
     let (send, is_idle) = (send.clone(), action.is_none());
     let onclick = move |_: MouseEvent| match &action {
         Some(action) => send.emit(action.clone()),
@@ -348,26 +373,6 @@ fn view_main_button(send: &Callback<UserAction>, word: &str, action: Option<User
     };
     html! {
         <button type="button" class="story-continue primary-button" {onclick}
-            aria-disabled={is_idle.then_some("true")}>{ words::plain(word) }</button>
-    }
-}
-
-fn view_panel_buttons(props: &Props, story: &StoryView) -> Html {
-    let details = props.details;
-    let show_details = props.send.reform(move |_: MouseEvent| UserAction::ShowDetails(!details));
-    let why = props.send.reform(|_: MouseEvent| UserAction::ExplainCurrent);
-    // The first step only sets the scene, and the details have a *Why?* of their own.
-    let unneeded = (details || story.steps.len() <= 1).then_some("unneeded");
-    html! {
-        <>
-            <button type="button" class={classes!("story-why", "quiet-button", unneeded)}
-                hidden={!props.offers_why} onclick={why}>
-                { words::plain("page-why") }
-            </button>
-            <button type="button" class="story-details quiet-button" onclick={show_details}
-                aria-expanded={details.to_string()}>
-                { words::plain("page-details") }
-            </button>
-        </>
+            aria-disabled={is_idle.then_some("true")}>{ label }</button>
     }
 }

@@ -11,8 +11,8 @@ fn view_text(text: &str) -> Html {
     html! { <p><b>{ words::plain("page-story-exercise") }</b>{ " " }{ marked(text) }</p> }
 }
 
-/// The exercise of a step that the reader has passed.
-pub(super) fn view_earlier_task(text: &str) -> Html {
+/// An exercise that nobody checks, as in a swarm.
+pub(super) fn view_unchecked_task(text: &str) -> Html {
     html! { <div class="exercise">{ view_text(text) }</div> }
 }
 

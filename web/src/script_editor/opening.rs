@@ -55,7 +55,7 @@ fn wrong_script(source: &Source) -> Option<String> {
             let file = ScenarioFile::from_bytes(bytes).ok()?;
             file.script().map(str::to_owned).or_else(|| script::in_link(file.link()?))
         }
-        Source::ConceptsPage(_) => None,
+        Source::ConceptsPage(_) | Source::FirstScreen => None,
     }
 }
 

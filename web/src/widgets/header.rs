@@ -5,6 +5,8 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::{link::library_link, protocol_title};
 use crate::base::words;
+use crate::browser::loader;
+use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::listings::FEATURED;
@@ -33,6 +35,12 @@ pub(crate) struct Props {
     /// The script of the run, if the user may edit it.
     #[prop_or_default]
     pub(crate) script: Option<Rc<str>>,
+    /// Whether this is the first screen, to which the name of the page leads from the others.
+    #[prop_or_default]
+    pub(crate) is_home: bool,
+    /// Whether the tour of the run's protocol is finished, which changes its link.
+    #[prop_or_default]
+    pub(crate) has_finished_tour: bool,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -57,8 +65,10 @@ pub(crate) fn Header(props: &Props) -> Html {
     let protocol = props.run.as_ref().map_or("", |run| run.0);
     let opener = |class, word, sign, dialog| button(send, class, word, sign, show(dialog), false);
     let system = |id: &&str| {
-        let name = words::plain(&[id, "-short-title"].concat());
-        link("featured of-library", &library_link(id, start_scene(id)), name, *id == protocol)
+        let is_open = *id == protocol;
+        let is_finished = is_open && props.has_finished_tour || tours::is_finished(id);
+        let to = if is_finished { library_link(id, start_scene(id)) } else { tours::link(id) };
+        link("featured of-library", &to, short_title(id), is_open)
     };
     let title = props.run.iter().map(|(protocol, title)| {
         html! {
@@ -80,12 +90,11 @@ pub(crate) fn Header(props: &Props) -> Html {
     });
     let names_run = edit.is_some() || props.run.is_some() && !FEATURED.contains(&protocol);
     let more = Some(Icon::Chevron);
+    let leads_home = !props.is_home && (props.run.is_none() || loader::has_first_screen());
     html! {
         <>
             <header class={if names_run { "header-bar names-run" } else { "header-bar" }}>
-                <a class="brand" href={props.run.is_none().then_some("#")}>
-                    { words::plain("page-brand") }
-                </a>
+                <a class="brand" href={leads_home.then_some("#")}>{ words::plain("page-brand") }</a>
                 <>{ for FEATURED.iter().map(system) }</>
                 { opener("systems-button of-library", "page-all-systems", more, Dialog::Systems) }
                 { link("map-link", "map", words::plain("page-map"), false) }
@@ -101,6 +110,11 @@ pub(crate) fn Header(props: &Props) -> Html {
             { props.tab.map(|tab| view_tabs(props, protocol, tab)).unwrap_or_default() }
         </>
     }
+}
+
+/// The name of a featured protocol.
+pub(crate) fn short_title(protocol: &str) -> String {
+    words::plain(&[protocol, "-short-title"].concat())
 }
 
 fn view_tabs(props: &Props, protocol: &str, of_run: ColumnTab) -> Html {

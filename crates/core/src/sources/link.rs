@@ -57,10 +57,10 @@ pub const SCRIPT_PREFIX: &str = "script=";
 /// The keys that name a run: a record may have the first three, a library link all but the first.
 pub const PARAMETERS: &[&str] = &["s1", "p", "scene", "n", "seed", "t", "e", "steps"];
 /// The other keys of a fragment, which the page reads: those of questions, concepts, courses,
-/// practice problems and scripts.
+/// practice problems, scripts and tours.
 pub const PAGE_PARAMETERS: &[&str] = &[
     "ask", "a1", "c", "map", "k1", "course", "item", "courses", "practice", "variant", "version",
-    "page", "problems", "script", "write",
+    "page", "problems", "script", "write", "tour", "chapter", "run",
 ];
 /// `scene=none` is a run of the protocol in which nothing has been prepared.
 pub const NO_SCENE: &str = "none";

@@ -1,6 +1,7 @@
 //! Carries out what the user does.
 
 use super::RunPage;
+use super::screen::Screen;
 use crate::actions::handover;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Session, StoryPhase};
@@ -52,7 +53,8 @@ impl RunPage {
                 self.request(request);
             }
             UserAction::Open(request, scenario) => {
-                self.arrive(&request, *scenario, self.common.open_tab, view_options);
+                let options = Screen::of(&request).options_at_start(view_options);
+                self.arrive(&request, *scenario, self.common.open_tab, &options);
             }
             UserAction::RunReplaced => {
                 self.view_version.epoch += 1;

@@ -1,6 +1,7 @@
 //! When the tab *Ask* takes the place of the run.
 
 use super::RunPage;
+use super::screen::Screen;
 use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::ask::{self, ask_tab};
@@ -13,10 +14,11 @@ use yew::Html;
 impl RunPage {
     /// Opens a question or changes the open one, or else returns to the run.
     pub(super) fn ask(&mut self, question: Option<String>) {
-        if question.is_some() != self.question.is_some() {
+        let from_run = !matches!(self.screen, Screen::Ask { from_run: false, .. });
+        if question.is_some() != self.screen.is_ask() {
             self.show_dialog(None);
-            (self.asks_from_run, self.common.banner) = (true, None);
-            if self.place.is_some() {
+            self.common.banner = None;
+            if self.screen.is_place() {
                 self.open_lab();
             } else if course_place::open().is_none() {
                 // The browser's back button returns to what was shown until now.
@@ -27,19 +29,22 @@ impl RunPage {
         if self.lab.read(Session::playing) {
             self.command(Command::Pause);
         }
-        self.question = question;
+        match question {
+            Some(question) => self.screen = Screen::Ask { question, from_run },
+            None if self.screen.is_ask() => self.screen = Screen::Lab,
+            None => {}
+        }
         self.update_address();
     }
 
-    /// Opens the question of the link that has just opened the run, if it has one.
-    pub(super) fn ask_from_link(&mut self, question: Option<String>) {
-        (self.question, self.asks_from_run) = (None, false);
-        if question.is_none() || self.lab.has_program() || self.lab.read(Session::is_scripted) {
+    /// Opens the question of the link that has just opened the run, if that run allows it.
+    pub(super) fn ask_from_link(&mut self, question: String) {
+        if self.lab.has_program() || self.lab.read(Session::is_scripted) {
             return;
         }
-        let action = UserAction::Ask(question.clone());
+        let action = UserAction::Ask(Some(question.clone()));
         if !self.withholds(&action) {
-            self.question = question;
+            self.screen = Screen::Ask { question, from_run: false };
             self.common.send.emit(action);
         }
     }
@@ -47,7 +52,7 @@ impl RunPage {
     /// The link to the run at this moment, and to the question if one is open.
     pub(super) fn fragment_of_lab(&self) -> Option<String> {
         let mut run = self.lab.read(fragment_of)?;
-        let Some(question) = &self.question else { return Some(run) };
+        let Screen::Ask { question, .. } = &self.screen else { return Some(run) };
         let question = ["&ask=", question].concat();
         if run.len() + question.len() > link::LENGTH_MAX {
             run = ["p=", self.lab.read(Session::protocol)].concat();
@@ -55,17 +60,18 @@ impl RunPage {
         Some(run + &question)
     }
 
-    /// The tab, if it is open. It is empty while its chunk is being loaded.
+    /// The tab, if it is open and its chunk is loaded.
     pub(super) fn view_question(&self, options: &ViewOptions) -> Option<Html> {
+        let Screen::Ask { question, from_run } = &self.screen else { return None };
         let props = ask::Props {
-            question: self.question.clone()?,
+            question: question.clone(),
             lab: self.lab.clone(),
             editable: options.has_tools(),
-            came_from_run: self.asks_from_run,
+            came_from_run: *from_run,
             is_sharing: self.common.dialog.get() == Some(Dialog::Share),
             send: self.common.send.clone(),
         };
-        Some(ask_tab::loaded().map(|chunk| (chunk.view)(props)).unwrap_or_default())
+        Some((ask_tab::loaded()?.view)(props))
     }
 
     pub(super) fn view_return_bar(&self) -> Html {
@@ -74,7 +80,7 @@ impl RunPage {
 
     /// The warning about a start that cannot occur. The tab has its own.
     pub(super) fn start_notice(&self) -> Option<String> {
-        if self.question.is_some() {
+        if self.screen.is_ask() {
             return None;
         }
         ask::start::notice(&self.lab, self.view_version.epoch, &self.common.send)

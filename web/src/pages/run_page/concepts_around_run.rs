@@ -8,7 +8,7 @@ use crate::concepts::{self, PlaceProps};
 use crate::course;
 use crate::opening::link_writing::fragment_of;
 use crate::pages::listen::drop_file;
-use faultline_concepts::ConceptSummary;
+use std::mem::take;
 use yew::prelude::*;
 
 /// Within a text the run looks as in a page that embeds it, and *Details* shows its panels.
@@ -20,7 +20,7 @@ impl RunPage {
         let (lab, send) = (&self.lab, &self.common.send);
         let props = |place| PlaceProps { place, lab, tool: self.tool, send };
         let parts =
-            self.place.as_ref().map(|it| course::view_place(&props(it))).unwrap_or_default();
+            self.screen.place().map(|it| course::view_place(&props(it))).unwrap_or_default();
         let story = if self.shows_run() { story } else { Html::default() };
         // The run is always at the same place of the document: it goes on when its place changes.
         html! {
@@ -29,26 +29,24 @@ impl RunPage {
             <div class={classes!("place", parts.class)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <div class="beside">{ parts.header }</div>
-                <div class="column" role={self.place.as_ref().map(|_| "main")}>
+                <div class="column" role={self.screen.place().map(|_| "main")}>
                     <div class="above-run">{ parts.above_run }</div>
                     <div class="run">{ run }{ parts.over_run }</div>
                     <div class="below-run">{ story }{ parts.below_run }</div>
                 </div>
-                <div class="beside">{ parts.neighbours }</div>
             </div>
             </>
         }
     }
 
-    /// Whether the run is seen: the map and questions have none, and some concepts a still figure.
+    /// Whether the run is seen: the map, the graph of a concept and questions have none.
     pub(super) fn shows_run(&self) -> bool {
-        let has_run = |place| concepts::concept(place).is_some_and(ConceptSummary::has_run);
-        self.question.is_none() && self.place.as_ref().is_none_or(has_run)
+        !self.screen.is_ask() && self.screen.place().is_none_or(concepts::has_run)
     }
 
     /// The options for the run.
     pub(super) fn options_of_run(&self, view_options: &ViewOptions) -> ViewOptions {
-        if self.place.is_none() {
+        if !self.screen.is_place() {
             let editable = view_options.editable && !self.lab.read(Session::is_scripted);
             return ViewOptions { editable, ..view_options.clone() };
         }
@@ -64,7 +62,7 @@ impl RunPage {
 
     /// Shows the run in the lab.
     pub(super) fn open_lab(&mut self) {
-        self.came_from = self.place.take();
+        self.came_from = take(&mut self.screen).place().cloned();
         course_place::enter(None);
         // An entry without the run gets it with the next update of the address.
         self.common.address_bar.push(&self.lab.read(fragment_of).unwrap_or_default());

@@ -24,11 +24,13 @@ impl RunPage {
         self.frame = None;
         let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
         let playground = self.playground().map(|(chunk, _)| chunk.follow);
+        // A tour then cuts to its next caption instead.
+        let goes_in_steps = ctx.props().view_options.reduced_motion && self.tour().is_none();
         let FrameOutcome { mut redraw_panels, mut needs_frame } = self.frame_loop.run_frame(
             &self.lab,
             &self.playback_refs,
             self.view_version,
-            ctx.props().view_options.reduced_motion,
+            goes_in_steps,
             now,
             || playground.is_some_and(|follow| follow(&self.lab, self.view_version.epoch)),
         );

@@ -1,6 +1,7 @@
 //! Opening another scenario: from the library, the address, a file or the embedding page.
 
-use super::RunPage;
+use super::screen::Screen;
+use super::{RunPage, first_screen};
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
@@ -30,10 +31,12 @@ impl Page for RunPage {
         if let Some(editor) = self.script_editor() {
             return (editor.fragment)();
         }
-        // A place, or else the run at this moment.
-        match &self.place {
-            Some(place) => Some(place.fragment()),
-            None => self.fragment_of_lab(),
+        match &self.screen {
+            // The address stays empty.
+            Screen::First => None,
+            Screen::Place(place) => Some(place.fragment()),
+            Screen::Tour(_) => self.tour().map(|(tour, place)| (tour.fragment)(place)),
+            _ => self.fragment_of_lab(),
         }
     }
 
@@ -63,11 +66,15 @@ impl Page for RunPage {
         }
     }
 
-    fn opened(&mut self, request: &ScenarioRequest) {
-        self.came_from = self.place.take();
-        self.place = request.place().cloned();
-        self.script.clone_from(&request.script);
-        self.ask_from_link(request.question());
+    fn opened(&mut self, request: &ScenarioRequest, view_options: &ViewOptions) {
+        self.came_from = self.screen.place().cloned();
+        self.enter(Screen::of(request));
+        if self.screen == Screen::First {
+            self.common.banner = first_screen::start(&self.lab, view_options).err();
+        } else if request.tour.is_some() && !request.adds_to_history {
+            // A reload would otherwise return to the chapter before.
+            self.update_address();
+        }
     }
 
     fn show_dialog(&mut self, dialog: Option<Dialog>) {
@@ -84,7 +91,7 @@ impl Page for RunPage {
                 Err(message) => MessageToHost::Error { code: "scenario", message },
             };
         }
-        if self.question.is_some()
+        if self.screen.is_ask()
             && matches!(request, HostRequest::GetLink)
             && let Some(link) = self.fragment()
         {
@@ -184,11 +191,10 @@ impl RunPage {
             return Ok(());
         }
         self.show_session(open_session(scenario, view_options)?);
-        (self.place, self.script) = (None, None);
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
         self.common.banner = request.unknown_part();
-        self.ask_from_link(request.question());
+        self.enter(Screen::of(request));
         if view_options.is_figure() { self.start_figure(view_options) } else { Ok(()) }
     }
 

@@ -1,6 +1,6 @@
 //! The sentence bar under the diagram, and what is shown on top of the page.
 
-use super::{Msg, RunPage};
+use super::{Msg, RunPage, screen::Screen};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
@@ -45,11 +45,14 @@ impl RunPage {
     /// The banner and the open dialog.
     pub(super) fn view_overlays(&self, ctx: &Context<Self>, editable: bool) -> Html {
         let send = &self.common.send;
+        // Its menus and *Find* offer other pages, and nothing that changes the run.
+        let is_first = self.screen == Screen::First;
         let page = OverlayProps {
             lab: &self.lab,
             view_version: self.view_version,
-            shows_run: self.shows_run(),
-            is_lab: self.place.is_none(),
+            shows_run: self.shows_run() && !is_first,
+            is_tour: self.tour().is_some(),
+            is_lab: !self.screen.is_place() && !is_first,
             editable,
             shortcuts: self.shortcuts,
             send,
@@ -57,8 +60,8 @@ impl RunPage {
         // Nothing is open before they are loaded.
         let overlays = dialogs::loaded();
         let dialog = self.common.dialog.get().and_then(|dialog| match dialog {
-            // The tab *Ask* shares its question.
-            Dialog::Share if self.question.is_some() => None,
+            // The tab *Ask* shares its question, and a tour itself.
+            Dialog::Share if self.screen.is_ask() || self.tour().is_some() => None,
             _ => overlays.map(|it| (it.dialog)(dialog, &page)),
         });
         html! {

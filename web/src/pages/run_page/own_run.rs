@@ -1,6 +1,6 @@
 //! When the page shows the playground, and how it is loaded.
 
-use super::{Msg, RunPage};
+use super::{Msg, RunPage, screen::Screen};
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
 use faultline_wasm::view_options::ViewOptions;
@@ -22,8 +22,11 @@ impl RunPage {
     /// Decides how much of the playground is shown, and loads it or brings it up to date.
     pub(super) fn update_playground(&mut self, ctx: &Context<Self>) {
         let run = opened_runs();
-        let extent = playground::extent(&self.lab, &ctx.props().view_options, self.place.is_some());
-        let extent = extent.filter(|_| self.script.is_none());
+        let extent =
+            playground::extent(&self.lab, &ctx.props().view_options, self.screen.is_place());
+        let extent = extent.filter(|_| {
+            !matches!(self.screen, Screen::First | Screen::Script(_) | Screen::Tour(_))
+        });
         self.own_run.extent = extent.filter(|_| self.own_run.failed_for != run);
         if let Some((chunk, _)) = self.playground() {
             (chunk.follow)(&self.lab, self.view_version.epoch);

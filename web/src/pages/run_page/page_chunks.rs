@@ -1,6 +1,6 @@
 //! The parts of the program that are loaded when the user first needs them.
 
-use super::{Msg, RunPage, overlays::ChunkStatus};
+use super::{Msg, RunPage, overlays::ChunkStatus, screen::Screen};
 use crate::actions::user_actions::UserAction;
 use crate::ask::ask_tab;
 use crate::base::lab::Command;
@@ -145,9 +145,11 @@ impl RunPage {
             match PageChunk::needed_for(action) {
                 Some(PageChunk::Dialogs) => self.show_dialog(None),
                 Some(PageChunk::Ask) => {
-                    self.question = None;
-                    if !self.asks_from_run {
-                        self.common.address_bar.leave_alone();
+                    if let Screen::Ask { from_run, .. } = self.screen {
+                        self.screen = Screen::Lab;
+                        if !from_run {
+                            self.common.address_bar.leave_alone();
+                        }
                     }
                 }
                 Some(PageChunk::Why) => self.why = None,
@@ -175,7 +177,7 @@ impl RunPage {
     pub(super) fn shows_panels(&self) -> bool {
         let has_playground = self.own_run.extent.is_some();
         let has_column = has_playground || self.lab.has_story() || self.lab.has_program();
-        self.script.is_none() && (self.details || !has_column)
+        !matches!(self.screen, Screen::First | Screen::Script(_)) && (self.details || !has_column)
     }
 
     /// The story, and around it the editor if the nodes run a user's program.
@@ -194,11 +196,9 @@ impl RunPage {
         })
     }
 
-    /// The editor that takes the place of the run, if that is a diagram without a story.
+    /// The editor that takes the place of a diagram without a story.
     pub(super) fn view_diagram_editor(&self, view_options: &ViewOptions) -> Option<Html> {
-        let is_wanted =
-            self.place.is_none() && self.lab.read(|it| it.is_diagram() && !it.has_story());
-        let view = diagram_editor::loaded().filter(|_| is_wanted)?;
+        let view = diagram_editor::loaded()?;
         let (lab, send) = (self.lab.clone(), self.common.send.clone());
         let editable = view_options.has_tools() && !view_options.embed;
         Some(view(own_diagram::Props { lab, editable, send }))

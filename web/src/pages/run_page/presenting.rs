@@ -1,6 +1,7 @@
 //! The page in a lecture: its figure, the keys of a clicker, the slide around it, and its tab.
 
 use super::RunPage;
+use super::screen::Screen;
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
@@ -14,22 +15,11 @@ use crate::pages::page_turn::scroll_text;
 use yew::Html;
 
 impl RunPage {
-    /// The function that renders the figure, if the run is shown as one. An editor is presented
-    /// as it is.
-    pub(super) fn figure(&self, options: &ViewOptions) -> Option<&'static figure::View> {
-        let view = figure::figure_view::loaded()?;
-        let has_editor = self.question.is_some()
-            || self.script.is_some()
-            || self.lab.read(|it| it.is_diagram() && !it.has_story())
-            || self.lab.has_program() && !options.is_figure();
-        (figure::is_wanted(options) && self.place.is_none() && !has_editor).then_some(view)
-    }
-
-    /// The caption and the controls, if the run is shown as a figure.
+    /// The caption and the controls of a figure.
     pub(super) fn view_figure(&self, options: &ViewOptions) -> Option<Html> {
         let (lab, view_version, send) = (&self.lab, self.view_version, &self.common.send);
         let playback_refs = &self.playback_refs;
-        let view = self.figure(options)?;
+        let view = figure::figure_view::loaded()?;
         Some(view(&figure::Props { lab, view_version, options, playback_refs, send }))
     }
 
@@ -41,20 +31,20 @@ impl RunPage {
 
     /// Goes on or back in the story, or in the text that is shown in its place.
     pub(super) fn turn_page(&mut self, forward: bool) {
-        let is_used = match self.place {
+        let is_used = match self.screen.place() {
             Some(_) => Ok(scroll_text(forward)),
             None => self.lab.turn_page(forward),
         };
         match is_used {
             Ok(true) => {}
-            Ok(false) => self.leave_story(forward),
+            Ok(false) => self.go_beyond(forward),
             Err(error) => self.warn(error.to_string()),
         }
     }
 
     /// Refuses an action that would give away an answer of graded homework, and says so.
     pub(super) fn withholds(&mut self, action: &UserAction) -> bool {
-        let waits = self.place.is_none() && self.lab.read(Session::waits_for_answer);
+        let waits = !self.screen.is_place() && self.lab.read(Session::waits_for_answer);
         let is_withheld = course_place::withholds(action, waits);
         if is_withheld {
             self.warn(words::plain("page-graded-withheld"));
@@ -72,7 +62,10 @@ impl RunPage {
 
     /// Names the tab after the story. A concept, the map, a course or a question names it itself.
     pub(super) fn name_tab(&self) {
-        if self.place.is_none() && self.question.is_none() && course_place::open().is_none() {
+        if self.screen == Screen::First {
+            gloo::utils::document().set_title(&words::plain("page-brand"));
+        } else if !self.screen.is_place() && !self.screen.is_ask() && course_place::open().is_none()
+        {
             self.lab.read(|session| tab_title::name_run(session.protocol(), session.title()));
         }
     }

@@ -1,6 +1,7 @@
 //! What a click selects, and what Escape closes.
 
 use super::RunPage;
+use super::screen::Layout;
 use crate::actions::user_actions::{Selection, Tab, Tool};
 use crate::base::lab::{Command, Condition, Input, NodeId};
 use crate::browser::page_url::ViewOptions;
@@ -31,7 +32,7 @@ impl RunPage {
 
     pub(super) fn click_node(&mut self, node: NodeId, options: &ViewOptions) {
         // A figure has no toolbar, except during a task.
-        let crashes = self.figure(options).is_some()
+        let crashes = self.layout(options) == Layout::Figure
             && options.has_tools()
             && self.lab.read(|session| session.task().is_none() && !session.is_recording());
         let condition = self

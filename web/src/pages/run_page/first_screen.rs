@@ -1,0 +1,48 @@
+//! The first screen: a cluster at work, one sentence, and the links to the tour and the playground.
+
+use super::RunPage;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Tempo, link::library_link};
+use crate::base::words;
+use crate::browser::page_url::ViewOptions;
+use crate::state::lab_handle::LabHandle;
+use crate::state::tours;
+use crate::widgets::header::short_title;
+use crate::widgets::icons::{Icon, icon};
+use faultline_lab::playground::start_scene;
+use yew::prelude::*;
+
+/// The classes of the page. `web/boot.js` gives the last one to the shell.
+pub(crate) const CLASS: &str = "page first-screen";
+/// The speed, as a share of the usual one.
+const SPEED: f64 = 0.3;
+
+/// Lets the run play slowly, unless the reader prefers no motion.
+pub(crate) fn start(lab: &LabHandle, options: &ViewOptions) -> Result<(), String> {
+    lab.apply(Command::Tempo(Tempo::Scaled(SPEED)))?;
+    if options.reduced_motion { Ok(()) } else { lab.apply(Command::Play) }
+}
+
+impl RunPage {
+    pub(super) fn view_first_screen(&self, playing: bool) -> Html {
+        let protocol = self.lab.read(|session| session.protocol());
+        let link = |class: &'static str, fragment: String, text: String| {
+            html! { <a {class} href={["#", &fragment].concat()}>{ text }</a> }
+        };
+        let tour = words::say("page-first-tour", &[("protocol", short_title(protocol).into())]);
+        let playground = library_link(protocol, start_scene(protocol));
+        let (sign, word) =
+            if playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+        html! {
+            <main class="welcome">
+                <h1>{ words::plain("page-first-sentence") }</h1>
+                { link("button primary-button", tours::link(protocol), tour) }
+                { link("button", playground, words::plain("page-playground-go")) }
+                <button type="button" class="icon-button" aria-label={words::plain(word)}
+                    onclick={self.common.send.reform(|_: MouseEvent| UserAction::PlayOrPause)}>
+                    { icon(sign) }
+                </button>
+            </main>
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Puts the parts of the page together, as its layout says.
+
+use super::RunPage;
+use super::screen::Layout;
+use crate::base::lab::{Session, StoryPhase};
+use crate::base::words;
+use crate::browser::live_region::{Announcement, LiveRegion};
+use crate::browser::page_url::ViewOptions;
+use crate::panel::story::RunStory;
+use crate::panel::story_announcer;
+use crate::playground;
+use crate::stage::Stage;
+use crate::stage::handling::stage_handling;
+use crate::state::tours;
+use crate::widgets::header::{ColumnTab, Header};
+use crate::widgets::playback_controls::PlaybackControls;
+use crate::widgets::shared_widgets::start_button;
+use std::mem::take;
+use yew::prelude::*;
+
+impl RunPage {
+    /// The whole page.
+    pub(super) fn view_page(&self, ctx: &Context<Self>) -> Html {
+        let of_address = &ctx.props().view_options;
+        let options = &self.options_of_run(of_address);
+        let layout = self.layout(options);
+        let playground = playground::offered(&self.lab, of_address);
+        let mut story = Html::default();
+        if layout == Layout::Story {
+            story = self.view_story(playground, options);
+        }
+        let in_text = if self.screen.is_place() { take(&mut story) } else { Html::default() };
+        let content = match layout {
+            Layout::Diagram => self.view_diagram_editor(of_address),
+            Layout::Ask => self.view_question(options),
+            _ => Some(self.view_run(layout, story, options)),
+        };
+        let editable = options.has_tools() && !matches!(layout, Layout::Script | Layout::Tour);
+        let run = html! {
+            <div class={self.class(layout, options)}>
+                { self.view_header(layout, playground.is_some(), options) }
+                { content.unwrap_or_default() }
+                <div class="overlays">{ self.view_overlays(ctx, editable) }</div>
+            </div>
+        };
+        self.view_place(run, in_text)
+    }
+
+    fn view_header(&self, layout: Layout, has_playground: bool, options: &ViewOptions) -> Html {
+        let mut run = self.lab.read(|it| (it.protocol(), it.title().to_owned()));
+        let mut tab = has_playground.then(|| ColumnTab::of(self.lab.has_story()));
+        match layout {
+            Layout::Figure => return Html::default(),
+            Layout::First => {
+                return html! { <Header is_home=true send={self.common.send.clone()} /> };
+            }
+            Layout::Script => tab = None,
+            Layout::Tour => run.0 = self.tour().map_or(run.0, |(_, place)| place.protocol),
+            Layout::Ask => run.1 = words::plain("page-ask"),
+            Layout::Story | Layout::Playground | Layout::Diagram => {}
+        }
+        let has_finished_tour = tours::is_finished(run.0);
+        html! {
+            <Header {run} concept={self.concept_link()} {tab} is_asking={layout == Layout::Ask}
+                editable={options.has_tools()} script={self.script_to_edit(options)}
+                {has_finished_tour} send={self.common.send.clone()} />
+        }
+    }
+
+    fn view_story(&self, playground: Option<&'static str>, options: &ViewOptions) -> Html {
+        html! {
+            <RunStory lab={self.lab.clone()} view_version={self.view_version}
+                playing={self.lab.read(Session::playing)} details={self.details}
+                offers_why={!options.embed} glossary={self.glossary} {playground}
+                send={self.common.send.clone()} />
+        }
+    }
+
+    /// The stage with what is around it. It is the same child in all layouts, so it is kept.
+    fn view_run(&self, layout: Layout, story: Html, options: &ViewOptions) -> Html {
+        let (lab, view_version, send) = (&self.lab, self.view_version, &self.common.send);
+        let (playing, editable) =
+            (lab.read(Session::playing), options.has_tools() && layout != Layout::Tour);
+        let in_text = self.screen.is_place();
+        let (column, controls) = match layout {
+            Layout::First => (Some(self.view_first_screen(playing)), None),
+            Layout::Script => (self.view_script_editor(playing), None),
+            Layout::Tour => (self.view_tour(playing), None),
+            Layout::Figure => (None, self.view_figure(options)),
+            _ => {
+                let column = html! { <>
+                    { self.view_code(story, options) }
+                    { self.view_playground(options) }
+                    { self.view_return_bar() }
+                </> };
+                let controls = html! { <>
+                    { self.view_sentence(send) }
+                    <PlaybackControls lab={lab.clone()} {view_version} {playing} {editable}
+                        {in_text} playback_refs={self.playback_refs.clone()} send={send.clone()} />
+                    { self.view_panels(options.panels, editable) }
+                </> };
+                (Some(column), Some(controls))
+            }
+        };
+        html! { <>
+            { column.unwrap_or_default() }
+            <Stage lab={lab.clone()} {view_version} selection={self.selection} tool={self.tool}
+                {playing} has_handling={stage_handling::loaded().is_some()}
+                is_main={!in_text && layout != Layout::First}
+                {editable} escape_count={self.escape_count} send={send.clone()}
+                actions={self.view_actions()} />
+            { self.view_why(editable).unwrap_or_else(|| self.view_below_graph(playing)) }
+            { start_button(send, !self.waits_for_click) }
+            { controls.unwrap_or_default() }
+            if !matches!(layout, Layout::First | Layout::Script) {
+                { self.view_live_regions(playing) }
+            }
+        </> }
+    }
+
+    fn view_live_regions(&self, playing: bool) -> Html {
+        let (story, commentary, task) =
+            self.lab.read(|it| (it.story(), it.commentary(), it.task()));
+        // At a step, its text says what has happened.
+        let is_told = story.as_ref().is_some_and(|it| !matches!(it.state, StoryPhase::Left(_)));
+        let announcement = self.announcement(playing).filter(|_| !is_told || commentary.is_some());
+        html! {
+            <>
+                <LiveRegion {announcement} />
+                { story_announcer::view(story, commentary, task, playing) }
+            </>
+        }
+    }
+
+    /// The text for screen readers: milestones while playing, every event while stepping.
+    fn announcement(&self, playing: bool) -> Option<Announcement> {
+        let row = self.lab.read(Session::sentence)?;
+        // Events of different runs can have the same number.
+        let number = u64::from(self.view_version.epoch) << 32 | u64::from(row.event);
+        // The playground announces its own sentences.
+        let is_news = row.mark.is_some() && self.playground().is_none();
+        (!playing || is_news).then_some(Announcement { number, text: row.text })
+    }
+}
