@@ -45,6 +45,7 @@ pub(crate) fn collect(root: &Path) -> Vec<Entry> {
         }
     }
     all.add_concepts(&root.join("crates/concepts"));
+    all.add_tours(&root.join("examples/tours"));
     all.entries
 }
 
@@ -77,6 +78,8 @@ impl Collection {
             &format!("{id}/playground"),
             &protocol.join("presentation/playground.toml"),
         );
+        let listing = protocol.join("presentation/listing.toml");
+        self.add_file("library", &format!("{id}/listing"), &listing);
         for file in files_in(&protocol.join("scenarios"), "toml") {
             let name = format!("{id}/{}", stem(&file));
             prose::visit(&mut read_toml(&file), &name, &mut |place, text| match matches!(
@@ -86,6 +89,22 @@ impl Collection {
                 true => self.add_text("library", place, text),
                 false => self.add_text(&format!("stories-{id}"), place, text),
             });
+        }
+    }
+
+    fn add_tours(&mut self, folder: &Path) {
+        words::rerun_if_changed(folder);
+        for tour in paths_in(folder) {
+            for file in files_in(&tour, "txt") {
+                let script = fs::read_to_string(&file).expect("the folder lists it");
+                for (number, text) in (1_usize..).zip(script.lines().filter_map(text_of_line)) {
+                    self.add_text(
+                        "tours",
+                        &format!("{}/{}.{number}", stem(&tour), stem(&file)),
+                        text,
+                    );
+                }
+            }
         }
     }
 
@@ -120,6 +139,15 @@ impl Collection {
                 },
             );
         }
+    }
+}
+
+/// What a reader sees of a line of a tour's script.
+fn text_of_line(line: &str) -> Option<&str> {
+    match line.trim_start().split_once(' ')? {
+        (">" | "title" | "button" | "ask" | "task" | "hint" | "because", text) => Some(text),
+        ("-", answer) => answer.split(" if ").next(),
+        _ => None,
     }
 }
 
