@@ -21,7 +21,7 @@ import { inRepo, pathInManual } from "./contents.mjs";
 /** @typedef {{ file: string, book: Book }} Place */
 
 const STORY = /^crates\/protocols\/src\/(\w+)\/scenarios\/([\w-]+)\.toml$/;
-const PICTURE = /\.(png|svg|webp)$/;
+const PICTURE = /\.(gif|png|svg|webp)$/;
 /** @type {Record<string, string>} */
 const GRAMMARS = { jsonl: "json", ipynb: "json", mjs: "js" };
 

@@ -78,6 +78,7 @@ fn content_type(name: &str) -> &'static str {
         "wasm" => "application/wasm",
         "json" | "webmanifest" => "application/json",
         "svg" => "image/svg+xml",
+        "gif" => "image/gif",
         "png" => "image/png",
         "webp" => "image/webp",
         "woff2" => "font/woff2",

@@ -6,16 +6,20 @@ use faultline_lab::listing;
 use faultline_lab::metrics::{MetricDescription, metrics};
 
 const INTRODUCTION: &str = "Each page says what a protocol implements and leaves out, and has the \
-    ids that [scenarios](../scenarios.md) and [the terminal](../terminal.md) need. \
+    ids that [scripts](../scripts.md), [scenarios](../scenarios.md) and \
+    [the terminal](../terminal.md) need. \
     `faultline list --json` gives knobs, metrics, properties and scenarios to programs.";
 
-const CONVENTIONS: [&str; 7] = [
+const CONVENTIONS: [&str; 9] = [
     "The page can play a run under another protocol for the same **problem**, and compare both.",
     "A **knob** is set under `[config]` in a scenario, or with `--set`. Some break a rule on \
      purpose, to show what the rule is for: the table names the property that is then violated.",
     "A **request** is the value of `request` in an input with `do = \"request\"`.",
     "**Roles**, **fields** and **properties** are what expectations and the questions of stories \
      ask about. A crash loses a field in memory, and keeps one on disk.",
+    "If the page shows an id under another name, that name follows it in brackets.",
+    "The key `focus` chooses one of the **views** instead of the graph. **Labels** are listed with \
+     the names of their arguments.",
     "Every property is checked after every event.",
     "The **version** rises when a correction changes runs: see [what stays \
      compatible](../compatibility.md).",

@@ -5,8 +5,7 @@ pub(super) struct Markdown(String);
 
 impl Markdown {
     pub(super) fn new(title: &str) -> Self {
-        let notice = "Generated from the catalogue by the tests: see ../writing-a-protocol.md.";
-        Self(format!("<!-- {notice} -->\n\n# {title}\n"))
+        Self(format!("<!-- Generated: see ../writing-a-protocol.md. -->\n\n# {title}\n"))
     }
 
     pub(super) fn heading(&mut self, title: &str) {
@@ -63,6 +62,12 @@ pub(super) fn code(text: impl AsRef<str>) -> String {
     format!("`{}`", text.as_ref())
 }
 
+/// An id, with the name under which the page shows it, unless that only repeats the id.
+pub(super) fn named(id: &str, name: &str) -> String {
+    let plain = |text: &str| text.to_lowercase().replace('-', " ");
+    if plain(id) == plain(name) { code(id) } else { format!("{} ({name})", code(id)) }
+}
+
 pub(super) fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
@@ -77,6 +82,12 @@ fn sentences(text: &str) -> Vec<&str> {
     let mut start = 0;
     let sentence = |end| &text[std::mem::replace(&mut start, end + 1)..end];
     ends.chain([text.len()]).map(sentence).collect()
+}
+
+#[test]
+fn a_name_that_repeats_its_id_is_left_out() {
+    assert_eq!(named("ping-req", "Ping req"), "`ping-req`");
+    assert_eq!(named("asking", "waiting"), "`asking` (waiting)");
 }
 
 #[test]

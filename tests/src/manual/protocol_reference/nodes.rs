@@ -1,6 +1,6 @@
 //! The nodes of a protocol: which there are, their roles, and their fields.
 
-use super::markdown::{Markdown, code};
+use super::markdown::{Markdown, code, named};
 use super::page::meaning;
 use faultline_kernel::{NodeSpec, ProtocolInfo, StoredIn, Time};
 use faultline_lab::words::{self, word};
@@ -28,9 +28,9 @@ pub(super) fn write(
     });
     page.paragraph(&format!("With the default knobs: {}.", classes.collect::<Vec<_>>().join(", ")));
     let roles = about.roles.iter().map(|role| {
-        [code(role.id), word(&[about.id, "role", role.id]), meaning(about, "role", role.id)]
+        [named(role.id, &word(&[about.id, "role", role.id])), meaning(about, "role", role.id)]
     });
-    page.table(["role", "shown as", "meaning"], roles);
+    page.table(["role", "meaning"], roles);
     let fields = fields(scenarios);
     let rows = fields.iter().map(|(id, field)| {
         let label = word(&[about.id, "field", id]);
@@ -42,8 +42,8 @@ pub(super) fn write(
     });
     page.table(["field", "shown as", "kept in", "at"], rows);
     let prefix = format!("{}-field-", about.id);
-    let named = words::ids().filter_map(|id| id.strip_prefix(&prefix));
-    let others: Vec<String> = named.filter(|id| !fields.contains_key(id)).map(code).collect();
+    let ids = words::ids().filter_map(|id| id.strip_prefix(&prefix));
+    let others: Vec<String> = ids.filter(|id| !fields.contains_key(id)).map(code).collect();
     if !others.is_empty() {
         page.paragraph(&format!("Fields of messages, or of rare states: {}.", others.join(", ")));
     }

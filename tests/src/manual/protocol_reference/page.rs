@@ -2,7 +2,7 @@
 
 use super::description::Description;
 use super::index::{common_metrics, metric_table};
-use super::markdown::{Markdown, code};
+use super::markdown::{Markdown, code, named};
 use super::{in_repo, nodes, pictures, requests, scripts};
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo};
 use faultline_lab::internal::library::aliases;
@@ -67,15 +67,15 @@ fn scenario_table(page: &mut Markdown, listed: &ProtocolListing) {
 }
 
 fn messages_and_timers(page: &mut Markdown, about: &ProtocolInfo) {
-    let row = |kind, id| [code(id), word(&[about.id, kind, id]), meaning(about, kind, id)];
+    let row = |kind, id| [named(id, &word(&[about.id, kind, id])), meaning(about, kind, id)];
     page.heading("Messages");
     let messages = about.messages.iter().map(|message| {
-        let [id, name, meaning] = row("message", message.id);
-        [id, name, message.letter.to_string().trim().to_owned(), meaning]
+        let [name, meaning] = row("message", message.id);
+        [name, message.letter.to_string().trim().to_owned(), meaning]
     });
-    page.table(["message", "shown as", "letter", "meaning"], messages);
+    page.table(["message", "letter", "meaning"], messages);
     page.heading("Timers");
-    page.table(["timer", "shown as", "meaning"], about.timers.iter().map(|it| row("timer", it.id)));
+    page.table(["timer", "meaning"], about.timers.iter().map(|it| row("timer", it.id)));
 }
 
 fn knob_row(knob: &KnobListing, choices: &[(&str, &[&str])]) -> [String; 5] {

@@ -1,7 +1,7 @@
 //! The views of a protocol, and the labels at which its stories can point.
 
 use super::in_repo;
-use super::markdown::{Markdown, code};
+use super::markdown::{Markdown, code, named};
 use faultline_lab::{Scenario, Session};
 use std::fs;
 
@@ -9,16 +9,13 @@ pub(super) fn write(page: &mut Markdown, protocol: &str, folder: &str) {
     let session = Scenario::plain(protocol, 1).and_then(Session::open).expect("it opens");
     let texts = fs::read_to_string(in_repo(folder).join("en.ftl")).expect("it has texts");
     page.heading("Pictures");
-    let views = session.focuses();
+    let views = session.focuses().into_iter().filter(|(id, _)| !id.is_empty());
+    let views: Vec<String> = views.map(|(id, name)| named(id, &name)).collect();
     if !views.is_empty() {
-        let id = |id: &str| if id.is_empty() { "(none)".to_owned() } else { code(id) };
-        page.table(["focus", "view"], views.into_iter().map(|(view, name)| [id(view), name]));
+        page.paragraph(&format!("Views: {}.", views.join(", ")));
     }
     let labels: Vec<String> = labels(protocol, &texts).iter().map(code).collect();
-    page.paragraph(&format!(
-        "[Labels](../stories.md#labels), with the names of their arguments: {}.",
-        labels.join(", ")
-    ));
+    page.paragraph(&format!("[Labels](../stories.md#labels): {}.", labels.join(", ")));
 }
 
 /// Each label of a Fluent file once, as `entry(key,value)`, in alphabetical order.

@@ -1,6 +1,6 @@
 //! The words that a protocol has in scripts.
 
-use super::markdown::{Markdown, code};
+use super::markdown::{Markdown, capitalised, code};
 use faultline_lab::script::{self, Glossary};
 
 pub(super) fn write(page: &mut Markdown, protocol: &str) {
@@ -22,8 +22,5 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
     page.heading("In scripts");
     page.fenced("faultline", example);
     let rows = rows.into_iter().filter(|(_, words)| !words.is_empty());
-    page.table(
-        ["in [a script](../scripts.md)", "write"],
-        rows.map(|(what, words)| [what.to_owned(), words.join(", ")]),
-    );
+    page.list(rows.map(|(what, words)| format!("{}: {}", capitalised(what), words.join(", "))));
 }
