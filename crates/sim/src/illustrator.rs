@@ -8,7 +8,7 @@ use std::any::Any;
 
 type Illustrate = fn(&dyn Any, Surroundings<'_>, &[FlightView]) -> Option<Illustration>;
 
-/// Draws a protocol with any focus. With the feature `chunks` a world itself has only the usual
+/// Draws a protocol with any focus. With the feature `usual-view` a world itself has only the usual
 /// picture, so that the page can load the others later.
 #[derive(Clone, Copy, Debug)]
 pub struct Illustrator(pub(crate) Illustrate);

@@ -316,7 +316,11 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
 
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
         let moment = self.illustrated(around, flights);
-        if cfg!(feature = "chunks") { P::illustrate_usual(&moment) } else { P::illustrate(&moment) }
+        if cfg!(feature = "usual-view") {
+            P::illustrate_usual(&moment)
+        } else {
+            P::illustrate(&moment)
+        }
     }
 
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId> {
