@@ -79,6 +79,21 @@ fn servers_join_and_leave_without_a_new_election() {
 }
 
 #[test]
+fn a_replay_with_another_leader_keeps_the_number_of_servers() {
+    for size in [3, 8] {
+        let mut session = started("raft");
+        wait(&mut session, 1_000);
+        slide(&mut session, "servers", size);
+        wait(&mut session, 600);
+        let plain = session.with_setting(&control(&session, "heartbeat_ms").row, 400).unwrap();
+        assert_eq!(control(&open(&plain), "servers").row.value, 5, "the request fails");
+        let slow = open(&replayed(&session, "heartbeat_ms", 400));
+        assert_eq!(["servers", "heartbeat_ms"].map(|id| control(&slow, id).row.value), [size, 400]);
+        assert_eq!(present(&slow), size);
+    }
+}
+
+#[test]
 fn a_change_that_raft_cannot_make_now_is_refused_with_its_reason() {
     let assert_refused = |session: &Session, size, reason: &str| {
         let said = change(session, "servers", size).expect_err(reason);

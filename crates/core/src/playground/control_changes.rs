@@ -135,7 +135,28 @@ impl Session {
         let now = self.moment().time + Span(1);
         let times = scenario.inputs.iter().map(|scheduled| scheduled.at);
         scenario.open_us = Some(times.filter(|time| *time <= now).max().unwrap_or(Time::ZERO));
-        Ok(scenario)
+        if self.has_membership_of(&scenario)? {
+            return Ok(scenario);
+        }
+        // The actions no longer apply, so the cluster starts with the size that its slider shows.
+        let start = start_of(&scenario)?;
+        let mut start = keeping_settings(self, &start).unwrap_or(start);
+        start.set(self.protocol_entry(), &control.row, value)?;
+        Ok(start)
+    }
+
+    /// Whether a replay opens with as many members as this run has. A request to change them fails
+    /// if the node that was asked is no longer the leader.
+    fn has_membership_of(&self, replay: &Scenario) -> Result<bool, Error> {
+        let members = |session: &Self| {
+            let mut controls = session.controls().into_iter();
+            let asked = controls.find(|it| !it.is_size() && !it.control.resizes.is_empty());
+            asked.map(|control| control.row.value)
+        };
+        let Some(own) = members(self) else { return Ok(true) };
+        let mut replayed = Self::open(replay.clone())?;
+        while replayed.work(100_000) {}
+        Ok(members(&replayed) == Some(own))
     }
 }
 
