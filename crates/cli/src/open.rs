@@ -90,12 +90,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 
 impl Opening {
     fn of(name: &str) -> Result<Self, CliError> {
-        let is_concept = |fragment: &String| {
-            let id = fragment.strip_prefix("c=").unwrap_or_default();
-            let is_id = !id.is_empty() && id.chars().all(|it| it.is_alphanumeric() || it == '-');
-            name.contains(['#', '=']) && (is_id || fragment == "map")
-        };
-        match link::clean(name).ok().filter(is_concept) {
+        let is_page = |fragment: &String| name.contains(['#', '=']) && names_a_page(fragment);
+        match link::clean(name).ok().filter(is_page) {
             Some(fragment) => Ok(Self { fragment, ..Self::default() }),
             None => match Shown::find(name)? {
                 Shown::Other(found) => Self::of_found(found),
@@ -138,6 +134,17 @@ impl Opening {
         let page = page::single_file_with("", options, &self.title)?;
         let sent = serde_json::json!({ "page": page, "scenario": scenario, "title": self.title });
         Ok(SENDING_PAGE.replacen("{}", &sent.to_string().replace('<', "\\u003c"), 1))
+    }
+}
+
+/// Whether a clean fragment leads to the map, a concept or a tour, which only the page can read.
+fn names_a_page(fragment: &str) -> bool {
+    let is_id = |id: &str| !id.is_empty() && id.chars().all(|it| it.is_alphanumeric() || it == '-');
+    let has_id = |part: &str, key: &str| part.strip_prefix(key).is_some_and(is_id);
+    match fragment.split_once('&') {
+        None => fragment == "map" || has_id(fragment, "c=") || has_id(fragment, "tour="),
+        Some((concept, tab)) if has_id(concept, "c=") => link::CONCEPT_TABS.contains(&tab),
+        Some((tour, chapter)) => has_id(tour, "tour=") && has_id(chapter, "chapter="),
     }
 }
 

@@ -53,8 +53,8 @@ fn opened_at(scenario: Scenario, place: TourPlace) -> Scenario {
 fn place_in(text: &str) -> Result<TourPlace, String> {
     let mut fragment = link::clean(text).map_err(|error| error.to_string())?;
     fragment.make_ascii_lowercase();
-    let rest = fragment.strip_prefix(TOUR_PREFIX).unwrap_or(&fragment);
-    let (name, number) = rest.split_once(CHAPTER).map_or((rest, None), |it| (it.0, Some(it.1)));
+    let value = |key: &str| fragment.split_once(key)?.1.split('&').next();
+    let (name, number) = (value(TOUR_PREFIX).unwrap_or_default(), value(CHAPTER));
     let tour = Tour::all().find(|it| Some(it.protocol) == script::protocol(name));
     let tour =
         tour.ok_or_else(|| words::say("page-tour-unknown", &[("name", excerpt(name).into())]))?;

@@ -60,8 +60,10 @@ pub const PARAMETERS: &[&str] = &["s1", "p", "scene", "n", "seed", "t", "e", "st
 /// practice problems, scripts and tours.
 pub const PAGE_PARAMETERS: &[&str] = &[
     "ask", "a1", "c", "map", "k1", "course", "item", "courses", "practice", "variant", "version",
-    "page", "problems", "script", "write", "tour", "chapter", "run",
+    "page", "problems", "script", "write", "tour", "chapter", "run", "graph",
 ];
+/// The keys that may follow a concept, to choose what its page shows.
+pub const CONCEPT_TABS: &[&str] = &["run", "graph"];
 /// `scene=none` is a run of the protocol in which nothing has been prepared.
 pub const NO_SCENE: &str = "none";
 /// The highest one: links should be short, and are made seldom.
@@ -195,6 +197,8 @@ fn check_names_a_run(fragment: &str) -> Result<(), Error> {
         Err(Error::new(format!("the link is incomplete: it ends in “{last}”{more}")))
     } else if fragment == "map" || has(&"c") && !has(&"p") {
         Err(Error::new("the link leads to a concept, not to a scenario; open it in a browser"))
+    } else if has(&"tour") && !PARAMETERS.iter().any(has) {
+        Err(Error::new("the link leads to a tour, not to a scenario; open it in a browser"))
     } else if !fragment.is_empty() && !PARAMETERS.iter().any(has) {
         Err(Error::new("the link has neither p=, a protocol, nor s1=, a record"))
     } else {

@@ -205,7 +205,8 @@ impl Item {
             Err(error) => return Some(Err(error)),
         };
         let is_moment = |part: &&str| MOMENT_PARAMETERS.contains(&name_of(part));
-        let parts: Vec<&str> = fragment.split('&').filter(|part| !is_moment(part)).collect();
+        let names_item = |part: &&str| !is_moment(part) && !link::CONCEPT_TABS.contains(part);
+        let parts: Vec<&str> = fragment.split('&').filter(names_item).collect();
         let value = |name: &str| parts.iter().find_map(|part| part.strip_prefix(name));
         match (parts.len(), value("c="), value("p=").zip(value("scene="))) {
             (1, Some(concept), _) => Some(Self::concept(concept)),

@@ -48,6 +48,7 @@ fn every_way_to_write_a_course_gives_the_same() {
     let named = "p=raft&utm_source=mail&scene=first-leader";
     for text in [
         format!("title = 'T'\nitems = ['Raft/First_Leader', 'Quorum', '#{own}']"),
+        format!("title = 'T'\nitems = ['#{named}', '#c=quorum&run', '#{own}']"),
         format!("Title = “T”\nItems = [{{ Link = '{own}' }}, '#c=quorum', '#{named}&t=5']"),
         format!(
             "\u{feff}format = '1'\ntitle = 'T'\n[[items]]\nscenario = '''\n{STORY}'''\n[[items]]\n\

@@ -1,7 +1,9 @@
 //! Finds the link in a text as users paste it, and gives it the spelling that we write.
 
 use super::unescape::unescape;
-use super::{NO_SCENE, PARAMETERS, READ_CHARS_MAX, SCRIPT_PREFIX, library_link, unpack};
+use super::{
+    CONCEPT_TABS, NO_SCENE, PARAMETERS, READ_CHARS_MAX, SCRIPT_PREFIX, library_link, unpack,
+};
 use crate::Error;
 use crate::base::typography::{find_name, is_dash};
 use crate::catalogue::protocol_catalogue::{PLAYGROUND, SANDBOX};
@@ -62,7 +64,7 @@ pub fn clean(text: &str) -> Result<String, Error> {
     }
 }
 
-/// Whether a text has a link to a scenario or a concept in it, be it a broken one.
+/// Whether a text has a link to a scenario, a concept or a tour in it, be it a broken one.
 #[must_use]
 pub fn is_in(text: &str) -> bool {
     text.len() <= READ_CHARS_MAX
@@ -115,7 +117,8 @@ pub fn clean_query(query: &str, names: &[&'static str]) -> Vec<(&'static str, St
 }
 
 fn names_a_place(fragment: &str) -> bool {
-    let names = |part: &str| ["s1=", "p=", "scene=", "c="].iter().any(|it| part.starts_with(it));
+    let names =
+        |part: &str| ["s1=", "p=", "scene=", "c=", "tour="].iter().any(|it| part.starts_with(it));
     fragment == "map" || names_a_course(fragment) || fragment.split('&').any(names)
 }
 
@@ -129,9 +132,20 @@ pub(super) fn names_a_course(fragment: &str) -> bool {
     fragment.starts_with("k1=") || fragment.starts_with("course=")
 }
 
-/// A course stands first: elsewhere these names are those of other programs.
-fn is_of_course(name: &str, first: Option<&String>) -> bool {
-    first.map_or(matches!(name, "k1" | "course"), |first| name == "item" && names_a_course(first))
+/// A course or a tour stands first: elsewhere these names are those of other programs.
+fn is_of_course_or_tour(name: &str, first: Option<&String>) -> bool {
+    match first {
+        None => matches!(name, "k1" | "course" | "tour"),
+        Some(first) if first.starts_with("tour=") => name == "chapter",
+        Some(first) => name == "item" && names_a_course(first),
+    }
+}
+
+/// The tab of a concept's page with which a part begins, if it directly follows the concept.
+fn concept_tab(part: &str, before: &[String]) -> Option<String> {
+    let word = key(part.trim_start().split(|it| it == ' ' || ends_link(it)).next()?);
+    let follows_concept = matches!(before, [concept] if concept.starts_with("c="));
+    (follows_concept && CONCEPT_TABS.contains(&&*word)).then_some(word)
 }
 
 /// What follows a record is still part of it here.
@@ -155,6 +169,11 @@ fn fragment(text: &str) -> String {
     let (mut has_ended, mut is_query) = (false, false);
     for piece in text.split('?') {
         for part in piece.split('&') {
+            if let Some(tab) = concept_tab(part, &parts) {
+                parts.push(tab);
+                has_ended = true;
+                continue;
+            }
             match named(part) {
                 // In a query it counts milliseconds.
                 Some((name, _)) if name == "t" && is_query => parts.push(["?", part].concat()),
@@ -166,7 +185,7 @@ fn fragment(text: &str) -> String {
                     parts.insert(place, [&name, "=", &value].concat());
                     has_ended |= is_last;
                 }
-                Some((name, written)) if is_of_course(&name, parts.first()) => {
+                Some((name, written)) if is_of_course_or_tour(&name, parts.first()) => {
                     let (value, is_last) = value(&name, written, "");
                     parts.push([&name, "=", &value].concat());
                     has_ended |= is_last;
@@ -216,7 +235,9 @@ fn key(written: &str) -> String {
     let name = written.trim_start_matches(|it: char| !it.is_ascii_alphanumeric());
     let name = without_spaces(trim_end(name)).to_ascii_lowercase();
     // Of `_ga` and `_t` the underscore is a part; of `_p=raft_` in Markdown it is not.
-    if written.starts_with('_') && !["p", "s1", "c", "map", "k1", "course"].contains(&&*name) {
+    if written.starts_with('_')
+        && !["p", "s1", "c", "map", "k1", "course", "tour"].contains(&&*name)
+    {
         ["_", &name].concat()
     } else {
         name
@@ -238,7 +259,7 @@ fn value(name: &str, written: &str, protocol: &str) -> (String, bool) {
     }
     let words: Vec<&str> = inside.split(' ').filter(|word| !word.is_empty()).collect();
     let (mut value, count) = match name {
-        "p" => protocol_name(&words),
+        "p" | "tour" => protocol_name(&words),
         "scene" => {
             known_name(&words, &[&library::scenario_ids(protocol)[..], &[NO_SCENE]].concat())
         }

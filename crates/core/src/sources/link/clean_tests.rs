@@ -169,6 +169,7 @@ fn a_link_without_one_clear_scenario_opens_no_other() {
     for (text, why) in [
         ("#c=gossip", "concept"),
         ("https://example.org/#map.", "concept"),
+        ("#tour=raft&chapter=2", "a tour"),
         ("#page=3", "neither p="),
         (SITE, "the link is empty"),
         ("example.org/faultline/?embed=1&t=500", "the link is empty"),
@@ -184,6 +185,17 @@ fn a_link_without_one_clear_scenario_opens_no_other() {
     }
     assert_eq!(clean("<https://example.org/#C=Gossip?utm_id=1>.").as_deref(), Ok("c=gossip"));
     assert_eq!(clean("#p=raft?t=500").as_deref(), Ok("p=raft&?t=500"), "it is reported");
+}
+
+#[test]
+fn links_to_tours_and_to_the_tabs_of_a_concept_survive_too() {
+    let mut changed = Vec::new();
+    for fragment in ["tour=raft", "tour=gossip&chapter=3", "c=quorum&run", "c=quorum&graph"] {
+        let texts = treatments(&format!("{SITE}#{fragment}")).into_iter();
+        let cleaned = texts.map(|text| (clean(&text), text));
+        changed.extend(cleaned.filter(|(clean, _)| clean.as_deref() != Ok(fragment)));
+    }
+    assert!(changed.is_empty(), "{changed:#?}");
 }
 
 #[test]

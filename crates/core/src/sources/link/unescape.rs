@@ -36,12 +36,13 @@ const QUOTED_PRINTABLE: [(&str, &str); 9] = [
 ];
 
 /// Version 3 of Proofpoint's URL Defense writes `*` for `#`, and ends the address with `__;`.
-const URL_DEFENSE: [(&str, &str); 6] = [
+const URL_DEFENSE: [(&str, &str); 7] = [
     ("*p=", "#p="),
     ("*s1=", "#s1="),
     ("*c=", "#c="),
     ("*k1=", "#k1="),
     ("*course=", "#course="),
+    ("*tour=", "#tour="),
     ("__;", "\""),
 ];
 
