@@ -122,6 +122,14 @@ test("a tour remembers its step, and Back crosses its scripts", async (t) => {
   await page.locator(".tour .answer:enabled").first().waitFor();
 });
 
+test("the menus are about Raft while its tour shows another protocol", async (t) => {
+  const { page, card, goOn } = await open(t, "#tour=raft&from=mail", PHONE);
+  while (!/three servers/.test(await card.innerText())) await goOn();
+  await page.locator(".menu-button").tap();
+  await page.getByRole("dialog").getByRole("button", { name: "Playground" }).tap();
+  await page.waitForURL(/p=raft/);
+});
+
 test("a failed task gives a hint, and can be tried again", async (t) => {
   const { page, card, has, goOn } = await open(t, "#tour=raft&chapter=3");
   await card.waitFor();

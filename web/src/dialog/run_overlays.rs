@@ -22,8 +22,9 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) view_version: ViewVersion,
     /// Whether the page shows the run, and not the map, a still figure or a question.
     pub(crate) shows_run: bool,
-    /// Whether the run belongs to a tour, which takes none of the lab's commands.
-    pub(crate) is_tour: bool,
+    /// The protocol whose tour is open. A tour takes none of the lab's commands, and may show a run
+    /// of another protocol.
+    pub(crate) tour: Option<&'static str>,
     /// Whether the run is the whole page, and not a part of a text.
     pub(crate) is_lab: bool,
     /// Whether the user may change the run.
@@ -67,7 +68,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
             </Help>
         },
         Dialog::CommandPalette => {
-            let (shows_run, editable) = (page.shows_run && !page.is_tour, page.editable);
+            let (shows_run, editable) = (page.shows_run && page.tour.is_none(), page.editable);
             let entries = Callback::from(move |()| match shows_run {
                 true => command_palette::palette_entries(&lab, editable),
                 false => command_palette::other_pages().collect(),
@@ -76,7 +77,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         }
         Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
             let open_scenario =
-                lab.read(|session| (session.protocol(), session.title().to_owned()));
+                lab.read(|it| (page.tour.unwrap_or(it.protocol()), it.title().to_owned()));
             let subject = if !page.is_lab {
                 Subject::Text
             } else if !page.shows_run {

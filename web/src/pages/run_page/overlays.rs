@@ -51,7 +51,7 @@ impl RunPage {
             lab: &self.lab,
             view_version: self.view_version,
             shows_run: self.shows_run() && !is_first,
-            is_tour: self.tour().is_some(),
+            tour: self.tour().map(|(_, place)| place.protocol),
             is_lab: !self.screen.is_place() && !is_first,
             editable,
             shortcuts: self.shortcuts,

@@ -19,6 +19,12 @@ impl RunPage {
     pub(super) fn meaning(&self, action: UserAction) -> UserAction {
         match self.tour() {
             Some((tour, place)) => (tour.meaning)(action, place, &self.lab),
+            // The first screen has no place for the answer.
+            None if self.screen == Screen::First
+                && matches!(action, UserAction::ExplainCurrent) =>
+            {
+                UserAction::Redraw
+            }
             None => action,
         }
     }
