@@ -108,7 +108,7 @@ test("as a figure the graph is alone, and a tap leaves the host's history alone"
   const site = await servePage(t);
   const host = await serveHost(t, `<!doctype html><title>Notes</title>
     <script defer src="${site}fault-line.classic.js"></script>
-    <fault-line concept="quorum" figure></fault-line>`);
+    <fault-line link="#c=quorum&graph" figure></fault-line>`);
   const { page, pageErrors } =
     await openMonitoredPage(t, browser, [site, host], { hasTouch: true });
   await page.goto(host);
@@ -120,8 +120,25 @@ test("as a figure the graph is alone, and a tap leaves the host's history alone"
   assert.equal(await page.evaluate(() => history.length), entries);
   assert.equal(await frame.locator(".header-bar:visible, .fold").count(), 0);
   assert.equal(await link(frame, "Read more in Faultline").getAttribute("href"),
-    `${site}index.html#c=consensus`);
+    `${site}index.html#c=consensus&graph`);
   assert.deepEqual(await axeViolations(page.frames()[1]), []);
+  assert.deepEqual(pageErrors, []);
+});
+
+test("in a frame or with options of the run, a concept opens with its run", async (t) => {
+  const site = await servePage(t);
+  const host = await serveHost(t, `<iframe src="${site}#c=paxos" width=1200 height=700></iframe>`);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host]);
+  for (const address of [`${site}?figure=1#c=paxos`, `${site}?autoplay=1#c=paxos`, host]) {
+    await page.goto(address);
+    await page.frames().at(-1).locator(".node-button").first().waitFor();
+  }
+  const frame = page.frames()[1];
+  await link(frame, "Neighbours").click();
+  await box(frame, "Multi-Paxos").click();
+  await isCentre(frame, "Multi-Paxos");
+  await frame.evaluate(() => { location.hash = "c=raft"; });
+  await frame.locator(".node-button").first().waitFor();
   assert.deepEqual(pageErrors, []);
 });
 

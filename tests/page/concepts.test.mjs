@@ -43,7 +43,7 @@ const map = (page) => page.getByRole("navigation", { name: "Map" });
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 
 test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {
-  const { page, pageErrors, user } = await open(t, "");
+  const { page, pageErrors, user } = await open(t, "p=raft", { query: "" });
   await page.getByRole("link", { name: "Map" }).click();
   await heading(page, "How it all hangs together").waitFor();
   await map(page).getByRole("link", { name: "Raft" }).click();
@@ -88,7 +88,7 @@ async function readConcept(page, user) {
 }
 
 slowTest("links lead through the course, and back to it from the concepts beside it", async (t) => {
-  const { page, pageErrors, user } = await open(t, "c=distributed-systems");
+  const { page, pageErrors, user } = await open(t, "c=distributed-systems", { query: "" });
   const next = page.getByRole("link", { name: /^Next · \d+ of \d+/ });
   const [, count] = /of (\d+)/.exec(await next.innerText());
   const seen = new Set();
@@ -345,7 +345,7 @@ test("an unknown concept is a message, and the page works", async (t) => {
   await heading(page, /The first leader/).waitFor();
 });
 
-const PLACES = [["map", /hangs together/], ["c=raft", "Raft"], ["c=raft&run", "Raft"],
+const PLACES = [["map", /hangs together/], ["c=raft&graph", "Raft"], ["c=raft&run", "Raft"],
   ["c=map-communication", "Communication"], ["c=cloud-computing&run", "Cloud computing"],
   ["c=transparency&run", "Transparency"]];
 const SIZES = [[320, 568, "light"],

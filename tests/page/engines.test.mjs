@@ -120,7 +120,7 @@ async function runsASharedProgram({ tab, site, shared }) {
 }
 
 async function readsAConcept({ tab, site }) {
-  await tab.goto(`${site}?autoplay=0#c=raft`);
+  await tab.goto(`${site}?autoplay=0#c=raft&graph`);
   await tab.waitFor("h1", "Raft");
   await tab.screenshot("concept-graph");
   assert.ok(!overlap(await tab.box(".concept-text"), await tab.box(".concept-graph")));

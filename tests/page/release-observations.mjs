@@ -48,8 +48,9 @@ async function address(user, site, { query, fragment, playing }) {
 /** The address of a concept, of the map of all, or of a region, which `leadsTo` a concept. */
 async function concept({ page }, site, { fragment, leadsTo = "mapreduce" }) {
   await page.goto(`${site}?autoplay=0#${fragment}`);
+  if (/^c=(?!map-)/.test(fragment)) await page.getByText("In depth").click();
   return async () => ({
-    depths: await visible(page.locator(".fold").filter({ hasText: "Deep dive" })),
+    depths: await visible(page.getByRole("button", { name: "Deep dive" })),
     map: await visible(page.locator(`a[href$='#c=${leadsTo}']`)),
     warns: await warns(page),
   });

@@ -1,5 +1,13 @@
 //! The map of concepts and their pages, as an address names them.
 
+use std::cell::Cell;
+
+thread_local! {
+    /// Whether a concept opens with its run unless the link asks for its graph. That is so in a
+    /// frame and with options of the run, because the host's messages and the options need one.
+    pub(crate) static PREFERS_RUN: Cell<bool> = const { Cell::new(false) };
+}
+
 /// What an address shows instead of the lab.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum ConceptsPage {
@@ -18,9 +26,11 @@ impl ConceptsPage {
     pub(crate) fn in_fragment(fragment: &str) -> Option<Self> {
         match fragment.split_once('=') {
             None if fragment == "map" => Some(Self::Map),
-            Some(("c", rest)) => Some(match rest.strip_suffix("&run") {
-                Some(id) => Self::Example(id.to_owned()),
-                None => Self::Concept(rest.to_owned()),
+            Some(("c", rest)) => Some(match rest.split_once('&') {
+                Some((id, "run")) => Self::Example(id.to_owned()),
+                Some((id, "graph")) => Self::Concept(id.to_owned()),
+                _ if PREFERS_RUN.get() => Self::Example(rest.to_owned()),
+                _ => Self::Concept(rest.to_owned()),
             }),
             _ => None,
         }
@@ -30,8 +40,9 @@ impl ConceptsPage {
     pub(crate) fn fragment(&self) -> String {
         match self {
             Self::Map => "map".to_owned(),
-            Self::Concept(id) => ["c=", id].concat(),
-            Self::Example(id) => ["c=", id, "&run"].concat(),
+            Self::Concept(id) if PREFERS_RUN.get() => ["c=", id, "&graph"].concat(),
+            Self::Example(id) if !PREFERS_RUN.get() => ["c=", id, "&run"].concat(),
+            Self::Concept(id) | Self::Example(id) => ["c=", id].concat(),
             Self::Course => super::course_place::COURSES_LINK.to_owned(),
         }
     }
@@ -39,6 +50,11 @@ impl ConceptsPage {
 
 /// The address of a concept's page.
 pub(crate) fn link(id: &str) -> String {
+    ["#c=", id].concat()
+}
+
+/// The address of a concept's graph.
+pub(crate) fn graph_link(id: &str) -> String {
     ["#", &ConceptsPage::Concept(id.to_owned()).fragment()].concat()
 }
 
@@ -55,7 +71,10 @@ mod tests {
             assert_eq!(ConceptsPage::in_fragment(run), None, "{run}");
         }
         for place in [ConceptsPage::Map, concept, ConceptsPage::Example("quorum".to_owned())] {
-            assert_eq!(ConceptsPage::in_fragment(&place.fragment()), Some(place));
+            for prefers_run in [true, false] {
+                PREFERS_RUN.set(prefers_run);
+                assert_eq!(ConceptsPage::in_fragment(&place.fragment()).as_ref(), Some(&place));
+            }
         }
     }
 }

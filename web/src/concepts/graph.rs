@@ -7,7 +7,7 @@ use super::concept_links::{middle, move_focus};
 use super::fetch;
 use super::graph_arrows::{Area, Arrow, Layout, Side, arrows};
 use super::navigation::{open_in_place, scroll_to_top};
-use crate::actions::concepts_page::{ConceptsPage, link};
+use crate::actions::concepts_page::{ConceptsPage, graph_link};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::Command;
@@ -173,9 +173,9 @@ impl ConceptGraph {
             Layout::Narrow => move_focus(),
         };
         html! {
-            <a class={classes!("concept", is_centre.then(|| side.class()))} href={link(&concept.id)}
+            <a class={classes!("concept", is_centre.then(|| side.class()))}
                 aria-current={is_centre.then_some("page")} title={concept.sentence.as_str()}
-                {onclick} {onkeydown}>
+                href={graph_link(&concept.id)} {onclick} {onkeydown}>
                 { &concept.title }
             </a>
         }
@@ -267,6 +267,6 @@ fn boxes_around(concept: &'static ConceptSummary) -> Vec<(Side, &'static Concept
 }
 
 fn box_in(root: &NodeRef, concept: &ConceptSummary) -> Option<HtmlElement> {
-    let selector = format!("[href='{}']", link(&concept.id));
+    let selector = format!("[href='{}']", graph_link(&concept.id));
     root.cast::<HtmlElement>()?.query_selector(&selector).ok()??.dyn_into().ok()
 }

@@ -1,7 +1,7 @@
 //! The command palette: finds concepts, scenarios, nodes and commands by their words.
 
 use super::Modal;
-use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::concepts_page;
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
 use crate::actions::early_keys;
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
@@ -288,13 +288,13 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let texts = TEXTS.get();
     let concepts = glossary::map().into_iter().flat_map(|map| &map.concepts);
     let concepts = concepts.map(move |concept| {
-        let page = ConceptsPage::Concept(concept.id.clone());
+        let page = concepts_page::link(&concept.id);
         PaletteEntry {
             name: [&words::plain("page-concept"), " · ", &concept.title].concat(),
             summary: concept.sentence.clone(),
             text: texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default(),
             words: Searchable::concept(concept, texts),
-            action: UserAction::Request(ScenarioRequest::link(page.fragment())),
+            action: UserAction::Request(ScenarioRequest::link(page)),
         }
     });
     let titles = || library().into_iter().map(|row| (row, "")).collect();

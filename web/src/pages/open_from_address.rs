@@ -1,14 +1,14 @@
 //! Opens the scenario that the address asks for, with the view options of the address.
 
-use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::concepts_page::PREFERS_RUN;
 use crate::actions::course_place;
-use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
+use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, Session, Time, link};
 use crate::base::words::{self, join_sentences};
-use crate::browser::mount_page;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
+use crate::browser::{loader, mount_page};
 use crate::opening::scenario_loading::{
     LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, loading_text,
 };
@@ -46,14 +46,8 @@ pub(crate) async fn open_initial_scenario() {
     LOAD_DIAGRAM.set(Some(own_diagram::load));
     LOAD_SCRIPT.set(Some(script_editor::load));
     LOAD_TOUR.set(Some(tour::load));
+    PREFERS_RUN.set(!loader::has_first_screen());
     let mut request = ScenarioRequest::address();
-    // A host's messages and options are about the run of a concept, so a frame opens with that.
-    if let Source::ConceptsPage(ConceptsPage::Concept(id)) = &request.source
-        && view_options.embed
-        && !view_options.is_figure()
-    {
-        request.source = Source::ConceptsPage(ConceptsPage::Example(id.clone()));
-    }
     let title = request.protocol_title();
     let when_slow = move || first_paint::show_sentence(&loading_text(&title));
     let loaded = request.load(swarm::load, when_slow).await;

@@ -1,7 +1,6 @@
 //! One practice variant, with feedback at once and as many tries as the student likes.
 
 use super::{Page, Variant, kind_link};
-use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::course::attempts;
@@ -36,7 +35,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
     let another = words::plain("page-practice-another");
     let class = if is_closed { "button primary-button" } else { "button" };
     let concept = |id: &&str| {
-        let link = ConceptsPage::Concept((*id).to_owned()).fragment();
+        let link = ["c=", id].concat();
         Some(link_to(&link, "", &glossary::map()?.get(id)?.title, send))
     };
     html! {
