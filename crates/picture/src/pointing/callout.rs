@@ -13,17 +13,40 @@ use std::cell::Cell;
 
 /// A narrower or lower stage may have no free place for it.
 const SPACIOUS: Point = Point::new(760.0, 440.0);
-const FONT: Font = Font::NAME;
-const LINE_HEIGHT: f32 = 17.0;
+const USUAL: Lettering = Lettering { font: Font::NAME, line_height: 17.0, lines_max: 4 };
+/// For words that find no place otherwise.
+const COMPACT: Lettering = Lettering { font: Font::SMALL_BOLD, line_height: 14.0, lines_max: 7 };
 const PADDING: Point = Point::new(9.0, 4.0);
 /// The best length of the box's line.
 const LINE_BEST: f32 = 24.0;
-const LINES_MAX: u8 = 4;
 /// To how many places of a target the line may lead.
 const AIMS_MAX: usize = 8;
 /// What it costs, in pixels of distance, if the line ends at a corner, or only near its target.
 const CORNER_COST: f32 = 16.0;
 const MISSING_COST: f32 = 90.0;
+
+/// How the words are set.
+#[derive(Clone, Copy)]
+struct Lettering {
+    font: Font,
+    line_height: f32,
+    lines_max: u8,
+}
+
+impl Lettering {
+    fn size_of(self, lines: &[String]) -> Point {
+        Point::new(self.font.widest(lines), float(lines.len()) * self.line_height) + PADDING * 2.0
+    }
+
+    /// The ways to wrap the words on a stage.
+    fn forms(self, words: &str, stage: Point) -> Vec<Vec<String>> {
+        let mut forms: Vec<Vec<String>> =
+            (1..=self.lines_max).map(|lines| wrapped(self.font, words, lines)).collect();
+        forms.push(self.font.wrap(words, stage.x - 2.0 * (MARGIN + PADDING.x)));
+        forms.dedup();
+        forms
+    }
+}
 
 /// A place to which the line may lead.
 struct Aim {
@@ -53,12 +76,10 @@ pub(crate) fn band_height(direction: &Direction<'_>, stage: Point) -> f32 {
     if size.x >= SPACIOUS.x && size.y >= SPACIOUS.y {
         return 0.0;
     }
-    let height = |words| size_of(&FONT.wrap(words, size.x - 2.0 * PADDING.x)).y + 2.0 * CLEARANCE;
+    let height = |words| {
+        USUAL.size_of(&USUAL.font.wrap(words, size.x - 2.0 * PADDING.x)).y + 2.0 * CLEARANCE
+    };
     direction.steps.iter().filter_map(|step| step.words).map(height).fold(0.0, f32::max)
-}
-
-fn size_of(lines: &[String]) -> Point {
-    Point::new(FONT.widest(lines), float(lines.len()) * LINE_HEIGHT) + PADDING * 2.0
 }
 
 /// The shortest line from the box to a spot that avoids their round corners. A box within the spot
@@ -73,9 +94,9 @@ fn leader(rect: Rect, spot: &Spot) -> Leader {
 }
 
 /// The lines of the words if they are wrapped evenly into at most so many.
-fn wrapped(words: &str, lines: u8) -> Vec<String> {
-    let even = FONT.width(words) / f32::from(lines);
-    let tries = (0..40_u8).map(|more| FONT.wrap(words, even + 0.5 + 8.0 * f32::from(more)));
+fn wrapped(font: Font, words: &str, lines: u8) -> Vec<String> {
+    let even = font.width(words) / f32::from(lines);
+    let tries = (0..40_u8).map(|more| font.wrap(words, even + 0.5 + 8.0 * f32::from(more)));
     tries.into_iter().find(|it| it.len() <= lines.into()).unwrap_or_else(|| vec![words.to_owned()])
 }
 
@@ -112,14 +133,13 @@ pub(super) fn draw(
     let obstacles = Obstacles::of(canvas, spots, last_place.is_some());
     let aims: Vec<Aim> =
         aims.iter().take(AIMS_MAX).map(|it| Aim::new(canvas, *it, spots)).collect();
-    let mut forms: Vec<Vec<String>> = (1..=LINES_MAX).map(|lines| wrapped(words, lines)).collect();
-    forms.push(FONT.wrap(words, canvas.picture.size.x - 2.0 * (MARGIN + PADDING.x)));
-    forms.dedup();
     let (stage, aim) =
         (canvas.picture.size, aims.iter().map(|it| it.whole.rect).reduce(Rect::joined));
-    let search = || {
+    // The numbers of the compact forms follow those of the usual ones.
+    let mut usual = USUAL.forms(words, stage);
+    let search = |lettering: Lettering, forms: &[Vec<String>], first: usize| {
         let mut best = Cheapest::below(f32::MAX);
-        for (form, size) in forms.iter().map(|lines| size_of(lines)).enumerate() {
+        for (form, size) in (first..).zip(forms.iter().map(|lines| lettering.size_of(lines))) {
             // Neither a long ribbon nor a tower is read at a glance.
             let form_cost = (size.x - 220.0).max(0.0) * 0.2 + (size.y - 40.0).max(0.0) * 6.0;
             let least = |rect: Rect| {
@@ -137,7 +157,8 @@ pub(super) fn draw(
     let known = last_place.and_then(Cell::get).unwrap_or_default();
     let found = match known.on(stage).filter(|last| last.aim == aim) {
         Some(last) if last.found.is_none_or(|(rect, _)| obstacles.is_free(rect)) => last.found,
-        _ => search(),
+        _ => search(USUAL, &usual, 0)
+            .or_else(|| search(COMPACT, &COMPACT.forms(words, stage), usual.len())),
     };
     if let Some(last_place) = last_place {
         last_place.set(Some(known.with(PlaceOnStage { stage, aim, found })));
@@ -157,7 +178,11 @@ pub(super) fn draw(
         canvas.keep_clear(&line);
     }
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
-    canvas.paragraph(rect.centre(), Align::Middle, &forms[form], FONT, LINE_HEIGHT, Colour::Paper);
+    let (Lettering { font, line_height, .. }, lines) = match form.checked_sub(usual.len()) {
+        None => (USUAL, usual.swap_remove(form)),
+        Some(form) => (COMPACT, COMPACT.forms(words, stage).swap_remove(form)),
+    };
+    canvas.paragraph(rect.centre(), Align::Middle, &lines, font, line_height, Colour::Paper);
     canvas.taken.push(rect);
 }
 
@@ -184,6 +209,16 @@ mod tests {
         let best = place(&[]);
         assert_ne!(place(&[best.centre()]), best);
         assert_eq!(place(&[best.centre(); 100]), best);
+    }
+
+    #[test]
+    fn words_are_set_compactly_before_they_are_left_out() {
+        let taken = Rect::at(Point::new(MARGIN + 75.0, 0.0), Point::new(600.0, 400.0));
+        let mut canvas = Canvas { taken: vec![taken], ..Canvas::default() };
+        canvas.picture.size = Point::new(600.0, 400.0);
+        draw(&mut canvas, "The valley is closed: all ten are caught", [&[], &[]], false, None);
+        assert!(canvas.picture.left_out.is_empty());
+        assert!(canvas.taken[1].right < taken.left);
     }
 
     #[test]
