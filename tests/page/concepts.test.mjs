@@ -165,7 +165,8 @@ function looseEnds(graph) {
 
 /** Waits until the story stands at the step with this number, which can take ten seconds. */
 async function waitForStep(page, number) {
-  await page.locator(`.story:not(.runs) progress[value="${number}"]`).waitFor({ timeout: 30_000 });
+  const resting = ".story:has(.story-continue:not([aria-disabled]), .answer:enabled)";
+  await page.locator(`${resting} progress[value="${number}"]`).waitFor({ timeout: 30_000 });
 }
 
 for (const reducedMotion of [...atNight("no-preference"), "reduce"]) {

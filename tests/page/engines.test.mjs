@@ -40,12 +40,12 @@ async function followsAStory({ tab, site }) {
   const nodes = await tab.evaluate(() => [...document.querySelectorAll(".node-button")]
     .map((it) => it.getBoundingClientRect().toJSON()));
   assert.ok(nodes.length >= 5 && nodes.every((node) => node.width > 20 && overlap(node, stage)));
+  assert.deepEqual(await tab.style(".word", ...UNDERLINE), ["underline", "dotted"]);
   await goToTheQuestion(tab);
   await tab.click(".current .answer");
   await tab.until(() =>
     /Right: |The answer is /.test(document.querySelector(".current").innerText));
   await tab.screenshot("story");
-  assert.deepEqual(await tab.style(".word", ...UNDERLINE), ["underline", "dotted"]);
 }
 
 async function crashesANodeAndAsksWhy({ tab, site }) {
