@@ -175,9 +175,9 @@ test("an intervention in a story opens the playground, but a task stays in sight
 });
 
 slowTest("the first screen, the library, Find and a concept lead to a playground", async (t) => {
-  const { user, page, site, situation } =
-    await open(t, { fragment: "", query: "", reducedMotion: "reduce" });
-  await user.press("Playground");
+  const { user, page, site, situation } = await open(t, { reducedMotion: "reduce" });
+  await page.goto(site);
+  await page.getByRole("link", { name: "Open the playground" }).click();
   await situation.waitFor();
   assert.ok(await user.button("Play").isVisible(), "with reduced motion it waits");
   await user.press(/^Find/);
@@ -188,6 +188,7 @@ slowTest("the first screen, the library, Find and a concept lead to a playground
   await page.locator(".to-playground").click();
   await page.waitForURL(/p=raft&scene=sandbox/);
   await user.actOnNode("n1", "Crash");
+  await user.button("You crashed n1.").waitFor();
   await user.press("Stories");
   await user.press(/^Open the playground/);
   await user.button("You crashed n1.").waitFor({ state: "detached" });

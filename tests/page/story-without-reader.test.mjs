@@ -58,7 +58,7 @@ test("a loop plays the whole story again and again, and can be paused", async (t
   for (const round of [1, 2]) {
     assert.ok(await playUntil("The answer is"), `round ${round}`);
     assert.ok(await playUntil("Your turn."));
-    assert.ok(await playUntil("The answer is", false), "it begins again");
+    assert.ok(await playUntil("Your turn.", false), "it begins again");
   }
   assert.equal(await frame.locator(".story-continue:not([aria-disabled])").innerText(), "Pause");
   await press(".story-continue");
@@ -70,7 +70,8 @@ for (const address of [...atNight(`controls=none#${FIRST_LEADER}`), `autoplay=1&
   test(`no question stops ${address}`, async (t) => {
     const { pageErrors, playUntil } = await open(t, address);
     assert.ok(await playUntil("The answer is"));
-    assert.equal(await playUntil("The answer is", false), address.includes("loop"));
+    assert.ok(await playUntil("The answer is", false), "another step takes its place");
+    assert.equal(await playUntil("The answer is"), address.includes("loop"));
     assert.deepEqual(pageErrors, []);
   });
 }
