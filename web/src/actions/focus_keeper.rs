@@ -5,6 +5,7 @@
 
 use crate::actions::keyboard_shortcuts::focus;
 use gloo::events::{EventListener, EventListenerOptions};
+use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 use js_sys::Array;
 use std::cell::RefCell;
@@ -13,6 +14,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, Event, KeyboardEvent, MutationObserver, MutationObserverInit, Node, NodeList,
+    ResizeObserver,
 };
 
 /// The question of a story that waits for its answer.
@@ -52,9 +54,15 @@ struct Place {
 pub(crate) fn start() {
     let on_change = Closure::<dyn Fn()>::new(restore).into_js_value();
     let Ok(observer) = MutationObserver::new(on_change.unchecked_ref()) else { return };
+    // A style such as `:has()` can hide a control without a change to it or to its ancestors.
+    // The focus moves after the frame: the browser reports a loop if a new control is observed now.
+    let restore_soon = || drop(Timeout::new(0, restore).forget());
+    let on_resize = Closure::<dyn Fn()>::new(restore_soon).into_js_value();
+    let Ok(sizes) = ResizeObserver::new(on_resize.unchecked_ref()) else { return };
     for kind in ["focusin", "keydown", "pointerdown"] {
-        let (observer, options) = (observer.clone(), EventListenerOptions::run_in_capture_phase());
-        let on_event = move |event: &Event| follow(event, &observer);
+        let (observer, sizes) = (observer.clone(), sizes.clone());
+        let options = EventListenerOptions::run_in_capture_phase();
+        let on_event = move |event: &Event| follow(event, &observer, &sizes);
         EventListener::new_with_options(&window(), kind, options, on_event).forget();
     }
 }
@@ -72,7 +80,7 @@ fn is(element: &Element, selector: &str) -> bool {
     element.matches(selector).unwrap_or(false)
 }
 
-fn follow(event: &Event, observer: &MutationObserver) {
+fn follow(event: &Event, observer: &MutationObserver, sizes: &ResizeObserver) {
     STAND_IN.take();
     let control = match event.dyn_ref().map(KeyboardEvent::key).as_deref() {
         // These keys press a control, even one that a pointer has focused.
@@ -82,7 +90,9 @@ fn follow(event: &Event, observer: &MutationObserver) {
         None => None,
     };
     observer.disconnect();
+    sizes.disconnect();
     let Some(control) = control else { return PLACES.set(Vec::new()) };
+    sizes.observe(&control);
     let path: Vec<Element> = successors(Some(control.clone()), |it| it.parent_element()).collect();
     // Only the path is observed, so a picture that changes costs nothing.
     let changes = MutationObserverInit::new();
