@@ -1,4 +1,5 @@
 use super::*;
+use crate::base::scene::Moment;
 
 #[test]
 fn a_link_without_a_scene_opens_a_run_in_which_nothing_is_prepared() {
