@@ -156,6 +156,16 @@ for (const [tour, chapter, nodes] of TASKS) {
   });
 }
 
+test("a task can be solved in a frame that otherwise only shows runs", async (t) => {
+  for (const option of ["controls=play", ...atNight("edit=0")]) {
+    const { page, card, has, goOn } = await open(t, `?embed=1&${option}#tour=paxos&chapter=2`);
+    await card.waitFor();
+    while (!(await has(".tour .exercise"))) await goOn();
+    for (const node of ["n3", "n5"]) await page.locator(`.node-button[data-node=${node}]`).click();
+    await page.locator(".tour .exercise.done").waitFor();
+  }
+});
+
 test("a frame shows one chapter, and a wrong link says what is wrong", async (t) => {
   const address = "?embed=1#tour=gossip&chapter=4";
   const { page, site, card, has, goOn } = await open(t, address);

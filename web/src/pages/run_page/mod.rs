@@ -160,7 +160,7 @@ impl Component for RunPage {
                 self.request_frame(ctx);
                 return false;
             }
-            Msg::UserAction(action) if !action.is_allowed(&ctx.props().view_options) => {
+            Msg::UserAction(action) if !self.allows(&action, &ctx.props().view_options) => {
                 self.warn(words::plain("page-only-shows"));
             }
             Msg::UserAction(action)

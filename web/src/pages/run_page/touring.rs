@@ -4,6 +4,7 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::{Dialog, UserAction};
+use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::tour::{self, TourChunk};
 use yew::Html;
@@ -27,6 +28,13 @@ impl RunPage {
             }
             None => action,
         }
+    }
+
+    /// Whether the reader may do this. A tour lets through only the commands that it needs, and
+    /// its tasks need them whatever the options say.
+    pub(super) fn allows(&self, action: &UserAction, options: &ViewOptions) -> bool {
+        let is_command_of_tour = self.tour().is_some() && matches!(action, UserAction::Do(_));
+        is_command_of_tour || action.is_allowed(options)
     }
 
     /// Goes to what lies after the story, or else before it.
