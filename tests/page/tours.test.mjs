@@ -188,6 +188,7 @@ test("Share offers the tour, its chapter, and its script", async (t) => {
   await fields.first().waitFor();
   const [link, whole, chapter] = await fields.evaluateAll((all) => all.map((it) => it.value));
   assert.equal(link, `${site}#tour=paxos&chapter=3`);
+  assert.equal(await page.getByLabel("Link to this chapter").inputValue(), link);
   assert.match(whole, /embed=1[^"]*#tour=paxos"/);
   assert.match(chapter, /embed=1[^"]*#tour=paxos&chapter=3"/);
   await page.getByRole("button", { name: "Edit a copy of this script" }).click();

@@ -18,13 +18,15 @@ pub(super) fn view(place: TourPlace, send: &Callback<UserAction>) -> Html {
     let field = |word: &str, text: String| {
         html! { <CopyField label={words::plain(word)} {text} rows=2 /> }
     };
+    let is_chapter = place.script != tour.recap();
+    let link_label = if is_chapter { "page-tour-link-chapter" } else { "page-tour-link" };
     let edit = ScenarioRequest::write(Some(tour.scripts[place.script].into()));
     html! {
         <Modal title={tour.title()} send={send.clone()}>
             <div class="share">
-                { field("page-share-link", share_url(&fragment(place), "")) }
+                { field(link_label, share_url(&fragment(place), "")) }
                 { field("page-tour-embed", frame(&whole)) }
-                if place.script != tour.recap() {
+                if is_chapter {
                     { field("page-tour-embed-chapter", frame(&fragment(place))) }
                 }
                 <div class="file-row">
