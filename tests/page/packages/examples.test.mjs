@@ -65,8 +65,9 @@ test("a clicker goes through the slides and their story, without a network", asy
   const step = frame.locator(".story-steps .current");
   const clickIntoStory = () => step.click({ position: { x: 12, y: 2 } });
   const slide = () => page.evaluate(() => globalThis.Reveal.getIndices().h);
-  const waitForSlide = (index) =>
-    page.waitForFunction((index) => globalThis.Reveal.getIndices().h === index, index);
+  // A click misses the frame while its slide is still moving in.
+  const waitForSlide = (index) => page.waitForFunction((index) =>
+    globalThis.Reveal.getIndices().h === index && document.getAnimations().length === 0, index);
   await page.locator(".reveal.ready").waitFor();
   await page.keyboard.press("PageDown");
   await waitForSlide(1);
