@@ -93,7 +93,7 @@ pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
     }
     let started = (0..test.nodes.len()).try_for_each(|node| test.start(node));
     let stop = started.inspect(|()| folder.make_current()).and_then(|()| test.play()).err();
-    test.nodes.iter_mut().for_each(|node| node.process = None);
+    test.stop_nodes();
     if let Some(guard) = test.guard {
         guard.release();
     }

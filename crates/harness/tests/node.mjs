@@ -1,5 +1,5 @@
 // A node for every workload. Its arguments name its mistakes; without any it is right.
-import { closeSync, writeSync } from 'node:fs';
+import { closeSync, writeFileSync, writeSync } from 'node:fs';
 
 const [mistake, detail] = process.argv.slice(2);
 let [me, all, ids, count, hasTopology] = ['', [], 0, 0, false];
@@ -115,6 +115,12 @@ function handle(message) {
     reply({ type: 'error', code: 11, text: '<b>not now</b>' });
   } else if (body.type === 'generate' && mistake === 'no-code' && ++ids % 5 === 0) {
     reply({ type: 'error', text: 'timeout' });
+  } else if (body.type === 'echo' && mistake === 'late-log') {
+    write(`${line(src, { type: 'echo_ok', echo: body.echo, in_reply_to: body.msg_id })}nonsense\n`);
+    setTimeout(() => {
+      write('one more line\n', 2);
+      writeFileSync(detail, '');
+    }, 100);
   } else if (body.type === 'echo') {
     reply({ echo: mistake === 'wrong' ? 'hello' : body.echo });
   } else if (body.type === 'generate' && mistake === 'wide') {

@@ -201,6 +201,24 @@ fn registers_may_be_forwarded_but_not_kept_in_a_weaker_service() {
 }
 
 #[test]
+fn a_log_has_the_lines_that_were_still_unread_when_the_test_ended() {
+    let flags = "workload=echo node-count=1 request-count=1 log-net-send";
+    let mut options = options(flags).expect(flags);
+    let marker = options.store.with_extension("logged");
+    let _ = fs::remove_file(&marker);
+    options.arguments.extend(["late-log".into(), marker.clone().into()]);
+    // The test reads nothing while it logs, and the nonsense after the reply then ends it.
+    let mut wait_for_line = |line: &str| {
+        while line.contains("echo_ok") && !marker.exists() {
+            std::thread::sleep(std::time::Duration::from_millis(10));
+        }
+    };
+    let report = run(&options, Console { log: &mut wait_for_line, guard: None });
+    let file = report.expect("Node is on the path").folder.join("node-logs/n0.log");
+    assert_eq!(fs::read_to_string(file).expect("it is there"), "n0 is up\none more line\n");
+}
+
+#[test]
 fn messages_that_are_larger_than_a_pipe_arrive_whole_and_in_order() {
     let log = test("workload=echo", "large").valid().file("node-logs/n0.log");
     assert_eq!(log, "n0 is up\nbulk 0 of 300000\nbulk 1 of 300000\nbulk 2 of 300000\n");

@@ -11,6 +11,8 @@ use faultline_foreign::{
     Fault, Finding, LINE_BYTES_MAX, Message, Operation, excerpt, remarks_on_replies,
 };
 use serde_json::{Value, json};
+use std::sync::mpsc::sync_channel;
+use std::time::Duration;
 
 /// How long the last words of a node are waited for.
 const LAST_WORDS_US: u64 = 500_000;
@@ -29,6 +31,21 @@ impl Test<'_, '_> {
         }
         let names = &self.options.node_names;
         self.set_up(node, Message::init("", &names[node], names, 0).body)
+    }
+
+    /// Ends all nodes, and reads what is left of their logs.
+    pub(super) fn stop_nodes(&mut self) {
+        self.nodes.iter_mut().for_each(|node| node.process = None);
+        // Without our own sender, the channel closes when the last pipe does.
+        self.chunks.0 = sync_channel(0).0;
+        // A process that has left its node's group may keep a pipe open.
+        let end_us = self.clock.elapsed_us() + LAST_WORDS_US;
+        while let Some(left_us) = end_us.checked_sub(self.clock.elapsed_us())
+            && let Ok(chunk) = self.chunks.1.recv_timeout(Duration::from_micros(left_us))
+        {
+            // Only a message can be refused, and those of stopped nodes are ignored.
+            let _ = self.read(chunk);
+        }
     }
 
     fn set_up(&mut self, node: usize, mut request: Value) -> Result<(), Stop> {
