@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { button, download, drop, visit } from "./course-user.mjs";
+import { button, download, drop } from "./course-user.mjs";
 import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { press } from "./menus.mjs";
+import { editorOf, open } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
 
 const SCRIPT = `raft A B C D E
@@ -20,35 +21,6 @@ write x=8 at C
 > The larger side elects C.
 expect x=3 is committed`;
 const HAS_CHUNKS = readdirSync(DIST).some((name) => name.startsWith("paxos-"));
-
-/** The parts of the editor, and what a user does with them. */
-function editorOf(page) {
-  const field = page.getByRole("textbox", { name: "The text of the script" });
-  const line = (text) => field.locator(".cm-line", { hasText: text });
-  const node = (name) => page.locator(`.node-button[aria-label^="${name}"]`);
-  return {
-    field, line, node,
-    caption: page.getByRole("region", { name: "Caption" }),
-    status: page.locator(".script-status"),
-    text: async () => (await field.locator(".cm-line").allTextContents()).join("\n"),
-    cursorAt: (text) => field.locator(".cm-activeLine", { hasText: text }).waitFor(),
-    leader: (name) => node(name).and(page.locator('[aria-label*="leader" i]')).waitFor(),
-    async write(text) {
-      await field.press("Control+a");
-      await page.keyboard.insertText(text);
-    },
-    async choose(name) {
-      await page.getByText("Examples", { exact: true }).click();
-      await button(page, name).click();
-    },
-  };
-}
-
-async function open(t, fragment = "write", options = {}) {
-  const site = await servePage(t);
-  const { page, pageErrors } = await visit(t, browser, site, fragment, options);
-  return { site, page, pageErrors, ...editorOf(page) };
-}
 
 test("the picture follows the cursor, and lines show what has become of them", async (t) => {
   const { page, pageErrors, write, line, caption, cursorAt, leader, status } = await open(t, "");

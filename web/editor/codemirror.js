@@ -4,7 +4,8 @@ export {
   acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, snippetCompletion,
 } from "../../tests/page/node_modules/@codemirror/autocomplete/dist/index.js";
 export {
-  defaultKeymap, history, historyKeymap, indentLess, indentMore, isolateHistory, redo, undo,
+  defaultKeymap, history, historyKeymap, indentLess, indentMore, insertNewline, isolateHistory,
+  redo, undo,
 } from "../../tests/page/node_modules/@codemirror/commands/dist/index.js";
 export {
   javascriptLanguage, localCompletionSource,

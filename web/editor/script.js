@@ -2,7 +2,7 @@
 
 import {
   Annotation, EditorState, EditorView, acceptCompletion, highlightActiveLine,
-  highlightActiveLineGutter, isolateHistory, keymap, redo, undo,
+  highlightActiveLineGutter, insertNewline, isolateHistory, keymap, redo, undo,
 } from "./codemirror.js";
 import { basics, createView } from "./field.js";
 import { scriptLooks } from "./looks.js";
@@ -58,7 +58,11 @@ export class ScriptEditor {
   constructor(host, label, text, tell, suggest) {
     this.tell = tell;
     const extensions = [
-      keymap.of([{ key: "Tab", run: acceptCompletion }]),
+      keymap.of([
+        { key: "Tab", run: acceptCompletion },
+        // A line that inherited its indentation would become part of the round above it.
+        { key: "Enter", run: insertNewline, shift: insertNewline },
+      ]),
       basics(label), highlightActiveLine(), highlightActiveLineGutter(),
       scriptLooks, highlighting, remarks, completion(suggest),
       EditorView.clipboardInputFilter.of((pasted) => pasted.replace(LINE_ENDS, "\n")),

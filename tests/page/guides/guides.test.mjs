@@ -17,6 +17,14 @@ let browser;
 before(async () => { browser = await launch(); });
 after(() => browser?.close());
 
+/** Replaces the text of a field key by key, as a reader of the guide does. */
+async function type(field, text) {
+  await field.press("Control+a");
+  await field.pressSequentially(text);
+}
+
+const linesOf = async (editor) => (await editor.locator(".cm-line").allTextContents()).join("\n");
+
 async function openStory(guide) {
   await guide.press("Open the playground");
   await guide.press("Stories");
@@ -74,7 +82,7 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await guide.control("Share").waitFor();
 
   await guide.press("Find");
-  await page.getByRole("dialog").getByRole("combobox").fill("quorum");
+  await type(page.getByRole("dialog").getByRole("combobox"), "quorum");
   await page.getByRole("option", { name: /^Concept · Quorum/ }).first().waitFor();
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Quorum" }).waitFor();
@@ -89,8 +97,9 @@ async function writeScript(guide) {
   const { page } = guide;
   const [script] = blocks(guide.file, "faultline");
   const write = async (text) => {
-    await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
-    await page.keyboard.insertText(text.trimEnd());
+    const field = page.getByRole("textbox", { name: "The text of the script" });
+    await type(field, text.trimEnd());
+    assert.equal(await linesOf(field), text.trimEnd());
   };
   const caption = page.getByRole("region", { name: "Caption" });
   await guide.press("Create");
@@ -151,12 +160,12 @@ async function setHomework(guide) {
   // The editor gives each problem a random seed, on which the right answers depend.
   await page.evaluate(() => { Math.random = () => 0.5; });
   await guide.press("New course");
-  await guide.field("Title").fill("Week 5: Raft");
+  await type(guide.field("Title"), "Week 5: Raft");
   await guide.field("Graded homework").check();
-  await page.getByRole("searchbox").fill("raft problem");
+  await type(page.getByRole("searchbox"), "raft problem");
   await guide.press("Who can win a Raft election");
   await guide.press("Which Raft entries are committed");
-  await guide.field("Which ID should students enter?").fill("Your student number");
+  await type(guide.field("Which ID should students enter?"), "Your student number");
   await guide.picture("lecturer-homework.webp");
   await guide.press("Share");
   await guide.see("After the deadline", "Web page");
@@ -169,15 +178,15 @@ async function doHomework(guide) {
   await guide.press("Start");
   // The overview has the same field, and stays until the first problem has loaded.
   await guide.page.getByRole("heading", { level: 1, name: /^Who can win/ }).waitFor();
-  await guide.field("Your student ID").fill("701");
+  await type(guide.field("Your student ID"), "701");
   await guide.page.keyboard.press("Enter");
   await answerProblem(guide.page);
   await guide.press("Go on");
-  await guide.page.getByLabel("Commit index now").fill("4");
-  await guide.page.getByLabel(/has caught up/).fill("5");
+  await type(guide.page.getByLabel("Commit index now"), "4");
+  await type(guide.page.getByLabel(/has caught up/), "5");
   await guide.press("Submit answer");
   await guide.press("Go on");
-  await guide.field("Your name").fill("Ann Lee");
+  await type(guide.field("Your name"), "Ann Lee");
   return guide.save("Save the receipt");
 }
 
@@ -216,15 +225,14 @@ test("a first node is written, broken and fixed as the guide says", async (t) =>
   const page = await guide.open(t, browser, await servePage(t));
   const [program, fix] = guide.code;
   const editor = page.getByRole("textbox", { name: /^The program of every node/ });
-  const run = async (code) => {
-    await editor.click();
-    await page.keyboard.press("Control+A");
-    await page.keyboard.insertText(code);
-    await guide.press("Run");
-  };
   await guide.press("Create");
   await guide.press("Your own code");
-  await run(program);
+  // The editor indents by itself, and the brackets that it adds to blocks end up after the cursor.
+  await type(editor, program.replace(/^ +/gm, ""));
+  await page.keyboard.press("Control+Shift+End");
+  await page.keyboard.press("Delete");
+  assert.equal(await linesOf(editor), program);
+  await guide.press("Run");
   await guide.see("Correct while nothing fails");
   await guide.press("Find a run that breaks it");
   await guide.see("Wrong in this run");
@@ -232,7 +240,10 @@ test("a first node is written, broken and fixed as the guide says", async (t) =>
   await page.locator(".shown-line", { hasText: "type: 'gossip', messages" }).waitFor();
   await guide.picture("first-node-lost.webp");
 
-  await run(program.replace("node.main();", `${fix}node.main();`));
+  await editor.press("Control+End");
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.type(fix);
+  await guide.press("Run");
   await guide.see("Correct in this run, with its faults");
   await skipUntil(page, page.locator(".tool.heal:visible"));
   await editor.press("Control+End");

@@ -83,11 +83,14 @@ fn is_dialog_open() -> bool {
     gloo::utils::document().query_selector("dialog[open]").is_ok_and(|it| it.is_some())
 }
 
-/// The editor of code is in a shadow root, so its keys seem to come from the element around it.
+/// Whether a key goes to a dialog or a text field. If the field is in a shadow root, the target of
+/// the event is only the element around that.
 fn is_typing(event: &KeyboardEvent) -> bool {
-    const FIELDS: &str = "textarea, .code-editor, \
+    const FIELDS: &str = "textarea, [contenteditable], \
         input:not([type=checkbox], [type=file], [type=radio], [type=range])";
-    is_dialog_open() || !is_within(event, "dialog") && is_within(event, FIELDS)
+    let origin = event.composed_path().get(0).dyn_into::<Element>();
+    let is_field = origin.is_ok_and(|origin| matches!(origin.closest(FIELDS), Ok(Some(_))));
+    is_dialog_open() || is_field && !is_within(event, "dialog")
 }
 
 /// Whether a slider that has the focus takes this key.
