@@ -145,88 +145,23 @@ jobs:
           DOCS: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}/docs
         run: bash .github/publish-release.sh "$GITHUB_REF_NAME" downloads "$DOCS"
 
-  pages-switch:
-    if: github.ref == 'refs/heads/main' || github.ref_type == 'tag'
+  pages:
+    needs: [test, release]
+    # Without a condition, a job that was skipped or a system that has failed would skip this too.
+    if: >-
+      !cancelled() && needs.test.result == 'success'
+      && (needs.release.result == 'success' || github.ref == 'refs/heads/main')
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
+      actions: write
       contents: read
       pages: read
-    outputs:
-      is-on: ${{ steps.ask.outputs.is-on }}
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
           sparse-checkout: .github
-      - id: ask
-        env:
+      - env:
           GH_TOKEN: ${{ github.token }}
-        run: echo "is-on=$(bash .github/pages-are-on.sh "$GITHUB_REPOSITORY")" >>"$GITHUB_OUTPUT"
-
-  # A deployment replaces all pages, so that of a release needs the site of main too.
-  main-site:
-    needs: pages-switch
-    if: needs.pages-switch.outputs.is-on == 'true'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-          ref: ${{ github.ref_type == 'tag' && 'main' || github.sha }}
-      - run: |
-          rustup toolchain install "$RUST_VERSION" --no-self-update
-          rustup default "$RUST_VERSION"
-      - run: cargo xtask package site
-      - uses: actions/upload-artifact@v7
-        with:
-          name: main-site
-          path: target/packages/faultline-site-*.zip
-          if-no-files-found: error
-
-  pages:
-    needs: [test, release, pages-switch, main-site]
-    # Without a condition, a job that was skipped or a system that has failed would skip this too.
-    # A release is published even if main does not build.
-    if: >-
-      !cancelled() && needs.pages-switch.outputs.is-on == 'true' && needs.test.result == 'success'
-      && (needs.release.result == 'success'
-      || (github.ref_type == 'branch' && needs.main-site.result == 'success'))
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    concurrency: pages
-    permissions:
-      contents: read
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-          sparse-checkout: .github
-      - if: needs.main-site.result == 'success'
-        uses: actions/download-artifact@v8
-        with:
-          name: main-site
-          path: downloads
-      - if: needs.main-site.result == 'success'
-        run: |
-          python3 -m zipfile -e downloads/faultline-site-*.zip main
-          echo "MAIN_SITE=main" >>"$GITHUB_ENV"
-      - name: Fetch the site of every release
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: >-
-          gh api --paginate "repos/$GITHUB_REPOSITORY/releases"
-          --jq '.[] | select(any(.assets[]; .name | startswith("faultline-site-"))) | .tag_name'
-          | xargs -I TAG gh release download TAG --pattern 'faultline-site-*.zip' --dir sites
-      - run: bash .github/assemble-pages.sh sites pages "${MAIN_SITE:-}"
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: pages
-      - id: deployment
-        uses: actions/deploy-pages@v5
+        run: bash .github/request-pages.sh "$GITHUB_REPOSITORY" "$GITHUB_REF_TYPE" "$GITHUB_SHA"

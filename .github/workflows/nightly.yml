@@ -38,3 +38,19 @@ jobs:
         if: matrix.part == 'tests'
         run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb hugo jekyll
       - run: cargo xtask nightly ${{ matrix.part }}
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-26, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --no-self-update
+          rustup default "$RUST_VERSION"
+      - run: cargo test --no-fail-fast

@@ -132,14 +132,34 @@ test("the site of main is at the root as long as there is no release", (t) => {
   assert.equal(assemble(t, versions, { hasMain: false }).index("."), "0.1.0-rc.1");
 });
 
-test("Pages counts as on only if its source is a workflow, and asking never fails", (t) => {
+/**
+ * Asks for the site to be published, and gives what is printed, including any workflow's start.
+ * @param {import("node:test").TestContext} t
+ * @param {"branch" | "tag"} refType
+ * @param {string} answer what `gh` does when it is asked for the source of Pages
+ */
+function requestPages(t, refType, answer = "echo workflow") {
   const folder = emptyFolder(t);
+  const gh = `#!/bin/sh\nif [ "$1" = api ]; then ${answer}; else echo "$*"; fi\n`;
+  writeFileSync(join(folder, "gh"), gh, { mode: 0o755 });
   const env = { ...process.env, PATH: `${folder}:${process.env.PATH}` };
-  for (const answer of ["echo workflow", "echo legacy", "exit 1"]) {
-    const isOn = answer === "echo workflow";
-    writeFileSync(join(folder, "gh"), `#!/bin/sh\n${answer}\n`, { mode: 0o755 });
-    const args = [join(ROOT, ".github/pages-are-on.sh"), "owner/name"];
-    const { status, stdout, stderr } = spawnSync("bash", args, { env, encoding: "utf8" });
-    assert.deepEqual([status, stdout, stderr.includes("::notice::")], [0, `${isOn}\n`, !isOn]);
+  const args = [join(ROOT, ".github/request-pages.sh"), "owner/name", refType, "abc123"];
+  const { status, stdout } = spawnSync("bash", args, { env, encoding: "utf8" });
+  assert.equal(status, 0);
+  return stdout.trim();
+}
+
+test("the site is deployed from main and never from a tag, which Pages would ignore", (t) => {
+  const start = "workflow run pages.yml --repo owner/name --ref main";
+  assert.equal(requestPages(t, "tag"), start);
+  assert.equal(requestPages(t, "branch"), `${start} --raw-field commit=abc123`);
+  assert.match(WORKFLOW, /request-pages\.sh/);
+  assert.doesNotMatch(WORKFLOW, /deploy-pages/);
+  assert.match(read(".github/workflows/pages.yml"), /^on:\n +workflow_dispatch:[^]*deploy-pages/m);
+});
+
+test("nothing is published and nothing fails unless the source of Pages is a workflow", (t) => {
+  for (const answer of ["echo legacy", "exit 1"]) {
+    assert.match(requestPages(t, "branch", answer), /^::notice::.*$/);
   }
 });

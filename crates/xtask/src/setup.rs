@@ -246,8 +246,9 @@ mod tests {
     #[test]
     fn the_workflows_use_the_compiler_whose_lints_are_errors() {
         let (_, wanted) = compiler_versions().expect("both are known");
-        for file in [".github/workflows/main.yml", ".github/workflows/nightly.yml"] {
-            let workflow = fs::read_to_string(paths::in_repo(file)).expect("it is there");
+        for name in ["main", "nightly", "pages"] {
+            let file = format!(".github/workflows/{name}.yml");
+            let workflow = fs::read_to_string(paths::in_repo(&file)).expect("it is there");
             assert!(workflow.contains(&format!("RUST_VERSION: \"{wanted}\"")), "{file}");
         }
     }
