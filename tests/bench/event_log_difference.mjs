@@ -28,9 +28,9 @@ export function difference(found, wanted) {
 }
 
 /** The runs of which the two sides differ, with where; `native` gives the native bytes of one. */
-export async function differences(bench, native) {
+export async function differences(bench, native, runs = bench.runs()) {
   const found = [];
-  for (const id of bench.runs()) {
+  for (const id of runs) {
     const wanted = await native(id);
     const differs = wanted ? difference(bench.log_bytes(id), wanted) : "there is no native log";
     if (differs) found.push(`${id}: ${differs}`);

@@ -33,22 +33,25 @@ test("every log in Chromium is the native one, byte for byte", async (t) => {
   t.after(() => browser.close());
   const page = await browser.newPage();
   await page.goto(`${site}empty.html`);
-  const [count, found] = await page.evaluate(async () => {
+  // By day, each protocol has one of its long runs.
+  const runs = bench.runs().filter((id) => NIGHTLY || !/\/chaos\/(?!1$)/.test(id));
+  const [count, found] = await page.evaluate(async (runs) => {
     const { bench } = await import("/load_module.mjs");
     const { differences } = await import("/event_log_difference.mjs");
     const native = async (id) => {
       const response = await fetch(`/logs/${id}.log`);
       return response.ok ? new Uint8Array(await response.arrayBuffer()) : null;
     };
-    return [bench.runs().length, await differences(bench, native)];
-  });
+    return [bench.runs().length, await differences(bench, native, runs)];
+  }, runs);
   assert.ok(bench.scenarios().length > 0 && bench.runs().length > bench.scenarios().length);
   assert.equal(count, bench.runs().length);
   assert.deepEqual(found, []);
 });
 
 test("the words of every log are those of its golden file", async () => {
-  for (const id of bench.scenarios()) {
+  const oneOfEachProtocol = new Map(bench.scenarios().map((id) => [id.split("/")[0], id]));
+  for (const id of NIGHTLY ? bench.scenarios() : oneOfEachProtocol.values()) {
     const [protocol, scene] = id.split("/");
     const path = `../../crates/protocols/src/${protocol}/scenarios/${scene}.log`;
     const golden = await readFile(new URL(path, import.meta.url), "utf8");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { NIGHTLY, atNight, axeViolations, servePage } from "./harness.mjs";
+import { NIGHTLY, atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
@@ -19,7 +19,7 @@ async function open(t, options) {
   return PageUser.open(t, browser, site, { scene: "first-leader", query, ...more });
 }
 
-for (const theme of ["light", "dark", "contrast"]) {
+for (const theme of ["light", "dark", ...atNight("contrast")]) {
   const [usual, other] = theme === "dark" ? [SMALL, WIDE] : [WIDE, SMALL];
   for (const viewport of [usual, ...atNight(PHONE, other)]) {
     test(`axe finds no violations: ${theme}, ${viewport.width} pixels wide`, async (t) => {
@@ -78,7 +78,7 @@ for (const viewport of [WIDE, ...atNight(PHONE)]) {
     });
 }
 
-test("all buttons on a phone are large enough for a finger", async (t) => {
+slowTest("all buttons on a phone are large enough for a finger", async (t) => {
   const user = await open(t, { viewport: SMALL, hasTouch: true });
   await user.actOnNode(await user.leader(), "Pause");
   const sizes = (buttons) => buttons.map((button) => {

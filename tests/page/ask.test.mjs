@@ -93,7 +93,7 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the keyboard edits logs, and a mistake keeps what was typed", async (t) => {
+slowTest("the keyboard edits logs, and a mistake keeps what was typed", async (t) => {
   const user = await Asker.open(t, "p=raft&ask=possible");
   await user.answer("Yes. These logs can occur.");
   await user.page.getByText("Examples", { exact: true }).focus();
@@ -161,7 +161,7 @@ slowTest("a stored link opens and can be embedded, and a broken one says why", a
   assert.deepEqual([...user.pageErrors, ...pageErrors], []);
 });
 
-test("a phone asks about Paxos, and takes the current run", async (t) => {
+slowTest("a phone asks about Paxos, and takes the current run", async (t) => {
   const phone = { viewport: { width: 320, height: 640 }, hasTouch: true, colorScheme: "dark" };
   const user = await Asker.open(t, "p=paxos&scene=playground&t=2000000", phone);
   const { page } = user;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { axeViolations, servePage } from "./harness.mjs";
+import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -34,7 +34,7 @@ test("scenarios, nodes and commands are found by words of their names", async (t
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a phone has Find and Help, and Find searches all texts forgivingly", async (t) => {
+slowTest("a phone has Find and Help, and Find searches all texts forgivingly", async (t) => {
   const viewport = { width: 390, height: 844 };
   const user = await PageUser.open(t, browser, await servePage(t), { viewport, story: true });
   await user.press("Help");
@@ -71,7 +71,7 @@ test("a phone has Find and Help, and Find searches all texts forgivingly", async
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("titles are found although the texts cannot be loaded", async (t) => {
+slowTest("titles are found although the texts cannot be loaded", async (t) => {
   const prepare = (page) => page.route("**/search.json*", (route) => route.abort("aborted"));
   const user = await PageUser.open(t, browser, await servePage(t), { prepare });
   await user.press("Find");

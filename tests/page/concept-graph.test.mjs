@@ -5,7 +5,7 @@ import { readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { courseFragment } from "./course-user.mjs";
 import {
-  NIGHTLY, atNight, axeViolations, openMonitoredPage, serveHost, servePage,
+  NIGHTLY, atNight, axeViolations, openMonitoredPage, serveHost, servePage, slowTest,
 } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -91,7 +91,7 @@ test("from the graph, the lab opens with the run of the concept", async (t) => {
   await page.waitForURL(/#p=paxos/);
 });
 
-test("in a course, the graph and the run are the same item", async (t) => {
+slowTest("in a course, the graph and the run are the same item", async (t) => {
   const items = [{ concept: "raft" }, { concept: "cap" }];
   const { page, pageErrors } =
     await open(t, `#${courseFragment({ title: "Week 1", items })}&item=1`);
@@ -125,7 +125,7 @@ test("as a figure the graph is alone, and a tap leaves the host's history alone"
   assert.deepEqual(pageErrors, []);
 });
 
-test("in a frame or with options of the run, a concept opens with its run", async (t) => {
+slowTest("in a frame or with options of the run, a concept opens with its run", async (t) => {
   const site = await servePage(t);
   const host = await serveHost(t, `<iframe src="${site}#c=paxos" width=1200 height=700></iframe>`);
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host]);
@@ -194,7 +194,7 @@ const HARDEST =
   ["consensus", "replication", "eventual-consistency", "state-machine", "fast-paxos"];
 const FILES = await readdir(new URL("../../crates/concepts/texts/", import.meta.url));
 
-for (const language of ["es", "zh", ...atNight("en")]) {
+for (const language of ["es", ...atNight("en", "zh")]) {
   test(`no boxes overlap or leave the picture, and arrows join them: ${language}`, async (t) => {
     const { page, pageErrors } = await open(t, `?lang=${language}&motion=reduced#c=raft`);
     const ids = NIGHTLY ? FILES.map((name) => name.replace(".toml", "")) : HARDEST;

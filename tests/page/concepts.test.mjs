@@ -124,7 +124,7 @@ slowTest("links lead through the course, and back to it from the concepts beside
   assert.deepEqual(pageErrors, []);
 });
 
-test("a concept lights all that it builds on, and its lines end at the boxes", async (t) => {
+slowTest("a concept lights all that it builds on, and its lines end at the boxes", async (t) => {
   const { page, pageErrors } = await open(t, "map", { viewport: { width: 1030, height: 800 } });
   await map(page).getByRole("link", { name: "Raft" }).hover();
   const lit = map(page).locator(".concept.lit");
@@ -193,7 +193,7 @@ for (const reducedMotion of [...atNight("no-preference"), "reduce"]) {
     });
 }
 
-test("the caption gives way to the story when the reader uses the run", async (t) => {
+slowTest("the caption gives way to the story when the reader uses the run", async (t) => {
   const { page, pageErrors, user } = await open(t, "c=raft&run");
   await user.press("Crash");
   assert.ok(await caption(page).isVisible(), "a tool alone changes nothing");
@@ -208,7 +208,7 @@ test("the caption gives way to the story when the reader uses the run", async (t
   assert.deepEqual(pageErrors, []);
 });
 
-test("on a phone the picture and its caption are on the first screen", async (t) => {
+slowTest("on a phone the picture and its caption are on the first screen", async (t) => {
   const viewport = { width: 390, height: 844 };
   const { page, pageErrors } = await open(t, "c=paxos&run", { viewport });
   const { y, height } = await caption(page).getByRole("paragraph").boundingBox();
@@ -257,7 +257,7 @@ test("still figures are readable on a phone, and a story takes their place", asy
   assert.deepEqual(pageErrors, []);
 });
 
-test("a still figure leaves space for its whole caption", async (t) => {
+slowTest("a still figure leaves space for its whole caption", async (t) => {
   const { page } = await open(t, "c=quorum&run");
   for (const [width, height] of [[1280, 800], [1366, 650], [1920, 1080], [360, 700]]) {
     await page.setViewportSize({ width, height });
@@ -329,7 +329,7 @@ test("the map is walked with the arrow keys, and Enter opens a concept", async (
   assert.deepEqual(pageErrors, []);
 });
 
-test("the command palette finds concepts", async (t) => {
+slowTest("the command palette finds concepts", async (t) => {
   const { page, pageErrors } = await open(t, "map");
   await heading(page, "How it all hangs together").waitFor();
   await page.keyboard.press("Control+k");

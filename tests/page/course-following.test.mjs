@@ -103,7 +103,7 @@ slowTest("two tabs add to the progress, and a file takes it to another browser",
   assert.deepEqual([...pageErrors, ...second.pageErrors], []);
 });
 
-test("a skipped task ticks a story in the list, but not in a course", async (t) => {
+slowTest("a skipped task ticks a story in the list, but not in a course", async (t) => {
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "p=raft&scene=first-leader");
   const story = page.getByRole("region", { name: "Story" });
@@ -231,7 +231,7 @@ slowTest("work in a story of a short link counts for its item, also after a relo
   assert.deepEqual(pageErrors, []);
 });
 
-test("a whole link of an earlier release counts for its story of the library", async (t) => {
+slowTest("a whole link of an earlier release counts for its story of the library", async (t) => {
   const file = new URL("../courses/library/whole-links.txt", import.meta.url);
   const links = readFileSync(file, "utf8");
   const fragment = /^raft\/learner (.*)$/m.exec(links)?.[1] ?? "";

@@ -121,7 +121,7 @@ test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a finger drags a node, and two fingers zoom", async (t) => {
+slowTest("a finger drags a node, and two fingers zoom", async (t) => {
   const user = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   const home = await drawn(user, "n1");
   await touch(user.page, [home, shifted(home, 0, 80)]);
@@ -198,22 +198,23 @@ slowTest("links that are not drawn are cut by a stroke, and offered by their nod
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("in lanes a line between two partitions the network, and no node can be moved", async (t) => {
-  const user = await open(t, { fragment: "p=locks&t=200000" });
-  const { n1, n3 } = await user.nodePositions();
-  await user.stroke(n1, shifted(n1, 100, 30));
-  assertNear(await drawn(user, "n1"), n1, "it stays at its lane");
-  assert.equal(await user.hasMovedNodes(), false);
-  const middle = { x: n1.x + 300, y: (n1.y + n3.y) / 2 };
-  await user.stroke(middle, shifted(middle, 120, 0));
-  assert.match((await user.events()).at(-1), /The network splits: Lock service on one side/);
-  await user.press("Crash");
-  const lane = await user.page.locator(".picture .in-figure[data-of=n3]").first().boundingBox();
-  await user.page.mouse.click(lane.x + 15, n3.y);
-  await user.waitForRedraw();
-  assert.deepEqual(await user.nodesInRole("crashed"), ["n3"]);
-  assert.deepEqual(user.pageErrors, []);
-});
+slowTest("in lanes a line between two partitions the network, and no node can be moved",
+  async (t) => {
+    const user = await open(t, { fragment: "p=locks&t=200000" });
+    const { n1, n3 } = await user.nodePositions();
+    await user.stroke(n1, shifted(n1, 100, 30));
+    assertNear(await drawn(user, "n1"), n1, "it stays at its lane");
+    assert.equal(await user.hasMovedNodes(), false);
+    const middle = { x: n1.x + 300, y: (n1.y + n3.y) / 2 };
+    await user.stroke(middle, shifted(middle, 120, 0));
+    assert.match((await user.events()).at(-1), /The network splits: Lock service on one side/);
+    await user.press("Crash");
+    const lane = await user.page.locator(".picture .in-figure[data-of=n3]").first().boundingBox();
+    await user.page.mouse.click(lane.x + 15, n3.y);
+    await user.waitForRedraw();
+    assert.deepEqual(await user.nodesInRole("crashed"), ["n3"]);
+    assert.deepEqual(user.pageErrors, []);
+  });
 
 slowTest("a line between lanes partitions the network although others are set aside", async (t) => {
   const user = await open(t, { fragment: "p=partitioning&scene=copies-kept&t=160000" });

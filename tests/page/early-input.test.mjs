@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { PageUser, openStory } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdChunk } from "./timing.mjs";
@@ -15,7 +15,7 @@ async function open(t, prepare) {
   return { user, page: user.page, keyboard: user.page.keyboard, find };
 }
 
-test("a dialog opens again before the browser has said that it was closed", async (t) => {
+slowTest("a dialog opens again before the browser has said that it was closed", async (t) => {
   const { user, page, keyboard, find } = await open(t);
   await page.evaluate(() => {
     globalThis.closedDialogs = [];
@@ -41,24 +41,25 @@ test("a dialog opens again before the browser has said that it was closed", asyn
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("each key meets the page as the key before has left it, however slow that was", async (t) => {
-  const { user, page, keyboard, find } = await open(t);
-  await keyboard.press("Control+k");
-  await find.waitFor();
-  // All work seems to take long, and the browser prefers keys to timers.
-  await page.evaluate(() => {
-    let now = Date.now();
-    Date.now = () => (now += 50);
-    globalThis.setTimeout = () => 0;
+slowTest("each key meets the page as the key before has left it, however slow that was",
+  async (t) => {
+    const { user, page, keyboard, find } = await open(t);
+    await keyboard.press("Control+k");
+    await find.waitFor();
+    // All work seems to take long, and the browser prefers keys to timers.
+    await page.evaluate(() => {
+      let now = Date.now();
+      Date.now = () => (now += 50);
+      globalThis.setTimeout = () => 0;
+    });
+    await keyboard.type("select n3");
+    await keyboard.press("Enter");
+    assert.ok(await page.getByRole("group", { name: /^n3 / }).isVisible());
+    await keyboard.press("Control+k");
+    await keyboard.type("k");
+    assert.equal(await find.inputValue(), "k");
+    assert.deepEqual(user.pageErrors, []);
   });
-  await keyboard.type("select n3");
-  await keyboard.press("Enter");
-  assert.ok(await page.getByRole("group", { name: /^n3 / }).isVisible());
-  await keyboard.press("Control+k");
-  await keyboard.type("k");
-  assert.equal(await find.inputValue(), "k");
-  assert.deepEqual(user.pageErrors, []);
-});
 
 test("what is typed while the dialogs load is for Find, and Escape takes it back", async (t) => {
   const { user, page, keyboard } = await open(t);
@@ -77,7 +78,7 @@ test("what is typed while the dialogs load is for Find, and Escape takes it back
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the last click counts while a panel loads, and a scenario closes no later dialog",
+slowTest("the last click counts while a panel loads, and a scenario closes no later dialog",
   async (t) => {
     const { user, page, keyboard, find } = await open(t);
     const settingsArrive = await holdChunk(page, "settings");

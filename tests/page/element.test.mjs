@@ -134,7 +134,7 @@ test("a course file opens, and tells its progress", async (t) => {
   assert.deepEqual(pageErrors, []);
 });
 
-test("what cannot be shown leaves the fallback and the cause", async (t) => {
+slowTest("what cannot be shown leaves the fallback and the cause", async (t) => {
   const files = { "huge.toml": "#".repeat(3_000_000), "wrong.toml": "<b>no</b>", "other.html": "" };
   const prepare = holdTimers(20_000);
   const { page, lab } = await open(t, "<fault-line>In words</fault-line>", { files, prepare });

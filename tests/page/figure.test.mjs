@@ -93,7 +93,7 @@ slowTest("the lecture page has three figures that play, and that a reader can us
   assert.deepEqual(pageErrors, []);
 });
 
-test("on a phone the figures fit, and on paper they are a picture and a caption", async (t) => {
+slowTest("on a phone the figures fit, and on paper they are a picture and a caption", async (t) => {
   const phone = { viewport: { width: 352, height: 640 }, hasTouch: true, colorScheme: "dark" };
   const { page, frames } = await openLecture(t, { ...phone, reducedMotion: "reduce" });
   for (const frame of frames) {
@@ -133,7 +133,7 @@ test("a story plays by itself, asks its question in the caption, and opens in fu
   assert.deepEqual(await axeViolations(page), []);
 });
 
-test("a figure that opens at a step leaves time to read it", async (t) => {
+slowTest("a figure that opens at a step leaves time to read it", async (t) => {
   const { page } = await openFigure(t, `&speed=1#${STORY}&t=310000`);
   await button(page, "Pause").waitFor();
   const user = new PageUser(page, page, []);
@@ -220,7 +220,7 @@ for (const viewport of [...atNight({ width: 1920, height: 1080 }), { width: 1024
   });
 }
 
-test("after a click on a node, the keys that scroll still scroll the host page", async (t) => {
+slowTest("after a click on a node, the keys that scroll still scroll the host page", async (t) => {
   const site = await servePage(t);
   const host = await serveHost(t, `<!doctype html><html lang="en"><title>Notes</title>
     <iframe title="Raft" sandbox="allow-scripts" width="700" height="500"

@@ -57,16 +57,17 @@ test("the first screen has a cluster with a leader, a sentence and two ways in",
   assert.deepEqual(pageErrors, []);
 });
 
-test("on a small phone the first screen fits, and with reduced motion it is still", async (t) => {
-  const viewport = { width: 320, height: 568 };
-  const { page } = await openFirst(t, { viewport, hasTouch: true, reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  const [stage] = await boxes(page.locator(".stage"));
-  for (const box of await boxes(page.locator(".welcome :is(h1, a)"))) {
-    assert.ok(box.top >= stage.bottom && box.bottom <= 568 && box.right <= 320);
-  }
-  assert.deepEqual(await axeViolations(page), []);
-});
+slowTest("on a small phone the first screen fits, and with reduced motion it is still",
+  async (t) => {
+    const viewport = { width: 320, height: 568 };
+    const { page } = await openFirst(t, { viewport, hasTouch: true, reducedMotion: "reduce" });
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+    const [stage] = await boxes(page.locator(".stage"));
+    for (const box of await boxes(page.locator(".welcome :is(h1, a)"))) {
+      assert.ok(box.top >= stage.bottom && box.bottom <= 568 && box.right <= 320);
+    }
+    assert.deepEqual(await axeViolations(page), []);
+  });
 
 test("a frame without a fragment opens the first story", async (t) => {
   const site = await servePage(t);
@@ -162,7 +163,7 @@ test("the header opens tours and then playgrounds, and every system has a card",
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("Escape or a click beside a menu closes it", async (t) => {
+slowTest("Escape or a click beside a menu closes it", async (t) => {
   const user = await open(t);
   const { page } = user;
   const menu = page.locator(".menu-list:visible");
@@ -181,7 +182,7 @@ test("Escape or a click beside a menu closes it", async (t) => {
   }
 });
 
-test("the header and the playback controls stay in place", async (t) => {
+slowTest("the header and the playback controls stay in place", async (t) => {
   const user = await open(t, { prepare: finishTour("paxos") });
   const fixed = user.page.locator(".header-bar > *, .column-tabs > *, .round-button, .timeline");
   const before = await boxes(fixed);

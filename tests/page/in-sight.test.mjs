@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -33,7 +33,7 @@ test("between two steps the story tells what has happened, and not what will", a
   assert.deepEqual(pageErrors, []);
 });
 
-test("neither a node's menu nor a tool's hint covers a text of the picture", async (t) => {
+slowTest("neither a node's menu nor a tool's hint covers a text of the picture", async (t) => {
   const user = await open(t, "p=commit&scene=blocked&t=77000");
   await user.node("n2").click();
   await user.waitForRedraw();
@@ -47,18 +47,19 @@ test("neither a node's menu nor a tool's hint covers a text of the picture", asy
   }
 });
 
-test("an exercise has space for its editor, its verdict and its clients' history", async (t) => {
-  const user = await open(t, "p=code&scene=exercise-register");
-  const { page } = user;
-  await user.button(/^Show it/).first().click();
-  await page.getByText(/^Log of n\d/).waitFor();
-  await page.locator(".client-view .operation").first().waitFor();
-  assert.equal(await page.locator(".stage .actions").isVisible(), false);
-  const [editor, results] = await Promise.all([".code-field", ".code-results"]
-    .map((part) => page.locator(part).boundingBox()));
-  assert.ok(editor.height >= 13 * 19.5 && results.y + results.height <= 800);
-  assert.deepEqual(user.pageErrors, []);
-});
+slowTest("an exercise has space for its editor, its verdict and its clients' history",
+  async (t) => {
+    const user = await open(t, "p=code&scene=exercise-register");
+    const { page } = user;
+    await user.button(/^Show it/).first().click();
+    await page.getByText(/^Log of n\d/).waitFor();
+    await page.locator(".client-view .operation").first().waitFor();
+    assert.equal(await page.locator(".stage .actions").isVisible(), false);
+    const [editor, results] = await Promise.all([".code-field", ".code-results"]
+      .map((part) => page.locator(part).boundingBox()));
+    assert.ok(editor.height >= 13 * 19.5 && results.y + results.height <= 800);
+    assert.deepEqual(user.pageErrors, []);
+  });
 
 test("a link with an impossible size opens its own protocol, and says how", async (t) => {
   const user = await open(t, "p=pbft&n=7");
@@ -66,13 +67,14 @@ test("a link with an impossible size opens its own protocol, and says how", asyn
   await user.heading(/Practical Byzantine/).waitFor();
 });
 
-test("the map has one start, and a path of pictures in which each follows the last", async (t) => {
-  const { page } = await open(t, "");
-  await page.getByRole("link", { name: "Map", exact: true }).click();
-  const regions = page.locator(".map-region:has(.region-picture)");
-  assert.match(await regions.first().innerText(), /Start here\s+Communication/);
-  const boxes = await Promise.all((await regions.all()).map((region) => region.boundingBox()));
-  assert.equal(boxes.length, 9);
-  boxes.slice(1).forEach(({ x, y, width }, last) =>
-    assert.ok(Math.abs(x - boxes[last].x) + Math.abs(y - boxes[last].y) < width + 60));
-});
+slowTest("the map has one start, and a path of pictures in which each follows the last",
+  async (t) => {
+    const { page } = await open(t, "");
+    await page.getByRole("link", { name: "Map", exact: true }).click();
+    const regions = page.locator(".map-region:has(.region-picture)");
+    assert.match(await regions.first().innerText(), /Start here\s+Communication/);
+    const boxes = await Promise.all((await regions.all()).map((region) => region.boundingBox()));
+    assert.equal(boxes.length, 9);
+    boxes.slice(1).forEach(({ x, y, width }, last) =>
+      assert.ok(Math.abs(x - boxes[last].x) + Math.abs(y - boxes[last].y) < width + 60));
+  });

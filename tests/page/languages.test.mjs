@@ -141,7 +141,7 @@ function copyOfSite(t) {
   return { copy, install };
 }
 
-test("a language is matched by its script, and then by its region", async (t) => {
+slowTest("a language is matched by its script, and then by its region", async (t) => {
   const { copy, install } = copyOfSite(t);
   install("zh_Hant", SHARE["zh-Hant"]);
   const site = await serveFolders(t, { "/": `${copy}/` });
@@ -194,7 +194,7 @@ slowTest("a language that is added or renewed after a first visit works offline"
   }
 });
 
-test("Spanish buttons fit a narrow phone", async (t) => {
+slowTest("Spanish buttons fit a narrow phone", async (t) => {
   const site = await servePage(t);
   const viewport = { width: 320, height: 640 };
   const { page } = await openMonitoredPage(t, browser, [site], { viewport });

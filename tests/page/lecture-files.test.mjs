@@ -88,7 +88,7 @@ slowTest("a story with interventions is scanned, and gives the same run", async 
   assert.equal(await receiver.page.getByRole("alert").isVisible(), false);
 });
 
-test("the link of a page that was opened from a file says where it works", async (t) => {
+slowTest("the link of a page that was opened from a file says where it works", async (t) => {
   const file = pathToFileURL(join(DIST, "faultline.html")).href;
   const { page } = await openMonitoredPage(t, browser, [file]);
   await page.goto(`${file}#${STORY}`);
@@ -160,7 +160,7 @@ test("a film has the size of a slide in any window, and rests at its steps", asy
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a film shows its progress, and can be cancelled", async (t) => {
+slowTest("a film shows its progress, and can be cancelled", async (t) => {
   const user = await open(t, STORY);
   /** @type {string[]} */
   const saved = [];
@@ -176,26 +176,27 @@ test("a film shows its progress, and can be cancelled", async (t) => {
   assert.deepEqual([saved, user.pageErrors], [["a-leader-is-cut-off.svg"], []]);
 });
 
-test("a picture has the view below the diagram, and the part that is zoomed in on", async (t) => {
-  const user = await open(t, AT_STEP, { story: false });
-  await user.press("Logs");
-  await user.page.locator(".log-view").waitFor();
-  const words = await user.page.locator(".log-view tbody th").allInnerTexts();
-  await user.chooseView("Zoom in on the diagram");
-  await user.press("Share");
-  await user.press("Export");
-  const { bytes } = await download(user, "Picture (SVG)");
-  const [stage, below] = await user.page.evaluate((file) => {
-    const { documentElement } = new DOMParser().parseFromString(file, "image/svg+xml");
-    return [...documentElement.querySelectorAll(":scope > svg")].map((part) => ({
-      zoom: part.width.baseVal.value / part.viewBox.baseVal.width,
-      text: [...part.querySelectorAll("text")].map((text) => text.textContent).join(" "),
-    }));
-  }, bytes.toString());
-  assert.ok(stage.zoom > 1.1);
-  // A crown may stand between the name of a server and its role.
-  const isWritten = (heading) => below.text.includes(heading.replace(/\s+/g, " "));
-  assert.ok(words.length === 5 && words.every(isWritten), below.text);
-  assert.equal((await download(user, "Picture (PNG)")).bytes.toString("latin1", 1, 4), "PNG");
-  assert.deepEqual(user.pageErrors, []);
-});
+slowTest("a picture has the view below the diagram, and the part that is zoomed in on",
+  async (t) => {
+    const user = await open(t, AT_STEP, { story: false });
+    await user.press("Logs");
+    await user.page.locator(".log-view").waitFor();
+    const words = await user.page.locator(".log-view tbody th").allInnerTexts();
+    await user.chooseView("Zoom in on the diagram");
+    await user.press("Share");
+    await user.press("Export");
+    const { bytes } = await download(user, "Picture (SVG)");
+    const [stage, below] = await user.page.evaluate((file) => {
+      const { documentElement } = new DOMParser().parseFromString(file, "image/svg+xml");
+      return [...documentElement.querySelectorAll(":scope > svg")].map((part) => ({
+        zoom: part.width.baseVal.value / part.viewBox.baseVal.width,
+        text: [...part.querySelectorAll("text")].map((text) => text.textContent).join(" "),
+      }));
+    }, bytes.toString());
+    assert.ok(stage.zoom > 1.1);
+    // A crown may stand between the name of a server and its role.
+    const isWritten = (heading) => below.text.includes(heading.replace(/\s+/g, " "));
+    assert.ok(words.length === 5 && words.every(isWritten), below.text);
+    assert.equal((await download(user, "Picture (PNG)")).bytes.toString("latin1", 1, 4), "PNG");
+    assert.deepEqual(user.pageErrors, []);
+  });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -29,7 +29,7 @@ test("a link that mail has touched opens the same run, with its options", async 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a cut link is called incomplete, and stays in the address", async (t) => {
+slowTest("a cut link is called incomplete, and stays in the address", async (t) => {
   const site = await servePage(t);
   const cut = "p=paxos&sce";
   const user = await PageUser.open(t, browser, site, { fragment: cut });
@@ -68,7 +68,7 @@ test("the page reads TOML, other encodings, and a file with a link", async (t) =
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("each scenario of an older version is announced once, also if it plays", async (t) => {
+slowTest("each scenario of an older version is announced once, also if it plays", async (t) => {
   const site = await servePage(t);
   const older = (title) => JSON.stringify({
     format: 1, protocol: "raft", version: 1, seed: 1, title,

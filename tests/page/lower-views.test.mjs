@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { atNight, axeViolations, servePage } from "./harness.mjs";
+import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -37,7 +37,7 @@ for (const [width, height] of [[1280, 800], ...atNight([390, 844], [320, 568])])
     });
 }
 
-test("the space-time diagram says what is under the pointer, and why", async (t) => {
+slowTest("the space-time diagram says what is under the pointer, and why", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, {
     fragment: `${scenarioFragment("first-leader")}&t=250000`,

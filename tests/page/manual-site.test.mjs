@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { TOPICS } from "../../packages/manual/ranking.mjs";
 import { Search } from "../../packages/manual/search.mjs";
-import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import { DIST, axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
 import { press } from "./page-object.mjs";
 import { read } from "./manual-pages.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -90,7 +90,7 @@ test("a whole question finds the page that answers it", () => {
   assert.deepEqual(Object.keys(TOPICS).filter((link) => !resolves(`manual/${link}`, SITE)), []);
 });
 
-test("a page fits a narrow phone, and is accessible in both themes", async (t) => {
+slowTest("a page fits a narrow phone, and is accessible in both themes", async (t) => {
   for (const [colorScheme, width] of [["light", 320], ["dark", 1280]]) {
     const profile = { colorScheme, viewport: { width, height: 700 } };
     const { page, pageErrors } = await open(t, "manual/guides/first-node.html", profile);

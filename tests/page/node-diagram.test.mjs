@@ -99,7 +99,7 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
   assert.match(await leader.textContent(), /n4crashed, term 1/);
 });
 
-test("beside a table of logs, an election has votes, a crown and terms", async (t) => {
+slowTest("beside a table of logs, an election has votes, a crown and terms", async (t) => {
   const user = await open(t);
   await user.showServersAndLogs();
   await user.press("Go to the start");
@@ -146,7 +146,7 @@ test("beside a table of logs, an election has votes, a crown and terms", async (
   assert.deepEqual([entries, committed], [1, 0]);
 });
 
-test("a wall separates the sides in a view, and a click on it heals the network",
+slowTest("a wall separates the sides in a view, and a click on it heals the network",
   async (t) => {
     const user = await open(t);
     await user.showServersAndLogs();

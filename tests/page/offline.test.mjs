@@ -135,7 +135,7 @@ slowTest("a tab of the release before keeps its files, and a subfolder has its o
   await nested.getByRole("dialog").waitFor();
 });
 
-test("a frame keeps what it has used, and fetches no more", async (t) => {
+slowTest("a frame keeps what it has used, and fetches no more", async (t) => {
   const site = await serveChangingSite(t);
   const host = await serveHost(t, `<iframe src="${site.url}?embed=1" width="900" height="600">`);
   const { page } = await openMonitoredPage(t, browser, [site.url, host], WITH_WORKERS);
@@ -147,7 +147,7 @@ test("a frame keeps what it has used, and fetches no more", async (t) => {
   await page.frameLocator("iframe").locator(".node-button").first().waitFor();
 });
 
-test("a browser that keeps no copy says what to do instead", async (t) => {
+slowTest("a browser that keeps no copy says what to do instead", async (t) => {
   const user = await PageUser.open(t, browser, (await serveChangingSite(t)).url);
   await user.press("Help");
   await user.scope.getByText("This browser cannot keep a copy of the page here").waitFor();

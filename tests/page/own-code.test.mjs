@@ -106,7 +106,7 @@ test("a program that is dropped on the picture runs, or is told where to go", as
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("on a phone an exercise begins with its task", async (t) => {
+slowTest("on a phone an exercise begins with its task", async (t) => {
   const [fragment, viewport] = ["p=code&scene=exercise-unique-ids", { width: 390, height: 844 }];
   const site = await servePage(t);
   const { page } = await openMonitoredPage(t, browser, [site], { viewport });

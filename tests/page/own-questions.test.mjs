@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { axeViolations, openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { axeViolations, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -52,7 +52,7 @@ test("a question gets five answers, and its reader sees marks but no HTML", asyn
   assert.deepEqual(await axeViolations(reader.page), []);
 });
 
-test("the reader of a frame gets the link of a solution", async (t) => {
+slowTest("the reader of a frame gets the link of a solution", async (t) => {
   const site = await servePage(t);
   const exercise = { text: "Crash *one* server.", goal: { role: "follower", down: 1 } };
   const steps = [{ at_us: 300_000, text: "Five servers run.", exercise }];

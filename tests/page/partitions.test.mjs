@@ -72,7 +72,7 @@ test("keys cut a node off and move it back, which heals the network", async (t) 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a finger drags a node across a partition", async (t) => {
+slowTest("a finger drags a node across a partition", async (t) => {
   const user = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   await cutOff(user, ["n1"]);
   const { n1, n3 } = await user.nodePositions();

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import {
   COURSE, answerOwnStory, bar, button, courseFragment, items, link, visit,
 } from "./course-user.mjs";
-import { axeViolations, serveHost, servePage } from "./harness.mjs";
+import { axeViolations, serveHost, servePage, slowTest } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -70,26 +70,28 @@ test("the first answer asks once, and a refusal leads the reader to save a copy"
   assert.deepEqual(pageErrors, []);
 });
 
-test("the reminder stays while the browser prompts, and goes when the user agrees", async (t) => {
-  const { page } = await open(t, "prompts", ITEM);
-  await answerOwnStory(page, "It will");
-  await saveLink(page).waitFor();
-  await page.evaluate("persistence.grant()");
-  await saveLink(page).waitFor({ state: "detached" });
-});
+slowTest("the reminder stays while the browser prompts, and goes when the user agrees",
+  async (t) => {
+    const { page } = await open(t, "prompts", ITEM);
+    await answerOwnStory(page, "It will");
+    await saveLink(page).waitFor();
+    await page.evaluate("persistence.grant()");
+    await saveLink(page).waitFor({ state: "detached" });
+  });
 
-test("a program asks too, and has its reminder where the browser cannot be asked", async (t) => {
-  for (const habit of /** @type {Habit[]} */ (["refuses", "lacks it"])) {
-    const { page, pageErrors } = await open(t, habit, "p=code");
-    await page.getByRole("textbox", { name: /^The program of every node/ }).click();
-    assert.equal(await requests(page), 0);
-    await page.keyboard.insertText("// Mine.");
-    await page.getByText(REMINDER).waitFor();
-    assert.deepEqual([await requests(page), pageErrors], [habit === "refuses" ? 1 : 0, []]);
-  }
-});
+slowTest("a program asks too, and has its reminder where the browser cannot be asked",
+  async (t) => {
+    for (const habit of /** @type {Habit[]} */ (["refuses", "lacks it"])) {
+      const { page, pageErrors } = await open(t, habit, "p=code");
+      await page.getByRole("textbox", { name: /^The program of every node/ }).click();
+      assert.equal(await requests(page), 0);
+      await page.keyboard.insertText("// Mine.");
+      await page.getByText(REMINDER).waitFor();
+      assert.deepEqual([await requests(page), pageErrors], [habit === "refuses" ? 1 : 0, []]);
+    }
+  });
 
-test("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
+slowTest("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
   const { page } = await open(t, "grants", "p=raft&scene=none");
   await button(page, "All settings").click();
   await button(page, "Story").click();
@@ -99,7 +101,7 @@ test("a draft asks too, and needs no reminder once the browser agrees", async (t
   assert.equal(await requests(page), 1);
 });
 
-test("a frame does not ask, and still reminds the reader", async (t) => {
+slowTest("a frame does not ask, and still reminds the reader", async (t) => {
   const site = String(await servePage(t));
   const frameHtml = `<iframe src="${site}?embed=1#${ITEM}" width="1200" height="750"></iframe>`;
   const host = String(await serveHost(t, frameHtml));

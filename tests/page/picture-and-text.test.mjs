@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { axeViolations, servePage } from "./harness.mjs";
+import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -68,7 +68,7 @@ test("a screen reader gets the figure as a table, and the words of the nodes", a
   assert.deepEqual(await axeViolations(user.page), []);
 });
 
-test("a row of the figure acts as its node, and a client says why", async (t) => {
+slowTest("a row of the figure acts as its node, and a client says why", async (t) => {
   const user = await open(t);
   await user.showServersAndLogs();
   const click = async (locator) => {

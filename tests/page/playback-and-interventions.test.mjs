@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser, choose, clockList } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -48,7 +48,7 @@ test("Space plays and pauses, and arrow keys step, while no control has the focu
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the run plays on until something happens, and a click on its mark leads there again",
+slowTest("the run plays on until something happens, and a click on its mark leads there again",
   async (t) => {
     const site = await servePage(t);
     const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
@@ -63,7 +63,7 @@ test("the run plays on until something happens, and a click on its mark leads th
     assert.deepEqual(user.pageErrors, []);
   });
 
-test("after a click on a tool, Space plays instead of pressing it again", async (t) => {
+slowTest("after a click on a tool, Space plays instead of pressing it again", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
   await user.press("Crash");
@@ -73,7 +73,7 @@ test("after a click on a tool, Space plays instead of pressing it again", async 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a run that was playing goes on when the list of shortcuts is closed", async (t) => {
+slowTest("a run that was playing goes on when the list of shortcuts is closed", async (t) => {
   const user = await open(t, "first-leader");
   for (const name of ["Play", "Pause"]) {
     await user.page.keyboard.press("?");
@@ -84,7 +84,7 @@ test("a run that was playing goes on when the list of shortcuts is closed", asyn
   }
 });
 
-test("steps back show the same states again in reverse order", async (t) => {
+slowTest("steps back show the same states again in reverse order", async (t) => {
   const user = await open(t, "first-leader");
   await user.leader();
   await user.scope.getByRole("checkbox", { name: "All events" }).check();
@@ -179,7 +179,7 @@ async function logOf(user, name) {
   return [entries === "one" ? 1 : Number(entries), Number(committed)];
 }
 
-test("a minority appends a request to its logs and does not commit it", async (t) => {
+slowTest("a minority appends a request to its logs and does not commit it", async (t) => {
   const user = await open(t, "first-leader");
   const leader = await user.leader();
   await user.seekUntil(async () => (await user.seconds()) > 0.2);

@@ -46,34 +46,35 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a slider keeps the focus and the playing state, and a button plays the run", async (t) => {
-  const { user, page, situation } = await open(t);
-  const slider = page.getByRole("slider", { name: "Servers" });
-  await slider.press("ArrowRight");
-  await page.keyboard.press("ArrowRight");
-  await user.node("n7").waitFor();
-  assert.ok(await user.button("Play").isVisible());
-  await slider.blur();
-  await user.leader();
-  await user.press(/^Write x/);
-  await user.button(/^You asked n1 to write x/).waitFor();
-  await situation.locator("p").getByText(/x = \d/).waitFor();
-  await slider.press("ArrowLeft");
-  await user.node("n7").waitFor({ state: "detached" });
-  assert.equal(await slider.inputValue(), "6");
-  await situation.getByText("With 6 servers, a majority is 4.").waitFor();
-  await user.press("Pause");
-  await user.leader();
-  await user.chooseView("Leaders and writes over time");
-  await page.getByLabel("View: Leaders and writes over time").waitFor();
-  await user.actOnNode("n2", "Request");
-  await user.press("All settings");
-  await user.press("Run");
-  assert.match((await user.events()).at(-1), /n2 answers c\d+: .*leader/);
-  await user.press("Can this break?");
-  await page.getByRole("main", { name: "Can it break?" }).waitFor();
-  assert.deepEqual(user.pageErrors, []);
-});
+slowTest("a slider keeps the focus and the playing state, and a button plays the run",
+  async (t) => {
+    const { user, page, situation } = await open(t);
+    const slider = page.getByRole("slider", { name: "Servers" });
+    await slider.press("ArrowRight");
+    await page.keyboard.press("ArrowRight");
+    await user.node("n7").waitFor();
+    assert.ok(await user.button("Play").isVisible());
+    await slider.blur();
+    await user.leader();
+    await user.press(/^Write x/);
+    await user.button(/^You asked n1 to write x/).waitFor();
+    await situation.locator("p").getByText(/x = \d/).waitFor();
+    await slider.press("ArrowLeft");
+    await user.node("n7").waitFor({ state: "detached" });
+    assert.equal(await slider.inputValue(), "6");
+    await situation.getByText("With 6 servers, a majority is 4.").waitFor();
+    await user.press("Pause");
+    await user.leader();
+    await user.chooseView("Leaders and writes over time");
+    await page.getByLabel("View: Leaders and writes over time").waitFor();
+    await user.actOnNode("n2", "Request");
+    await user.press("All settings");
+    await user.press("Run");
+    assert.match((await user.events()).at(-1), /n2 answers c\d+: .*leader/);
+    await user.press("Can this break?");
+    await page.getByRole("main", { name: "Can it break?" }).waitFor();
+    assert.deepEqual(user.pageErrors, []);
+  });
 
 test("the journal names a lost write, and leads back to it and to its rule", async (t) => {
   const { user, page, situation, journal } = await open(t, { scene: "sandbox" });
@@ -103,7 +104,7 @@ test("the journal names a lost write, and leads back to it and to its rule", asy
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("Write and Read stay as they are when a third button appears", async (t) => {
+slowTest("Write and Read stay as they are when a third button appears", async (t) => {
   const { user, page } = await open(t, { scene: "sandbox" });
   const parts = page.locator(".playground-buttons > :nth-child(-n + 2) > *");
   const places = async () => {
@@ -121,7 +122,7 @@ test("Write and Read stay as they are when a third button appears", async (t) =>
   assert.deepEqual([before.length, await places()], [12, before]);
 });
 
-test("a phone has the journal and the sliders in a drawer", async (t) => {
+slowTest("a phone has the journal and the sliders in a drawer", async (t) => {
   const { user, page, situation, journal } = await open(t);
   await page.setViewportSize({ width: 320, height: 568 });
   await journal.waitFor({ state: "hidden" });
@@ -134,7 +135,7 @@ test("a phone has the journal and the sliders in a drawer", async (t) => {
   assert.equal(await page.locator(":focus").innerText(), "More");
 });
 
-test("quorums that need not overlap are accepted, with a caution", async (t) => {
+slowTest("quorums that need not overlap are accepted, with a caution", async (t) => {
   const { user, page } = await open(t, { fragment: scenarioFragment("none", "leaderless") });
   await user.press("All settings");
   const fields = page.getByRole("group", { name: "Protocol" }).getByRole("spinbutton");
@@ -225,7 +226,7 @@ test("a frame has the playground only as far as its options allow", async (t) =>
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a shared run shows its goal as reached, but stores no progress", async (t) => {
+slowTest("a shared run shows its goal as reached, but stores no progress", async (t) => {
   const stored = (page) => page.evaluate(() => localStorage.getItem("faultline-progress"));
   const sender = await open(t);
   await sender.user.actOnNode("n1", "Crash");
@@ -237,7 +238,7 @@ test("a shared run shows its goal as reached, but stores no progress", async (t)
   assert.equal(await stored(page), null);
 });
 
-test("four buttons of a playground fit into the toolbar", async (t) => {
+slowTest("four buttons of a playground fit into the toolbar", async (t) => {
   const site = await servePage(t);
   for (const [protocol, width] of [["game", 1280], ["video", 1280], ["game", 390]]) {
     const options = { viewport: { width, height: 800 } };

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { servePage, openMonitoredPage } from "./harness.mjs";
+import { openMonitoredPage, servePage, slowTest } from "./harness.mjs";
 import { openStory, press, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock, holdChunk, holdTimers } from "./timing.mjs";
@@ -64,7 +64,7 @@ test("a link loads the protocol that it names, and another one in the address to
   assert.deepEqual(pageErrors, []);
 });
 
-test("a record loads what unpacks it, and a message says if that fails", async (t) => {
+slowTest("a record loads what unpacks it, and a message says if that fails", async (t) => {
   const changes = deflateRawSync(JSON.stringify({ version: 3, title: "My own election" }));
   const address = `#s1=${changes.toString("base64url")}&p=raft&scene=learner`;
   const { site, page, files } = await open(t, address);
@@ -111,7 +111,7 @@ test("a file that cannot be loaded is a message, and the run stays", async (t) =
   assert.ok(await isSamePage(page));
 });
 
-test("after a failure, a reload opens what was asked for", async (t) => {
+slowTest("after a failure, a reload opens what was asked for", async (t) => {
   const { page } = await open(t);
   // As after an update of the site: the old file is gone.
   await page.route(/\/paxos-/, (route) => route.fulfill({ status: 404, body: "gone" }));
@@ -139,7 +139,7 @@ test("a link whose protocol cannot be loaded shows no other run, and says why", 
   await heading(page, /Two phases/).waitFor();
 });
 
-test("the latest of several requests wins, and slow loading is shown", async (t) => {
+slowTest("the latest of several requests wins, and slow loading is shown", async (t) => {
   const { page, pageErrors } = await open(t);
   const arrive = await holdChunk(page, "paxos");
   await openPaxos(page);
@@ -163,7 +163,7 @@ test("a server may send the program with any content type", async (t) => {
   await heading(page, /Two phases/).waitFor();
 });
 
-test("the stories of a protocol are listed with their summaries on a fresh page", async (t) => {
+slowTest("the stories of a protocol are listed with their summaries on a fresh page", async (t) => {
   const { page, pageErrors } = await open(t);
   await press(page, "All systems");
   const card = page.getByRole("group", { name: "Paxos", exact: true });

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { ROOT, read } from "./manual-pages.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -50,15 +50,16 @@ test("a new mark restyles few elements, whichever style sheets are loaded", asyn
   assert.ok(withCostlyRule > RESTYLED_MAX, `only ${withCostlyRule} with a costly rule`);
 });
 
-test("many nodes have a layer with a backdrop, and no timers that would repaint it", async (t) => {
-  const site = await servePage(t);
-  for (const [servers, isDense] of [[40, false], [41, true]]) {
-    const user = await PageUser.open(t, browser, site, { fragment: `p=raft&n=${servers}` });
-    const found = await user.page.locator(".layer-nodes").evaluate((nodes) => ({
-      isLayer: getComputedStyle(nodes).willChange === "transform",
-      hasBackdrop: nodes.firstElementChild.getBoundingClientRect().width >= innerWidth,
-      hasTimers: nodes.querySelector(".node > polyline") !== null,
-    }));
-    assert.deepEqual(found, { isLayer: isDense, hasBackdrop: isDense, hasTimers: !isDense });
-  }
-});
+slowTest("many nodes have a layer with a backdrop, and no timers that would repaint it",
+  async (t) => {
+    const site = await servePage(t);
+    for (const [servers, isDense] of [[40, false], [41, true]]) {
+      const user = await PageUser.open(t, browser, site, { fragment: `p=raft&n=${servers}` });
+      const found = await user.page.locator(".layer-nodes").evaluate((nodes) => ({
+        isLayer: getComputedStyle(nodes).willChange === "transform",
+        hasBackdrop: nodes.firstElementChild.getBoundingClientRect().width >= innerWidth,
+        hasTimers: nodes.querySelector(".node > polyline") !== null,
+      }));
+      assert.deepEqual(found, { isLayer: isDense, hasBackdrop: isDense, hasTimers: !isDense });
+    }
+  });

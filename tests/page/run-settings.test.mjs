@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { atNight, axeViolations, servePage } from "./harness.mjs";
+import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -54,7 +54,7 @@ for (const size of [SIZES[0], ...atNight(...SIZES.slice(1))]) {
   });
 }
 
-test("a choice is offered by its names, and follows the way back", async (t) => {
+slowTest("a choice is offered by its names, and follows the way back", async (t) => {
   const user = await openSettings(t, SIZES[0]);
   const choice = user.page.getByRole("combobox", { name: /^how reads are answered/ });
   const names = await choice.locator("option").allTextContents();
@@ -95,7 +95,7 @@ test("links get a bandwidth from now on, and then have a queue", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("nodes can be far from all others, and near again", async (t) => {
+slowTest("nodes can be far from all others, and near again", async (t) => {
   const user = await openSettings(t, SIZES.at(-1));
   const groups = user.page.getByRole("group", { name: "A group of nodes" });
   const far = groups.getByRole("button", { name: "Move them to another data centre" });
@@ -139,7 +139,7 @@ test("an intervention happens at another time, or not at all", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a broken rule is switched on, and a short run is found that shows it", async (t) => {
+slowTest("a broken rule is switched on, and a short run is found that shows it", async (t) => {
   const user = await openSettings(t, SIZES[0]);
   await user.page.getByRole("switch", { name: /without checking that they still lead/ }).click();
   await user.page.getByRole("button", { name: "Find a run that shows it" }).click();

@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock, holdTimers } from "./timing.mjs";
 
-test("the tab Stories lists those of the open protocol, and marks the open one", async (t) => {
+slowTest("the tab Stories lists those of the open protocol, and marks the open one", async (t) => {
   const site = await servePage(t);
   const fragment = scenarioFragment("there-and-back", "echo");
   const user = await PageUser.open(t, browser, site, { fragment, story: true });
@@ -40,18 +40,19 @@ test("the browser's back button returns to the scenario before", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("an address that the user enters is not overwritten by the page's own update", async (t) => {
-  const site = await servePage(t);
-  const user = await PageUser.open(t, browser, site, { prepare: holdTimers(ADDRESS_MS) });
-  await user.press("One step forward");
-  // The update comes after the address has changed and before the page has been told so.
-  await user.page.evaluate((fragment) => {
-    location.hash = fragment;
-    globalThis.fireHeldTimers();
-  }, scenarioFragment("split-vote"));
-  await user.heading(/Two candidates at once/).waitFor();
-  assert.deepEqual(user.pageErrors, []);
-});
+slowTest("an address that the user enters is not overwritten by the page's own update",
+  async (t) => {
+    const site = await servePage(t);
+    const user = await PageUser.open(t, browser, site, { prepare: holdTimers(ADDRESS_MS) });
+    await user.press("One step forward");
+    // The update comes after the address has changed and before the page has been told so.
+    await user.page.evaluate((fragment) => {
+      location.hash = fragment;
+      globalThis.fireHeldTimers();
+    }, scenarioFragment("split-vote"));
+    await user.heading(/Two candidates at once/).waitFor();
+    assert.deepEqual(user.pageErrors, []);
+  });
 
 test("a run of one's own starts without a story, with all panels of the lab", async (t) => {
   const site = await servePage(t);

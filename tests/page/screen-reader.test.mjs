@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { atNight, servePage } from "./harness.mjs";
+import { atNight, servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -136,7 +136,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
   });
 }
 
-test("a control that goes leaves the focus nearby", async (t) => {
+slowTest("a control that goes leaves the focus nearby", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { story: true, query: "speed=1" });
   const { page } = user;

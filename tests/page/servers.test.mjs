@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage } from "./harness.mjs";
+import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage, slowTest } from "./harness.mjs";
 import { scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
@@ -99,7 +99,7 @@ test("while the program arrives there is progress, and the first picture as a st
   assert.deepEqual(pageErrors, []);
 });
 
-test("a link to another run or a concept has progress without that picture", async (t) => {
+slowTest("a link to another run or a concept has progress without that picture", async (t) => {
   for (const address of [`#${PAXOS}`, "#c=quorum", "?t=900", "?embed=1"]) {
     const { page } = await openHalf(t, address);
     assert.equal(await page.locator(".picture text").count(), 0, address);

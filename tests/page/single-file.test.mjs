@@ -104,7 +104,7 @@ test("the site saves a changed run as such a file, and so does that file", async
   assert.deepEqual([user, saved, again].flatMap(({ pageErrors }) => pageErrors), []);
 });
 
-test("saving says when the file is slow to arrive, and when the site lacks it", async (t) => {
+slowTest("saving says when the file is slow to arrive, and when the site lacks it", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t));
   await user.page.route("**/faultline.html", async (route) => {
     await user.scope.getByText("when its few megabytes have arrived").waitFor();

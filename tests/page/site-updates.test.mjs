@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { programOf, serveChangingSite } from "./changing-site.mjs";
-import { slowTest } from "./harness.mjs";
+import { atNight, slowTest } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
@@ -42,7 +42,7 @@ async function openBeforeUpdate(t) {
   return { site, user, first, seen, visit };
 }
 
-for (const [fragment, title] of [[PAXOS, /Two phases/], ["c=quorum", /Quorum/]]) {
+for (const [fragment, title] of [[PAXOS, /Two phases/], ...atNight(["c=quorum", /Quorum/])]) {
   test(`a cached page reloads once, and opens its link: ${fragment}`, async (t) => {
     const { user, first, seen, visit } = await openBeforeUpdate(t);
     await visit(fragment);

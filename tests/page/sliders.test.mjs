@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -98,7 +98,7 @@ test("a change is explained until the next action, and Start again keeps it", as
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the explanation of a change gives way to the violation that it causes", async (t) => {
+slowTest("the explanation of a change gives way to the violation that it causes", async (t) => {
   const { user, page, explanation } = await open(t, "onion", "playground");
   await page.getByRole("switch", { name: "Skip the encryption" }).click();
   await explanation.getByText("The request is no longer encrypted.").waitFor();
@@ -107,7 +107,7 @@ test("the explanation of a change gives way to the violation that it causes", as
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the size of gossip leads from a newcomer to a swarm", async (t) => {
+slowTest("the size of gossip leads from a newcomer to a swarm", async (t) => {
   const { user, page, slider, shows, explanation } = await open(t, "rumour");
   await slider("Nodes").press("ArrowRight");
   await user.node("n31").waitFor();
@@ -133,7 +133,7 @@ test("Play ends going step by step, but a proposal does not", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("after a new start, Paxos waits for the first proposal again", async (t) => {
+slowTest("after a new start, Paxos waits for the first proposal again", async (t) => {
   const { user, page } = await open(t, "paxos");
   const waiting = page.locator(".explanation").getByText("Nothing has been proposed yet");
   await page.getByRole("button", { name: /blue/ }).first().click();
@@ -143,7 +143,7 @@ test("after a new start, Paxos waits for the first proposal again", async (t) =>
   assert.equal(await page.locator(".picture .node").count(), 5);
 });
 
-test("shortcuts work while a slider or a button has the focus", async (t) => {
+slowTest("shortcuts work while a slider or a button has the focus", async (t) => {
   const { user, page, slider, shows } = await open(t, "raft");
   await user.actOnNode("n2", "Crash");
   // The slider still waits for further keys when the shortcut comes.

@@ -78,7 +78,7 @@ slowTest("of 200 nodes, the busy ones and the selected one have a column", async
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the messages of a scenario with the input hold are handled and released", async (t) => {
+slowTest("the messages of a scenario with the input hold are handled and released", async (t) => {
   const user = await open(t, { fragment: "p=raft&n=3" });
   await user.dropFile(JSON.stringify({
     format: 1, protocol: "raft", version: 3, seed: 1, inputs: [
@@ -97,7 +97,7 @@ test("the messages of a scenario with the input hold are handled and released", 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a reload right after a move keeps it", async (t) => {
+slowTest("a reload right after a move keeps it", async (t) => {
   const prepare = holdTimers(ADDRESS_MS);
   const user = await open(t, { fragment: "p=paxos&scene=sandbox", prepare });
   await user.press("Step by step");

@@ -87,7 +87,7 @@ slowTest("a story that is being written survives a reload", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a changed setting says what it does to interventions and to the story", async (t) => {
+slowTest("a changed setting says what it does to interventions and to the story", async (t) => {
   const site = await servePage(t);
   const fragment = `${scenarioFragment("first-leader")}&t=300000`;
   const user = await PageUser.open(t, browser, site, { fragment });
@@ -163,7 +163,7 @@ for (const [width, height, hasTouch] of [...atNight([1280, 800, false]), [390, 8
   });
 }
 
-test("an author who goes back is told what the story has lost, and gets it back", async (t) => {
+slowTest("an author who goes back is told what the story has lost, and gets it back", async (t) => {
   const fragment = `${scenarioFragment("sandbox")}&t=300000`;
   const user = await PageUser.open(t, browser, await servePage(t), { fragment });
   const { page } = user;
@@ -202,7 +202,7 @@ test("an author who goes back is told what the story has lost, and gets it back"
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the form for a request follows the name of its node", async (t) => {
+slowTest("the form for a request follows the name of its node", async (t) => {
   const fragment = scenarioFragment("sandbox", "paxos");
   const user = await PageUser.open(t, browser, await servePage(t), { fragment });
   await user.nodeButtons().first().click();

@@ -80,7 +80,7 @@ test("a story shows one step at a time, and Back leads through all earlier ones"
   assert.ok(await user.button("Back").evaluate((it) => it.matches(":focus")));
 });
 
-test("a verdict that comes together with the next step stands above it", async (t) => {
+slowTest("a verdict that comes together with the next step stands above it", async (t) => {
   const { user, current } = await open(t);
   const isLeader = { at_us: 176_900, node: "n4", field: "role", value: "leader" };
   const answers = [{ text: "It wins", if: isLeader }, { text: "It loses" }];
@@ -139,7 +139,7 @@ test("a story can be read with the keyboard alone", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a story is shared from its beginning, or paused at a moment with its step", async (t) => {
+slowTest("a story is shared from its beginning, or paused at a moment with its step", async (t) => {
   const { user, site, stopped, continued } = await open(t);
   const first = [await stopped(), await user.seconds()];
   const second = [await continued(), await user.seconds()];
@@ -192,7 +192,7 @@ slowTest("a phone in landscape has the picture, the step, and a way to the contr
   }
 });
 
-test("a phone shows the whole conclusion of a story", async (t) => {
+slowTest("a phone shows the whole conclusion of a story", async (t) => {
   const fragment = "p=generals&scene=confirm-the-confirmation&t=251000";
   const viewport = { width: 390, height: 780 };
   const { user, steps, current } = await open(t, { fragment, viewport });
@@ -202,7 +202,7 @@ test("a phone shows the whole conclusion of a story", async (t) => {
   assert.ok(text.y + text.height <= controls.y, JSON.stringify([text, controls]));
 });
 
-test("a long step on a phone stays at its start when the glossary arrives", async (t) => {
+slowTest("a long step on a phone stays at its start when the glossary arrives", async (t) => {
   const page = await browser.newPage({ viewport: { width: 330, height: 780 } });
   t.after(() => page.close());
   await page.goto(`${await servePage(t)}?autoplay=0#p=paxos&scene=stale-accept&t=312000`);

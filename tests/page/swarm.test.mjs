@@ -179,7 +179,7 @@ test("cells have the colours that the roles have in the graph", async (t) => {
   await page.getByRole("list", { name: "Nodes by role" }).getByText("spreads it").waitFor();
 });
 
-test("one slider leads from the graph to a swarm and back, and keeps the focus", async (t) => {
+slowTest("one slider leads from the graph to a swarm and back, and keeps the focus", async (t) => {
   const site = await servePage(t);
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
   page.setDefaultTimeout(TIMEOUT_MS);
@@ -243,7 +243,7 @@ slowTest("a swarm and a run of events take each other's place without a reload",
 });
 
 for (const theme of ["light", ...atNight("dark", "contrast")]) {
-  for (const viewport of [[1280, 800], ...atNight([390, 844]), [320, 568]]) {
+  for (const viewport of [[1280, 800], ...atNight([390, 844], [320, 568])]) {
     const [width, height] = viewport;
     test(`axe finds nothing in a swarm: ${theme}, ${width} pixels wide`, async (t) => {
       const query = `autoplay=0&theme=${theme}`;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { axeViolations, servePage } from "./harness.mjs";
+import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
@@ -45,7 +45,7 @@ test("a pointer that rests on a mark of the graph is told what it means", async 
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a pointer that rests on a row of a node is told what it means", async (t) => {
+slowTest("a pointer that rests on a row of a node is told what it means", async (t) => {
   // On this window the picture is magnified.
   const viewport = { width: 2000, height: 760 };
   const { user, tooltip } = await open(t, { viewport, prepare: holdTimers(450) });
@@ -114,7 +114,7 @@ test("the details open without touching the clock, and show the latest events", 
   assert.ok(y + height < playback.y, `the last event ends at ${y + height}`);
 });
 
-test("clients, their requests and the written values are in sight", async (t) => {
+slowTest("clients, their requests and the written values are in sight", async (t) => {
   const { user } = await open(t, { fragment: "p=raft&scene=leader-cut-off" });
   const clients = user.page.getByRole("list", { name: "Clients" });
   const written = user.page.locator(".picture .node text").filter({ hasText: /^x=\d$/ });

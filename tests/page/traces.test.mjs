@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { button, download, drop, visit } from "./course-user.mjs";
-import { axeViolations, servePage } from "./harness.mjs";
+import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
 const example = (name) => readFileSync(new URL(`../../examples/${name}`, import.meta.url), "utf8");
@@ -43,7 +43,7 @@ test("a log and a history open as recordings, which neither branch nor become li
   assert.deepEqual(pageErrors, []);
 });
 
-test("a scenario with something like a vector clock opens as a scenario", async (t) => {
+slowTest("a scenario with something like a vector clock opens as a scenario", async (t) => {
   const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft");
   await button(page, "Share").waitFor();
   const keys = '"format": 1, "protocol": "raft", "version": 1, "seed": 1, "config": {"servers": 3}';

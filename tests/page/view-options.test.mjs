@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { servePage } from "./harness.mjs";
+import { servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser, clockList } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -133,7 +133,7 @@ async function multiTouch(user, strokes, order) {
   await user.waitForRedraw();
 }
 
-test("a finger cuts links only with the tool, and a second finger does not disturb it",
+slowTest("a finger cuts links only with the tool, and a second finger does not disturb it",
   async (t) => {
     const user = await open(t, { hasTouch: true });
     await user.leader();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { axeViolations, servePage } from "./harness.mjs";
+import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -18,7 +18,7 @@ async function ask(t, fragment, options = {}) {
   return { user, why, line: why.locator(".why-rule [aria-current]") };
 }
 
-for (const [width, height] of [[1280, 800], [360, 740]]) {
+for (const [width, height] of [[1280, 800], ...atNight([360, 740])]) {
   test(`the panel has the rule in view, and follows the run: ${width} pixels`, async (t) => {
     const { user, why, line } = await ask(t, ADOPTION, { viewport: { width, height } });
     assert.match(await line.innerText(), /here: blue, from ballot 1/);
@@ -67,7 +67,7 @@ test("a line gets another wording, and Undo brings the original back", async (t)
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a rule without other wordings is switched off at its line", async (t) => {
+slowTest("a rule without other wordings is switched off at its line", async (t) => {
   const { user, why } = await ask(t, `${scenarioFragment("spreads", "rumour")}&t=500000`);
   await user.press("Whole algorithm");
   await why.getByRole("button", { name: "Switch this rule off" }).first().click();
@@ -75,7 +75,7 @@ test("a rule without other wordings is switched off at its line", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("the algorithm is shown before anything has happened, without switches if editing is off",
+slowTest("the algorithm is shown before anything has happened, without switches if editing is off",
   async (t) => {
     const fragment = scenarioFragment("sandbox", "paxos");
     const { user, why, line } = await ask(t, fragment, { query: "autoplay=0&edit=0" });
@@ -100,7 +100,7 @@ test("a run without pseudocode has the list of causes beside its diagram", async
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("a story offers Why? without its details, also on a phone", async (t) => {
+slowTest("a story offers Why? without its details, also on a phone", async (t) => {
   const options = { fragment: ADOPTION, story: true };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   for (const width of [1280, 320]) {

@@ -1,6 +1,7 @@
 //! A run longer than many snapshots: a seek to any moment shows what a straight run showed there.
 
 use crate::parallel::for_each_on_all_cores;
+use crate::support::iterations::IS_FULL;
 use crate::support::random_commands::open;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::chaos;
@@ -43,7 +44,8 @@ fn a_seek_to_any_moment_of_a_long_run_shows_what_the_straight_run_showed() {
             }
         }
         assert!(session.end().events >= EVENTS && seen.len() > 100, "{protocol}");
-        for number in 0..seen.len() as u64 {
+        let seeks = if IS_FULL { seen.len() } else { seen.len() / 4 };
+        for number in 0..seeks as u64 {
             let mut rng = KeyedRng::new(9, RngPurpose::Chaos, &[number]);
             let place = usize::try_from(rng.below(seen.len() as u64)).expect("it fits");
             let (moment, straight) = &seen[place];

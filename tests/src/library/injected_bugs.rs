@@ -11,9 +11,9 @@ use faultline_sim::EventKind;
 /// As far as the terminal plays them.
 const UNTIL: Time = Time(9_000_000);
 
-/// Their bugs need hundreds of seeds, so plain `cargo test` finds them only in the runs of
+/// Plain `cargo test` finds the bugs of all other protocols only in the runs of
 /// `consensus_under_faults.rs`.
-const WITH_RARE_BUGS: [&str; 2] = ["raft", "paxos"];
+const ALWAYS_TESTED: [&str; 3] = ["queue", "pubsub", "supervision"];
 
 fn seed_count() -> u64 {
     all_iterations("FAULTLINE_SEEDS", 1_000)
@@ -46,7 +46,7 @@ fn first_failing_seed(protocol: &str, knob: &str, property: &str) -> Option<u64>
 #[test]
 fn every_injected_bug_of_every_protocol_is_found_from_the_terminal() {
     let mut held = Vec::new();
-    let tested = protocols().filter(|(about, _)| IS_FULL || !WITH_RARE_BUGS.contains(&about.id));
+    let tested = protocols().filter(|(about, _)| IS_FULL || ALWAYS_TESTED.contains(&about.id));
     for (about, knobs) in tested {
         for (knob, property) in knobs.iter().filter_map(|knob| Some((knob.id, knob.breaks?))) {
             let protocol = about.id;

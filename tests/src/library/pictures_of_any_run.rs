@@ -3,7 +3,7 @@
 
 use super::pictures::{go_to, outlines, texts};
 use crate::parallel::for_each_on_all_cores;
-use crate::support::iterations::iterations;
+use crate::support::iterations::{in_turn, iterations};
 use faultline_kernel::Time;
 use faultline_lab::chaos::ExtremeRun;
 use faultline_lab::picture::{Point, Shape};
@@ -45,14 +45,15 @@ fn check(id: &str, mut session: Session, times_ms: &[u64]) {
 fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
     let names = session.node_names();
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
-    let mut earlier = STAGES.map(|size| session.picture(size));
+    let sizes = in_turn(&STAGES, id.len());
+    let mut earlier = Vec::from_iter(sizes.iter().map(|size| session.picture(*size)));
     let mut absent = session.absent_nodes();
     let first_subject = session.subject();
     for time in times_ms {
         go_to(session, Time(time * 1_000));
         assert!(!session.has_story() || session.subject() == first_subject, "{id}");
         let absent_before = std::mem::replace(&mut absent, session.absent_nodes());
-        for (size, earlier) in STAGES.iter().zip(&mut earlier) {
+        for (size, earlier) in sizes.iter().zip(&mut earlier) {
             let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
             let first = outlines(earlier);
             assert_eq!(first.len() + absent_before.len(), names.len(), "{id}: a node is missing");

@@ -3,6 +3,7 @@
 //! `FAULTLINE_VARIANTS=50` checks fewer variants, for builds without optimisation.
 //! `FAULTLINE_UPDATE=1` writes the golden of a version that has none. It never replaces one.
 
+use crate::support::iterations::IS_FULL;
 use faultline_kernel::Digest;
 use faultline_lab::picture::Point;
 use faultline_lab::problem::{Answer, Given, Kind, Problem, graded_seed};
@@ -22,18 +23,9 @@ const SIZE_RATIO_MAX: usize = 2;
 
 /// Checks a kind against a solver. The solver gets `Problem::instance`, asserts that it is well
 /// posed, and returns the canonical answer: commas within a part, and semicolons between parts.
+/// Plain `cargo test` checks a tenth of the variants.
 pub(super) fn check_kind(id: &str, version: u32, solve: impl Fn(&Value) -> String) {
-    check_variants(id, version, VARIANTS, solve);
-}
-
-/// Checks a kind whose variants take several runs each. Without the feature `full`, it checks a
-/// tenth of them.
-pub(super) fn check_slow_kind(id: &str, version: u32, solve: impl Fn(&Value) -> String) {
-    let usual = if cfg!(feature = "full") { VARIANTS } else { VARIANTS / 10 };
-    check_variants(id, version, usual, solve);
-}
-
-fn check_variants(id: &str, version: u32, usual: usize, solve: impl Fn(&Value) -> String) {
+    let usual = if IS_FULL { VARIANTS } else { VARIANTS / 10 };
     let kind = Kind::find(id, Some(version)).unwrap();
     let count = env::var("FAULTLINE_VARIANTS").map_or(usual, |it| it.parse().unwrap());
     let count = count.next_multiple_of(BLOCK);

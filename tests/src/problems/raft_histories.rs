@@ -1,7 +1,7 @@
 //! What can have led to some Raft logs, and what can become of them, by trying every term's leader
 //! and every prefix that it can send.
 
-use super::harness::check_slow_kind;
+use super::harness::check_kind;
 use super::instance::{items, number, numbers, part};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -89,7 +89,7 @@ fn lose(instance: &Value) -> String {
 #[test]
 fn logs_can_occur_if_some_series_of_leaders_produces_them() {
     let reachable = reachable_states();
-    check_slow_kind("raft-possible-logs", 1, |instance| {
+    check_kind("raft-possible-logs", 1, |instance| {
         let term = number(&instance["term"]);
         let states = ["A", "B", "C"].into_iter().zip(items(&instance["states"]));
         let possible =
@@ -100,5 +100,5 @@ fn logs_can_occur_if_some_series_of_leaders_produces_them() {
 
 #[test]
 fn an_entry_on_a_majority_can_be_lost_if_a_server_without_it_can_win() {
-    check_slow_kind("raft-lost-entry", 1, lose);
+    check_kind("raft-lost-entry", 1, lose);
 }

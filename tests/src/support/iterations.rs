@@ -17,6 +17,11 @@ pub(crate) fn all_iterations(variable: &str, usual: u64) -> u64 {
     at_least(env::var(variable).ok().as_deref(), usual)
 }
 
+/// All cases of a repeated check. Plain `cargo test` takes only one: the next at each `turn`.
+pub(crate) fn in_turn<T>(cases: &[T], turn: usize) -> &[T] {
+    if IS_FULL { cases } else { std::slice::from_ref(&cases[turn % cases.len()]) }
+}
+
 fn at_least(number: Option<&str>, usual: u64) -> u64 {
     let number = number.map(|number| number.parse::<u64>());
     number.map_or(usual, |number| number.expect("an effort is a number").max(usual))

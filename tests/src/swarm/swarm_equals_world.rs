@@ -1,6 +1,7 @@
 //! A swarm keeps no log, and is otherwise equal to a world: the same recipe gives the same nodes
 //! and the same counts.
 
+use crate::support::iterations::in_turn;
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, RngVersion, Span, SpanRange, Time};
 use faultline_protocols::{
     echo::Echo, multipaxos::MultiPaxos, paxos::Paxos, raft::Raft, rumour::Rumour,
@@ -231,10 +232,12 @@ fn a_rumour_among_two_hundred_spreads_as_in_a_world() {
         &[("pull", 1), ("round_ms", 3), ("jitter_ms", 1)],
         &[("blind", 1), ("k", 20), ("fanout", 2), ("round_ms", 1), ("jitter_ms", 0)],
     ];
+    let mut turn = 0;
     for (seed, knobs) in (0..).zip(variants) {
         let config = config::<Rumour>(&[&[("nodes", 200)], knobs].concat());
         for rng_version in [RngVersion::V1, RngVersion::V2] {
-            for network in [lossy_network(), fast_network(), lossless_network()] {
+            turn += 1;
+            for &network in in_turn(&[lossy_network(), fast_network(), lossless_network()], turn) {
                 for inputs in [vec![(20_000, client_request(0))], all_faults()] {
                     let counts = assert_swarm_equals_world::<Rumour>(
                         &config,

@@ -2,6 +2,7 @@
 
 use super::{Played, about, with_pseudocode};
 use crate::parallel::{for_each_on_all_cores, on_all_cores};
+use crate::support::iterations::IS_FULL;
 use faultline_kernel::Value;
 use faultline_kernel::illustration::PastRequest;
 use faultline_lab::picture::{Explanation, Picture, Point, Rect, Shape, Subject};
@@ -83,7 +84,7 @@ fn check(played: &Played, sizes: &[Point], step: usize, name: &str) {
 fn events_of_random_runs_are_drawn_readably_at_three_widths() {
     for protocol in with_pseudocode() {
         let is_central = ["raft", "paxos", "rumour"].contains(&protocol);
-        on_all_cores(if is_central { 3 } else { 1 }, |seed| {
+        on_all_cores(if is_central && IS_FULL { 3 } else { 1 }, |seed| {
             check(&Played::random(protocol, seed), &SIZES, 1, &format!("{protocol}, seed {seed}"));
         });
     }
