@@ -69,7 +69,7 @@ cargo xtask <command>
                          linearizability wherever it is promised. A name is a protocol, `protocols`
                          (all of them) or `consensus` (more runs of Raft and Paxos); without one,
                          all of these
-  nightly tests          the long tests at full length, Firefox and WebKit, and the stage protocol
+  nightly tests          every stage of `test` at full length, also in Firefox and WebKit
   nightly serve          try the page of `serve` in a browser, while files change
   nightly trunk          the same for `trunk serve`
   nightly guides         check the steps of the guides

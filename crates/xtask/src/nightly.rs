@@ -1,6 +1,6 @@
 //! `cargo xtask nightly`: the checks that take too long for every change.
 
-use crate::{development_check, fuzz, interface, manual, package, shell};
+use crate::{development_check, fuzz, interface, manual, package, shell, test};
 use anyhow::Result;
 use std::env;
 use std::process::{Command, ExitCode};
@@ -43,7 +43,8 @@ pub(crate) fn is_running() -> bool {
 
 fn tests_at_full_length() -> Result<bool> {
     let mut xtask = Command::new(env::current_exe()?);
-    xtask.args(["test", "full", "protocol", "wasm", "page", "browser"]).env(VARIABLE, "1");
+    // At night the stage `full` includes the tests of `unit`.
+    xtask.arg("test").args(test::stages()).args(["--skip", "unit"]).env(VARIABLE, "1");
     for (variable, count) in [
         ("FAULTLINE_MUTATIONS", "100000"),
         ("FAULTLINE_JOURNEYS", "40"),

@@ -20,8 +20,8 @@ const STAGES: [Stage; 11] = [
     ("unit", "cargo test", unit),
     ("full", "the other crates, the engine and the terminal, and at night all seeds", full),
     ("release", "what the releases offered still works", release),
-    ("lint", "clippy, natively and for the page; JavaScript and Python", |_| lint::check()),
-    ("no-std", "kernel and protocols without an operating system", |_| no_std_build()),
+    ("lint", "clippy, at night also for WebAssembly; JavaScript and Python", |_| lint::check()),
+    ("no-std", "the kernel, and at night the protocols, on a bare processor", |_| no_std_build()),
     ("protocol", "adding a protocol takes one folder and one entry", |_| {
         new_protocol_check::check()
     }),
@@ -183,9 +183,11 @@ fn release(filters: &[String]) -> Result<TestCounts> {
 }
 
 /// Each crate is checked alone: the features of another could enable the standard library.
+/// The protocols have no dependency that the kernel lacks, and every build obeys their `no_std`.
 fn no_std_build() -> Result<TestCounts> {
     let mut counts = TestCounts::default();
-    for package in ["faultline-kernel", "faultline-protocols"] {
+    let at_night = nightly::is_running().then_some("faultline-protocols");
+    for package in std::iter::once("faultline-kernel").chain(at_night) {
         let mut cargo = shell::command("cargo");
         cargo.args(["check", "--quiet", "--target", setup::NO_STD_TARGET, "--package", package]);
         counts.add(run_check(&mut cargo)?);
