@@ -12,8 +12,8 @@ import { answerOwnStory, solveOwnStory } from "./course-user.mjs";
  *   Promise<() => Promise<Fields>>} Observation */
 
 /** Fields of messages that may change: sentences, the version, and counts that include notes. */
-const UNCOMPARED_FIELDS =
-  ["title", "sentence", "text", "message", "version", "link", "events", "record", "height"];
+const UNCOMPARED_FIELDS = ["title", "sentence", "text", "message", "version", "link", "events",
+  "record", "height", "scriptError"];
 /** What a frame sends about the reader's work and its own size. */
 const NEWS = ["answer", "task", "end", "progress", "key", "size"];
 
@@ -113,21 +113,65 @@ async function shownReceipt(page) {
 }
 
 /**
+ * Opens an address in a browser that has stored only `local`, and a tab that has stored `session`.
+ * @param {User["page"]} page
+ * @param {string} site
+ * @param {Fields} given
+ */
+async function openWithStorage(page, site, { query = "", fragment, local = {}, session = {} }) {
+  // An empty document of the same origin cannot write to the storage itself.
+  const empty = `${site}empty.html`;
+  await page.route(empty, (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto(empty);
+  await page.evaluate(([local, session]) => {
+    for (const storage of [localStorage, sessionStorage]) storage.clear();
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+  }, [local, session]);
+  await page.goto(`${site}?autoplay=0&${query}#${fragment}`);
+}
+
+/**
+ * Where a tour opens: its chapter, those that are ticked as read, and the place that is stored.
+ * @type {Observation}
+ */
+export async function tour({ page }, site, given) {
+  await openWithStorage(page, site, given);
+  await page.locator(".tour .current[aria-current]").waitFor();
+  return () => page.evaluate((keys) => {
+    const chapters = [...document.querySelectorAll(".tour-chapters .tour-number")];
+    return {
+      chapter: chapters.find((number) => number.closest("[aria-current]"))?.textContent ?? null,
+      read: chapters.flatMap((number, index) => (number.querySelector("svg") ? [index + 1] : [])),
+      isOneChapter: chapters.length === 1,
+      isRecap: document.querySelector(".tour.recap") !== null,
+      stored: keys.map((key) => localStorage.getItem(key)),
+    };
+  }, Object.keys(given.local ?? {}));
+}
+
+/**
+ * A fenced block in a page with the site's script tag: whether it shows its author's caption.
+ * @type {Observation}
+ */
+export async function fence({ page }, site, { script, caption }, hostPage) {
+  const body = `<!doctype html><script defer src="${site}fault-line.classic.js"></script>
+    <pre><code class="language-faultline">${script}</code></pre>`;
+  await page.goto(hostPage);
+  await page.setContent(body);
+  await page.locator("iframe").waitFor();
+  const shown = page.frameLocator("iframe").getByText(caption);
+  return async () => ({ showsCaption: await shown.count() > 0 });
+}
+
+/**
  * Any address, in a browser that has stored `local`: the language, and which of the user's own
  * `texts` the page shows or, if there are none, whether it warns.
  * @type {Observation}
  */
 export async function screen({ page }, site, given) {
-  const { query = "", fragment, local = {}, texts = [], hasReceipt } = given;
-  // An empty document of the same origin cannot write to the storage itself.
-  const empty = `${site}empty.html`;
-  await page.route(empty, (route) => route.fulfill({ contentType: "text/html", body: "" }));
-  await page.goto(empty);
-  await page.evaluate((local) => {
-    for (const storage of [localStorage, sessionStorage]) storage.clear();
-    Object.assign(localStorage, local);
-  }, local);
-  await page.goto(`${site}?autoplay=0&${query}#${fragment}`);
+  const { texts = [], hasReceipt } = given;
+  await openWithStorage(page, site, given);
   await page.getByRole("button").first().waitFor();
   return async () => {
     const values = await fieldValues(page);
@@ -149,7 +193,7 @@ export async function screen({ page }, site, given) {
  * It runs in the host page, and calls the methods of an element with these attributes.
  * @param {Fields} given
  */
-async function useElement({ site, attributes, calls, events }) {
+async function useElement({ site, attributes, script, calls, events }) {
   const { FaultLineElement, FaultLineError } = await import("./fault-line.js");
   const lab = new FaultLineElement();
   globalThis.heard = {};
@@ -159,6 +203,7 @@ async function useElement({ site, attributes, calls, events }) {
   for (const [name, value] of Object.entries({ site, ...attributes })) {
     lab.setAttribute(name, value);
   }
+  if (script) lab.innerHTML = `<script type="text/faultline">${script}</script>`;
   document.body.replaceChildren(lab);
   // The element makes its frame in a microtask.
   await Promise.resolve();
@@ -171,10 +216,12 @@ async function useElement({ site, attributes, calls, events }) {
   }
   const frame = lab.shadowRoot.querySelector("[part=frame]");
   const { searchParams, hash } = new URL(frame.src);
+  const options = Object.fromEntries(searchParams);
   return {
     isDefined: customElements.get("fault-line") === FaultLineElement,
     attributes: FaultLineElement.observedAttributes,
-    frame: { options: Object.fromEntries(searchParams), hash, label: frame.title },
+    // How the element hands a script to its frame is no promise.
+    frame: { options, label: frame.title, ...!script && { hash } },
     results,
   };
 }

@@ -5,7 +5,9 @@
 
 import { openMonitoredPage, serveHost } from "./harness.mjs";
 import { LAB_PANELS, PageUser, clockList } from "./page-object.mjs";
-import { comparable, element, frame, screen, work } from "./release-frame-observations.mjs";
+import {
+  comparable, element, fence, frame, screen, tour, work,
+} from "./release-frame-observations.mjs";
 
 const visible = async (locator) => (await locator.filter({ visible: true }).count()) > 0;
 const warns = (page) => visible(page.getByRole("alert"));
@@ -119,7 +121,7 @@ async function host({ page }, site, { fragment, requests }, hostPage) {
   };
 }
 
-const KINDS = { address, concept, file, storage, host, frame, work, element, screen };
+const KINDS = { address, concept, file, storage, host, frame, work, element, screen, tour, fence };
 
 /** Opens a browser profile. `open` gives a record's input to the page. */
 export async function observer(t, browser, site) {

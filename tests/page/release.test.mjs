@@ -20,7 +20,9 @@ const TESTS = {
   frame: "a frame tells of courses, answers and programs",
   work: "the courses, the progress and the programs in the browser are used",
   element: "the element has the same attributes, methods and events",
-  screen: "problems, homework, diagrams and languages open with what the browser has kept",
+  screen: "problems, homework, diagrams, scripts and languages open with what the browser has kept",
+  tour: "a tour opens at its chapter, or where its reader was",
+  fence: "a fenced block becomes a figure",
 };
 
 /** Today's value without the keys that the recorded one lacks: keys may be added. */

@@ -1,48 +1,85 @@
-// The inputs for what the latest release added to the page: questions, sandboxes, figures, and
-// answers that are typed but not yet submitted.
+// The inputs for what the latest release added to the page: scripts, their drafts, and tours.
 
 import { readFileSync } from "node:fs";
-import { deflateRawSync } from "node:zlib";
 import { visit } from "../../page/course-user.mjs";
 
 /** @typedef {[name: string, given: object]} Input */
+/** @typedef {import("playwright-core").Page} Page */
 
-const PROBLEM = "practice=lamport-timestamp&variant=7&version=1";
-const TYPED_ANSWER = "47110815";
+const CAPTION = "Lima is elected.";
+const SCRIPT = `raft Oslo Lima Pune\nLima times out\n> ${CAPTION}`;
+const WRONG = "raft A B C\ncrash Z";
+const UNMET = "raft A B C\nB times out\nexpect A is leader";
+
+/** @param {string} script */
+const readable = (script) => `script=${script.replaceAll(" ", "+").replaceAll("\n", ";")}`;
+
+/** @param {Page} page */
+const stored = (page) =>
+  page.evaluate(() => ({ local: { ...localStorage }, session: { ...sessionStorage } }));
 
 /**
- * Types an answer without submitting it. Returns an input with what the page has stored.
- * @param {import("playwright-core").Page} page
+ * Writes a script. Returns inputs with what the browser and the tab have stored.
+ * @param {Page} page
  * @param {string} site
+ * @returns {Promise<Input[]>}
+ */
+async function drafts(page, site) {
+  await page.goto("about:blank");
+  await page.goto(`${site}#write`);
+  await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
+  await page.keyboard.insertText(SCRIPT);
+  await page.waitForFunction((text) => Object.values(localStorage).join().includes(text), SCRIPT);
+  const { local, session } = await stored(page);
+  const editor = { fragment: "write", texts: SCRIPT.split("\n") };
+  return [["screen/draft", { local, ...editor }], ["screen/open-draft", { session, ...editor }]];
+}
+
+/**
+ * Reads a tour from a chapter on, until its record matches. Returns an input with that record.
+ * @param {Page} page
+ * @param {string} site
+ * @param {[tour: string, chapter: number, record: RegExp]} reading
  * @returns {Promise<Input>}
  */
-async function typedAnswer(page, site) {
-  await page.goto(`${site}#${PROBLEM}`);
-  await page.locator(".problem-field input").first().fill(TYPED_ANSWER);
-  await page.waitForFunction((text) => Object.values(localStorage).join().includes(text),
-    TYPED_ANSWER);
-  const local = await page.evaluate(() => ({ ...localStorage }));
-  return ["screen/typed-answer", { local, fragment: PROBLEM, texts: [TYPED_ANSWER] }];
+async function progress(page, site, [tour, chapter, record]) {
+  const [key, fragment] = [`faultline-tour-${tour}`, `tour=${tour}`];
+  await page.goto("about:blank");
+  await page.goto(`${site}#${fragment}&chapter=${chapter}`);
+  for (;;) {
+    await page.locator(".tour .current[aria-current]").waitFor();
+    await page.waitForTimeout(500);
+    const kept = (await stored(page)).local[key];
+    if (record.test(kept)) return [`tour/${tour}/progress`, { fragment, local: { [key]: kept } }];
+    await page.locator(".tour .answer:enabled, .tour .story-continue:enabled").first().click();
+  }
 }
 
 /**
  * @param {URL} folder that of the release
  * @returns {Input[]}
  */
-function questions(folder) {
-  /** @param {string} name */
-  const packed = (name) => deflateRawSync(readFileSync(new URL(`files/situations/${name}`, folder)))
-    .toString("base64url");
-  const logs = packed("raft-terms-and-votes.txt");
-  const plain = ["raft&ask=leaders", "raft&ask=next", "raft&ask=change.forget_vote",
-    "paxos&ask=values", "paxos&ask=possible", "rumour&ask=spread.100.3.10.200.push"];
+function embeddedScripts(folder) {
+  const links = readFileSync(new URL("script-links.jsonl", folder), "utf8").trim().split("\n");
+  const shared =
+    links.map((line) => JSON.parse(line)).find(({ name }) => /^paxos.*moment/.test(name));
+  const attributes = { label: "An election", autoplay: "0" };
+  const calls = [["seek", { timeUs: 40_000 }], ["getState"], ["setTheme", "dark"]];
+  const requests = [
+    { type: "setTheme", theme: "contrast" }, { type: "setTheme", theme: "chess" },
+    { type: "load", scenario: WRONG }, { type: "load", scenario: SCRIPT },
+    { type: "seek", timeUs: 40_000 },
+  ];
   return [
-    ...plain.map((link) => /** @type {Input} */ ([`screen/${link}`, { fragment: `p=${link}` }])),
-    ["screen/situation", { fragment: `p=raft&ask=safe-entries.2.3&a1=${logs}`, texts: ["Pune"] }],
-    ["screen/locked-situation",
-      { query: "embed=1&edit=0", fragment: `p=raft&ask=leaders&a1=${logs}`, texts: ["Pune"] }],
-    ["screen/ballots",
-      { fragment: `p=paxos&ask=values&a1=${packed("paxos-dotted-ballots.txt")}`, texts: ["3.2"] }],
+    ["screen/script", { query: "figure=1", fragment: readable(SCRIPT), texts: [CAPTION] }],
+    ["frame/shared-script", { fragment: shared.given.link, asks: ["getState"] }],
+    ["frame/load-script", { fragment: "p=raft", requests, asks: ["hello", "getState"] }],
+    ["host/wrong-script", { fragment: readable(WRONG), requests: [] }],
+    ["host/unmet-script", { fragment: readable(UNMET), requests: [] }],
+    ["element/script", { attributes, script: SCRIPT, calls, events: [] }],
+    ["element/script-without-figure",
+      { attributes: { ...attributes, figure: "0" }, script: SCRIPT, calls, events: [] }],
+    ["fence/script", { script: SCRIPT, caption: CAPTION }],
   ];
 }
 
@@ -54,24 +91,22 @@ function questions(folder) {
  * @returns {Promise<Input[]>}
  */
 export async function inputs(t, browser, site, folder) {
-  const { page } = await visit(t, browser, site, "map");
+  const { page } = await visit(t, browser, site, "map", { reducedMotion: "reduce" });
   page.setDefaultTimeout(120_000);
-  const typed = await typedAnswer(page, site);
+  const kept = [
+    ...await drafts(page, site),
+    await progress(page, site, ["raft", 1, /^reading 3 1 /]),
+    await progress(page, site, ["paxos", 2, /^reading 3 1 /]),
+    await progress(page, site, ["rumour", 4, /^(?!reading)/]),
+  ];
   await page.goto("about:blank");
+  const tours = ["raft", "raft&chapter=5", "paxos&chapter=4", "gossip&chapter=3"];
   return [
-    ...questions(folder),
-    typed,
-    ["screen/figure", { query: "figure=1", fragment: "p=raft&scene=leader-cut-off" }],
-    ["screen/sliders",
-      { query: "figure=1&sliders=fanout,loss", fragment: "p=rumour&scene=sandbox" }],
-    ["screen/other-name", { fragment: "p=gossip" }],
-    ["frame/sandbox", { fragment: "p=raft&scene=sandbox&t=300000", asks: ["getState"] }],
-    ["frame/new-protocol", { fragment: "p=onion&t=300000", asks: ["getState"] }],
-    ["element/figure", {
-      attributes:
-        { label: "Gossip", story: "rumour/sandbox", figure: "", sliders: "fanout", autoplay: "0" },
-      calls: [["getState"]],
-      events: [],
-    }],
+    ...kept,
+    ...tours.map((link) => /** @type {Input} */ ([`tour/${link}`, { fragment: `tour=${link}` }])),
+    ["tour/one-chapter", { query: "embed=1", fragment: "tour=rumour&chapter=2" }],
+    ...embeddedScripts(folder),
+    ["screen/concept-graph", { fragment: "c=quorum&graph" }],
+    ["screen/concept-run", { fragment: "c=quorum&run" }],
   ];
 }

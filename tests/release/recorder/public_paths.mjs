@@ -14,7 +14,7 @@ const TRAITS = new Set(["Clone", "Copy", "Debug", "Default", "Deref", "Display",
   "From", "FromIterator", "Hash", "Iterator", "Ord", "PartialEq", "PartialOrd", "Send", "Serialize",
   "Deserialize", "Sync", "Add", "Sub", "AddAssign", "Mul", "Div", "Index", "Extend"]);
 /** Programs reach these crates through `faultline_lab`, so only those paths are recorded. */
-const BEHIND_FACADE = ["faultline_core", "faultline_ask", "faultline_teaching"];
+const BEHIND_FACADE = ["faultline_core", "faultline_ask", "faultline_teaching", "faultline_script"];
 
 const [folder, ...earlierPrograms] = process.argv.slice(2);
 // Programs get the macros of `derive` through `kernel`.

@@ -6,6 +6,7 @@
 mod catalogue;
 mod changed_rules;
 mod commands;
+mod conditions;
 mod corrections;
 mod courses;
 mod diagrams;
@@ -24,6 +25,7 @@ mod recordings;
 mod records;
 mod rust_programs;
 mod scenarios;
+mod scripts;
 mod searches;
 mod sessions;
 mod shared_runs;
@@ -33,7 +35,7 @@ use faultline_tests::parallel;
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.
-const TOPICS: [&Topic; 22] = [
+const TOPICS: [&Topic; 25] = [
     &scenarios::WHOLE_LINKS,
     &sessions::LIBRARY_LINKS,
     &shared_runs::SHARED_RUNS,
@@ -56,6 +58,9 @@ const TOPICS: [&Topic; 22] = [
     &problems::EXAMS,
     &situations::SITUATIONS,
     &changed_rules::CHANGED_RULES,
+    &scripts::SCRIPTS,
+    &scripts::SCRIPT_LINKS,
+    &conditions::CONDITIONS,
 ];
 
 #[test]
@@ -166,4 +171,19 @@ fn situations_keep_their_nodes_and_their_answers() {
 #[test]
 fn changed_rules_give_the_same_runs() {
     changed_rules::CHANGED_RULES.hold();
+}
+
+#[test]
+fn scripts_give_the_same_runs_and_answers() {
+    scripts::SCRIPTS.hold();
+}
+
+#[test]
+fn links_to_scripts_keep_their_texts_and_their_moments() {
+    scripts::SCRIPT_LINKS.hold();
+}
+
+#[test]
+fn true_conditions_of_scripts_hold_and_end_a_wait_at_the_same_moment() {
+    conditions::CONDITIONS.hold();
 }
