@@ -11,12 +11,11 @@ use std::path::{Path, PathBuf};
 
 /// The packages whose interface is no promise, or which rustdoc cannot describe. The facade only
 /// re-exports other crates, which the tool does not follow: the released programs check it instead.
-const UNCHECKED_PACKAGES: [&str; 9] = [
+const UNCHECKED_PACKAGES: [&str; 8] = [
     "faultline-bench",
     "faultline-derive",
     "faultline-lab",
     "faultline-released-programs",
-    "faultline-script",
     "faultline-tests",
     "xtask",
     build::BINDGEN,
