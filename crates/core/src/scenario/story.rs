@@ -150,8 +150,8 @@ pub(crate) fn check_steps(
             check_line(words, WORDS_CHARS_MAX)
                 .map_err(|error| error.within("button").within(place))?;
         }
-        if let Some(staging) = scenario.staging_of(place).filter(|_| step.exercise.is_some()) {
-            let checked = staging.task.check(step.at_us, members);
+        if let Some((staging, exercise)) = scenario.staging_of(place).zip(step.exercise.as_ref()) {
+            let checked = staging.task.check(&exercise.goal, step.at_us, members);
             checked.map_err(|error| error.within("exercise").within(place))?;
         }
     }

@@ -162,6 +162,8 @@ struct WrittenGoal {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     all_up: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    nodes_max: Option<usize>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     down: Option<usize>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     up: Vec<NodeId>,
@@ -273,17 +275,21 @@ impl WrittenQuestion {
 impl WrittenExercise {
     fn split(self) -> (Exercise, TaskRules) {
         let Self { text, interventions_max, goal, using, start_us, within_us, hint, shows } = self;
-        let WrittenGoal { broken, role, nodes, waiting_us, all_up, down, up, settle_us } = goal;
+        let WrittenGoal { nodes_max, down, up, settle_us, .. } = goal;
+        let WrittenGoal { broken, role, nodes, waiting_us, all_up, .. } = goal;
         let goal = Goal { broken, role, nodes, waiting_us, all_up };
-        let rules = TaskRules { using, start_us, within_us, hint, shows, down, up, settle_us };
+        let rules =
+            TaskRules { using, start_us, within_us, hint, shows, nodes_max, down, up, settle_us };
         (Exercise { text, interventions_max, goal }, rules)
     }
 
     fn join(exercise: Exercise, rules: TaskRules) -> Self {
         let Exercise { text, interventions_max, goal } = exercise;
         let Goal { broken, role, nodes, waiting_us, all_up } = goal;
-        let TaskRules { using, start_us, within_us, hint, shows, down, up, settle_us } = rules;
-        let goal = WrittenGoal { broken, role, nodes, waiting_us, all_up, down, up, settle_us };
+        let TaskRules { using, start_us, within_us, hint, shows, nodes_max, down, up, settle_us } =
+            rules;
+        let goal =
+            WrittenGoal { broken, role, nodes, waiting_us, all_up, nodes_max, down, up, settle_us };
         Self { text, interventions_max, goal, using, start_us, within_us, hint, shows }
     }
 }

@@ -89,6 +89,13 @@ impl Session {
         lacks
     }
 
+    /// The sentence that more than `max` nodes have a role at this moment, if that is so.
+    pub(super) fn surplus_in_role(&self, role: &str, max: usize) -> Option<String> {
+        let (about, world) = (self.protocol.about, self.branch_run().play.run.view());
+        (count_role(about, world, role) > max)
+            .then(|| say("task-many-roles", &[("role", word(&[about.id, "role", role]).into())]))
+    }
+
     /// How much time must pass at least until a client has waited as long as the goal says.
     pub(super) fn wait_left(&self, goal: &Goal) -> Span {
         let Some(Time(wanted)) = goal.waiting_us else { return Span(0) };

@@ -129,7 +129,7 @@ const OBJECTS: [Object; 15] = [
         name: "goal",
         section: (STORIES, "Goals"),
         keys: "broken:text role:text nodes:number waiting:time all_up:switch down:number up:[node] \
-               settle:time",
+               settle:time nodes_max:number",
         read_keys: || expected_by::<Scenario>(r#"{"steps":[{"exercise":{"goal":{"?":0}}}]}"#),
     },
 ];

@@ -18,7 +18,8 @@ impl StepForm<'_> {
             goals.insert(0, (self.lab().read(|it| it.goal_text(&task.goal)), task.goal.clone()));
         }
         let text = self.set(|task, _, text| task.text = text);
-        let goal = self.set(|task, _, goal| task.goal = goal);
+        // The form has no field for `nodes_max`, which belongs to the goal that is replaced.
+        let goal = self.set(|task, rules, goal| (task.goal, rules.nodes_max) = (goal, None));
         let hint = self.set(|_, rules, text| rules.hint = text);
         let shows = self.set(|_, rules, text| rules.shows = text);
         html! {
@@ -46,7 +47,7 @@ impl StepForm<'_> {
         html! {
             <details>
                 <summary>{ words::plain("page-write-goal-more") }</summary>
-                if goal.role.is_some() {
+                if goal.role.is_some() && rules.nodes_max.is_none() {
                     { number("page-write-goal-nodes", goal.nodes, members, &nodes) }
                 }
                 { millis("page-write-goal-waiting", goal.waiting_us, None, &waiting) }

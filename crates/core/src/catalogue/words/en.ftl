@@ -232,6 +232,7 @@ task-not-all-up = Not all nodes are running.
 task-not-up = { $node } has to be running.
 task-few-down = Too few nodes are down.
 task-many-down = More nodes are down than the task needs.
+task-many-roles = Too many nodes still have the role “{ $role }”.
 task-too-many = You have used more interventions than the task allows.
 task-not-allowed = The task does not allow this: { $input }
 why-entries = At index { $index }, { $node } has “{ $here }” and { $other } has “{ $there }”.

@@ -5,6 +5,7 @@ use crate::base::error::quoted;
 use crate::base::unknown_names::nearest_first;
 use crate::scenario::input_validation::check_time;
 use crate::scenario::staging::check_exists;
+use crate::scenario::story::exercise::Goal;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Input, Override};
@@ -27,6 +28,8 @@ pub struct TaskRules {
     pub hint: String,
     /// Shown when the task is done.
     pub shows: String,
+    /// Part of the goal: at most so many running nodes have its role.
+    pub nodes_max: Option<usize>,
     /// Part of the goal: exactly so many nodes have crashed.
     pub down: Option<usize>,
     /// Part of the goal: these nodes run.
@@ -43,7 +46,7 @@ impl TaskRules {
     }
 
     /// Checks the rules of an exercise that is set at this time.
-    pub(crate) fn check(&self, set_at: Time, members: usize) -> Result<(), Error> {
+    pub(crate) fn check(&self, goal: &Goal, set_at: Time, members: usize) -> Result<(), Error> {
         let known: Vec<&str> = INPUT_KINDS.split(' ').collect();
         for (place, kind) in self.using.iter().enumerate() {
             let message = if !known.contains(&kind.as_str()) {
@@ -59,10 +62,14 @@ impl TaskRules {
             return Err(Error::new("it is later than the step").within("start_us"));
         }
         check_time("within_us", self.within_us)?;
-        self.check_goal(members).map_err(|error| error.within("goal"))
+        self.check_goal(goal, members).map_err(|error| error.within("goal"))
     }
 
-    fn check_goal(&self, members: usize) -> Result<(), Error> {
+    fn check_goal(&self, goal: &Goal, members: usize) -> Result<(), Error> {
+        if self.nodes_max.is_some_and(|max| goal.role.is_none() || max < goal.nodes.unwrap_or(1)) {
+            let message = "it needs a role, and cannot be below nodes, which is 1 by default";
+            return Err(Error::new(message).within("nodes_max"));
+        }
         for (key, count) in [("down", self.down.unwrap_or(0)), ("up", self.up.len())] {
             if count > members {
                 return Err(Error::new(format!("there are only {members} nodes")).within(key));

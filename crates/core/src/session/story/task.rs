@@ -173,6 +173,9 @@ impl Session {
     fn lacks(&self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
         let world = self.branch_run().play.run.view();
         let mut lacks = self.goal_lacks(&exercise.goal);
+        if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
+            lacks.extend(self.surplus_in_role(role, max));
+        }
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
         let down = world.members().iter().map(|member| member.id).filter(is_down).count();
         if let Some(wanted) = rules.down.filter(|wanted| *wanted != down) {

@@ -25,7 +25,7 @@ const IDS: [&str; 18] = [
 const REQUIRED: [&str; 4] = ["format", "protocol", "version", "seed"];
 const SWITCHES: [&str; 6] = ["both", "on", "random", "holds", "all_up", "copy"];
 /// The keys whose values are numbers, beside times and those that end in `ppm`.
-const NUMBERS: [&str; 19] = [
+const NUMBERS: [&str; 20] = [
     "format",
     "rng",
     "version",
@@ -33,6 +33,7 @@ const NUMBERS: [&str; 19] = [
     "count",
     "clients",
     "nodes",
+    "nodes_max",
     "after",
     "after_steps",
     "events",
