@@ -61,6 +61,18 @@ pub(crate) fn hint_of_ballots(text: &str) -> Hint {
     }
 }
 
+/// Whether a text can be read only as the state of Paxos. A single stray word, as in `S1: 1 1 x`,
+/// is more likely a mistake in a log.
+pub(crate) fn has_only_ballots(text: &str) -> bool {
+    if logs::read(text).is_ok() || ballots::read(text).is_err() {
+        return false;
+    }
+    let text = normalised(text);
+    let is_dotted = |it: &[u8]| it[0].is_ascii_digit() && it[1] == b'.' && it[2].is_ascii_digit();
+    let is_vote = |line: &&str| logs::read(line).is_err() && ballots::read(line).is_ok();
+    text.as_bytes().windows(3).any(is_dotted) || text.lines().filter(is_vote).count() > 1
+}
+
 /// The text with ordinary characters, unless it is too long.
 fn prepared(text: &str) -> Result<String, Error> {
     if text.len() > PASTED_BYTES_MAX {

@@ -106,6 +106,7 @@ impl Situation {
             (Question::Values, _) | (_, Hint::Strong) => &["paxos"],
             (Question::Possible, Hint::Weak) if !is_read_as("raft") => &["paxos"],
             (Question::Possible, Hint::Weak) if is_read_as("paxos") => &["raft", "paxos"],
+            (Question::Possible, Hint::None) if paste::has_only_ballots(text) => &["paxos"],
             _ => &["raft"],
         }
     }
