@@ -11,7 +11,7 @@ use faultline_lab::ask::{
 };
 use faultline_lab::internal::{find_name, is_same_name, world};
 use faultline_lab::{
-    HeadlessRun, NodeId, Scenario, Time, decode_text, link, nearest_first, protocols,
+    HeadlessRun, NodeId, Scenario, Time, decode_text, link, nearest_first, protocols, script,
 };
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
@@ -163,13 +163,21 @@ fn situation(
     }
     file_kind::read_small(name, &[Kind::Scenario], |bytes| {
         let text = decode_text(bytes)?;
+        let situation = || -> Result<Situation, CliError> {
+            Ok(Situation::from_text(protocol_of(&text)?, &text)?)
+        };
+        // Logs below the heading `raft` are a situation, though they look like a wrong script.
+        let is_script = || {
+            script::is_script(&text)
+                && (at.is_some() || situation().is_err() && script::play(&text).error().is_none())
+        };
         match edited_in_link(&text)? {
             Some(edited) => of_link(&text, &edited),
-            None if is_scenario(&text) => {
+            None if is_scenario(&text) || is_script() => {
                 let scenario = scenario_source::from_bytes(bytes)?;
                 of_scenario(&scenario_source::shown_branch(scenario)?, at)
             }
-            None => Ok(Situation::from_text(protocol_of(&text)?, &text)?),
+            None => situation(),
         }
     })
 }

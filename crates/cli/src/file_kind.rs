@@ -46,6 +46,7 @@ impl Kind {
         Some(match (of_course, faultline_traces::describe_output(&text)) {
             (CourseFileKind::Receipt, _) => Self::Receipt,
             (CourseFileKind::Progress, _) => Self::Progress,
+            _ if faultline_lab::script::is_script(&text) => Self::Scenario,
             (_, Some(message)) => Self::Output(message),
             (CourseFileKind::Course, _) => Self::Course,
             _ if CourseFileKind::is_own(bytes) => Self::Scenario,

@@ -76,7 +76,8 @@ def _name_and_contents(scenario: Scenario) -> tuple[str, bytes | None]:
     if isinstance(scenario, Mapping):
         return "the scenario", json.dumps(dict(scenario)).encode()
     name = os.fspath(scenario)
-    if "\n" in name or name.lstrip().startswith("{") or len(name) > ARGUMENT_CHARS_MAX:
+    has_lines = "".join(name.splitlines()) != name
+    if has_lines or name.lstrip().startswith("{") or len(name) > ARGUMENT_CHARS_MAX:
         return "the scenario", name.encode()
     if not isinstance(scenario, os.PathLike) and not os.path.isfile(name):
         return name, None

@@ -291,6 +291,10 @@ fn read_source(key: &str, value: &Value) -> Result<Source, Error> {
         ("scenario", Value::Object(_)) => {
             Ok(Source::Scenario(ScenarioFile::of_value(value.clone())))
         }
+        // However wrong it is, its errors are those of a script.
+        ("script", Value::String(text)) if ScenarioFile::from_bytes(text.as_bytes()).is_err() => {
+            Ok(Source::Scenario(ScenarioFile::of_value(serde_json::json!({ "script": text }))))
+        }
         ("scenario" | "script", Value::String(text)) => {
             ScenarioFile::from_bytes(text.as_bytes()).map(Source::Scenario)
         }
