@@ -31,6 +31,7 @@ mod exponential;
 mod rng;
 mod id;
 pub mod illustration;
+pub mod inspection;
 mod knob;
 mod knob_set;
 mod short_text;

@@ -2,6 +2,7 @@
 
 use crate::damage::{Damage, DamageKind, DamageRefusal};
 use crate::illustration::{Illustrated, Illustration};
+use crate::inspection::{LogEntry, WholeValue};
 use crate::playground::{Playground, Sentence, Situation};
 use crate::questions::Question;
 use crate::{
@@ -13,6 +14,7 @@ use crate::{
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::Hash;
+use core::ops::Range;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -90,6 +92,13 @@ pub trait Protocol: Sized + 'static {
         const { assert!(Self::INFO.timers.is_empty(), "timers need `on_timer`") }
     }
 
+    /// How the memory of a node would have changed if it had waited until this timer ran out by
+    /// itself; `None` if that makes no difference. Scripts and timeouts by hand skip the wait, and
+    /// make this change just before the timer runs out.
+    fn skipped_wait(_config: &Self::Config, _timer: Self::Timer) -> Option<fn(&mut Self::Node)> {
+        None
+    }
+
     /// A client has sent a request. The node may answer at any later time with [`Cx::answer`].
     /// Only a protocol with [`crate::NoAnswer`] may leave this out.
     fn on_request(
@@ -126,6 +135,27 @@ pub trait Protocol: Sized + 'static {
     /// All cells of [`NodeView::strip`], if that shows only the last of them; otherwise none.
     fn full_strip(_node: Option<&Self::Node>, _disk: &Self::Disk) -> Vec<StripCell> {
         Vec::new()
+    }
+
+    /// The values of a field that [`Self::node_view`] abbreviates or sometimes leaves out, for the
+    /// conditions of scripts. With `None` they read the field of the view.
+    fn whole_field(
+        _config: &Self::Config,
+        _storage: &NodeStorage<Self>,
+        _member: &NodeSpec,
+        _id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        None
+    }
+
+    /// The indexes of a node's replicated log, which begins at 1 or after its snapshot.
+    fn log_indexes(_storage: &NodeStorage<Self>) -> Range<u64> {
+        1..1
+    }
+
+    /// The entry at an index of that log; `None` for a hole and outside the log.
+    fn log_entry(_storage: &NodeStorage<Self>, _index: u64) -> Option<LogEntry> {
+        None
     }
 
     /// What the picture of a moment shows. The default has a card for each [`NodeView`], and no

@@ -3,6 +3,7 @@
 use crate::client_state::{Clients, node_groups};
 use crate::dyn_protocol::ErasedValue;
 use crate::erased_cx::Recorder;
+use crate::extra_input::ExtraInput;
 use crate::input::{Input, MessageId, is_in_crash_share};
 use crate::intervention::{Choice, Intervention, MessageAction, Setting};
 use crate::log::{EventKind, LossReason, MarkLevel, NO_EVENT, Record};
@@ -14,6 +15,19 @@ use crate::world::World;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, ShortText, Span, SpanRange};
 
 impl World {
+    /// The input with which a script or a user makes a node time out. It is a plain [`Input::Fire`]
+    /// wherever that has the same effect as [`ExtraInput::TimeOut`].
+    #[must_use]
+    pub fn timeout_input<R>(&self, node: NodeId, timer: &str, about: Option<NodeId>) -> Input<R> {
+        let key = self.timer_key(node, timer, about);
+        let timer = timer.to_owned();
+        if key.is_some_and(|key| self.protocol.depends_on_wait(key)) {
+            ExtraInput::TimeOut { node, timer, about }.into()
+        } else {
+            Input::Fire { node, timer, about }
+        }
+    }
+
     /// Carries out an intervention. It is a step whose first event names the intervention.
     pub(crate) fn intervene(&mut self, input: &Input<ErasedValue>, recorder: &mut Recorder<'_>) {
         let input = &input.decode();
@@ -49,7 +63,7 @@ impl World {
             }
             Intervention::Pause { node } => condition(node) == Condition::Up,
             Intervention::Resume { node } => condition(node) == Condition::Paused,
-            Intervention::Fire { node, timer, about } => {
+            Intervention::Fire { node, timer, about, .. } => {
                 condition(node) == Condition::Up && self.timer_key(node, timer, about).is_some()
             }
             Intervention::Members { .. } => self.can_change_members(),
@@ -123,7 +137,9 @@ impl World {
                 let runtime = &mut self.state.runtimes[node.index()];
                 runtime.set_rate(&mut self.state.queue, node, self.state.now, rate_ppm);
             }
-            Intervention::Fire { node, timer, about } => self.fire(node, timer, about, event),
+            Intervention::Fire { node, timer, about, skips_wait } => {
+                self.fire(node, self.timer_key(node, timer, about), skips_wait, event);
+            }
             Intervention::Request { .. } => {}
             Intervention::Members { last } => self.change_members(last.0 + 1, event, recorder),
             Intervention::Cut { groups } => {
@@ -222,10 +238,11 @@ impl World {
         }
     }
 
-    fn fire(&mut self, node: NodeId, timer: &str, about: Option<NodeId>, event: u32) {
-        let Some(key) = self.timer_key(node, timer, about) else {
-            return;
-        };
+    fn fire(&mut self, node: NodeId, key: Option<u32>, skips_wait: bool, event: u32) {
+        let Some(key) = key else { return };
+        if skips_wait {
+            self.protocol.skip_wait(node, key);
+        }
         let runtime = &mut self.state.runtimes[node.index()];
         runtime.fire(&mut self.state.queue, node, key, self.state.now, event);
     }

@@ -7,11 +7,13 @@ use crate::erased_cx::ErasedCx;
 use crate::messages_in_flight::FlightView;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustration, Surroundings};
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::{
     Damage, DamageRefusal, Detail, MessageView, NodeId, NodeSpec, NodeView, Operation,
     ProtocolInfo, RequestId, RequestView, StoredIn, StripCell, Violations,
 };
 use std::any::Any;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// A request or a disk whose type only its protocol knows.
@@ -42,6 +44,10 @@ pub(crate) trait DynProtocol: Any {
     fn complete_writes(&mut self, writes: usize, effects: &mut ErasedCx<'_, '_>);
     /// Removes the memory of a node and its unfinished writes.
     fn crash(&mut self, node: NodeId);
+    /// Whether this timer has a [`faultline_kernel::Protocol::skipped_wait`].
+    fn depends_on_wait(&self, key: u32) -> bool;
+    /// Changes the memory of a node as if it had waited for this timer.
+    fn skip_wait(&mut self, node: NodeId, key: u32);
     /// Empties the disk of a node.
     fn lose_disk(&mut self, node: NodeId);
     /// Damages the state of a node, and returns where that part of it is stored.
@@ -80,6 +86,12 @@ pub(crate) trait DynProtocol: Any {
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration;
     /// The nodes that are not part of the system now.
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId>;
+    /// The values of a field, if its view does not have them whole.
+    fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>>;
+    /// The indexes of its replicated log.
+    fn log_indexes(&self, node: NodeId) -> Range<u64>;
+    /// An entry of that log.
+    fn log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry>;
     /// All cells of its strip.
     fn full_strip(&self, node: NodeId) -> Vec<StripCell>;
     /// The contents of the message in this slot.

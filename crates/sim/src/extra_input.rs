@@ -9,6 +9,7 @@ use crate::network_overrides::MessageScope;
 use faultline_kernel::{Damage, NodeId};
 
 const BANDWIDTH: &str = "\nbandwidth\n";
+const TIME_OUT: &str = "\ntime-out\n";
 const BALLOT: &str = "\nballot\n";
 
 /// An intervention for which [`Input`] has no variant. `Input::from` wraps it, and
@@ -61,6 +62,16 @@ pub enum ExtraInput {
         /// The number as it is written, such as `5` or `3.1`.
         number: String,
     },
+    /// A timer runs out as with [`Input::Fire`], and its node acts as if it had
+    /// [waited](faultline_kernel::Protocol::skipped_wait) for that.
+    TimeOut {
+        /// The node.
+        node: NodeId,
+        /// The id of the timer.
+        timer: String,
+        /// The other node, for timers of which there is one for each peer.
+        about: Option<NodeId>,
+    },
 }
 
 impl<R> From<ExtraInput> for Input<R> {
@@ -84,6 +95,9 @@ impl<R> From<ExtraInput> for Input<R> {
             ExtraInput::Partner { node, partner } => {
                 Self::Fire { node, timer: "\npartner".into(), about: Some(partner) }
             }
+            ExtraInput::TimeOut { node, timer, about } => {
+                Self::Fire { node, timer: [TIME_OUT, &timer].concat(), about }
+            }
             ExtraInput::Ballot { node, number } => {
                 Self::Fire { node, timer: [BALLOT, &number].concat(), about: None }
             }
@@ -99,6 +113,9 @@ impl ExtraInput {
             "\ntimers\non" => Self::Timers { on: true },
             "\ntimers\noff" => Self::Timers { on: false },
             "\npartner" => Self::Partner { node, partner: about? },
+            _ if timer.starts_with(TIME_OUT) => {
+                Self::TimeOut { node, timer: timer_id(timer).into(), about }
+            }
             _ if timer.starts_with(BALLOT) => {
                 Self::Ballot { node, number: timer[BALLOT.len()..].into() }
             }
@@ -132,7 +149,14 @@ impl<R> Input<R> {
     /// Whether it makes a timer run out.
     #[must_use]
     pub fn fires_timer(&self) -> bool {
-        matches!(self, Self::Fire { .. }) && self.extra().is_none()
+        self.fired_timer().is_some()
+    }
+
+    /// The id of the timer that it makes run out.
+    #[must_use]
+    pub fn fired_timer(&self) -> Option<&str> {
+        let Self::Fire { timer, .. } = self else { return None };
+        matches!(self.extra(), None | Some(ExtraInput::TimeOut { .. })).then(|| timer_id(timer))
     }
 
     /// Whether it is an [`ExtraInput::Bandwidth`].
@@ -153,6 +177,11 @@ impl<R> Input<R> {
         let ExtraInput::Damage { node, .. } = self.extra()? else { return None };
         Some(node)
     }
+}
+
+/// The id of the timer in a stored [`Input::Fire`] or [`ExtraInput::TimeOut`].
+pub(crate) fn timer_id(stored: &str) -> &str {
+    stored.strip_prefix(TIME_OUT).unwrap_or(stored)
 }
 
 /// The kind of scope, a line with the limits, and a line for each group of the scope's nodes.

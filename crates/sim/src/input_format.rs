@@ -45,6 +45,7 @@ enum InputKind {
     Timers,
     Partner,
     Ballot,
+    TimeOut,
 }
 
 /// All keys that an intervention may have.
@@ -183,7 +184,7 @@ impl<R> Flat<R> {
                 let rate_ppm = self.rate_ppm.ok_or("it needs rate_ppm")?;
                 Input::Clock { node: node()?, rate_ppm }
             }
-            InputKind::Fire => self.fire(node()?).ok_or("it needs timer")?,
+            InputKind::Fire | InputKind::TimeOut => self.fire(node()?).ok_or("it needs timer")?,
             InputKind::Request => {
                 let (request, client) = (self.request.clone(), self.client);
                 Input::Request { node: node()?, request, client, timeout: self.timeout_us }
@@ -230,8 +231,12 @@ impl<R> Flat<R> {
     }
 
     fn fire(&self, node: NodeId) -> Option<Input<R>> {
-        let input = Input::Fire { node, timer: self.timer.clone()?, about: self.about };
-        input.fires_timer().then_some(input)
+        let (timer, about) = (self.timer.clone()?, self.about);
+        if self.act == InputKind::TimeOut {
+            return Some(ExtraInput::TimeOut { node, timer, about }.into());
+        }
+        let input = Input::Fire { node, timer, about };
+        input.extra().is_none().then_some(input)
     }
 
     fn damage(&self, node: NodeId) -> Option<Input<R>> {
@@ -383,8 +388,9 @@ impl<R: Clone> From<ScheduledInput<R>> for Flat<R> {
             Intervention::Clock { node, rate_ppm } => {
                 Self { rate_ppm: Some(rate_ppm), ..at(InputKind::Clock, node) }
             }
-            Intervention::Fire { node, timer, about } => {
-                Self { timer: Some(timer.to_owned()), about, ..at(InputKind::Fire, node) }
+            Intervention::Fire { node, timer, about, skips_wait } => {
+                let kind = if skips_wait { InputKind::TimeOut } else { InputKind::Fire };
+                Self { timer: Some(timer.to_owned()), about, ..at(kind, node) }
             }
             Intervention::Request { node, request, client, timeout } => {
                 let asks = at(InputKind::Request, node);

@@ -6,7 +6,7 @@
 
 use crate::bandwidth::Bandwidth;
 use crate::client_state::{ClientId, Party, node_groups};
-use crate::extra_input::ExtraInput;
+use crate::extra_input::{ExtraInput, timer_id};
 use crate::input::{Input, MessageId};
 use crate::network_overrides::{MessageScope, Override};
 use faultline_kernel::{Damage, NodeId, Span, SpanRange};
@@ -31,8 +31,8 @@ pub enum Intervention<'a, R> {
     Damage { node: NodeId, damage: Damage },
     /// The clock of a node changes its rate.
     Clock { node: NodeId, rate_ppm: u32 },
-    /// A timer runs out now.
-    Fire { node: NodeId, timer: &'a str, about: Option<NodeId> },
+    /// A timer runs out now. With `skips_wait`, the node acts as if it had waited for that.
+    Fire { node: NodeId, timer: &'a str, about: Option<NodeId>, skips_wait: bool },
     /// A client makes a request.
     Request {
         node: NodeId,
@@ -121,7 +121,10 @@ impl<R> Input<R> {
             Self::LoseDisk { node } => Intervention::LoseDisk { node },
             Self::Clock { node, rate_ppm } => Intervention::Clock { node, rate_ppm },
             Self::Fire { node, ref timer, about } => match self.extra() {
-                None => Intervention::Fire { node, timer, about },
+                None => Intervention::Fire { node, timer, about, skips_wait: false },
+                Some(ExtraInput::TimeOut { .. }) => {
+                    Intervention::Fire { node, timer: timer_id(timer), about, skips_wait: true }
+                }
                 Some(ExtraInput::StepByStep) => Intervention::StepByStep,
                 Some(ExtraInput::Members { last }) => Intervention::Members { last },
                 Some(ExtraInput::Damage { node, damage }) => Intervention::Damage { node, damage },

@@ -30,6 +30,7 @@ mod illustrator;
 mod narrator;
 mod input;
 mod extra_input;
+mod inspection;
 mod intervention;
 #[doc(hidden)]
 pub mod internal;

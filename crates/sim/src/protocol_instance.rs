@@ -9,6 +9,7 @@ use crate::messages_in_flight::FlightView;
 use crate::node_cx::NodeCx;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustrated, Illustration, Surroundings};
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::{
     ClusterState, Connectivity, Damage, DamageRefusal, Detail, MessageView, NodeId, NodeSpec,
     NodeStorage, NodeView, OpKind, Operation, PropertyChecker, Protocol, ProtocolInfo,
@@ -17,6 +18,7 @@ use faultline_kernel::{
 };
 use std::any::Any;
 use std::collections::VecDeque;
+use std::ops::Range;
 use std::rc::Rc;
 
 /// The nodes of a protocol, the contents of everything under way, and the state of its checker.
@@ -235,6 +237,18 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         self.payloads.waiting[node.index()].clear();
     }
 
+    fn depends_on_wait(&self, key: u32) -> bool {
+        P::skipped_wait(&self.config, P::Timer::from_key(key)).is_some()
+    }
+
+    fn skip_wait(&mut self, node: NodeId, key: u32) {
+        if let Some(change) = P::skipped_wait(&self.config, P::Timer::from_key(key))
+            && let Some(memory) = &mut self.storages[node.index()].node
+        {
+            change(memory);
+        }
+    }
+
     fn lose_disk(&mut self, node: NodeId) {
         self.storages[node.index()].disk = P::Disk::default();
     }
@@ -325,6 +339,18 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
 
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId> {
         P::absent_nodes(&self.illustrated(around, &[]))
+    }
+
+    fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>> {
+        P::whole_field(&*self.config, &self.storages[member.id.index()], member, id)
+    }
+
+    fn log_indexes(&self, node: NodeId) -> Range<u64> {
+        P::log_indexes(&self.storages[node.index()])
+    }
+
+    fn log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry> {
+        P::log_entry(&self.storages[node.index()], index)
     }
 
     fn full_strip(&self, node: NodeId) -> Vec<StripCell> {

@@ -65,8 +65,8 @@ pub(super) fn line_of_input(
 fn timeout(session: &Session, text: &str, node: NodeId) -> Option<Input> {
     let usual = script::glossary(text)?.timer;
     let timers = session.node_panel(node)?.actions.into_iter().filter_map(|action| {
-        let Input::Fire { timer, .. } = &action.input else { return None };
-        Some((Some(timer.as_str()) != usual, action.input))
+        let is_other = Some(action.input.fired_timer()?) != usual;
+        Some((is_other, action.input))
     });
     Some(timers.min_by_key(|(is_other, _)| *is_other)?.1)
 }

@@ -97,7 +97,7 @@ fn timers(play: &ScenarioRun, node: NodeId) -> Vec<WaitingTimer> {
     }
     for timer in world.armed_timers(node) {
         let id = about.timers[usize::from(timer.kind)].id;
-        let fire = Input::Fire { node, timer: id.to_owned(), about: timer.about };
+        let fire = world.timeout_input(node, id, timer.about);
         // A program may have thousands of one kind, which an input cannot tell apart.
         if timers.iter().all(|known| known.fire != fire) {
             let label = with_node(play.names(), word(&[about.id, "timer", id]), timer.about);

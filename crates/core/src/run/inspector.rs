@@ -42,7 +42,7 @@ pub(crate) fn node(
         fields: fields(about, names, &facts.node_view, before.as_ref()),
         actions: match play.network().is_bystander(node) {
             true => Vec::new(),
-            false => node_actions(about, names, node, &facts),
+            false => node_actions(about, play, node, &facts),
         },
         last_event: last_event(play, moment, node),
     }
@@ -77,7 +77,7 @@ pub(crate) fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Op
 
 fn node_actions(
     about: &ProtocolInfo,
-    names: &NodeNames,
+    play: &ScenarioRun,
     node: NodeId,
     facts: &NodeSnapshot,
 ) -> Vec<Action> {
@@ -105,8 +105,8 @@ fn node_actions(
     let most = if about.requests.is_empty() { 1 } else { usize::MAX };
     for timer in facts.timers.iter().take(most) {
         let kind = &about.timers[usize::from(timer.kind)];
-        let name = with_node(names, word(&[about.id, "timer", kind.id]), timer.about);
-        let input = Input::Fire { node, timer: kind.id.to_owned(), about: timer.about };
+        let name = with_node(play.names(), word(&[about.id, "timer", kind.id]), timer.about);
+        let input = play.run.view().timeout_input(node, kind.id, timer.about);
         let label = say("action-fire", &[("timer", name.into())]);
         actions.push(Action { label, input });
     }

@@ -41,10 +41,14 @@ pub use node_state::{
 };
 pub use properties::CheckerState;
 
+use alloc::vec::Vec;
 use config::BALANCER;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -125,5 +129,14 @@ impl faultline_kernel::Protocol for LoadBalancing {
 
     fn node_view(config: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {
         show::node_view(config, node, member)
+    }
+
+    fn whole_field(
+        config: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(config, storage.node.as_ref()?, id)
     }
 }

@@ -46,9 +46,13 @@ pub use properties::CheckerState;
 pub use timestamps::Timestamps;
 pub use vector_clock::VectorClock;
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -111,5 +115,14 @@ impl faultline_kernel::Protocol for Clocks {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
         show::node_view(config, node.map_or(disk, |node| &node.durable))
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref().map_or(&storage.disk, |node| &node.durable), id)
     }
 }

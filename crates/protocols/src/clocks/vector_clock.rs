@@ -2,6 +2,7 @@
 
 use alloc::string::ToString;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{NodeId, ShortText};
 
 /// The most nodes. So many counters fit into every message.
@@ -47,6 +48,11 @@ impl VectorClock {
     /// so it puts the events in an order that agrees with [`Self::is_before`].
     pub(super) fn sum(self) -> u64 {
         self.counters.iter().map(|counter| u64::from(*counter)).sum()
+    }
+
+    /// The counters, for the conditions of scripts.
+    pub(super) fn whole_value(self) -> WholeValue {
+        WholeValue::new(self.counters.into_iter().take(self.nodes as usize))
     }
 
     /// The counters. If there is no space for all of them, the text ends with …

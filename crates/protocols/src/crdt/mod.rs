@@ -57,10 +57,12 @@ pub use request::{ClientAnswer, Request};
 pub use rga_text::{Character, RgaText};
 pub use update::{Change, Stamp, Update};
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
-    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
 };
 use presentation::{picture, playground, show};
 
@@ -122,6 +124,15 @@ impl faultline_kernel::Protocol for Crdt {
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
         show::node_view(node, disk)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref(), &storage.disk, id)
     }
 
     fn random_request(_: &Config, mood: u64, number: u64, rng: &mut KeyedRng) -> Option<Request> {

@@ -52,9 +52,11 @@ pub use versions::{Stamp, Version, Versions};
 
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
-    Choice, Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId,
+    Choice, Cx, EarlierOperation, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo,
+    RequestId,
 };
 use presentation::{picture, playground, show};
 
@@ -132,5 +134,14 @@ impl faultline_kernel::Protocol for Leaderless {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref(), &storage.disk, id)
     }
 }

@@ -71,10 +71,13 @@ pub use properties::CheckerState;
 
 use crate::shared::kv::kv_requests;
 use alloc::vec::Vec;
+use core::ops::Range;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
-    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, StripCell,
+    Choice, Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+    StripCell,
 };
 use presentation::{picture, playground, show};
 
@@ -152,6 +155,23 @@ impl faultline_kernel::Protocol for MultiPaxos {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref()?, id)
+    }
+
+    fn log_indexes(storage: &NodeStorage<Self>) -> Range<u64> {
+        show::log_indexes(storage.node.as_ref(), &storage.disk)
+    }
+
+    fn log_entry(storage: &NodeStorage<Self>, index: u64) -> Option<LogEntry> {
+        show::log_entry(storage.node.as_ref(), &storage.disk, index)
     }
 
     fn full_strip(node: Option<&Node>, disk: &Disk) -> Vec<StripCell> {

@@ -44,10 +44,13 @@ pub use node_state::{Client, ClientAnswer, Disk, DiskWrite, Node, Replica, Reque
 pub use properties::CheckerState;
 
 use crate::shared::kv::kv_requests;
+use alloc::vec::Vec;
+use core::ops::Range;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
-    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Time,
+    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId, Time,
 };
 use presentation::{picture, playground, show};
 
@@ -181,6 +184,23 @@ impl faultline_kernel::Protocol for Pbft {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref(), &storage.disk, id)
+    }
+
+    fn log_indexes(storage: &NodeStorage<Self>) -> Range<u64> {
+        show::log_indexes(storage.node.as_ref(), &storage.disk)
+    }
+
+    fn log_entry(storage: &NodeStorage<Self>, index: u64) -> Option<LogEntry> {
+        show::log_entry(storage.node.as_ref(), &storage.disk, index)
     }
 
     fn random_request(_: &Config, _: u64, number: u64, rng: &mut KeyedRng) -> Option<Request> {

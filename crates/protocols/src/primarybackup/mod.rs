@@ -53,9 +53,13 @@ use crate::shared::kv::kv_requests;
 use crate::shared::kv::kv_store::Command;
 use crate::shared::replication::replica_group::{GroupNotes, GroupProperties, ReplicaGroup};
 use crate::shared::replication::view_service;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 use protocol_info::{note, property};
 
@@ -185,6 +189,15 @@ impl faultline_kernel::Protocol for PrimaryBackup {
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(node, disk, member)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        member: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref(), &storage.disk, member, id)
     }
 
     fn random_request(_: &Config, _: u64, number: u64, rng: &mut KeyedRng) -> Option<Command> {

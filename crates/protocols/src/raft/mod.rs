@@ -138,8 +138,10 @@ pub use variants::sabotage::Sabotage;
 
 use alloc::vec::Vec;
 use clients::{earlier_operations, random_requests};
+use core::ops::Range;
 use extensions::{disruptive_servers, heartbeat_rounds, leadership_transfer, snapshot};
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::{
     Cx, Damage, DamageKind, DamageRefusal, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage,
@@ -232,6 +234,10 @@ impl faultline_kernel::Protocol for Raft {
         }
     }
 
+    fn skipped_wait(config: &Config, timer: Timer) -> Option<fn(&mut Node)> {
+        extensions::disruptive_servers::skipped_wait(config, timer)
+    }
+
     fn on_request(node: &mut Node, id: RequestId, request: Request, cx: &mut impl Cx<Self>) {
         request::on_request(node, id, &request, cx);
     }
@@ -279,6 +285,23 @@ impl faultline_kernel::Protocol for Raft {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member.id)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<Vec<WholeValue>> {
+        show::whole_field(storage.node.as_ref()?, id)
+    }
+
+    fn log_indexes(storage: &NodeStorage<Self>) -> Range<u64> {
+        show::log_indexes(storage.node.as_ref(), &storage.disk)
+    }
+
+    fn log_entry(storage: &NodeStorage<Self>, index: u64) -> Option<LogEntry> {
+        show::log_entry(storage.node.as_ref(), &storage.disk, index)
     }
 
     fn full_strip(node: Option<&Node>, disk: &Disk) -> Vec<StripCell> {

@@ -6,6 +6,7 @@ use crate::balancer::forwarding::number;
 use crate::balancer::node_state::{Balancer, Node, Worker};
 use crate::balancer::protocol_info::role;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{
     CellState, Field, NodeId, NodeSpec, NodeView, ShortText, StatusWord, StripCell,
 };
@@ -67,9 +68,21 @@ fn balancer_fields(config: &Config, balancer: &Balancer) -> Vec<Field> {
     /// With more servers the panel would be too long.
     const LISTED_MAX: usize = 16;
     let nodes = (BALANCER.0 + 1..).map(NodeId);
-    let load = balancer.servers.iter().zip(nodes).take(LISTED_MAX).map(|(server, node)| {
-        let id = if config.reported_loads { "reported" } else { "load" };
-        Field::memory(id, server.load(config)).about(node)
-    });
+    let load =
+        balancer.servers.iter().zip(nodes).take(LISTED_MAX).map(|(server, node)| {
+            Field::memory(load_field(config), server.load(config)).about(node)
+        });
     core::iter::once(Field::memory("open", balancer.open.len() as u32)).chain(load).collect()
+}
+
+/// The loads of all servers, of which the panel lists only the first.
+pub(crate) fn whole_field(config: &Config, node: &Node, id: &str) -> Option<Vec<WholeValue>> {
+    let Node::Balancer(balancer) = node else { return None };
+    let servers = balancer.servers.iter().zip((BALANCER.0 + 1..).map(NodeId));
+    let loads = servers.map(|(server, node)| WholeValue::new([server.load(config)]).about(node));
+    (id == load_field(config)).then(|| loads.collect())
+}
+
+fn load_field(config: &Config) -> &'static str {
+    if config.reported_loads { "reported" } else { "load" }
 }

@@ -6,6 +6,7 @@ use crate::chain::{Disk, ViewService};
 use crate::shared::replication::replica::{cells_on_disk, variables};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{Field, NodeId, NodeSpec, NodeView, NumberBadge, OverlayLink};
 
 /// A node; `node` is `None` while it is down.
@@ -66,4 +67,22 @@ fn service_view(service: &ViewService) -> NodeView {
         fields: [Field::disk("servers", names(&servers))].into(),
         ..NodeView::default()
     }
+}
+
+pub(crate) fn whole_field(
+    node: Option<&Node>,
+    disk: &Disk,
+    member: &NodeSpec,
+    id: &str,
+) -> Option<Vec<WholeValue>> {
+    let is_server = member.class == "server";
+    let value = match (id, node) {
+        ("variables", Some(Node::Server(server))) => {
+            return Some(server.replica.store.whole_values());
+        }
+        ("updates", None) if is_server => WholeValue::new([disk.log.len()]),
+        ("servers", _) if !is_server => WholeValue::new(disk.view.servers()),
+        _ => return None,
+    };
+    Some([value].into())
 }

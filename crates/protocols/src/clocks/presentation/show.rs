@@ -3,6 +3,7 @@
 use crate::clocks::protocol_info::role;
 use crate::clocks::{Config, Disk, Order, Post, Timestamps, post_order};
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{CellState, Field, NodeView, NumberBadge, Span, StripCell, Time};
 
 /// The fields for the clocks, in the order of [`Timestamps::values`].
@@ -52,4 +53,8 @@ fn fields(config: &Config, disk: &Disk, latest: &[Post]) -> Vec<Field> {
     }
     fields.extend(latest.iter().map(|post| Field::disk("latest", post.text)));
     fields
+}
+
+pub(crate) fn whole_field(disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    (id == "vector").then(|| [disk.clocks.vector.whole_value()].into())
 }

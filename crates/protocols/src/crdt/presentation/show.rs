@@ -7,6 +7,7 @@ use crate::crdt::rga_text::{Character, RgaText};
 use crate::shared::causality::incarnation::node_of;
 use alloc::string::String;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{CellState, Field, NodeId, NodeView, NumberBadge, ShortText, StripCell};
 
 /// How many items of the set the panel lists.
@@ -74,4 +75,14 @@ fn fields(data: &Data, updates: u32, node: Option<&Node>) -> Vec<Field> {
     ]);
     fields.extend(items.into_iter().take(ITEMS_MAX).map(|item| Field::disk("item", item)));
     fields
+}
+
+pub(crate) fn whole_field(node: Option<&Node>, disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    let data = &node.map_or(&disk.replica, |node| &node.durable.replica).data;
+    let letter = |character: &Character| ShortText::new(character.letter.encode_utf8(&mut [0; 4]));
+    match id {
+        "text" => Some([WholeValue::new(data.text.visible().map(letter))].into()),
+        "item" => Some(data.set.items().into_iter().map(|item| WholeValue::new([item])).collect()),
+        _ => None,
+    }
 }

@@ -6,6 +6,7 @@ use crate::leaderless::protocol_info::role;
 use crate::leaderless::versions::Versions;
 use crate::shared::kv::kv_store::Key;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{
     CellState, Field, NodeSpec, NodeView, ShortText, StatusWord, StripCell, VoteCount,
 };
@@ -89,4 +90,29 @@ fn fields(node: Option<&Node>, disk: &Disk) -> Vec<Field> {
     );
     fields.push(Field::memory("last-read", node.last_read));
     fields
+}
+
+pub(crate) fn whole_field(node: Option<&Node>, disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    let hints = node.map_or(&disk.hints, |node| &node.durable.hints).iter();
+    let hints = hints.flat_map(|((replica, key), copy)| {
+        whole_values(*key, copy).into_iter().map(|value| value.about(*replica))
+    });
+    match id {
+        "copy" => {
+            Some(disk.copies.iter().flat_map(|(key, copy)| whole_values(*key, copy)).collect())
+        }
+        "hint" => Some(hints.collect()),
+        _ => None,
+    }
+}
+
+/// A copy with siblings has each of their values, and also all of them together: `x=1|2`.
+fn whole_values(key: Key, copy: &Versions) -> Vec<WholeValue> {
+    let text = |place, value: u32| match place {
+        0 => ShortText::format(format_args!("{key}={value}")),
+        _ => ShortText::format(format_args!("|{value}")),
+    };
+    let each = copy.iter().map(|version| WholeValue::new([text(0, version.value)]));
+    let all = copy.iter().enumerate().map(|(place, version)| text(place, version.value));
+    each.chain(copy.has_siblings().then(|| WholeValue::new(all))).collect()
 }

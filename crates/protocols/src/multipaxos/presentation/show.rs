@@ -7,6 +7,8 @@ use crate::multipaxos::{Config, Disk, Log};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::quorum::Quorum;
 use alloc::vec::Vec;
+use core::ops::Range;
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::{
     CellState, Field, NodeId, NodeView, NumberBadge, ShortText, StatusWord, StripCell, Time,
     VoteCount,
@@ -104,6 +106,22 @@ fn fields(node: Option<&Node>, disk: &Disk) -> Vec<Field> {
         }
     }
     fields
+}
+
+pub(crate) fn whole_field(node: &Node, id: &str) -> Option<Vec<WholeValue>> {
+    (id == "variables").then(|| node.store.whole_values())
+}
+
+pub(crate) fn log_indexes(node: Option<&Node>, disk: &Disk) -> Range<u64> {
+    let log = node.map_or(&disk.log, |node| &node.log);
+    log.collected() + 1..log.last() + 1
+}
+
+pub(crate) fn log_entry(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<LogEntry> {
+    let log = node.map_or(&disk.log, |node| &node.log);
+    let vote = log.vote(slot)?;
+    let is_chosen = slot <= log.chosen() || leader_knows_chosen(node, slot);
+    Some(LogEntry::new(vote.ballot.0, vote.command.in_log(), is_chosen))
 }
 
 #[cfg(test)]

@@ -3,8 +3,10 @@
 use crate::pbft::Config;
 use crate::pbft::node_state::{Client, Disk, Node, Replica, Slot};
 use crate::pbft::protocol_info::role;
-use crate::shared::kv::kv_store::Outcome;
+use crate::shared::kv::kv_store::{Command, Outcome};
 use alloc::vec::Vec;
+use core::ops::Range;
+use faultline_kernel::inspection::{LogEntry, WholeValue};
 use faultline_kernel::{
     CellState, Field, NodeId, NodeSpec, NodeView, NumberBadge, ShortText, StatusWord, StripCell,
     Value, VoteCount,
@@ -66,10 +68,6 @@ fn replica_view(config: &Config, replica: &Replica, me: NodeId) -> NodeView {
 /// The requests in the order of their numbers. A number of which the replica has not heard has a
 /// question mark.
 fn strip(replica: &Replica) -> Vec<StripCell> {
-    let command = |slot: &Slot| {
-        let committed = slot.committed.map(|assignment| assignment.command);
-        slot.executed.or(committed).or(slot.proposal)
-    };
     let known = || replica.log.iter().filter(|(_, slot)| command(slot).is_some());
     let (Some((first, _)), Some((last, _))) = (replica.log.iter().next(), known().next_back())
     else {
@@ -140,4 +138,34 @@ pub(crate) fn result(outcome: Outcome) -> Value {
         Outcome::Read(Some(value)) => value.into(),
         Outcome::Mismatch(_) => Value::Word("differs"),
     }
+}
+
+fn replica_of<'a>(node: Option<&'a Node>, disk: &'a Disk) -> Option<&'a Replica> {
+    match (node, &disk.replica) {
+        (Some(Node::Replica(replica)), _) => Some(replica),
+        (None, Some(replica)) => Some(replica),
+        (Some(Node::Client(_)), _) | (None, None) => None,
+    }
+}
+
+pub(crate) fn whole_field(node: Option<&Node>, disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    let replica = replica_of(node, disk)?;
+    (id == "variables").then(|| replica.store.whole_values())
+}
+
+pub(crate) fn log_indexes(node: Option<&Node>, disk: &Disk) -> Range<u64> {
+    let Some(replica) = replica_of(node, disk) else { return 1..1 };
+    let first = first_number(replica, replica.log.keys().next().copied().unwrap_or(u64::MAX));
+    let last = replica.log.iter().rfind(|(_, slot)| command(slot).is_some());
+    first..last.map_or(first, |(number, _)| number + 1)
+}
+
+pub(crate) fn log_entry(node: Option<&Node>, disk: &Disk, number: u64) -> Option<LogEntry> {
+    let slot = replica_of(node, disk)?.log.get(&number)?;
+    Some(LogEntry::new(number, command(slot)?.in_log(), slot.executed.is_some()))
+}
+
+fn command(slot: &Slot) -> Option<Command> {
+    let committed = slot.committed.map(|assignment| assignment.command);
+    slot.executed.or(committed).or(slot.proposal)
 }

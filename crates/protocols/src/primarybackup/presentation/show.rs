@@ -6,6 +6,7 @@ use crate::primarybackup::{Disk, ServerStatus, ViewService};
 use crate::shared::replication::replica::{cells_on_disk, variables};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{Field, NodeId, NodeSpec, NodeView, NumberBadge, OverlayLink, VoteCount};
 
 /// A node; `node` is `None` while it is down.
@@ -86,4 +87,23 @@ fn service_view(service: &ViewService) -> NodeView {
         .into(),
         ..NodeView::default()
     }
+}
+
+pub(crate) fn whole_field(
+    node: Option<&Node>,
+    disk: &Disk,
+    member: &NodeSpec,
+    id: &str,
+) -> Option<Vec<WholeValue>> {
+    let is_server = member.class == "server";
+    let value = match (id, node) {
+        ("variables", Some(Node::Server(server))) => {
+            return Some(server.replica.store.whole_values());
+        }
+        ("updates", None) if is_server => WholeValue::new([disk.log.len()]),
+        ("primary", None) if !is_server => WholeValue::new(disk.view.first()),
+        ("backups", _) if !is_server => WholeValue::new(disk.view.servers().skip(1)),
+        _ => return None,
+    };
+    Some([value].into())
 }

@@ -13,7 +13,7 @@
 use super::heartbeat_rounds;
 use crate::raft::election::{self, ElectionTrigger};
 use crate::raft::voting::is_up_to_date;
-use crate::raft::{Candidate, Message, Node, Raft, ReadMode, Role, ServerSet, Timer, note};
+use crate::raft::{Candidate, Config, Message, Node, Raft, ReadMode, Role, ServerSet, Timer, note};
 use faultline_kernel::{Cx, NodeId, Note, Span};
 
 /// Handles the messages whose term must not be adopted. Returns whether this is one of them.
@@ -43,6 +43,17 @@ pub(crate) fn postpones_election(node: &mut Node, cx: &mut impl Cx<Raft>) -> boo
         return true;
     }
     false
+}
+
+/// A server whose election timeout has passed no longer [hears a leader](hears_leader). A lease is
+/// a promise about real time, so it is never cut short.
+pub(crate) fn skipped_wait(config: &Config, timer: Timer) -> Option<fn(&mut Node)> {
+    let protects_leader = config.pre_vote || config.check_quorum;
+    if timer == Timer::Election && protects_leader && config.read_mode != ReadMode::Lease {
+        Some(|node| node.last_heard_leader = None)
+    } else {
+        None
+    }
 }
 
 /// Before a crash the server may have answered a leader, which may still hold a lease because of

@@ -5,9 +5,11 @@ use crate::raft::protocol_info::role;
 use crate::raft::quorum::{ServerSet, majority};
 use crate::raft::{Command, Config, Configuration, Disk, Log, Node, Role, StateMachine};
 use alloc::vec::Vec;
+use core::ops::Range;
+use faultline_kernel::inspection::{LogCommand, LogEntry, WholeValue};
 use faultline_kernel::{
     CellState, Field, NodeId, NodeView, NumberBadge, ShortText, Span, StatusWord, StripCell, Time,
-    VoteCount,
+    Value, VoteCount,
 };
 
 /// How many cells of the log are shown on a node.
@@ -183,6 +185,40 @@ fn machine_fields(machine: &StateMachine, fields: &mut Vec<Field>) {
         let label = ShortText::format(format_args!("{client} #{}", session.sequence));
         fields.push(Field::memory("session", label));
     }
+}
+
+/// The voters. A joint configuration has the old ones before an arrow, and learners follow a plus.
+pub(crate) fn whole_field(node: &Node, id: &str) -> Option<Vec<WholeValue>> {
+    if id != "group" {
+        return None;
+    }
+    let Configuration { voters, old, learners } = node.configuration();
+    let mut parts = Vec::from_iter(old.iter().map(Value::Node));
+    parts.extend((!old.is_empty()).then_some(Value::Word("→")));
+    parts.extend(voters.iter().map(Value::Node));
+    parts.extend((!learners.is_empty()).then_some(Value::Word("+")));
+    parts.extend(learners.iter().map(Value::Node));
+    Some([WholeValue::new(parts)].into())
+}
+
+pub(crate) fn log_indexes(node: Option<&Node>, disk: &Disk) -> Range<u64> {
+    let log = node.map_or(&disk.log, |node| &node.log);
+    log.before().index + 1..log.last_index() + 1
+}
+
+pub(crate) fn log_entry(node: Option<&Node>, disk: &Disk, index: u64) -> Option<LogEntry> {
+    let entry = node.map_or(&disk.log, |node| &node.log).entry(index)?;
+    let command = match entry.command {
+        Command::NoOp => LogCommand::NoOp,
+        Command::Put { key, value } => LogCommand::Write(key.into(), value),
+        Command::Configure(_) => LogCommand::Configuration(entry.command.label()),
+        Command::CompareAndSet { .. }
+        | Command::Append { .. }
+        | Command::Get { .. }
+        | Command::Register { .. } => LogCommand::Other(entry.command.label()),
+    };
+    let is_committed = node.is_some_and(|node| index <= node.commit_index);
+    Some(LogEntry::new(entry.term.into(), command, is_committed))
 }
 
 #[cfg(test)]

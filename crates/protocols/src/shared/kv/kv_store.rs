@@ -3,6 +3,7 @@
 use crate::shared::kv::scenario_commands::RawCommand;
 use alloc::vec::Vec;
 use core::fmt;
+use faultline_kernel::inspection::{LogCommand, WholeValue};
 use faultline_kernel::{ShortText, Value};
 use serde::{Deserialize, Serialize};
 
@@ -179,6 +180,17 @@ impl Command {
             }
         }
     }
+
+    /// The command for the conditions of scripts.
+    pub(crate) fn in_log(self) -> LogCommand {
+        match self.operation {
+            Operation::NoOp => LogCommand::NoOp,
+            Operation::Put { key, value } => LogCommand::Write(key.into(), value),
+            Operation::Get { .. } | Operation::Append { .. } | Operation::CompareAndSet { .. } => {
+                LogCommand::Other(self.label())
+            }
+        }
+    }
 }
 
 impl KvStore {
@@ -222,6 +234,12 @@ impl KvStore {
     /// The variables that were set, in the order of their names.
     pub(crate) fn variables(&self) -> impl Iterator<Item = (Key, u32)> + '_ {
         self.values.iter().copied()
+    }
+
+    /// Each variable with its value, for the conditions of scripts.
+    pub(crate) fn whole_values(&self) -> Vec<WholeValue> {
+        let text = |(key, value): (Key, u32)| ShortText::format(format_args!("{key}={value}"));
+        self.variables().map(|variable| WholeValue::new([text(variable)])).collect()
     }
 
     /// The last request of each client that was applied.

@@ -7,6 +7,7 @@ use crate::swim::node_state::{Disk, Node};
 use crate::swim::opinion::{Opinion, State};
 use crate::swim::protocol_info::role;
 use alloc::vec::Vec;
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::{
     CellState, Field, NodeId, NodeSpec, NodeView, NumberBadge, ShortText, StatusWord, StripCell,
     Value, VoteCount,
@@ -122,6 +123,17 @@ pub(crate) fn word(opinion: Opinion) -> Value {
 
 pub(crate) fn incarnation(opinion: Opinion) -> Option<u32> {
     opinion.is_member().then(|| opinion.incarnation())
+}
+
+/// The opinions about the other members, which the panel of a large group leaves out.
+pub(crate) fn whole_field(node: &Node, me: NodeId, id: &str) -> Option<Vec<WholeValue>> {
+    let value: fn(Opinion) -> Value = match id {
+        "opinion" => word,
+        "incarnation-of" => |opinion| incarnation(opinion).into(),
+        _ => return None,
+    };
+    let others = (0..).map(NodeId).zip(node.opinions().iter()).filter(|(about, _)| *about != me);
+    Some(others.map(|(about, opinion)| WholeValue::new([value(*opinion)]).about(about)).collect())
 }
 
 #[cfg(test)]
