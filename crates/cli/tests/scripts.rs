@@ -36,3 +36,20 @@ fn a_script_with_starting_states_is_not_taken_for_a_log() {
     let said = faultline_with(&["import", "-"], script);
     assert!(said.code == 2 && said.stderr.contains("this is a scenario"), "{}", said.stderr);
 }
+
+#[test]
+fn a_question_can_be_about_a_moment_of_a_script() {
+    let script = b"raft A B C\nA times out\nwrite x=1\n";
+    let said = faultline_with(&["ask", "-", "possible", "--at", "80ms"], script);
+    assert!(said.code == 0 && said.stdout.contains("1 1"), "{}{}", said.stdout, said.stderr);
+}
+
+#[test]
+fn an_explained_run_ends_with_its_violation() {
+    let script = "paxos proposers P Q, acceptors A B C\nset accept_always\npropose red at P\n\
+                  \x20 Accept is late\npropose blue at Q\ndeliver\nexpect a violation\ncrash A\n";
+    let said = faultline_with(&["run", "-", "--explain"], script.as_bytes()).stdout;
+    let last = said.lines().rfind(|line| line.contains('»')).expect("it has sentences");
+    assert!(last.contains("Two different values have been chosen"), "{said}");
+    assert!(said.contains("A ignored its promise") && !said.contains("forgot"), "{said}");
+}

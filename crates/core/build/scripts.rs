@@ -26,6 +26,31 @@ struct Vocabulary {
     messages: BTreeMap<String, Vec<String>>,
     phrases: BTreeMap<String, String>,
     counts: BTreeMap<String, String>,
+    shared_ballots: Option<String>,
+    conditions: Conditions,
+    shown: Shown,
+}
+
+/// With [`Shown`], see `faultline_script::Declarations`.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Conditions {
+    fields: BTreeMap<String, String>,
+    peer_fields: BTreeMap<String, String>,
+    answers: BTreeMap<String, String>,
+    lasting_roles: Vec<String>,
+    role_includes: BTreeMap<String, Vec<String>>,
+    class_roles: BTreeMap<String, Vec<String>>,
+    role_field: Option<String>,
+    slot_quorum: Option<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct Shown {
+    roles: BTreeMap<String, String>,
+    values: BTreeMap<String, String>,
+    messages: BTreeMap<String, Vec<String>>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -48,14 +73,17 @@ enum Request {
 
 pub(crate) fn write(ids: &[String], here: &Path, write: impl Fn(&str, String)) {
     let (mut vocabularies, mut examples) = (Vec::new(), examples(here));
+    let mut declarations = Vec::new();
     for id in ids {
         let file = here.join("../protocols/src").join(id).join("script.toml");
         let vocabulary: Vocabulary =
             toml::from_str(&read(&file)).unwrap_or_else(|error| panic!("{file:?}: {error}"));
         vocabularies.push(source(id, &vocabulary));
+        declarations.push(format!("({id:?}, {})", declarations_source(&vocabulary)));
         examples.push((id.clone(), vocabulary.example));
     }
     write("vocabularies.rs", format!("&[{}]", vocabularies.join(",\n")));
+    write("declarations.rs", format!("&[{}]", declarations.join(",\n")));
     write("script_examples.rs", format!("&{examples:?}"));
 }
 
@@ -96,6 +124,28 @@ fn source(id: &str, vocabulary: &Vocabulary) -> String {
         pairs(&vocabulary.messages, |kinds| format!("&{kinds:?}")),
         pairs(&vocabulary.phrases, |meaning| format!("{meaning:?}")),
         pairs(&vocabulary.counts, |noun| format!("{noun:?}")),
+    )
+}
+
+fn declarations_source(
+    Vocabulary { conditions, shown, shared_ballots, .. }: &Vocabulary,
+) -> String {
+    let Conditions { lasting_roles, role_field, slot_quorum, .. } = conditions;
+    let texts = |table| pairs(table, |text: &String| format!("{text:?}"));
+    let lists = |table| pairs(table, |list: &Vec<String>| format!("&{list:?}"));
+    format!(
+        "Declarations {{ lasting_roles: &{lasting_roles:?}, role_field: {role_field:?}, \
+         slot_quorum: {slot_quorum:?}, fields: {}, peer_fields: {}, answers: {}, \
+         role_includes: {}, class_roles: {}, shown_roles: {}, shown_values: {}, \
+         shown_messages: {}, shared_ballots: {shared_ballots:?} }}",
+        texts(&conditions.fields),
+        texts(&conditions.peer_fields),
+        texts(&conditions.answers),
+        lists(&conditions.role_includes),
+        lists(&conditions.class_roles),
+        texts(&shown.roles),
+        texts(&shown.values),
+        lists(&shown.messages),
     )
 }
 

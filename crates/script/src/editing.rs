@@ -1,11 +1,12 @@
 //! What an editor and the manual need: the words that can be typed, and the line for an action in
 //! the picture.
 
+use crate::base::declarations::Declarations;
 use crate::base::lab::Lab;
 use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
 use crate::reading::story_lines::PARTS;
-use crate::reading::{self, messages};
+use crate::reading::{self, messages, values};
 use faultline_kernel::NodeId;
 use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{Input, Party};
@@ -28,6 +29,11 @@ pub struct Glossary {
     pub timer: Option<&'static str>,
     /// What else can follow a node, each with what it stands for.
     pub phrases: Vec<(&'static str, &'static str)>,
+    /// The fields of its nodes, each with a description of its values.
+    pub fields: Vec<(&'static str, String)>,
+    /// What its conditions can ask.
+    #[doc(hidden)]
+    pub declarations: Declarations,
 }
 
 /// The words of the protocol of a script; `None` if its first line is wrong.
@@ -44,7 +50,11 @@ fn glossary_of(cast: &Cast<'_>) -> Glossary {
         (name, ids)
     };
     let first = |phrases: &'static str| phrases.split('|').next().unwrap_or(phrases);
+    let declarations = cast.declared();
+    let fields = declarations.fields.iter().chain(declarations.peer_fields);
     Glossary {
+        fields: fields.map(|(id, forms)| (*id, values::described(forms))).collect(),
+        declarations,
         requests: vocabulary.requests.iter().map(|(pattern, _)| patterns::shown(pattern)).collect(),
         states: vocabulary.states.iter().map(|pattern| patterns::shown(pattern)).collect(),
         messages: messages::names(cast).into_iter().map(message).collect(),
@@ -76,7 +86,12 @@ pub fn suggestions(lab: &dyn Lab, text: &str, start: &str) -> Vec<String> {
         "expect" | "wait" | "-" => {
             let (about, vocabulary) = (cast.about(), cast.vocabulary);
             all.extend(about.roles.iter().map(|role| ["is ", role.id].concat()));
-            all.extend(cast.facts.fields.iter().map(|id| ["has ", &id.replace('-', " ")].concat()));
+            all.extend(
+                cast.declared()
+                    .field_ids()
+                    .iter()
+                    .map(|id| ["has ", &id.replace('-', " ")].concat()),
+            );
             all.extend(owned(&[
                 "until",
                 "is down",

@@ -10,12 +10,18 @@
 mod base;
 mod reading;
 mod playing;
+mod advice;
 mod editing;
 
+pub use advice::play;
+#[doc(hidden)]
+pub use base::declarations::Declarations;
 pub use base::lab::{Lab, ProtocolFacts};
 pub use base::limits::{BYTES_MAX, LINES_MAX, NODES_MAX};
 pub use base::report::{Line, Remark, RemarkKind};
 pub use base::vocabulary::{Ballots, Request, Vocabulary};
 pub use editing::{Glossary, glossary, line_for, suggestions};
-pub use playing::{Outcome, play};
+pub use playing::Outcome;
+pub use reading::outline::{Continuation, LineKind, OutlineLine};
+pub use reading::outline::{continuation, first_line, outline, title};
 pub use reading::recognition::{is_script, protocol_name};

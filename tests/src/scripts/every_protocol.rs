@@ -5,7 +5,7 @@ use faultline_lab::script;
 use faultline_lab::{Input, NodeId, Session, protocols};
 use faultline_sim::{EventKind, LossReason};
 
-fn example(protocol: &str) -> &'static str {
+pub(super) fn example(protocol: &str) -> &'static str {
     script::examples().iter().find(|(name, _)| *name == protocol).expect(protocol).1
 }
 
@@ -57,5 +57,45 @@ fn every_request_of_the_form_has_a_line_that_sends_the_same() {
             let scenario = script::play(&format!("{start}\n{line}")).into_scenario().expect(&line);
             assert!(scenario.inputs.iter().any(|scheduled| scheduled.input == input), "{line}");
         }
+    }
+}
+
+fn members(scenario: &faultline_lab::Scenario) -> usize {
+    Session::open(scenario.clone()).expect("it was accepted").nodes()
+}
+
+#[test]
+fn the_number_of_nodes_changes_only_a_knob_that_counts_nodes() {
+    for (about, _) in protocols() {
+        // Without groups, the nodes of Paxos have all roles.
+        let rest = if about.id == "paxos" { "\nset shared" } else { "" };
+        let plain = holds(&[about.id, rest].concat());
+        let usual = members(&plain);
+        assert_eq!(
+            holds(&format!("{} X1-X{usual}", about.id)).config,
+            plain.config,
+            "{}",
+            about.id
+        );
+
+        let sized = |count| script::play(&format!("{} {count}", about.id)).into_scenario().ok();
+        let others = (1..=usual + 3).filter(|count| *count != usual);
+        let other = others.rev().find_map(|count| Some((count, sized(count)?)));
+        let is_fixed = ["generals", "shop", "video"].contains(&about.id);
+        assert_eq!(other.is_none(), is_fixed, "{}", about.id);
+        if let Some((count, scenario)) = other {
+            let changed = scenario.config.iter().filter(|it| plain.config.get(it.0) != Some(it.1));
+            assert_eq!((members(&scenario), changed.count()), (count, 1), "{}", about.id);
+        }
+    }
+}
+
+#[test]
+fn the_error_about_a_role_in_the_first_line_shows_a_line_that_plays() {
+    for (about, _) in protocols() {
+        let played = script::play(&format!("{} A B, auditors C", about.id));
+        let error = &played.error().expect(about.id).text;
+        assert!(error.contains("“auditors”"), "{error}");
+        holds(error.rsplit(['“', '”']).nth(1).expect(error));
     }
 }

@@ -1,13 +1,29 @@
 //! Scripts mean what the manual says, and are taken wherever a scenario is.
 
+mod declarations;
 mod every_protocol;
+mod given_names;
 // These name protocols.
+#[cfg(not(feature = "selection"))]
+mod conditions;
 #[cfg(not(feature = "selection"))]
 mod errors;
 #[cfg(not(feature = "selection"))]
 mod meaning;
 #[cfg(not(feature = "selection"))]
+mod first_line;
+#[cfg(not(feature = "selection"))]
+mod misreadings;
+#[cfg(not(feature = "selection"))]
+mod recognition;
+#[cfg(not(feature = "selection"))]
+mod outline;
+#[cfg(not(feature = "selection"))]
+mod pasted_links;
+#[cfg(not(feature = "selection"))]
 mod random_script;
+#[cfg(not(feature = "selection"))]
+mod true_pictures;
 #[cfg(not(feature = "selection"))]
 mod stored;
 #[cfg(not(feature = "selection"))]
@@ -23,6 +39,17 @@ fn holds(text: &str) -> Scenario {
     played.remarks.retain(|remark| remark.kind != RemarkKind::Holds);
     assert_eq!(played.remarks, [], "{text}");
     played.into_scenario().expect("it has no error")
+}
+
+/// The text of the only remark that is not a success, which is of this kind and at this line.
+#[cfg(not(feature = "selection"))]
+#[track_caller]
+fn only_remark(text: &str, kind: RemarkKind, line: usize) -> String {
+    let mut remarks = script::play(text).remarks;
+    remarks.retain(|remark| remark.kind != RemarkKind::Holds);
+    let [remark] = &remarks[..] else { panic!("{text}: {remarks:?}") };
+    assert_eq!((remark.kind, remark.line), (kind, line), "{text}: {remark}");
+    remark.text.clone()
 }
 
 /// The run up to the end of its script.

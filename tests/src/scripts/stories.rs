@@ -76,6 +76,22 @@ fn a_task_is_solved_with_the_timers_running() {
 }
 
 #[test]
+fn the_goal_no_leader_is_reached_only_when_no_running_server_leads() {
+    let scenario = holds("raft A B C\nA times out\ntask Get rid of the leader.\n  goal no leader");
+    for (crashed, is_solved) in [(1, false), (0, true)] {
+        let mut session = at_step(&scenario, 0);
+        for command in [Command::Intervene(Input::Crash { node: NodeId(crashed) }), Command::Play] {
+            session.apply(command).expect("it can be done");
+        }
+        for _ in 0..300 {
+            session.tick(16.0);
+        }
+        let result = session.story_result().expect("it has a story");
+        assert_eq!(result.tasks[0].solution.is_some(), is_solved);
+    }
+}
+
+#[test]
 fn hidden_parts_are_not_drawn_until_they_are_shown() {
     let scenario = holds(
         "raft A B C\nhide terms, logs and timers\nA times out\nwrite x=1\n> One.\n\

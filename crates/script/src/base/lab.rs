@@ -1,5 +1,6 @@
 //! What a script needs of the lab, which knows the protocols and reads scenarios.
 
+use super::declarations::Declarations;
 use super::vocabulary::Vocabulary;
 use faultline_kernel::{Knob, ProtocolInfo, Span};
 use faultline_sim::{ErasedValue, Input, Run};
@@ -15,6 +16,11 @@ pub trait Lab {
     /// # Errors
     /// If there is none, or it is not loaded.
     fn protocol(&self, name: &str) -> Result<ProtocolFacts, String>;
+
+    /// What conditions can ask about the protocol with this id.
+    fn declarations(&self, _protocol: &str) -> Declarations {
+        Declarations::default()
+    }
 
     /// The id and the value of a knob that is set with these words.
     ///
@@ -65,7 +71,7 @@ pub struct ProtocolFacts {
     pub knobs: &'static [Knob],
     /// The knobs that follow from the name by which it was called, as from `3pc`.
     pub settings: Vec<(String, u64)>,
-    /// The ids of the fields that its nodes may have.
+    /// The ids of the fields of its nodes and of its messages.
     pub fields: Vec<&'static str>,
     /// The ids of its views, with `graph` among them.
     pub views: Vec<&'static str>,

@@ -1,5 +1,6 @@
 //! What reading and playing share.
 
+pub(crate) mod declarations;
 pub(crate) mod lab;
 pub(crate) mod limits;
 pub(crate) mod report;

@@ -44,3 +44,10 @@ pub(crate) fn is_name_or_plural(written: &str, name: &str) -> bool {
         || singular.is_some_and(|singular| is_same_name(singular, name))
         || stems.is_some_and(|(one, other)| is_same_name(one, other))
 }
+
+/// Whether words of a script are a name that a picture shows, or its plural. Punctuation and "and"
+/// do not count, since a script's line has lost them.
+pub(crate) fn is_shown_as(written: &str, name: &str) -> bool {
+    let plain = |text: &str| text.replace(" and ", " ").replace(['(', ')', ',', '?'], "");
+    is_name_or_plural(&plain(written), &plain(name))
+}

@@ -1,10 +1,11 @@
 //! Turns an action into inputs, unless it cannot happen, and plays it.
 
+use super::effects::Effect;
 use super::judging;
-use super::stage::{PAUSE, Stage, field, timers};
+use super::stage::{PAUSE, Stage, timers};
 use super::traffic::Traffic;
 use crate::base::limits::WAIT_MAX;
-use crate::base::report::Remark;
+use crate::base::report::{Remark, RemarkKind};
 use crate::base::wording::{list, list_with};
 use crate::reading::ReadLine;
 use crate::reading::cast::Who;
@@ -12,7 +13,7 @@ use crate::reading::conditions::Condition;
 use crate::reading::messages::Fate;
 use crate::reading::patterns::Filled;
 use crate::reading::statement::{Action, Fault, Statement};
-use faultline_kernel::{NodeId, Span, Time, Value as Shown};
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Condition as Health, ExtraInput, Input};
 use serde_json::Value;
 
@@ -68,6 +69,7 @@ impl<'a> Move<'a> {
         let mut traffic = Traffic::new(self.line, &self.fates, stage);
         let at_line = |text| Remark::error(self.line, text);
         let at = stage.now + PAUSE;
+        let effect = Effect::of(self.action, stage).map_err(at_line)?;
         match self.action {
             None => traffic.schedule(Time::ZERO, timers(false)),
             Some(Action::Deliver(selection)) => {
@@ -77,7 +79,9 @@ impl<'a> Move<'a> {
                 traffic.schedule(at, timers(true));
                 traffic.schedule(at + *span, timers(false));
             }
-            Some(Action::WaitUntil(condition)) => wait_until(stage, &mut traffic, condition)?,
+            Some(Action::WaitUntil(condition)) => {
+                wait_until(stage, &mut traffic, self.line, condition)?
+            }
             Some(Action::Partners { .. }) => self.play_round(stage, &mut traffic)?,
             Some(Action::Rounds(count)) => {
                 (0..*count).try_for_each(|_| self.play_round(stage, &mut traffic))?;
@@ -89,8 +93,9 @@ impl<'a> Move<'a> {
             }
         }
         traffic.settle(stage)?;
-        self.check_ballot(stage).map_err(at_line)?;
-        traffic.finish(stage)
+        let warning = effect.check(stage).map_err(at_line)?;
+        let warning = warning.map(|text| Remark::new(self.line, RemarkKind::Warning, text));
+        Ok(warning.into_iter().chain(traffic.finish(stage)?).collect())
     }
 
     /// The nodes with given partners start a round, or else all that take part in rounds.
@@ -125,7 +130,7 @@ impl<'a> Move<'a> {
             );
         }
         inputs.into_iter().for_each(|input| traffic.schedule(at, input.into()));
-        pickers.iter().for_each(|(node, _)| traffic.schedule(at, fire(*node, timer)));
+        pickers.iter().for_each(|(node, _)| traffic.schedule(at, fire(stage, *node, timer)));
         traffic.settle(stage)?;
         let Some(&(node, partner)) = stage.world().given_partners().first() else { return Ok(()) };
         let line = pickers.iter().find(|(picker, _)| *picker == node).map_or(self.line, |it| it.1);
@@ -136,51 +141,35 @@ impl<'a> Move<'a> {
         };
         Err(Remark::error(line, format!("{node} does not pick {partner}: it picks {reason}")))
     }
-
-    /// Checks that the ballot which the line numbers has been started.
-    fn check_ballot(&self, stage: &mut Stage<'_>) -> Result<(), String> {
-        let Some(
-            Action::Request { nodes, ballot: Some(ballot), .. }
-            | Action::TimeOut { nodes, ballot: Some(ballot), .. },
-        ) = self.action
-        else {
-            return Ok(());
-        };
-        let node = stage.nodes(nodes)?[0];
-        let Some(ids) = &stage.cast.vocabulary.ballots else { return Ok(()) };
-        if stage.ballots.has_started(node, ballot) {
-            return Ok(());
-        }
-        let (name, view) = (stage.cast.name(node), stage.world().node_view(node));
-        let reason = if view.fields.iter().all(|field| field.id != ids.started) {
-            "it is no proposer".to_owned()
-        } else if field(&view, ids.learned) != Shown::Nothing {
-            "it already knows what is chosen; let the messages that told it be lost".to_owned()
-        } else {
-            format!("it keeps its first value; write “{name} times out in ballot {ballot}”")
-        };
-        Err(format!("{name} starts no ballot here, because {reason}"))
-    }
 }
 
 fn wait_until(
     stage: &mut Stage<'_>,
     traffic: &mut Traffic<'_>,
+    line: usize,
     condition: &Condition,
 ) -> Result<(), Remark> {
     let (start, mut has_waited) = (stage.now + PAUSE, false);
-    while let Some(truth) = judging::objection(stage, condition).map_err(|it| traffic.error(it))? {
+    while let Some(truth) = judging::objection(stage, condition, judging::Tense::Present)
+        .map_err(|it| traffic.error(it))?
+    {
         if !std::mem::replace(&mut has_waited, true) {
             traffic.schedule(start, timers(true));
         }
         let Some(next) = traffic.next_due(stage).filter(|next| next.since(start) <= WAIT_MAX)
         else {
+            let truth = judging::doubt(stage, condition).unwrap_or(truth);
             let seconds = WAIT_MAX.0 / 1_000_000;
             return Err(traffic.error(format!("this does not happen within {seconds} s: {truth}")));
         };
-        let played = traffic.play_instant(stage, next);
-        played
-            .map_err(|error| Remark { text: [&error.text, " (", &truth, ")"].concat(), ..error })?;
+        if let Err(error) = traffic.play_instant(stage, next) {
+            let truth = judging::doubt(stage, condition).unwrap_or(truth);
+            return Err(Remark { text: [&error.text, " (", &truth, ")"].concat(), ..error });
+        }
+    }
+    match judging::doubt(stage, condition) {
+        Some(reason) => stage.verdicts.push(judging::uncheckable(line, &reason)),
+        None => judging::warn(stage, line, condition),
     }
     if has_waited {
         traffic.schedule(stage.now + Span(1), timers(false));
@@ -208,7 +197,7 @@ fn inputs_of(stage: &mut Stage<'_>, action: &Action) -> Inputs {
             let nodes = stage.nodes(nodes)?;
             nodes.iter().try_for_each(|node| check_timer(stage, *node, timer))?;
             let mut inputs = ballot_input(stage, &nodes, ballot.as_deref())?;
-            inputs.extend(nodes.into_iter().map(|node| fire(node, timer)));
+            inputs.extend(nodes.into_iter().map(|node| fire(stage, node, timer)));
             Ok(inputs)
         }
         Action::Fault(nodes, fault) => {
@@ -249,8 +238,8 @@ fn with_leader(stage: &mut Stage<'_>, request: &Filled) -> Result<Value, String>
     Ok(filled.value)
 }
 
-fn fire(node: NodeId, timer: &str) -> Input<Value> {
-    Input::Fire { node, timer: timer.to_owned(), about: None }
+fn fire(stage: &Stage<'_>, node: NodeId, timer: &str) -> Input<Value> {
+    stage.world().timeout_input(node, timer, None)
 }
 
 /// The ids of the timers that a node has set.

@@ -20,7 +20,7 @@ pub(super) struct Ballots {
     first_given: Option<BallotNumber>,
 }
 
-fn number_of(value: Value) -> Option<BallotNumber> {
+pub(super) fn number_of(value: Value) -> Option<BallotNumber> {
     if let Value::Label(text) = value {
         return BallotNumber::parse(text.as_str());
     }
@@ -69,18 +69,27 @@ impl Ballots {
         if has_point != ballot.is_dotted() || (has_point && self.highest_at_start > 0) {
             return Err("write either all ballots with a point, or none".to_owned());
         }
+        let sharing = cast.declared().shared_ballots;
+        if self.has_started(node, written) || sharing.is_some_and(|knob| cast.value_of(knob) > 0) {
+            return Ok(());
+        }
         if let Some((owner, _)) = self.started.iter().find(|(_, used)| *used == ballot) {
             return Err(format!("{} has already used ballot {written}", cast.name(*owner)));
         }
         if self.votes.iter().any(|vote| number_of(vote.1) == Some(ballot)) {
             return Err(format!("an acceptor has already accepted a value in ballot {written}"));
         }
-        match self.started.iter().any(|(owner, used)| *owner == node && *used > ballot) {
-            true => {
-                Err(format!("{} has already used a higher ballot than {written}", cast.name(node)))
-            }
-            false => Ok(()),
+        Ok(())
+    }
+
+    /// Why a node does not start this ballot, unless it has forgotten its earlier ones.
+    pub(super) fn reuse(&self, cast: &Cast<'_>, node: NodeId, written: &str) -> Option<String> {
+        let (name, ballot) = (cast.name(node), BallotNumber::parse(written)?);
+        if self.has_started(node, written) {
+            return Some(format!("{name} has already used ballot {written}"));
         }
+        let has_higher = self.started.iter().any(|(owner, used)| *owner == node && *used > ballot);
+        has_higher.then(|| format!("{name} has already used a higher ballot than {written}"))
     }
 
     /// The first ballot of a node, if the starting states have ballots: it must be none of those.

@@ -2,21 +2,23 @@
 
 mod actions;
 mod ballots;
+mod effects;
 mod emphasis;
+mod history;
 mod judging;
 mod stage;
 mod start;
 mod story;
 mod traffic;
 
-use crate::base::lab::Lab;
 use crate::base::report::{Line, Remark, RemarkKind};
 use crate::base::wording::list;
 use crate::reading::conditions::{Claim, Condition};
 use crate::reading::statement::{Action, Statement};
-use crate::reading::{self, ReadLine, Script};
+use crate::reading::{ReadLine, Script};
 use actions::Move;
 use faultline_kernel::Time;
+use judging::Verdict;
 use serde_json::{Value, json};
 use stage::Stage;
 use story::Story;
@@ -31,17 +33,17 @@ pub struct Outcome {
     pub remarks: Vec<Remark>,
 }
 
-/// Plays a script as far as it can be played.
-pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
-    let refused = |error| Outcome { scenario: None, lines: Vec::new(), remarks: vec![error] };
-    let script = match reading::read(lab, text) {
-        Ok(script) => script,
-        Err(error) => return refused(error),
-    };
+/// The outcome of a script that cannot even start.
+pub(crate) fn refused(error: Remark) -> Outcome {
+    Outcome { scenario: None, lines: Vec::new(), remarks: vec![error] }
+}
+
+/// Plays a script that was read from this text, as far as it can be played.
+pub(crate) fn play(script: &Script<'_>, text: &str) -> Outcome {
     let (mut length, mut errors) = (script.lines.len(), Vec::new());
     // A line may fail halfway, so the lines before it are played once more.
     let mut outcome = loop {
-        match Player::play(&script, length) {
+        match Player::play(script, length) {
             Ok(outcome) => break outcome,
             Err(error) if error.line <= script.first_line || length == 0 => return refused(error),
             Err(error) => {
@@ -155,10 +157,12 @@ impl<'a> Player<'a> {
     }
 
     fn expect(&mut self, line: usize, condition: &Condition) -> Result<(), Remark> {
-        let objection = judging::objection(&mut self.stage, condition);
-        self.remarks.push(match objection.map_err(|text| Remark::error(line, text))? {
-            Some(truth) => Remark::new(line, RemarkKind::Fails, ["in fact, ", &truth].concat()),
-            None => Remark::new(line, RemarkKind::Holds, String::new()),
+        self.remarks.push(match judging::check(&mut self.stage, line, condition)? {
+            Verdict::Holds => Remark::new(line, RemarkKind::Holds, String::new()),
+            Verdict::False(truth) => {
+                Remark::new(line, RemarkKind::Fails, ["in fact, ", &truth].concat())
+            }
+            Verdict::Uncheckable(reason) => judging::uncheckable(line, &reason),
         });
         self.excuse_violations(condition);
         Ok(())
@@ -191,6 +195,10 @@ impl<'a> Player<'a> {
         let last_line = self.lines.iter().map(|line| line.number).max().unwrap_or(1);
         self.report_surprises();
         self.story.finish(&mut self.stage, scenario)?;
+        for verdict in std::mem::take(&mut self.stage.verdicts) {
+            let index = self.remarks.partition_point(|remark| remark.line <= verdict.line);
+            self.remarks.insert(index, verdict);
+        }
         let (inputs, end) = self.stage.finish();
         scenario["inputs"] = serde_json::to_value(inputs).expect("an input has a form in JSON");
         scenario["golden_us"] = end.0.into();

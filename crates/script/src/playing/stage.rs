@@ -4,7 +4,9 @@
 //! what its lines say. These times are part of the stored format: random draws depend on them.
 
 use super::ballots::Ballots;
+use super::history::LogHistory;
 use crate::base::limits::{INPUTS_MAX, WORK_MAX};
+use crate::base::report::Remark;
 use crate::reading::cast::{Cast, Who};
 use faultline_kernel::{NodeId, NodeView, RoleShape, Span, Time, Value as Shown};
 use faultline_sim::{
@@ -29,7 +31,12 @@ pub(super) struct Stage<'a> {
     pub(super) late: Vec<Late>,
     /// The values that the script requests or starts with.
     pub(super) labels: Vec<String>,
+    /// The texts in its requests and starting states, which nodes can come to hold.
+    pub(super) texts: Vec<String>,
     pub(super) ballots: Ballots,
+    pub(super) logs: LogHistory,
+    /// What the checker has remarked on conditions, beside the result of an `expect`.
+    pub(super) verdicts: Vec<Remark>,
     /// The properties that have broken, in their order.
     pub(super) violations: Vec<u8>,
     /// The number of events before the last line that has sent messages.
@@ -50,7 +57,21 @@ impl<'a> Stage<'a> {
     pub(super) fn new(cast: &'a Cast<'a>, run: Run, labels: Vec<String>, ballot: u64) -> Self {
         let (inputs, late, violations) = (Vec::new(), Vec::new(), Vec::new());
         let (ballots, now) = (Ballots::above(ballot), Time::ZERO);
-        Self { cast, run, inputs, now, late, labels, ballots, violations, last_traffic: 0, work: 0 }
+        Self {
+            cast,
+            run,
+            inputs,
+            now,
+            late,
+            labels,
+            texts: Vec::new(),
+            ballots,
+            logs: LogHistory::default(),
+            verdicts: Vec::new(),
+            violations,
+            last_traffic: 0,
+            work: 0,
+        }
     }
 
     pub(super) fn world(&self) -> &World {
@@ -148,7 +169,34 @@ impl<'a> Stage<'a> {
                 self.now = time;
                 return Ok(());
             }
-            self.ballots.observe(self.cast, self.run.head());
+            self.observe(before);
+        }
+    }
+
+    /// Notes what conditions may ask later about the step that began with this event.
+    fn observe(&mut self, first_event: u32) {
+        self.ballots.observe(self.cast, self.run.head());
+        if self.cast.vocabulary.has_logs {
+            self.logs.observe(self.cast, self.run.head());
+        }
+        // A sample request has texts that no line names.
+        let request =
+            self.run.log().iter_from(first_event).find(|it| it.kind() == EventKind::Request);
+        let arguments =
+            request.and_then(|record| self.run.log().note(record)).map(|note| note.args);
+        for argument in arguments.into_iter().flatten() {
+            if let Shown::Label(text) = argument {
+                self.note_texts(&text.as_str().into());
+            }
+        }
+    }
+
+    /// Notes the texts in a request or a starting state.
+    pub(super) fn note_texts(&mut self, value: &Value) {
+        match value {
+            Value::String(text) if !self.texts.contains(text) => self.texts.push(text.clone()),
+            Value::Object(table) => table.values().for_each(|inner| self.note_texts(inner)),
+            _ => {}
         }
     }
 

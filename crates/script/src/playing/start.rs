@@ -40,31 +40,25 @@ pub(super) fn start<'a>(
         scenario["disks"] = with_highest_term(cast, disks.clone()).into();
         run = start(&scenario, line.number)?;
     }
+    let mut stage = Stage::new(cast, run, labels, highest_ballot);
+    stage.note_texts(&disks.into());
     // An expectation may speak of a value before the line that requests it.
     for line in &script.lines {
         if let Ok(Statement::Action(Action::Request { request: Some(it), .. })) = &line.statement {
-            labels.extend_from_slice(&it.labels);
+            stage.labels.extend_from_slice(&it.labels);
+            stage.note_texts(&it.value);
         }
     }
-    Ok((scenario, Stage::new(cast, run, labels, highest_ballot)))
+    Ok((scenario, stage))
 }
 
 fn settings(cast: &Cast<'_>) -> Value {
-    let (mut config, mut names) = (Map::new(), Map::new());
-    let changed =
-        cast.facts.knobs.iter().zip(&cast.values).filter(|(knob, it)| knob.default != **it);
-    config.extend(changed.map(|(knob, value)| (knob.id.to_owned(), Value::from(*value))));
+    let (mut scenario, mut names) = (cast.bare_scenario(), Map::new());
     let named = cast.nodes().filter(|node| cast.name(*node) != node.to_string());
     names.extend(named.map(|node| (node.to_string(), Value::from(cast.name(node)))));
-    json!({
-        "format": 1,
-        "protocol": cast.about().id,
-        "version": cast.about().version,
-        "seed": cast.seed,
-        "config": config,
-        "names": names,
-        "network": { "latency_us": [super::stage::HOP.0, super::stage::HOP.0] },
-    })
+    scenario["names"] = names.into();
+    scenario["network"] = json!({ "latency_us": [super::stage::HOP.0, super::stage::HOP.0] });
+    scenario
 }
 
 /// Gives each disk that has a log and no term the highest term of any log.

@@ -1,7 +1,8 @@
 //! Turns captions, questions and tasks into the steps of a story.
 
+use super::emphasis;
+use super::judging::{self, Verdict};
 use super::stage::Stage;
-use super::{emphasis, judging};
 use crate::base::limits::{ANSWERS_MAX, STEPS_MAX};
 use crate::base::report::Remark;
 use crate::reading::cast::Cast;
@@ -245,9 +246,15 @@ impl<'a> Story<'a> {
         let mut right = None;
         for (index, (line, _, condition)) in answers.iter().enumerate() {
             let Some(condition) = condition else { continue };
-            let objection = judging::objection(stage, condition);
-            if objection.map_err(|text| Remark::error(*line, text))?.is_none() {
-                right = right.or(Some(index));
+            match judging::check(stage, *line, condition)? {
+                Verdict::Holds => right = right.or(Some(index)),
+                Verdict::False(_) => {}
+                Verdict::Uncheckable(reason) => {
+                    // No answer can be called right, so the reader is not asked.
+                    stage.verdicts.push(judging::uncheckable(*line, &reason));
+                    self.steps[question.step]["question"] = Value::Null;
+                    return Ok(());
+                }
             }
         }
         let Some(right) = right.or(answers.iter().position(|answer| answer.2.is_none())) else {

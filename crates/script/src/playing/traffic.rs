@@ -251,7 +251,8 @@ impl<'a> Traffic<'a> {
                 };
                 return Err(Remark::error(*line, format!("this holds for no {missing}: {reason}")));
             }
-            let text = format!("no {missing} is sent here: {}", self.what_happens(stage));
+            let text =
+                format!("no {missing} is sent here: {}", self.what_happens(stage, &fate.selection));
             match fate.kind {
                 FateKind::Lost => warnings.push(Remark::new(*line, RemarkKind::Warning, text)),
                 FateKind::Late | FateKind::Only => return Err(Remark::error(*line, text)),
@@ -269,8 +270,29 @@ impl<'a> Traffic<'a> {
         reason.filter(|_| has_request).unwrap_or_default()
     }
 
+    /// Between which nodes the line sends the selected kinds, if it sends any.
+    fn other_routes(&self, stage: &Stage<'_>, selection: &Selection) -> Option<String> {
+        let kinds = selection.kinds.as_ref();
+        let mut receivers = vec![Vec::new(); stage.cast.names.len()];
+        for record in stage.run.log().iter_from(self.first_event) {
+            let has_kind = kinds.is_none_or(|(_, kinds)| kinds.contains(&record.subkind()));
+            if record.kind() == EventKind::Send && has_kind {
+                let known = &mut receivers[NodeId(record.node).index()];
+                if !known.contains(&NodeId(record.other)) {
+                    known.push(NodeId(record.other));
+                }
+            }
+        }
+        let senders = stage.cast.names.iter().zip(receivers).filter(|(_, to)| !to.is_empty());
+        let routes = Vec::from_iter(
+            senders.map(|(from, to)| format!("from {from} to {}", list(&stage.cast.names_of(&to)))),
+        );
+        let name = kinds.map_or("messages", |(name, _)| name);
+        (!routes.is_empty()).then(|| format!("{name} only {}", list(&routes)))
+    }
+
     /// Who still waits for replies, and what the line sends.
-    fn what_happens(&self, stage: &Stage<'_>) -> String {
+    fn what_happens(&self, stage: &Stage<'_>, selection: &Selection) -> String {
         let cast = stage.cast;
         let waits = |node: NodeId| {
             let view = stage.world().node_view(node);
@@ -289,10 +311,12 @@ impl<'a> Traffic<'a> {
                 sent.push(name);
             }
         }
-        reasons.push(match sent.is_empty() {
-            true => format!("line {} sends no message{}", self.line, self.why_silent(stage)),
-            false => format!("line {} sends {}", self.line, list(&sent)),
-        });
+        let sent = match self.other_routes(stage, selection) {
+            Some(routes) => routes,
+            None if sent.is_empty() => ["no message", &self.why_silent(stage)].concat(),
+            None => list(&sent),
+        };
+        reasons.push(format!("line {} sends {sent}", self.line));
         reasons.join(", and ")
     }
 }

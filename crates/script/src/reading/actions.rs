@@ -7,6 +7,7 @@ use super::statement::{Action, Fault, Statement};
 use super::words::{self, Word, Words};
 use super::{conditions, first_line, messages};
 use crate::base::limits::{ROUNDS_MAX, WAIT_MAX};
+use crate::base::vocabulary::Vocabulary;
 use crate::base::wording::{list, quoted};
 use faultline_kernel::BallotNumber;
 
@@ -25,6 +26,33 @@ const PICKS: [(&str, Option<&str>); 3] = [
     ("tells|tell|pushes to|push to", Some("push")),
     ("asks|ask|pulls from|pull from", Some("pull")),
 ];
+
+const TIMES_OUT: &str = "times out|time out|timeout|timeouts|runs out";
+
+/// Whether a line is a setting, an expectation or an action that begins with a keyword.
+pub(super) fn has_keyword(mut words: Words<'_>) -> bool {
+    first_line::is_setting(words)
+        || FAULTS.iter().any(|(_, command, _)| words.take(command))
+        || words.take("expect|partition|isolate|heal|cut|deliver|wait|round|rounds")
+        || words.take_number().is_some() && words.are("round|rounds")
+}
+
+/// Whether a line says what a node does. Without a protocol, only a timeout is known.
+pub(super) fn has_predicate(vocabulary: Option<&Vocabulary>, words: Words<'_>) -> bool {
+    let has = |phrases: &str| words.split_at(phrases).is_some();
+    has(TIMES_OUT)
+        || vocabulary.is_some_and(|vocabulary| {
+            FAULTS.iter().any(|(.., verbs)| has(verbs))
+                || vocabulary.has_partners && PICKS.iter().any(|(verbs, _)| has(verbs))
+                || vocabulary.phrases.iter().any(|(phrases, _)| has(phrases))
+        })
+}
+
+/// Whether a line begins like one of the protocol's requests.
+pub(super) fn has_request(vocabulary: &Vocabulary, mut words: Words<'_>) -> bool {
+    let verbs = vocabulary.requests.iter().filter_map(|(pattern, _)| pattern.split(' ').next());
+    verbs.chain(["request"]).any(|verb| words.take(verb))
+}
 
 pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {
     let words = words::split(&line.text)?;
@@ -61,9 +89,7 @@ fn read_command(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Action, 
         return Some(cast.only_nodes(words).map(|nodes| Action::Fault(nodes, *fault)));
     }
     Some(if words.take("partition|isolate") {
-        let sides = words.0.split(|word| word.is("|") || word.is("from"));
-        let sides = sides.map(|side| cast.only_nodes(Words(side)));
-        sides.collect::<Result<_, _>>().map(Action::Partition)
+        read_partition(cast, words)
     } else if words.are("heal|heal the network|heal the partition|heal all") {
         Ok(Action::Heal)
     } else if words.take("heal") {
@@ -84,6 +110,17 @@ fn read_command(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Action, 
     } else {
         return read_rounds(cast, words);
     })
+}
+
+fn read_partition(cast: &Cast<'_>, words: Words<'_>) -> Result<Action, String> {
+    // In `A B - D E`, the dash may be meant as the border or as a range.
+    let dash = words.0.iter().find(|word| word.text.trim_matches(['-', '~']).is_empty());
+    let sides = Vec::from_iter(words.0.split(|word| word.is("|") || word.is("from")));
+    if sides.len() == 1 && dash.is_some_and(|dash| cast.node(&dash.text).is_none()) {
+        return Err("separate the sides with |, or write a range without spaces".to_owned());
+    }
+    let sides = sides.into_iter().map(|side| cast.only_nodes(Words(side)));
+    sides.collect::<Result<_, _>>().map(Action::Partition)
 }
 
 /// Reads `A from B C`, `A to B`, or just two nodes.
@@ -167,7 +204,7 @@ fn read_predicate(
 ) -> Result<Action, String> {
     let rephrased = cast.rephrased(words);
     let mut rest = rephrased.as_deref().map_or(words, Words);
-    if rest.take_end("times out|time out|timeout|timeouts|runs out") {
+    if rest.take_end(TIMES_OUT) {
         rest.take_end("timer|timers");
         let timers: Vec<&str> = cast.about().timers.iter().map(|timer| timer.id).collect();
         let written = rest.text();
@@ -244,6 +281,9 @@ fn check_values(cast: &Cast<'_>, words: Words<'_>, request: &Filled) -> Result<(
 /// The error of a line that begins with no node and no keyword.
 fn not_understood(cast: &Cast<'_>, words: Words<'_>) -> String {
     let first = words.first_text();
+    if first.strip_suffix('.').is_some_and(|number| number.parse::<u32>().is_ok()) {
+        return format!("the lines of a script have no numbers; remove {}", quoted(first));
+    }
     let forms = cast.vocabulary.requests.iter().map(|(pattern, _)| patterns::shown(pattern));
     let forms: Vec<String> = forms.map(|form| quoted(&[&form, " at NODE"].concat())).collect();
     let begins_alike = |form: &&String| {

@@ -1,6 +1,8 @@
 //! The protocol and the nodes of a script, and how its lines name them.
 
+use super::ranges::{Range, numbered};
 use super::words::{Word, Words};
+use crate::base::declarations::Declarations;
 use crate::base::lab::{Lab, ProtocolFacts};
 use crate::base::vocabulary::Vocabulary;
 use crate::base::wording::{is_name_or_plural, list, quoted};
@@ -32,6 +34,10 @@ impl Cast<'_> {
         self.facts.about
     }
 
+    pub(crate) fn declared(&self) -> Declarations {
+        self.lab.declarations(self.about().id)
+    }
+
     pub(crate) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..).map(NodeId).take(self.names.len())
     }
@@ -50,6 +56,21 @@ impl Cast<'_> {
         index.map_or(0, |index| self.values[index])
     }
 
+    /// A scenario with the protocol, the seed and the knobs, and nothing else.
+    pub(crate) fn bare_scenario(&self) -> serde_json::Value {
+        let knobs = self.facts.knobs.iter().zip(&self.values);
+        let changed = knobs.filter(|(knob, value)| knob.default != **value);
+        let mut config = serde_json::Map::new();
+        config.extend(changed.map(|(knob, value)| (knob.id.to_owned(), (*value).into())));
+        serde_json::json!({
+            "format": 1,
+            "protocol": self.about().id,
+            "version": self.about().version,
+            "seed": self.seed,
+            "config": config,
+        })
+    }
+
     pub(crate) fn has_leaders(&self) -> bool {
         self.about().roles.iter().any(|role| role.shape == RoleShape::Crowned)
     }
@@ -65,20 +86,35 @@ impl Cast<'_> {
         exact.or_else(|| self.nodes().find(|node| self.name(*node).eq_ignore_ascii_case(name)))
     }
 
-    /// One node, or a range such as `S1-S3`.
-    fn range(&self, word: &Word) -> Option<[NodeId; 2]> {
-        self.node(&word.text).map(|node| [node; 2]).or_else(|| {
-            let (first, last) = word.range()?;
-            Some([self.node(first)?, self.node(last)?]).filter(|[first, last]| first < last)
+    /// Like [`Self::node`], but `S1` also means `S01`.
+    pub(super) fn node_without_zeros(&self, name: &str) -> Option<NodeId> {
+        self.node(name).or_else(|| {
+            let (stem, number) = numbered(name).filter(|(stem, _)| !stem.is_empty())?;
+            let is_same =
+                |other: (&str, u32)| other.0.eq_ignore_ascii_case(stem) && other.1 == number;
+            self.nodes().find(|node| numbered(self.name(*node)).is_some_and(is_same))
         })
+    }
+
+    /// Reads one node or a range such as `S1-S3`, and returns the first and the last node.
+    fn take_range(&self, words: &mut Words<'_>) -> Option<[NodeId; 2]> {
+        let ends = |range: Range| {
+            let first = self.node_without_zeros(&range.first)?;
+            let last = self.node_without_zeros(&range.last)?;
+            let are_names = words.0[..range.length].iter().all(|it| self.node(&it.text).is_some());
+            (first < last && !are_names).then_some(([first, last], range.length))
+        };
+        let single = || Some(([self.node_without_zeros(&words.0.first()?.text)?; 2], 1));
+        let (ends, length) = Range::at_start(words.0).and_then(ends).or_else(single)?;
+        words.0 = &words.0[length..];
+        Some(ends)
     }
 
     /// Reads the nodes that come next, if there are any.
     pub(crate) fn take_nodes(&self, words: &mut Words<'_>) -> Vec<Who> {
         let mut nodes = Vec::new();
         loop {
-            if let Some([first, last]) = words.0.first().and_then(|word| self.range(word)) {
-                words.next();
+            if let Some([first, last]) = self.take_range(words) {
                 nodes.extend((first.0..=last.0).map(|index| Who::Node(NodeId(index))));
             } else if self.has_leaders() && words.take("the leader|leader") {
                 nodes.push(Who::Leader);

@@ -2,10 +2,12 @@
 
 use super::cast::Cast;
 use super::lines::SourceLine;
+use super::ranges::{self, Range};
+use super::role_words::{self, group_of};
 use super::words::{self, Word, Words};
 use crate::base::lab::Lab;
 use crate::base::limits::{NAME_CHARS_MAX, NODES_MAX};
-use crate::base::report::Remark;
+use crate::base::report::{Remark, RemarkKind};
 use crate::base::wording::{is_name_or_plural, list, quoted};
 use faultline_kernel::{NodeId, Unit};
 
@@ -38,15 +40,22 @@ impl Group {
     }
 }
 
+/// Returns the cast, and the warnings about the first line.
 pub(super) fn read<'a>(
     lab: &'a dyn Lab,
     first: &SourceLine,
     others: &[SourceLine],
-) -> Result<Cast<'a>, Remark> {
+) -> Result<(Cast<'a>, Vec<Remark>), Remark> {
     let at_first = |text: String| Remark::error(first.number, text);
-    let words = words::split(&first.text).map_err(at_first)?;
-    let mut words = Words(&words);
-    let mut cast = read_protocol(lab, &mut words).map_err(at_first)?;
+    let all = split(first).map_err(at_first)?;
+    let mut words = Words(&all);
+    let mut cast = read_protocol(lab, first, others.first(), &mut words).map_err(at_first)?;
+    let protocol = Words(&all[..all.len() - words.0.len()]).text();
+    words.take("with");
+    if words.0.len() > 1 {
+        words.take("nodes");
+    }
+    let stray_role = role_words::check(&cast, &protocol, words.0, others).map_err(at_first)?;
     let groups = read_groups(&cast, words).map_err(at_first)?;
     let has_groups = groups.iter().any(|group| group.kind.is_some());
     if !has_groups && !groups.is_empty() {
@@ -54,35 +63,83 @@ pub(super) fn read<'a>(
             set(&mut cast, knob, *value).map_err(at_first)?;
         }
     }
-    let decided = match (has_groups, groups.is_empty()) {
-        (true, _) => groups.iter().map(|group| knob_of(&cast, group)).collect(),
-        (false, false) => vec![size_knob(&cast)],
-        (false, true) => Vec::new(),
-    };
-    let mut last_setting = first.number;
+    let mut settings = Vec::new();
     for line in others {
-        let is_setting = read_setting(&mut cast, line, &decided);
-        if is_setting.map_err(|text| Remark::error(line.number, text))? {
-            last_setting = line.number;
-        }
+        let knob =
+            read_setting(&mut cast, line).map_err(|text| Remark::error(line.number, text))?;
+        settings.extend(knob.map(|id| (line.number, id)));
     }
+    let given = Vec::from_iter(settings.iter().map(|(_, id)| cast.value_of(id)));
     match &groups[..] {
-        [] => {}
         [all] if !has_groups => set_size(&mut cast, all.count()).map_err(at_first)?,
         _ => {
-            for (group, knob) in groups.iter().zip(decided) {
+            for group in &groups {
+                let knob = knob_of(&cast, group);
                 set(&mut cast, knob, group.count()).map_err(at_first)?;
             }
         }
     }
+    for ((line, id), value) in settings.iter().zip(given) {
+        if cast.value_of(id) != value {
+            return Err(Remark::error(*line, format!("the first line already decides {id}")));
+        }
+    }
+    let last_setting = settings.last().map_or(first.number, |(line, _)| *line);
     let members = lab.members(cast.about().id, &cast.values);
     let members = members.map_err(|text| Remark::error(last_setting, text))?;
     name_nodes(&mut cast, &groups, members).map_err(at_first)?;
-    Ok(cast)
+    let warnings = [stray_role, miscount(&cast, words), groups.iter().find_map(broken_range)];
+    let warning = |text| Remark::new(first.number, RemarkKind::Warning, text);
+    Ok((cast, warnings.into_iter().flatten().map(warning).collect()))
 }
 
-fn read_protocol<'a>(lab: &'a dyn Lab, words: &mut Words<'_>) -> Result<Cast<'a>, String> {
+/// The words of a first line, without its colons, its comment, and the braces of `{A, B, C}`.
+pub(super) fn split(line: &SourceLine) -> Result<Vec<Word>, String> {
+    let mut words = words::split(&line.text)?;
+    let is_comment = |word: &Word| word.unquoted().is_some_and(|text| text.starts_with("//"));
+    words.truncate(words.iter().position(is_comment).unwrap_or(words.len()));
+    for word in words.iter_mut().filter(|word| word.unquoted().is_some()) {
+        word.text = word.text.trim_matches(['{', '}']).to_owned();
+    }
+    words.retain(|word| !word.is(":") && !word.is(""));
+    Ok(words)
+}
+
+/// The warning for `3 participants`, where one of the three nodes is the coordinator.
+fn miscount(cast: &Cast<'_>, mut words: Words<'_>) -> Option<String> {
+    let (count, knob) = (words.take_number()?, size_knob(cast));
+    let value = cast.value_of(knob);
+    (words.are(knob) && value != count)
+        .then(|| format!("the number counts all nodes, so {knob} is {value}, not {count}"))
+}
+
+/// The warning for a single name such as `S5-S1` or `S1-Sn`.
+fn broken_range(group: &Group) -> Option<String> {
+    let [name] = &group.words[..] else { return None };
+    let Range { first, last, .. } = Range::at_start(&group.words)?;
+    let is_letter = |end: &str| end.parse().is_ok_and(char::is_alphabetic);
+    (ranges::numbered(&first).is_some() || is_letter(&first) && is_letter(&last)).then(|| {
+        format!("{} is the name of one node; a range is written “S1-S5”", quoted(&name.text))
+    })
+}
+
+fn read_protocol<'a>(
+    lab: &'a dyn Lab,
+    line: &SourceLine,
+    next: Option<&SourceLine>,
+    words: &mut Words<'_>,
+) -> Result<Cast<'a>, String> {
     let name = words.take_name(|name| lab.has_protocol(name).then(|| name.to_owned()));
+    // Hyphens make no difference in the name of a protocol, so `- raft` is found.
+    let is_dashed = |line: &SourceLine| line.text.starts_with("- ");
+    if let Some((mark, _)) = line.list_mark()
+        && (name.is_none() || is_dashed(line) && next.is_some_and(is_dashed))
+    {
+        return Err(format!(
+            "{ADVICE}, not with {}; remove any line numbers or marks of a list or a quotation",
+            quoted(mark)
+        ));
+    }
     let facts = lab.protocol(name.as_deref().unwrap_or(words.first_text()));
     let facts =
         facts.map_err(|text| if name.is_some() { text } else { [ADVICE, "; ", &text].concat() })?;
@@ -100,11 +157,7 @@ fn read_protocol<'a>(lab: &'a dyn Lab, words: &mut Words<'_>) -> Result<Cast<'a>
 
 /// Reads `A B C`, `5`, `5 servers`, `proposers P1 P2, acceptors A B C` or `2 proposers`.
 fn read_groups(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Vec<Group>, String> {
-    words.take("with");
-    let kind_of = |word: &Word| {
-        let mut kinds = cast.vocabulary.groups.iter();
-        kinds.position(|kind| word.is(kind) || is_name_or_plural(kind, &word.text))
-    };
+    let kind_of = |word: &Word| group_of(cast, word);
     if let [number, noun] = words.0
         && number.number().is_some()
         && (noun.is("nodes") || noun.is("servers") || noun.is(size_knob(cast)))
@@ -114,10 +167,10 @@ fn read_groups(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Vec<Group>, Stri
     }
     let numbers_first = words.0.last().and_then(kind_of).is_some();
     let mut groups = vec![Group::default()];
-    for word in words.0.iter().filter(|word| !word.is(":")) {
+    for word in words.0 {
         let last = groups.len() - 1;
         match kind_of(word) {
-            None => groups[last].words.extend(expanded(word)),
+            None => groups[last].words.push(word.clone()),
             kind if groups.iter().any(|group| group.kind == kind) => {
                 return Err(format!("{} is there twice", quoted(&word.text)));
             }
@@ -129,6 +182,16 @@ fn read_groups(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Vec<Group>, Stri
         }
     }
     groups.retain(|group| group.kind.is_some() || !group.words.is_empty());
+    for group in &mut groups {
+        group.words = ranges::expanded(&group.words);
+        if let Some(mark) = group.words.iter().find(|word| is_punctuation(word)) {
+            return Err(format!(
+                "{} is no name; write a list such as “A B C” or a range such as “S1-S5”, and begin \
+                 a comment with #",
+                quoted(&mark.text)
+            ));
+        }
+    }
     let is_number = |word: &Word| word.number().is_some();
     let is_mixed = |it: &Group| it.words.iter().any(is_number) && !it.words.iter().all(is_number);
     match groups.iter().any(is_mixed) {
@@ -137,25 +200,10 @@ fn read_groups(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Vec<Group>, Stri
     }
 }
 
-/// The names of a range such as `S1-S5` or `A-E`, or else the word itself.
-fn expanded(word: &Word) -> Vec<Word> {
-    fn numbered(name: &str) -> Option<(&str, usize)> {
-        let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        Some((stem, name[stem.len()..].parse().ok()?))
-    }
-    let (first, last) = word.range().unwrap_or_default();
-    let names: Vec<String> = match (first.as_bytes(), last.as_bytes()) {
-        (&[first], &[last]) if first.is_ascii_alphabetic() && last.is_ascii_alphabetic() => {
-            (first..=last).map(|letter| char::from(letter).into()).collect()
-        }
-        _ => match numbered(first).zip(numbered(last)) {
-            Some(((stem, first), (other, last))) if stem == other => {
-                (first..=last).take(NODES_MAX + 1).map(|number| format!("{stem}{number}")).collect()
-            }
-            _ => Vec::new(),
-        },
-    };
-    if names.len() < 2 { vec![word.clone()] } else { names.into_iter().map(Word::plain).collect() }
+/// Other symbols, such as emoji, can be names.
+fn is_punctuation(word: &Word) -> bool {
+    let is_mark = |letter: char| letter.is_ascii_punctuation() || "…⋯·•→←↔⇒".contains(letter);
+    word.unquoted().is_some_and(|text| text.chars().all(is_mark))
 }
 
 fn size_knob(cast: &Cast<'_>) -> &'static str {
@@ -174,18 +222,18 @@ pub(super) fn is_setting(words: Words<'_>) -> bool {
         && words.split_at("is lost|are lost|is late|are late|only to").is_none()
 }
 
-/// Reads `set` or `seed`, and returns whether the line is one of them.
-fn read_setting(cast: &mut Cast<'_>, line: &SourceLine, decided: &[&str]) -> Result<bool, String> {
+/// Reads `set` or `seed`, and returns the id of the knob that the line sets.
+fn read_setting(cast: &mut Cast<'_>, line: &SourceLine) -> Result<Option<String>, String> {
     let words = words::split(&line.text).unwrap_or_default();
     let mut words = Words(&words);
     if !is_setting(words) {
-        return Ok(false);
+        return Ok(None);
     }
     if !words.take("set :|set") {
         let text = words.text();
         let number = text.trim_start_matches(|it: char| it.is_alphabetic() || " :=".contains(it));
         cast.seed = number.parse().map_err(|_| "the seed is a whole number, as in “seed 7”")?;
-        return Ok(true);
+        return Ok(None);
     }
     let text = words.text().replacen(" to ", "=", 1);
     let parts = text.split_once('=').or(text.rsplit_once(' ').filter(|_| !has_knob(cast, &text)));
@@ -195,10 +243,7 @@ fn read_setting(cast: &mut Cast<'_>, line: &SourceLine, decided: &[&str]) -> Res
     if parts.is_none() && knob.is_some_and(|knob| knob.unit != Unit::Switch) {
         return Err(format!("{id} needs a value, as in “set {id} = {}”", cast.value_of(&id)));
     }
-    if decided.contains(&id.as_str()) {
-        return Err(format!("the first line already decides {id}"));
-    }
-    set(cast, &id, value).map(|()| true)
+    set(cast, &id, value).map(|()| Some(id))
 }
 
 fn has_knob(cast: &Cast<'_>, name: &str) -> bool {
@@ -224,6 +269,10 @@ fn set_size(cast: &mut Cast<'_>, count: u64) -> Result<(), String> {
         return Err(too_many_nodes());
     }
     let (id, knob) = (cast.about().id, size_knob(cast));
+    // If a protocol always has the same nodes, its first knob is about something else.
+    if cast.lab.members(id, &cast.values).is_ok_and(|members| members as u64 == count) {
+        return Ok(());
+    }
     let (mut sizes, mut objection) = (Vec::new(), None);
     for value in 0..=NODES_MAX as u64 {
         if set(cast, knob, value).is_err() {
@@ -269,6 +318,10 @@ fn name_nodes(cast: &mut Cast<'_>, groups: &[Group], members: usize) -> Result<(
         Some(index) => Err(format!("two nodes are called {}", quoted(&cast.names[index]))),
         None => Ok(()),
     }
+}
+
+pub(super) fn is_keyword(word: &Word) -> bool {
+    KEYWORDS.split(' ').any(|keyword| word.is(keyword))
 }
 
 fn check_name(cast: &Cast<'_>, name: &str) -> Result<(), String> {

@@ -1,5 +1,6 @@
 //! Splits a text into lines, and undoes what editors and word processors have done to it.
 
+use super::prose::{self, Prose};
 use crate::base::limits::{BYTES_MAX, LINES_MAX};
 use crate::base::report::Remark;
 
@@ -43,7 +44,8 @@ pub(crate) fn all(text: &str) -> impl Iterator<Item = SourceLine> {
         let indent = spaces.map(|space| if space == '\t' { TAB_WIDTH } else { 1 }).sum();
         let text = visible.split_whitespace().collect::<Vec<_>>().join(" ");
         let is_fence = text.starts_with("```") || text.starts_with("~~~");
-        let is_silent = text.is_empty() || is_fence || text.starts_with(['#', '＃']);
+        let is_comment = text.starts_with(['#', '＃']) || text.starts_with("// ");
+        let is_silent = text.is_empty() || is_fence || is_comment;
         (!is_silent).then_some(SourceLine { number, indent, text })
     })
 }
@@ -59,14 +61,23 @@ fn is_invisible(letter: char) -> bool {
 impl SourceLine {
     /// The rest of the line, if it begins with this keyword. A colon may follow that.
     pub(crate) fn text_after(&self, keyword: &str) -> Option<&str> {
-        let (start, rest) = self.text.split_at_checked(keyword.len())?;
-        let ends_word = rest.is_empty() || rest.starts_with([' ', ':', '：']);
-        let rest = rest.trim_start().trim_start_matches([':', '：']).trim_start();
-        (start.eq_ignore_ascii_case(keyword) && ends_word).then_some(rest)
+        prose::text_after(&self.text, keyword)
+    }
+
+    /// The number, bullet or `>` that a list or a mail has put before the line, and the rest.
+    pub(crate) fn list_mark(&self) -> Option<(&str, &str)> {
+        let is_mark = |letter: char| letter.is_ascii_digit() || ".():|、-*•◦·>".contains(letter);
+        let (mark, rest) = self.text.split_once(' ').unwrap_or((&self.text, ""));
+        mark.chars().all(is_mark).then_some((mark, rest))
+    }
+
+    /// Only the title may come before the line that names the protocol.
+    pub(crate) fn is_title(&self) -> bool {
+        self.text_after("title").is_some()
     }
 
     /// The text, if it is a caption.
     pub(crate) fn caption(&self) -> Option<&str> {
-        self.text.strip_prefix(['>', '＞']).map(str::trim_start)
+        prose::read(&self.text).filter(|(kind, _)| *kind == Prose::Caption).map(|(_, text)| text)
     }
 }

@@ -1,7 +1,12 @@
 //! Reads the lines about messages: which ones are meant, and what becomes of them.
 
 use super::cast::{Cast, Who};
-use super::words::Words;
+use super::words::{Gap, Words};
+use crate::base::wording::is_shown_as;
+
+const LOST: &str = "is lost|are lost";
+const LATE: &str = "is late|are late|is delayed|are delayed";
+const ONLY: &str = "only to|only reaches|reaches only";
 
 /// Some messages: `Accept from P1 to A B`.
 #[derive(Default)]
@@ -11,6 +16,8 @@ pub(crate) struct Selection {
     /// An empty list stands for all nodes.
     pub(crate) from: Vec<Who>,
     pub(crate) to: Vec<Who>,
+    /// A name from the pictures that its words spell, although they are read as other kinds.
+    pub(crate) shadowed_name: Option<&'static str>,
 }
 
 /// A line that changes what becomes of messages.
@@ -53,14 +60,19 @@ pub(crate) fn name_of(cast: &Cast<'_>, kind: u8) -> &'static str {
     declared.map_or(id, |(name, _)| name)
 }
 
+/// Whether a line is about the fate of messages.
+pub(super) fn has_fate(mut words: Words<'_>) -> bool {
+    words.take_end(LOST) || words.take_end(LATE) || words.split_at(ONLY).is_some()
+}
+
 /// Reads a line about the fate of messages; `None` if it is about something else.
 pub(crate) fn read_fate(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Fate, String>> {
-    let kind = if words.take_end("is lost|are lost") {
+    let kind = if words.take_end(LOST) {
         FateKind::Lost
-    } else if words.take_end("is late|are late|is delayed|are delayed") {
+    } else if words.take_end(LATE) {
         FateKind::Late
     } else {
-        let (before, receivers) = words.split_at("only to|only reaches|reaches only")?;
+        let (before, receivers) = words.split_at(ONLY)?;
         let fate = read_selection(cast, before).and_then(|selection| {
             if !selection.to.is_empty() {
                 return Err("name the receivers once, after “only to”".to_owned());
@@ -73,14 +85,64 @@ pub(crate) fn read_fate(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<
     Some(read_selection(cast, words).map(|selection| Fate { selection, kind }))
 }
 
-/// Reads `[KIND] [from NODES] [to NODES]`, and nothing else.
+pub(super) type TakeName = fn(&Cast<'_>, &mut Words<'_>) -> Option<Named>;
+/// The name of some messages, and their kinds.
+type Named = (&'static str, Vec<u8>);
+
+/// Reads an id or a name of the table `messages`.
+pub(super) fn take_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Named> {
+    let names = names(cast);
+    let name = names[cast.take_one_of(words, &names)?];
+    Some((name, kinds_of(cast, name)))
+}
+
+/// Reads the longest name that pictures show for messages.
+fn take_shown_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Named> {
+    let shown = cast.declared().shown_messages;
+    let longest = shown.iter().map(|(name, _)| name.split(' ').count()).max()?;
+    let (length, (name, ids)) = (1..=words.0.len().min(longest)).rev().find_map(|length| {
+        let written = Words(&words.0[..length]).text();
+        Some((length, shown.iter().find(|(name, _)| is_shown_as(&written, name))?))
+    })?;
+    words.0 = &words.0[length..];
+    let kinds = (0..=u8::MAX).zip(cast.about().messages).filter(|(_, it)| ids.contains(&it.id));
+    Some((name, kinds.map(|(number, _)| number).collect()))
+}
+
+/// Reads the longest name of either sort.
+pub(super) fn take_any_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Named> {
+    let mut after_shown = *words;
+    let (shown, plain) = (take_shown_name(cast, &mut after_shown), take_name(cast, words));
+    if after_shown.0.len() < words.0.len() {
+        *words = after_shown;
+        return shown;
+    }
+    plain
+}
+
+/// Reads `[KIND] [from NODES] [to NODES]`, and nothing else. A stored script keeps its meaning, so
+/// the names in pictures count only if the words cannot be read without them.
 pub(crate) fn read_selection(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Selection, String> {
-    let (mut selection, names) = (Selection::default(), names(cast));
     words.take("the|all|every");
-    while let Some(index) = cast.take_one_of(&mut words, &names) {
+    let Ok(mut selection) = read_with(cast, words, take_name) else {
+        return read_with(cast, words, take_any_name);
+    };
+    let is_list = words.0.get(1).is_some_and(|word| matches!(word.gap, Gap::And | Gap::Comma));
+    if let Some((name, kinds)) = take_shown_name(cast, &mut words)
+        && !is_list
+        && selection.kinds.as_ref().is_some_and(|(_, read)| *read != kinds)
+    {
+        selection.shadowed_name = Some(name);
+    }
+    Ok(selection)
+}
+
+fn read_with(cast: &Cast<'_>, mut words: Words<'_>, take: TakeName) -> Result<Selection, String> {
+    let mut selection = Selection::default();
+    while let Some((next, more)) = take(cast, &mut words) {
         let (name, kinds) = selection.kinds.get_or_insert_default();
-        *name = [name.as_str(), if name.is_empty() { "" } else { " or " }, names[index]].concat();
-        kinds.extend(kinds_of(cast, names[index]));
+        *name = [name.as_str(), if name.is_empty() { "" } else { " or " }, next].concat();
+        kinds.extend(more);
     }
     words.take("everything|messages|message");
     while !words.is_empty() {
@@ -88,7 +150,7 @@ pub(crate) fn read_selection(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Se
             (true, false) if selection.from.is_empty() => &mut selection.from,
             (false, true) if selection.to.is_empty() => &mut selection.to,
             (false, false) if selection.from.is_empty() && selection.to.is_empty() => {
-                return Err(cast.unknown("message", words.first_text(), &names));
+                return Err(cast.unknown("message", words.first_text(), &names(cast)));
             }
             _ => return Err(cast.no_node(words)),
         };

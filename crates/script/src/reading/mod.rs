@@ -3,14 +3,21 @@
 mod actions;
 pub(crate) mod cast;
 pub(crate) mod conditions;
+mod doubts;
 mod first_line;
 pub(crate) mod lines;
 pub(crate) mod messages;
+pub(crate) mod node_tests;
+pub(crate) mod outline;
 pub(crate) mod patterns;
+mod prose;
+mod ranges;
 pub(crate) mod recognition;
+mod role_words;
 pub(crate) mod statement;
 pub(crate) mod story_lines;
-mod words;
+pub(crate) mod values;
+pub(crate) mod words;
 
 use crate::base::lab::Lab;
 use crate::base::report::Remark;
@@ -24,6 +31,8 @@ pub(crate) struct Script<'a> {
     /// The number of the line that names the protocol.
     pub(crate) first_line: usize,
     pub(crate) lines: Vec<ReadLine>,
+    /// About lines that were probably meant otherwise than they are read.
+    pub(crate) warnings: Vec<Remark>,
 }
 
 /// A line after the first.
@@ -39,18 +48,19 @@ pub(crate) struct ReadLine {
 /// If it is too long, or the lines that decide the protocol and its nodes are wrong.
 pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remark> {
     let mut lines = lines::split(text)?;
-    let Some(first) = lines.iter().position(|line| line.text_after("title").is_none()) else {
+    let Some(first) = lines.iter().position(|line| !line.is_title()) else {
         return Err(Remark::error(1, first_line::ADVICE));
     };
     let first = lines.remove(first);
-    let cast = first_line::read(lab, &first, &lines)?;
+    let (cast, mut warnings) = first_line::read(lab, &first, &lines)?;
     let read_line = |line: &SourceLine| ReadLine {
         number: line.number,
         indent: line.indent,
         statement: read_statement(&cast, line),
     };
-    let lines = lines.iter().map(read_line).collect();
-    Ok(Script { cast, first_line: first.number, lines })
+    let read: Vec<ReadLine> = lines.iter().map(read_line).collect();
+    warnings.extend(doubts::about(&lines, &read));
+    Ok(Script { cast, first_line: first.number, lines: read, warnings })
 }
 
 fn read_statement(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {

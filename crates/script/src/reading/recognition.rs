@@ -1,116 +1,207 @@
-//! Tells a script from a scenario file, a diagram or a log.
+//! Tells a script from a scenario file, a diagram, a log or a mail.
+//!
+//! The page has to know this before it loads the protocol. So each part of the reader is asked
+//! whether a line has its form, which needs only the protocol's words. Only lines that none of them
+//! knows count against a text, and so a script that plays is recognised whatever its texts say.
 
 use super::lines::{self, SourceLine};
-use super::words::{self, Words};
+use super::ranges::{self, Range};
+use super::words::{self, Word, Words};
+use super::{actions, first_line, messages, role_words, story_lines};
+use crate::base::limits::BYTES_MAX;
+use crate::base::vocabulary::Vocabulary;
 
 /// How many lines are looked at.
 const LINES_READ: usize = 40;
+/// How many lines may follow a doubtful first line, if none of them is understood.
+const UNKNOWN_LINES_MAX: usize = 3;
+
+/// Finds the words of the protocol with this id or alias.
+type FindVocabulary<'a> = &'a dyn Fn(&str) -> Option<&'static Vocabulary>;
+
+/// What a line after the first looks like.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    /// It decides or checks the run.
+    Statement,
+    /// It tells the run. The quotations and lists of a mail look the same.
+    Story,
+    /// It is both a line of a script and one of a diagram, like `view: a b`.
+    Shared,
+    /// It is not understood, and has the marks of another format.
+    Foreign,
+    Unknown,
+}
+
+/// The first line.
+struct Opening<'a> {
+    line: &'a SourceLine,
+    vocabulary: Option<&'static Vocabulary>,
+    /// The words after the protocol.
+    names: Vec<Word>,
+}
 
 /// The name of the protocol that the first line of a script begins with.
 #[must_use]
 pub fn protocol_name(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> Option<String> {
     let first = lines::all(text).find(|line| line.text_after("title").is_none())?;
-    let words = words::split(&first.text).ok()?;
+    let words = first_line::split(&first).ok()?;
     Words(&words).take_name(|name| is_protocol(name).then(|| name.to_owned()))
 }
 
 /// Whether a text is meant as a script, be it a wrong one.
 #[must_use]
-pub fn is_script(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> bool {
-    let is_title = |it: &SourceLine| it.text_after("title").is_some_and(|it| !it.starts_with('='));
-    let lines: Vec<SourceLine> =
-        lines::all(text).filter(|line| !is_title(line)).take(LINES_READ).collect();
-    let Some((first, others)) = lines.split_first() else { return false };
-    let first_text = first.text.split(" #").next().unwrap_or_default();
-    let first_word = first_text.split(' ').next().unwrap_or_default();
-    let count = |test: &dyn Fn(&SourceLine) -> bool| others.iter().filter(|it| test(it)).count();
-    let (statements, foreign) = (count(&is_statement), count(&is_foreign));
-    if is_foreign(first)
-        || first_text.contains(['=', '>'])
-        || first_word.contains(['[', '/'])
-        || first_word.contains(':') && statements == 0
-        || foreign > statements
-    {
+pub fn is_script(text: &str, find: FindVocabulary<'_>) -> bool {
+    let lines = Vec::from_iter(lines::all(text).take(LINES_READ));
+    if lines.first().is_none_or(|first| first.text.len() > BYTES_MAX) {
         return false;
     }
-    let typical = statements + count(&|line| line.caption().is_some());
-    let begins_with_node = |line: &SourceLine| {
-        let word = line.text.split([' ', ':']).next().unwrap_or_default();
-        let is_numbered = word.strip_prefix('n').is_some_and(|it| it.parse::<u32>().is_ok());
-        is_numbered || first_text.split([' ', ',']).skip(1).any(|name| name == word)
-    };
-    let repeats = count(&|line| line.text_after(first_word).is_some());
-    match protocol_name(text, is_protocol) {
-        Some(_) if others.is_empty() => true,
-        Some(_) if 2 * repeats >= others.len() => false,
-        Some(_) => typical > 0 || others.len() < 4 || count(&begins_with_node) > 0,
-        None => first.caption().is_none() && statements > 0 && 2 * typical > others.len().max(2),
+    // The reader explains what is wrong with a script that was numbered or quoted.
+    let unmarked = lines.iter().map_while(|line| Some(line.list_mark()?.1));
+    let unmarked = Vec::from_iter(lines::all(&Vec::from_iter(unmarked).join("\n")));
+    are_script(&lines, find, false)
+        || !lines.iter().any(has_link) && are_script(&unmarked, find, true)
+}
+
+/// If the lines had marks, as those of a log have times, all of them have to be understood.
+fn are_script(lines: &[SourceLine], find: FindVocabulary<'_>, had_marks: bool) -> bool {
+    let (titles, lines): (Vec<&SourceLine>, Vec<&SourceLine>) =
+        lines.iter().partition(|line| line.text_after("title").is_some());
+    let Some((first, others)) = lines.split_first() else { return false };
+    let opening = Opening::of(first, find);
+    let forms = Vec::from_iter(others.iter().map(|line| opening.form_of(line)));
+    let count = |form: Form| forms.iter().filter(|it| **it == form).count();
+    let [statements, story, foreign, unknown] =
+        [Form::Statement, Form::Story, Form::Foreign, Form::Unknown].map(count);
+    let is_toml = titles.iter().any(|line| line.text.starts_with("title ="));
+
+    if had_marks || is_toml || opening.is_foreign() {
+        let is_understood = statements + story > 0 && foreign + unknown == 0;
+        opening.vocabulary.is_some() && is_understood && opening.may_list_nodes()
+    } else if foreign > statements {
+        false
+    } else if opening.vocabulary.is_none() {
+        statements > 0 && 2 * (statements + story) > others.len().max(2)
+    } else if statements > 0 {
+        true
+    } else if others.iter().any(|line| has_link(line)) {
+        opening.clearly_lists_nodes() && unknown == 0
+    } else if opening.first_word().contains(':') {
+        story > 0 && unknown == 0
+    } else {
+        let is_about_nodes = others.iter().any(|line| {
+            let text = line.list_mark().map_or(&*line.text, |(_, rest)| rest);
+            words::split(text).is_ok_and(|words| opening.begins_with_node(Words(&words)))
+        });
+        story > 0
+            || unknown == 0
+            || opening.may_list_nodes() && (is_about_nodes || unknown <= UNKNOWN_LINES_MAX)
     }
 }
 
-/// Whether a line has what logs, diagrams, scenario files and mails have: times, arrows, braces or
-/// links. Captions may have any of these, except a link to a run.
-fn is_foreign(line: &SourceLine) -> bool {
-    let text = line.text.split(" #").next().unwrap_or_default();
-    let is_time = |it: &[u8]| it[0].is_ascii_digit() && it[1] == b':' && it[2].is_ascii_digit();
-    match line.caption() {
-        Some(caption) => caption.contains("://") && caption.contains('#'),
-        None => {
-            text.as_bytes().windows(3).any(is_time)
-                || ["://", "->", "→", "{"].iter().any(|mark| text.contains(mark))
-        }
-    }
-}
-
-fn is_statement(line: &SourceLine) -> bool {
-    let starts = "expect|crash|restart|partition|heal|wait|set|seed|deliver|round|write|propose";
-    let has_keywords = |words: Vec<_>| {
+impl<'a> Opening<'a> {
+    fn of(line: &'a SourceLine, find: FindVocabulary<'_>) -> Self {
+        let words = first_line::split(line).unwrap_or_default();
         let mut words = Words(&words);
-        let within = "times out|time out|only to|is lost|is late|at";
-        words.split_at(within).is_some() && !line.text.contains([':', '>']) || words.take(starts)
-    };
-    !is_foreign(line) && words::split(&line.text).is_ok_and(has_keywords)
+        let vocabulary = words.take_name(find);
+        Self { line, vocabulary, names: ranges::expanded(words.0) }
+    }
+
+    fn first_word(&self) -> &str {
+        self.line.text.split(' ').next().unwrap_or_default()
+    }
+
+    fn is_foreign(&self) -> bool {
+        let has_sign = |word: &Word| word.unquoted().is_some_and(|it| it.contains(['=', '>']));
+        self.first_word().contains(['[', '{', '/'])
+            || self.names.iter().any(has_sign)
+            || has_foreign_mark(self.line)
+    }
+
+    /// Whether it is no sentence such as "cache sends m to db", and has no vector clock.
+    fn may_list_nodes(&self) -> bool {
+        !self.names.iter().any(first_line::is_keyword) && !self.line.text.contains("\":")
+    }
+
+    /// Whether it is no heading either, such as "Raft homework".
+    fn clearly_lists_nodes(&self) -> bool {
+        let is_name = |word: &Word| {
+            let is_prose = word.text.len() > 2 && word.text.chars().all(char::is_lowercase);
+            !is_prose || role_words::is_role(word)
+        };
+        match &self.names[..] {
+            [] => false,
+            [only] => only.number().is_some(),
+            names => names.iter().all(is_name),
+        }
+    }
+
+    fn begins_with_node(&self, mut words: Words<'_>) -> bool {
+        let is_node = |name: &str| {
+            self.names.iter().any(|known| known.text.eq_ignore_ascii_case(name))
+                || matches!(ranges::numbered(name), Some(("n" | "N", _)))
+        };
+        is_node(words.first_text())
+            || Range::at_start(words.0).is_some_and(|range| is_node(&range.first))
+            || words.take("the leader|leader|all|everyone")
+    }
+
+    fn form_of(&self, line: &SourceLine) -> Form {
+        let words = words::split(&line.text).unwrap_or_default();
+        let is_second = |marks: &str| Words(words.get(1..).unwrap_or_default()).take(marks);
+        let (is_story, words) = (story_lines::is_story_line(line), Words(&words));
+        if line.caption().is_some() {
+            Form::Story
+        } else if is_second(":|->|-->|→") && (is_story || actions::has_keyword(words)) {
+            Form::Shared
+        } else if is_story {
+            Form::Story
+        } else if !is_second("->|-->|→") && self.is_statement(words) {
+            Form::Statement
+        } else if has_foreign_mark(line) || line.text_after(self.first_word()).is_some() {
+            Form::Foreign
+        } else {
+            Form::Unknown
+        }
+    }
+
+    fn is_statement(&self, words: Words<'_>) -> bool {
+        if actions::has_keyword(words) {
+            return true;
+        }
+        if words.split_at(":").is_some() {
+            let has_states = self.vocabulary.is_some_and(|it| !it.states.is_empty());
+            return has_states && self.begins_with_node(words);
+        }
+        let is_request = match self.vocabulary {
+            Some(vocabulary) => actions::has_request(vocabulary, words),
+            None => {
+                words.split_at("at").is_some_and(|(_, node)| self.begins_with_node(node)) || {
+                    words
+                }
+                .take("write|propose")
+            }
+        };
+        is_request
+            || messages::has_fate(words)
+            || self.begins_with_node(words) && actions::has_predicate(self.vocabulary, words)
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// Whether a line may have a link to a run.
+fn has_link(line: &SourceLine) -> bool {
+    let fragment = line.text.split_once("://").and_then(|(_, rest)| rest.split_once('#'));
+    fragment.is_some_and(|(_, fragment)| fragment.contains('='))
+}
 
-    fn is_meant(text: &str) -> bool {
-        is_script(text, &|name| ["raft", "cache", "election"].contains(&&*name.to_lowercase()))
-    }
-
-    #[test]
-    fn scripts_are_recognised_also_with_mistakes() {
-        for script in [
-            "raft 3",
-            "# Figure 8\ntitle Mine\nRaft A, B and C.\nA: 1 2\nB: 1",
-            "title Why x=1 is lost\nraft eu/1 eu/2 us/1\neu/1 times out",
-            "Raft: A B C\nA times out\nA -> B",
-            "raft 4\nn1: 1 1\nn2: 1\nn3: 1 2\nn4: 1",
-            "raft 3\n> See https://raft.github.io/ for more.",
-            "rafft A B C\nA times out\nexpect A is leader",
-            "A times out\ncrash B\nexpect no leader",
-        ] {
-            assert!(is_meant(script), "{script}");
-        }
-    }
-
-    #[test]
-    fn logs_diagrams_and_scenarios_are_no_scripts() {
-        for other in [
-            "raft 2024/01/02 12:00:00 INFO: 1 became leader at term 2",
-            "raft 1 starts\nraft 2 starts\nraft 1 times out",
-            "cache: a b\ndb: c",
-            "cache -> db",
-            "raft homework\nHere is mine: https://example.org/#p=raft",
-            "election\nA -> B: vote for me at once\nB -> A: yes",
-            "cache started\ncache {\"cache\":1}\nwrite at db\ndb {\"db\":1}",
-            "title = \"raft\"\nprotocol = \"raft\"",
-            "Dear all,\n> look at https://example.org/#p=raft\n> or https://example.org/",
-            "",
-        ] {
-            assert!(!is_meant(other), "{other}");
-        }
-    }
+/// Whether a line has a time, an arrow, a link or JSON, apart from its comment and its quotations.
+fn has_foreign_mark(line: &SourceLine) -> bool {
+    let text = [" #", " //"]
+        .iter()
+        .fold(&*line.text, |text, mark| text.split_once(mark).map_or(text, |(before, _)| before));
+    let text = String::from_iter(text.split(['"', '“', '”']).step_by(2));
+    let is_time = |it: &[u8]| it[0].is_ascii_digit() && it[1] == b':' && it[2].is_ascii_digit();
+    text.as_bytes().windows(3).any(is_time)
+        || ["://", "->", "→"].iter().any(|mark| text.contains(mark))
+        || text.split_once('{').is_some_and(|(_, inside)| inside.contains([':', '=']))
 }

@@ -4,14 +4,17 @@ use super::cast::{Cast, Who};
 use super::conditions::{self, Claim, NodeTest};
 use super::lines::SourceLine;
 use super::messages;
+use super::prose::{self, Prose};
 use super::statement::{Statement, StoryLine};
-use super::words::{self, Words, plain_letter};
+use super::words::{self, Words};
 use crate::base::wording::{list, quoted};
 use faultline_sim::Condition as Health;
 use serde_json::{Value, json};
 
 /// The outlines around what a caption names. A scenario hides them by not pointing.
 pub(crate) const EMPHASIS: &str = "emphasis";
+
+const EVERYTHING: &str = "everything|all";
 
 /// What `show` and `hide` take in every protocol: the words, and the name in a scenario.
 pub(crate) const PARTS: [(&str, &str); 16] = [
@@ -43,18 +46,9 @@ const TOOLS: [(&str, &str); 6] = [
     ("lost messages|losses", "drop"),
 ];
 
-type WithText = fn(String) -> StoryLine;
 type ReadWords = fn(&Cast<'_>, Words<'_>) -> Result<StoryLine, String>;
 
-/// The keywords that a text follows, and those that words follow.
-const TEXTS: [(&str, WithText); 6] = [
-    ("button", StoryLine::Button),
-    ("title", StoryLine::Title),
-    ("ask", StoryLine::Question),
-    ("because", StoryLine::Because),
-    ("task", StoryLine::Task),
-    ("hint", |text| StoryLine::TaskRule("hint", text.into())),
-];
+/// The keywords that words follow.
 const COMMANDS: [(&str, ReadWords); 6] = [
     ("view", read_view),
     ("show", |cast, words| read_parts(cast, words, true)),
@@ -66,24 +60,36 @@ const COMMANDS: [(&str, ReadWords); 6] = [
 
 /// `None` if the line is about the run itself.
 pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Option<Result<Statement, String>> {
-    let with_text = |text: &str, make: WithText| match text.is_empty() {
-        true => Err("the text is missing".to_owned()),
-        false => Ok(make(text.to_owned())),
-    };
-    let text = |(keyword, make): (&str, _)| {
-        let text = line.text_after(keyword).filter(|_| cast.node(keyword).is_none())?;
-        Some(with_text(text, make))
-    };
+    let begins_with_node = |kind: Prose| kind.keyword().is_some_and(|it| cast.node(it).is_some());
     let command = |(keyword, read): (&str, ReadWords)| {
         Some(words::split(line.text_after(keyword)?).and_then(|words| read(cast, Words(&words))))
     };
-    // Word processors turn a hyphen at the beginning of a line into a bullet.
-    let bullet = line.text.strip_prefix(|first| "-*•◦·".contains(plain_letter(first)));
-    let read = (line.caption().map(|caption| with_text(caption, StoryLine::Caption)))
-        .or_else(|| bullet.map(|answer| read_answer(cast, answer.trim_start())))
-        .or_else(|| TEXTS.into_iter().find_map(text))
-        .or_else(|| COMMANDS.into_iter().find_map(command))?;
+    let read = match prose::read(&line.text) {
+        Some((kind, text)) if !begins_with_node(kind) => read_prose(cast, kind, text),
+        _ => COMMANDS.into_iter().find_map(command)?,
+    };
     Some(read.map(Statement::Story))
+}
+
+/// Whether a line tells the run, in whichever protocol.
+pub(super) fn is_story_line(line: &SourceLine) -> bool {
+    prose::read(&line.text).is_some()
+        || COMMANDS.iter().any(|(keyword, _)| line.text_after(keyword).is_some())
+}
+
+fn read_prose(cast: &Cast<'_>, kind: Prose, text: &str) -> Result<StoryLine, String> {
+    let text = text.to_owned();
+    Ok(match kind {
+        Prose::Answer => read_answer(cast, &text)?,
+        _ if text.is_empty() => return Err("the text is missing".to_owned()),
+        Prose::Title => StoryLine::Title(text),
+        Prose::Caption => StoryLine::Caption(text),
+        Prose::Button => StoryLine::Button(text),
+        Prose::Question => StoryLine::Question(text),
+        Prose::Because => StoryLine::Because(text),
+        Prose::Task => StoryLine::Task(text),
+        Prose::Hint => StoryLine::TaskRule("hint", text.into()),
+    })
 }
 
 fn read_view(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String> {
@@ -111,25 +117,44 @@ fn read_list(
     Ok(found)
 }
 
-fn read_parts(cast: &Cast<'_>, mut words: Words<'_>, is_shown: bool) -> Result<StoryLine, String> {
+/// As in a line about fates, the names in pictures count only if the words need them.
+fn read_parts(cast: &Cast<'_>, words: Words<'_>, is_shown: bool) -> Result<StoryLine, String> {
+    read_parts_with(cast, words, is_shown, messages::take_name)
+        .or_else(|_| read_parts_with(cast, words, is_shown, messages::take_any_name))
+}
+
+fn read_parts_with(
+    cast: &Cast<'_>,
+    mut words: Words<'_>,
+    is_shown: bool,
+    take_name: messages::TakeName,
+) -> Result<StoryLine, String> {
     let mut parts = Vec::new();
     while !words.is_empty() || parts.is_empty() {
-        parts.extend(take_part(cast, &mut words)?);
+        // `hide everything` leaves the messages and fields, but `show everything` brings them back.
+        if is_shown && { words }.take(EVERYTHING) {
+            parts.extend(cast.about().messages.iter().map(|kind| ["message:", kind.id].concat()));
+            parts.extend(cast.facts.fields.iter().map(|id| ["field:", id].concat()));
+        }
+        parts.extend(take_part(cast, &mut words, take_name)?);
     }
     Ok(StoryLine::Show(parts, is_shown))
 }
 
 /// The names in a scenario of what the next words stand for.
-fn take_part(cast: &Cast<'_>, words: &mut Words<'_>) -> Result<Vec<String>, String> {
-    let (messages, fields) = (messages::names(cast), &cast.facts.fields);
-    if words.take("everything|all") {
+fn take_part(
+    cast: &Cast<'_>,
+    words: &mut Words<'_>,
+    take_name: messages::TakeName,
+) -> Result<Vec<String>, String> {
+    let fields = &cast.facts.fields;
+    if words.take(EVERYTHING) {
         Ok(PARTS.iter().map(|(_, part)| (*part).to_owned()).collect())
     } else if let Some((_, part)) = PARTS.iter().find(|(phrases, _)| words.take(phrases)) {
         Ok(vec![(*part).to_owned()])
-    } else if let Some(index) = cast.take_one_of(words, &messages) {
-        let kinds = messages::kinds_of(cast, messages[index]).into_iter();
+    } else if let Some((_, kinds)) = take_name(cast, words) {
         let id = |kind: u8| cast.about().messages[usize::from(kind)].id;
-        Ok(kinds.map(|kind| ["message:", id(kind)].concat()).collect())
+        Ok(kinds.into_iter().map(|kind| ["message:", id(kind)].concat()).collect())
     } else if let Some(index) = cast.take_one_of(words, fields) {
         Ok(vec![["field:", fields[index]].concat()])
     } else {
@@ -161,11 +186,15 @@ fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String>
     } else if words.take_end("is violated") {
         let property = conditions::read_property(cast, words)?;
         json!({ "broken": about.properties[usize::from(property)].id })
-    } else if let Some(Ok(Claim::Count {
-        count: count @ 1.., test: NodeTest::Role(role), ..
-    })) = conditions::read_count(cast, words)
+    } else if let Some(Ok(Claim::Count { count, is_exact, test: NodeTest::Role(role), .. })) =
+        conditions::read_count(cast, words)
+        && (count > 0 || is_exact)
     {
-        json!({ "role": about.roles[usize::from(role)].id, "nodes": count.min(1_000) })
+        let role = about.roles[usize::from(role)].id;
+        match count {
+            0 => json!({ "role": role, "nodes": 0, "nodes_max": 0 }),
+            _ => json!({ "role": role, "nodes": count.min(1_000) }),
+        }
     } else if let Some(goal) = read_health(cast, words) {
         goal
     } else {
@@ -191,19 +220,16 @@ fn read_health(cast: &Cast<'_>, words: Words<'_>) -> Option<Value> {
     }
 }
 
-/// Reads `Yes if x=1 is committed`. An answer that has "if" in its text needs quotation marks.
+/// Reads `Yes if x=1 is committed`.
 fn read_answer(cast: &Cast<'_>, line: &str) -> Result<StoryLine, String> {
-    let is_quote = |letter| plain_letter(letter) == '"';
-    let quotation = line.strip_prefix(is_quote).and_then(|rest| rest.split_once(is_quote));
-    let end = line.to_ascii_lowercase().find(" if ").unwrap_or(line.len());
-    let (text, rest) = quotation.unwrap_or(line.split_at(end));
+    let (text, rest) = prose::split_answer(line);
     let words = words::split(rest)?;
     let mut words = Words(&words);
     let condition = match words.take("if") {
         true => Some(conditions::read(cast, words)?),
         false => words.finish(None)?,
     };
-    match text.trim_end_matches(',') {
+    match text {
         "" => Err("the text of the answer is missing".to_owned()),
         text => Ok(StoryLine::Answer(text.to_owned(), condition)),
     }

@@ -2,6 +2,7 @@
 //!
 //! Capitals of keywords, commas, brackets, "and" and a final full stop make no difference.
 
+pub(crate) use super::prose::plain_letter;
 use crate::base::limits::WORDS_MAX;
 use crate::base::wording::quoted;
 
@@ -11,6 +12,18 @@ pub(crate) struct Word {
     pub(crate) text: String,
     /// In quotation marks it is never a keyword.
     is_quoted: bool,
+    /// What separates it from the word before.
+    pub(super) gap: Gap,
+}
+
+/// What separates two words. Of several, the last in this order counts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Gap {
+    Space,
+    And,
+    /// Or a semicolon.
+    Comma,
+    Bracket,
 }
 
 /// The words that are left to read.
@@ -25,7 +38,11 @@ pub(crate) fn split(line: &str) -> Result<Vec<Word>, String> {
     let plain: String = line.chars().map(plain_letter).collect();
     let (mut rest, mut words) = (plain.as_str(), Vec::new());
     loop {
-        rest = rest.trim_start_matches(separates);
+        let between;
+        (between, rest) = rest.split_at(rest.len() - rest.trim_start_matches(separates).len());
+        if between.ends_with(' ') && rest.starts_with("// ") {
+            break;
+        }
         let Some(first) = rest.chars().next().filter(|first| *first != '#') else { break };
         let quotation =
             rest[first.len_utf8()..].split_once(first).filter(|_| "\"'".contains(first));
@@ -33,7 +50,8 @@ pub(crate) fn split(line: &str) -> Result<Vec<Word>, String> {
             '|' | ':' | '=' => rest.split_at(1),
             _ => rest.split_at(rest.find(ends_word).unwrap_or(rest.len())),
         });
-        push(&mut words, Word { text: text.to_owned(), is_quoted: quotation.is_some() });
+        let gap = gap_after(words.last(), between);
+        push(&mut words, Word { text: text.to_owned(), is_quoted: quotation.is_some(), gap });
         if words.len() > WORDS_MAX {
             return Err(format!("a line has at most {WORDS_MAX} words"));
         }
@@ -44,6 +62,20 @@ pub(crate) fn split(line: &str) -> Result<Vec<Word>, String> {
     }
     words.retain(|word| !(word.is("and") || word.is("&") || word.is("")));
     Ok(words)
+}
+
+fn gap_after(word: Option<&Word>, between: &str) -> Gap {
+    let gap = if between.contains(['(', ')', '[', ']']) {
+        Gap::Bracket
+    } else if between.contains([',', ';']) {
+        Gap::Comma
+    } else {
+        Gap::Space
+    };
+    match word {
+        Some(word) if word.is("and") || word.is("&") => gap.max(word.gap).max(Gap::And),
+        _ => gap,
+    }
 }
 
 /// Adds a word. It joins the sides of `=`, spells out "isn't", and drops the ending of "A's".
@@ -69,28 +101,14 @@ fn ends_word(letter: char) -> bool {
     separates(letter) || "|:=".contains(letter)
 }
 
-/// The letter of ASCII that a typographic or a full-width one stands for.
-pub(crate) fn plain_letter(letter: char) -> char {
-    match letter {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        '“' | '”' | '„' | '«' | '»' | '「' | '」' => '"',
-        '‘' | '’' | '‚' | '`' => '\'',
-        '\u{2010}'..='\u{2015}' | '−' => '-',
-        '、' => ',',
-        '。' => '.',
-        '│' | '¦' => '|',
-        other => other,
-    }
-}
-
 impl Word {
     pub(crate) fn plain(text: String) -> Self {
-        Self { text, is_quoted: false }
+        Self { text, is_quoted: false, gap: Gap::Space }
     }
 
-    /// What stands before and after the dash of `S1-S3` or the points of `S1..S3`.
-    pub(crate) fn range(&self) -> Option<(&str, &str)> {
-        self.text.split_once("..").or(self.text.split_once('-')).filter(|_| !self.is_quoted)
+    /// Its text, unless it is in quotation marks.
+    pub(super) fn unquoted(&self) -> Option<&str> {
+        (!self.is_quoted).then_some(&self.text)
     }
 
     /// Whether it is this keyword.

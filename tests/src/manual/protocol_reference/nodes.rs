@@ -57,7 +57,7 @@ struct FieldUse {
     is_per_node: bool,
 }
 
-/// No table declares the fields of a node, so they are taken from the runs of the library.
+/// No table says which nodes keep a field and where, so that is taken from the runs of the library.
 fn fields(scenarios: &[Scenario]) -> BTreeMap<&'static str, FieldUse> {
     let mut fields: BTreeMap<_, FieldUse> = BTreeMap::new();
     for scenario in scenarios.iter().filter(|scenario| !scenario.is_swarm()) {

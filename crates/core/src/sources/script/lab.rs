@@ -8,13 +8,20 @@ use crate::scenario::input_validation::check_input;
 use crate::sources::library;
 use crate::sources::scenario_file::values::{read_knob, read_span};
 use crate::{Error, Input, Scenario, Span};
-use faultline_script::{Lab, ProtocolFacts, Vocabulary};
+use faultline_script::{Declarations, Lab, ProtocolFacts, Vocabulary};
 use faultline_sim::{ErasedValue, Run};
 use serde_json::Value;
 
 static VOCABULARIES: &[Vocabulary] = include!(concat!(env!("OUT_DIR"), "/vocabularies.rs"));
+static DECLARATIONS: &[(&str, Declarations)] =
+    include!(concat!(env!("OUT_DIR"), "/declarations.rs"));
 
 pub(super) struct TheLab;
+
+/// The words of the protocol with this id, which need not be loaded.
+pub(super) fn vocabulary(id: &str) -> Option<&'static Vocabulary> {
+    VOCABULARIES.iter().find(|vocabulary| vocabulary.protocol == id)
+}
 
 /// An error without the keys of the scenario, which the author of a script never sees.
 fn said(error: Error) -> String {
@@ -32,12 +39,17 @@ impl Lab for TheLab {
         let views = words::ids_starting_with(&prefix).filter_map(|id| id.strip_prefix(&prefix));
         Ok(ProtocolFacts {
             about: entry.about,
-            vocabulary: VOCABULARIES.iter().find(|it| it.protocol == entry.about.id),
+            vocabulary: vocabulary(entry.about.id),
             knobs: entry.knobs,
             settings: library::variant_settings(protocol_names::find(name)).map_err(said)?,
             fields: field_ids(entry.about).into_iter().filter(|id| *id != ROLE).collect(),
             views: std::iter::once("graph").chain(views).collect(),
         })
+    }
+
+    fn declarations(&self, protocol: &str) -> Declarations {
+        let found = DECLARATIONS.iter().find(|(id, _)| *id == protocol);
+        found.map(|(_, declarations)| *declarations).unwrap_or_default()
     }
 
     fn knob(&self, protocol: &str, name: &str, value: &str) -> Result<(String, u64), String> {

@@ -15,6 +15,8 @@ pub(crate) mod stored;
 pub use faultline_script::Glossary;
 pub use faultline_script::{BYTES_MAX, Line, Remark, RemarkKind};
 #[doc(hidden)]
+pub use faultline_script::{Continuation, LineKind, OutlineLine, first_line, title};
+#[doc(hidden)]
 pub use stored::enable_player;
 
 use crate::catalogue::protocol_names;
@@ -77,7 +79,7 @@ pub fn play(text: &str) -> Played {
 /// Whether a text is meant as a script, be it a wrong one.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
-    faultline_script::is_script(text, &is_protocol)
+    faultline_script::is_script(text, &|name| lab::vocabulary(protocol_names::find(name)?.id))
 }
 
 fn is_protocol(name: &str) -> bool {
@@ -119,6 +121,28 @@ pub fn in_link(text: &str) -> Option<String> {
 #[must_use]
 pub fn examples() -> &'static [(&'static str, &'static str)] {
     include!(concat!(env!("OUT_DIR"), "/script_examples.rs"))
+}
+
+/// The names of the protocols, as the examples spell them.
+#[doc(hidden)]
+#[must_use]
+pub fn protocol_suggestions() -> Vec<String> {
+    let name = |text| faultline_script::protocol_name(text, &is_protocol);
+    examples().iter().filter_map(|(_, text)| name(text)).collect()
+}
+
+/// What each line of a script is, without playing it.
+#[doc(hidden)]
+#[must_use]
+pub fn outline(text: &str) -> Vec<OutlineLine> {
+    faultline_script::outline(&TheLab, text)
+}
+
+/// What follows the `start` of a line. `above` has the lines before it, each with its line break.
+#[doc(hidden)]
+#[must_use]
+pub fn continuation(above: &str, start: &str) -> Continuation {
+    faultline_script::continuation(&TheLab, above, start)
 }
 
 /// The words and phrases that suit a line which begins with `start`, in a script with this text.

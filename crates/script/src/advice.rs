@@ -1,0 +1,73 @@
+//! Adds advice to a script that was played: the reader's warnings, and a line that would help.
+//!
+//! In a script a leader sends no heartbeats by itself, which authors forget more often than
+//! anything else. They are suggested only after the script has been tried with them.
+
+use crate::base::lab::Lab;
+use crate::base::report::{Remark, RemarkKind};
+use crate::playing::{self, Outcome};
+use crate::reading::patterns::as_word;
+use crate::reading::statement::Statement;
+use crate::reading::{self, Script, lines};
+
+const HEARTBEATS: &str = "sends heartbeats";
+/// How often they are tried. A leader may take entries for lost only at the second.
+const REPETITIONS: [&str; 3] = ["", " twice", " three times"];
+/// Each try plays the script again, so a run that lasts longer gets no suggestion.
+const NODE_MICROSECONDS_MAX: u64 = 30_000_000;
+
+/// Plays a script as far as it can be played.
+pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
+    let script = match reading::read(lab, text) {
+        Ok(script) => script,
+        Err(error) => return playing::refused(error),
+    };
+    let mut outcome = playing::play(&script, text);
+    let duration = outcome.lines.last().map_or(0, |line| line.at.0);
+    if duration * script.cast.names.len() as u64 <= NODE_MICROSECONDS_MAX
+        && let Some(remark) = outcome.remarks.iter_mut().find(|it| may_need_heartbeats(&script, it))
+    {
+        remark.text.extend(missing_heartbeats(&script, text, remark.line));
+    }
+    for warning in script.warnings {
+        let index = outcome.remarks.partition_point(|remark| remark.line < warning.line);
+        outcome.remarks.insert(index, warning);
+    }
+    outcome
+}
+
+fn may_need_heartbeats(script: &Script<'_>, remark: &Remark) -> bool {
+    let line = script.lines.iter().find(|line| line.number == remark.line);
+    let is_about_run = match line.map(|line| &line.statement) {
+        Some(Ok(Statement::Expect(_))) => remark.kind == RemarkKind::Fails,
+        Some(Ok(Statement::Fate(_))) => remark.text.starts_with("no "),
+        _ => false,
+    };
+    let mut phrases = script.cast.vocabulary.phrases.iter();
+    is_about_run && phrases.any(|(spellings, _)| spellings.starts_with(HEARTBEATS))
+}
+
+/// The end of the remark about a line, if that line works once the leader has sent heartbeats.
+fn missing_heartbeats(script: &Script<'_>, text: &str, number: usize) -> Option<String> {
+    let mut tried = Vec::from_iter(
+        lines::all(text)
+            .take_while(|line| line.number <= number)
+            .map(|line| " ".repeat(line.indent) + &line.text),
+    );
+    let (cast, position) = (&script.cast, tried.len() - 1);
+    for times in REPETITIONS {
+        tried.insert(position, ["the leader ", HEARTBEATS].concat());
+        let text = tried.join("\n");
+        let changed = reading::read(cast.lab, &text).ok()?;
+        let Outcome { scenario, lines, remarks } = playing::play(&changed, &text);
+        let is_fine = |remark: &Remark| remark.line <= position || remark.kind == RemarkKind::Holds;
+        if lines.len() == tried.len() && remarks.iter().all(is_fine) {
+            let scenario = scenario?;
+            let timeout = scenario["inputs"].as_array()?.iter().rfind(|it| it["do"] == "fire")?;
+            let leader = cast.nodes().find(|node| timeout["node"] == node.to_string().as_str())?;
+            let leader = as_word(cast.name(leader));
+            return Some(format!("; add “{leader} {HEARTBEATS}”{times} before this line"));
+        }
+    }
+    None
+}

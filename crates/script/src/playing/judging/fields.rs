@@ -1,0 +1,112 @@
+//! Checks the fields of nodes. A field that a node lacks, or has lost in a crash, has no value.
+
+use super::{Finding, Stage, unrequested};
+use crate::base::wording::{list, quoted};
+use crate::reading::cast::Who;
+use crate::reading::node_tests::FieldTest;
+use crate::reading::values::{Wanted, tokens};
+use faultline_kernel::inspection::WholeValue;
+use faultline_kernel::{NodeId, Value};
+
+const NO_LEADER: &str = "there is no leader at this point";
+
+/// Why a test of these nodes cannot be checked now.
+pub(super) fn doubt(stage: &Stage<'_>, nodes: &[Who], test: &FieldTest) -> Option<String> {
+    let FieldTest { id, of, readings } = test;
+    if of.contains(&Who::Leader) && stage.leader().is_none() {
+        return Some(NO_LEADER.to_owned());
+    }
+    if let [Who::Node(node)] = nodes
+        && of == nodes
+        && stage.world().whole_field(*node, id).iter().all(|value| value.of != Some(*node))
+    {
+        return Some(format!("{} has {id} only for other nodes", stage.cast.name(*node)));
+    }
+    let reason = doubt_about_value(stage, readings)?;
+    // A value that no request has brought can be one that a node starts with.
+    let is_held = stage.cast.nodes().any(|node| has_value(stage, node, test, &[], true).0);
+    (!is_held).then_some(reason)
+}
+
+/// Why none of the readings of a value makes sense in this run.
+pub(super) fn doubt_about_value(stage: &Stage<'_>, readings: &[Wanted]) -> Option<String> {
+    let doubt = |wanted: &Wanted| match wanted {
+        Wanted::Node(Who::Leader) if stage.leader().is_none() => Some(NO_LEADER.to_owned()),
+        Wanted::Text(text) => unrequested(stage, text, &stage.texts),
+        Wanted::Letters(text) => {
+            let is_new = |letter: &char| stage.texts.iter().all(|known| !known.contains(*letter));
+            let new = letters(text).chars().find(is_new)?;
+            Some(["no line requests a text with ", &quoted(&new.to_string())].concat())
+        }
+        _ => None,
+    };
+    readings.iter().map(doubt).collect::<Option<Vec<String>>>()?.pop()
+}
+
+/// Whether a node has the value for these peers, or without any for all that it has values for.
+pub(super) fn has_value(
+    stage: &Stage<'_>,
+    node: NodeId,
+    test: &FieldTest,
+    peers: &[NodeId],
+    is_one_enough: bool,
+) -> Finding {
+    let mut values = stage.world().whole_field(node, test.id);
+    let mut about = Vec::from_iter(peers.iter().copied().map(Some));
+    if about.is_empty() {
+        about.extend(values.iter().map(|value| value.of));
+        about.extend(values.is_empty().then_some(None));
+        about.dedup();
+    } else {
+        values.retain(|value| about.contains(&value.of));
+        about.retain(|peer| *peer != Some(node) || values.iter().any(|it| it.of == *peer));
+    }
+    let has_it = |peer: &Option<NodeId>| {
+        let values = values.iter().filter(|value| value.of == *peer);
+        is_among(stage, &test.readings, &Vec::from_iter(values.map(|value| &value.parts[..])))
+    };
+    let passes = about.iter().any(has_it) && (is_one_enough || about.iter().all(has_it));
+    let describe = |value: &WholeValue| match value.of {
+        Some(peer) => [&written(stage, &value.parts), " for ", stage.cast.name(peer)].concat(),
+        None => written(stage, &value.parts),
+    };
+    let (all, id) = (list(&Vec::from_iter(values.iter().map(describe))), test.id.replace('-', " "));
+    (passes, if all.is_empty() { format!("has no {id}") } else { format!("has {id} {all}") })
+}
+
+/// Whether a value, in any of its readings, is among those of a field.
+pub(super) fn is_among(stage: &Stage<'_>, readings: &[Wanted], values: &[&[Value]]) -> bool {
+    let has = |value: Value| values.contains(&&[value][..]);
+    let texts = || values.iter().filter(|it| !it.is_empty()).map(|parts| written(stage, parts));
+    readings.iter().any(|wanted| match wanted {
+        Wanted::Nothing => values.iter().all(|parts| parts.is_empty()),
+        Wanted::Node(Who::Node(node)) => has(Value::Node(*node)),
+        Wanted::Node(_) => stage.leader().is_some_and(|leader| has(Value::Node(leader))),
+        Wanted::Nodes { parts, is_ordered: true } => values.contains(&&parts[..]),
+        Wanted::Nodes { parts, .. } => values.iter().any(|value| has_same_groups(parts, value)),
+        Wanted::Span(span) => has(Value::Span(*span)),
+        Wanted::Word(word) => texts().any(|text| text == *word),
+        Wanted::Text(wanted) => texts().any(|text| text == *wanted),
+        Wanted::Letters(wanted) => texts().any(|text| letters(&text) == letters(wanted)),
+        Wanted::Values(all) => all.iter().all(|one| texts().any(|text| tokens(&text) == *one)),
+    })
+}
+
+/// The commas and the exact spaces of a script's line are gone when it is read.
+fn letters(text: &str) -> String {
+    text.replace([' ', ','], "")
+}
+
+/// Whether two lists differ only in the order of the nodes between their signs.
+fn has_same_groups(wanted: &[Value], actual: &[Value]) -> bool {
+    let is_sign = |part: &Value| matches!(part, Value::Word(_));
+    let mut groups = wanted.split_inclusive(is_sign).zip(actual.split_inclusive(is_sign));
+    wanted.len() == actual.len()
+        && groups.all(|(wanted, actual)| actual.iter().all(|part| wanted.contains(part)))
+}
+
+fn written(stage: &Stage<'_>, parts: &[Value]) -> String {
+    let Some(first) = parts.first() else { return stage.written(Value::Nothing) };
+    let separator = if matches!(first, Value::Label(_)) { "" } else { " " };
+    Vec::from_iter(parts.iter().map(|part| stage.written(*part))).join(separator)
+}

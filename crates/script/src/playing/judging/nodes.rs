@@ -1,0 +1,133 @@
+//! Checks what a condition says about some nodes, or about their number.
+
+use super::{Finding, Stage, Tense, fields, logs};
+use crate::base::declarations::look_up;
+use crate::base::wording::{list, list_with};
+use crate::reading::cast::Who;
+use crate::reading::conditions::NodeTest;
+use faultline_kernel::{NodeId, Value};
+use faultline_sim::Condition as Health;
+
+/// How a test is meant.
+#[derive(Clone, Copy)]
+struct Sense {
+    tense: Tense,
+    /// A denial about several peers is about each of them, as one about several nodes is.
+    is_denied: bool,
+    /// Whether the protocol's `role_field` counts. A wait reads it only for nodes that are to reach
+    /// a role, because a count or a denial would stop elsewhere than in a stored script.
+    reads_role_field: bool,
+}
+
+impl Sense {
+    fn new(tense: Tense, is_denied: bool) -> Self {
+        Self { tense, is_denied, reads_role_field: tense == Tense::SoFar }
+    }
+}
+
+pub(crate) fn health_word(health: Health) -> &'static str {
+    match health {
+        Health::Up => "running",
+        Health::Down => "down",
+        Health::Paused => "paused",
+    }
+}
+
+/// What speaks against each of these nodes passing a test, or against each failing it.
+pub(super) fn each(
+    stage: &mut Stage<'_>,
+    nodes: &[Who],
+    test: &NodeTest,
+    is_wanted: bool,
+    tense: Tense,
+) -> Result<Option<String>, String> {
+    let nodes = match stage.nodes(nodes) {
+        Ok(nodes) => nodes,
+        Err(no_leader) => return Ok(Some(no_leader)),
+    };
+    let mut sense = Sense::new(tense, !is_wanted);
+    sense.reads_role_field |= is_wanted;
+    let findings = test_all(stage, &nodes, test, sense)?.into_iter();
+    let wrong = findings.filter(|(passes, _)| *passes != is_wanted).map(|(_, fact)| fact);
+    Ok(Some(list(&Vec::from_iter(wrong))).filter(|facts| !facts.is_empty()))
+}
+
+/// What speaks against "not all pass a test", or against "not all fail it".
+pub(super) fn not_all(
+    stage: &mut Stage<'_>,
+    test: &NodeTest,
+    is_wanted: bool,
+    tense: Tense,
+) -> Result<Option<String>, String> {
+    let nodes = Vec::from_iter(stage.cast.nodes());
+    let findings = test_all(stage, &nodes, test, Sense::new(tense, !is_wanted))?;
+    let is_true_of_all = findings.iter().all(|(passes, _)| *passes == is_wanted);
+    Ok(is_true_of_all.then(|| list(&Vec::from_iter(findings.iter().map(|(_, fact)| fact)))))
+}
+
+/// How many nodes pass a test, as a number and in words.
+pub(super) fn count(
+    stage: &mut Stage<'_>,
+    test: &NodeTest,
+    is_denied: bool,
+    tense: Tense,
+) -> Result<(u64, String), String> {
+    let nodes = Vec::from_iter(stage.cast.nodes());
+    let findings = nodes.iter().zip(test_all(stage, &nodes, test, Sense::new(tense, is_denied))?);
+    let passing = findings.filter(|(_, (passes, _))| *passes);
+    let names = Vec::from_iter(passing.map(|(node, _)| stage.cast.name(*node)));
+    let id = |role: &u8| stage.cast.about().roles[usize::from(*role)].id;
+    let fact = match (test, names.len()) {
+        (NodeTest::Role(role), 0) => ["no node is ", id(role)].concat(),
+        (NodeTest::Role(role), _) => [&list_with(&names, "is", "are"), " ", id(role)].concat(),
+        (_, 0) => "this is true of no node".to_owned(),
+        (_, count) => format!("this is true of {count}: {}", list(&names)),
+    };
+    Ok((names.len() as u64, fact))
+}
+
+fn test_all(
+    stage: &mut Stage<'_>,
+    nodes: &[NodeId],
+    test: &NodeTest,
+    sense: Sense,
+) -> Result<Vec<Finding>, String> {
+    let peers = if let NodeTest::Field(test) = test { stage.nodes(&test.of)? } else { Vec::new() };
+    let is_one_enough = sense.is_denied && sense.tense == Tense::SoFar;
+    let mut findings = Vec::new();
+    for &node in nodes {
+        let (name, health) = (stage.cast.name(node), stage.world().condition(node));
+        let (passes, fact) = match test {
+            NodeTest::Health(wanted) => (health == *wanted, ["is ", health_word(health)].concat()),
+            NodeTest::Role(role) => has_role(stage, node, *role, sense),
+            NodeTest::Log(wanted) => logs::has_log(stage, node, wanted)?,
+            NodeTest::Field(test) => fields::has_value(stage, node, test, &peers, is_one_enough),
+            NodeTest::Senseless(_) => (false, String::new()),
+        };
+        findings.push((passes, [name, " ", stage.cast.phrase_for(&fact)].concat()));
+    }
+    Ok(findings)
+}
+
+fn has_role(stage: &Stage<'_>, node: NodeId, role: u8, sense: Sense) -> Finding {
+    let (world, declared) = (stage.world(), stage.cast.declared());
+    let wanted = stage.cast.about().roles[usize::from(role)].id;
+    let current = stage.role(&world.node_view(node));
+    let is_down = world.condition(node) == Health::Down;
+    let lists = |table, key, id| look_up::<&[&str]>(table, key).is_some_and(|it| it.contains(&id));
+    let has_it = match sense.tense {
+        Tense::Present => current == wanted && !is_down,
+        Tense::SoFar if is_down && !declared.lasting_roles.contains(&wanted) => false,
+        Tense::SoFar => {
+            current == wanted
+                || lists(declared.role_includes, wanted, current)
+                || lists(declared.class_roles, world.members()[node.index()].class, wanted)
+        }
+    };
+    let is_in_field =
+        |id| world.whole_field(node, id).iter().any(|value| value.parts == [Value::Word(wanted)]);
+    if has_it || (sense.reads_role_field && declared.role_field.is_some_and(is_in_field)) {
+        return (true, ["is ", wanted].concat());
+    }
+    (false, ["is ", if is_down { "down" } else { current }].concat())
+}

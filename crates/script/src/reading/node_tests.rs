@@ -1,0 +1,180 @@
+//! Reads what a condition says about nodes: `is leader`, `does not have term 3`.
+
+use super::cast::{Cast, Who};
+use super::values::{self, Wanted};
+use super::words::Words;
+use crate::base::declarations::look_up;
+use crate::base::wording::{is_shown_as, quoted};
+use faultline_sim::Condition as Health;
+
+pub(crate) enum NodeTest {
+    Role(u8),
+    Health(Health),
+    /// Each entry by its term or its command.
+    Log(Vec<String>),
+    Field(FieldTest),
+    /// It cannot be true of any node in any run, for this reason.
+    Senseless(String),
+}
+
+pub(crate) struct FieldTest {
+    pub(crate) id: &'static str,
+    /// The other nodes that it is about.
+    pub(crate) of: Vec<Who>,
+    /// The readings of the value, of which there is at least one.
+    pub(crate) readings: Vec<Wanted>,
+}
+
+const HEALTH: [(&str, Health); 3] =
+    [("up|running", Health::Up), ("down|crashed", Health::Down), ("paused", Health::Paused)];
+
+const VERBS: &str = "is|are|has|have";
+const ONE_THING: &str = "a condition checks one thing; write a line for each";
+
+/// Reads a test in general words or in a phrase of the protocol, and whether nodes are to pass it.
+pub(super) fn read(cast: &Cast<'_>, words: Words<'_>) -> Result<(NodeTest, bool), String> {
+    if let Some(general) = cast.rephrased(words)
+        && let test = read_general(cast, Words(&general))
+        && (shown_role(cast, words).is_none() || has_sense(&test))
+    {
+        return test.map(|test| (test, true));
+    }
+    let (mut rest, mut verb) = (words, &words.0[..0]);
+    if rest.take(VERBS) {
+        verb = &words.0[..1];
+    }
+    rest.take("still|now");
+    let is_wanted = !rest.take("not|no longer|does not|do not|did not");
+    rest.take("yet");
+    let plain = [verb, rest.0].concat();
+    if let Some(role) = shown_role(cast, Words(&plain)) {
+        return Ok((role, is_wanted));
+    }
+    let general = cast.rephrased(Words(&plain)).unwrap_or(plain);
+    // The name of a role can itself begin with "not", as in "not a member".
+    let as_role = |error| whole_role(cast, words).map(|role| (role, true)).ok_or(error);
+    read_general(cast, Words(&general)).map(|test| (test, is_wanted)).or_else(as_role)
+}
+
+fn has_sense(test: &Result<NodeTest, String>) -> bool {
+    !matches!(test, Err(_) | Ok(NodeTest::Senseless(_)))
+}
+
+fn role_ids(cast: &Cast<'_>) -> Vec<&'static str> {
+    cast.about().roles.iter().map(|role| role.id).collect()
+}
+
+fn take_role(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<NodeTest> {
+    u8::try_from(cast.take_one_of(words, &role_ids(cast))?).ok().map(NodeTest::Role)
+}
+
+/// The role whose id or shown name is all of these words, with or without "is".
+pub(super) fn whole_role(cast: &Cast<'_>, words: Words<'_>) -> Option<NodeTest> {
+    let mut rest = words;
+    rest.take("is|are");
+    let by_id = take_role(cast, &mut rest);
+    if by_id.is_some() && rest.is_empty() { by_id } else { shown_role(cast, words) }
+}
+
+/// The role that pictures call so: `is a pre-candidate`, `has a value`, `has no posts`.
+fn shown_role(cast: &Cast<'_>, mut words: Words<'_>) -> Option<NodeTest> {
+    if words.take("is|are") {
+        words.take("a|an|the");
+    }
+    let has = words.take("has|have");
+    let is_meant = |name: &str| match name.strip_prefix("has ") {
+        Some(rest) => has && is_shown_as(&words.text(), rest),
+        None => (!has || name.starts_with("no ")) && is_shown_as(&words.text(), name),
+    };
+    let (_, id) = cast.declared().shown_roles.iter().find(|(name, _)| is_meant(name))?;
+    let index = role_ids(cast).iter().position(|known| known == id)?;
+    u8::try_from(index).ok().map(NodeTest::Role)
+}
+
+fn read_general(cast: &Cast<'_>, mut words: Words<'_>) -> Result<NodeTest, String> {
+    if words.take("is|are") {
+        words.take("a|an|the");
+        if let Some((_, health)) = HEALTH.iter().find(|(names, _)| words.are(names)) {
+            return Ok(NodeTest::Health(*health));
+        }
+        let written = words.text();
+        let role = take_role(cast, &mut words);
+        let role = role.ok_or_else(|| cast.unknown("role", &written, &role_ids(cast)))?;
+        return words.finish(role).map_err(|text| [&text, "; ", ONE_THING].concat());
+    }
+    if !words.take("has|have") {
+        return Err(format!("after the nodes comes “is” or “has”, not {}", quoted(&words.text())));
+    }
+    let test = read_log(cast, words).map_or_else(|| read_field(cast, words), Ok);
+    // Only a word of the protocol, such as "has left", can have a verb in it.
+    let is_word = |field: &FieldTest| matches!(field.readings[..], [Wanted::Word(_)]);
+    let has_word = matches!(&test, Ok(NodeTest::Field(field)) if is_word(field));
+    if words.split_at(VERBS).is_some() && !has_word { Err(ONE_THING.to_owned()) } else { test }
+}
+
+fn read_log(cast: &Cast<'_>, mut words: Words<'_>) -> Option<NodeTest> {
+    if !cast.vocabulary.has_logs {
+        return None;
+    }
+    if words.are("no log|an empty log|empty logs|log empty") {
+        return Some(NodeTest::Log(Vec::new()));
+    }
+    let is_field = cast.take_one_of(&mut { words }, &cast.facts.fields).is_some();
+    if is_field || !words.take("the log|logs|log") {
+        return None;
+    }
+    Some(match words.0 {
+        [] => NodeTest::Senseless("list the entries of the log, or write “has no log”".to_owned()),
+        entries => NodeTest::Log(entries.iter().map(|entry| entry.text.clone()).collect()),
+    })
+}
+
+/// Reads `commit index 2` or `next index 3 for B`.
+fn read_field(cast: &Cast<'_>, words: Words<'_>) -> Result<NodeTest, String> {
+    // These include the fields of messages, about which a script that plays may ask in vain.
+    let fields = &cast.facts.fields;
+    // `term=3` is one word.
+    let spaced = super::words::split(&words.text().replacen('=', " ", 1))?;
+    let mut words = words;
+    let field = cast.take_one_of(&mut words, fields).or_else(|| {
+        let mut rest = Words(&spaced);
+        cast.take_one_of(&mut rest, fields).inspect(|_| words = rest)
+    });
+    let unknown = || cast.unknown("field", words.first_text(), &cast.declared().field_ids());
+    let id = fields[field.ok_or_else(unknown)?];
+    let (value, of) = match words.split_at("for") {
+        Some((value, of)) => (value, cast.only_nodes(of)?),
+        None => (words, Vec::new()),
+    };
+    if value.is_empty() {
+        return Err(format!("the value of {id} is missing"));
+    }
+    Ok(check_field(cast, id, of, value).map_or_else(NodeTest::Senseless, NodeTest::Field))
+}
+
+/// Checks a field and its value against what the protocol declares.
+fn check_field(
+    cast: &Cast<'_>,
+    id: &'static str,
+    of: Vec<Who>,
+    value: Words<'_>,
+) -> Result<FieldTest, String> {
+    let declared = cast.declared();
+    let forms = match (look_up(declared.fields, id), look_up(declared.peer_fields, id)) {
+        (_, Some(forms)) => forms,
+        (Some(forms), None) if of.is_empty() => forms,
+        (Some(_), None) => {
+            return Err(format!("{id} is not about another node, so leave out “for”"));
+        }
+        (None, None) => {
+            let known = cast.lab.nearest_first(id, &declared.field_ids());
+            return Err(format!("only messages have the field {id}; nodes have {known}"));
+        }
+    };
+    let readings = values::read(cast, forms, value);
+    if readings.is_empty() {
+        let (forms, value) = (values::described(forms), quoted(&value.text()));
+        return Err(format!("{id} is {forms}, and never {value}"));
+    }
+    Ok(FieldTest { id, of, readings })
+}

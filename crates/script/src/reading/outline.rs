@@ -1,0 +1,145 @@
+//! Tells editors and tours what the lines of a script are, so that they need no parser of their
+//! own. It also works for a script that cannot be played.
+
+use super::lines::{self, SourceLine};
+use super::prose::{self, Prose};
+use super::recognition::protocol_name;
+use super::statement::Statement;
+use super::words::{Word, Words};
+use crate::base::lab::Lab;
+use std::cell::LazyCell;
+
+/// The keywords that stand out at the beginning of a line, and those that stand out within one.
+const FIRST_KEYWORDS: &str = "crash|restart|pause|resume|partition|isolate|cut|heal|deliver|\
+    wait until|wait|expect|set|seed|view|show|hide|goal|using|within|round|request";
+const INNER_KEYWORDS: &str =
+    "times out|time out|only to|is lost|are lost|is late|are late|picks|loses its disk";
+
+/// A line that is neither empty nor a comment.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct OutlineLine {
+    /// Its number in the text, from 1.
+    pub number: usize,
+    /// What it is.
+    pub kind: LineKind,
+    /// Its text, with single spaces.
+    pub text: String,
+    /// The indices of its keywords, among the words that spaces separate.
+    pub keywords: Vec<usize>,
+}
+
+/// What a line is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum LineKind {
+    /// It names the protocol and the nodes.
+    First,
+    /// A caption, a question or a task: the story stops there.
+    Step,
+    /// Any other text for the reader, such as the title or an answer.
+    Text,
+    /// It is written in the words of the grammar, like an action or an expectation.
+    Statement,
+}
+
+/// What comes next in a line that is being typed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Continuation {
+    /// The name of a protocol.
+    Protocol,
+    /// Whatever the author likes: prose, a comment or the names of nodes.
+    FreeText,
+    /// Words of the grammar, without which the line cannot be read.
+    RequiredWords,
+    /// Words of the grammar, although the line can be read as it is.
+    OptionalWords,
+}
+
+/// The title of a script, if it has one.
+#[must_use]
+pub fn title(text: &str) -> Option<String> {
+    lines::all(text).find_map(|line| line.text_after("title").map(str::to_owned))
+}
+
+/// The line that names the protocol, or should.
+#[must_use]
+pub fn first_line(text: &str) -> Option<String> {
+    lines::all(text).find(|line| !line.is_title()).map(|line| line.text)
+}
+
+/// The lines of a script; none if it is too long.
+pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
+    let lines = lines::split(text).unwrap_or_default();
+    let first = lines.iter().find(|line| !line.is_title()).map(|line| line.number);
+    let first_keywords = first_keywords(lab, text);
+    // A node or a message may be called `hint` or `ask`, which only the protocol can tell.
+    let script = LazyCell::new(|| super::read(lab, text));
+    let is_about_run = |number: usize| {
+        let mut lines = script.iter().flat_map(|script| &script.lines);
+        let statement = lines.find(|line| line.number == number).map(|line| &line.statement);
+        !matches!(statement, None | Some(Err(_) | Ok(Statement::Story(_))))
+    };
+    let describe = |SourceLine { number, text, .. }: SourceLine| {
+        let (kind, keywords) = match prose::read(&text).map(|(kind, _)| kind) {
+            _ if Some(number) == first => (LineKind::First, vec![0]),
+            Some(Prose::Caption) => (LineKind::Step, Vec::new()),
+            Some(Prose::Answer) => (LineKind::Text, Vec::new()),
+            Some(Prose::Title) => (LineKind::Text, vec![0]),
+            Some(Prose::Question | Prose::Task) if !is_about_run(number) => {
+                (LineKind::Step, vec![0])
+            }
+            Some(_) if !is_about_run(number) => (LineKind::Text, vec![0]),
+            _ => (LineKind::Statement, keywords_in(&text, &first_keywords)),
+        };
+        OutlineLine { number, kind, text, keywords }
+    };
+    lines.into_iter().map(describe).collect()
+}
+
+/// [`FIRST_KEYWORDS`], and the verbs of the protocol's requests.
+fn first_keywords(lab: &dyn Lab, text: &str) -> String {
+    let name = protocol_name(text, &|name| lab.has_protocol(name));
+    let vocabulary = name.and_then(|name| lab.protocol(&name).ok()?.vocabulary);
+    let requests = vocabulary.iter().flat_map(|vocabulary| vocabulary.requests);
+    let verbs = requests.filter_map(|(pattern, _)| pattern.split(' ').next());
+    Vec::from_iter(verbs.chain([FIRST_KEYWORDS])).join("|")
+}
+
+fn keywords_in(line: &str, first_keywords: &str) -> Vec<usize> {
+    let written = line.split(' ').take_while(|word| !word.starts_with('#') && *word != "//");
+    let bare = |word: &str| Word::plain(word.trim_end_matches(['.', ':']).to_owned());
+    let words = Vec::from_iter(written.map(bare));
+    let phrase_at = |index: usize| {
+        let mut rest = Words(&words[index..]);
+        rest.take(if index == 0 { first_keywords } else { INNER_KEYWORDS });
+        index..words.len() - rest.0.len()
+    };
+    (0..words.len()).flat_map(phrase_at).collect()
+}
+
+/// What follows the `start` of a line. `above` has the lines before it, each with its line break.
+pub fn continuation(lab: &dyn Lab, above: &str, start: &str) -> Continuation {
+    let line = lines::all(start).next();
+    if line.is_none() && !start.trim().is_empty() {
+        return Continuation::FreeText;
+    }
+    if first_line(above).is_none() {
+        let is_past_name = start.trim_start().contains(' ') || lab.has_protocol(start.trim());
+        return if is_past_name { Continuation::FreeText } else { Continuation::Protocol };
+    }
+    let Some(line) = line else { return Continuation::RequiredWords };
+    // The line has lost the space after a final "if".
+    let has_condition = |answer: &str| !prose::split_answer(&[answer, " "].concat()).1.is_empty();
+    if prose::read(&line.text)
+        .is_some_and(|(kind, rest)| kind != Prose::Answer || !has_condition(rest))
+    {
+        return Continuation::FreeText;
+    }
+    let script = super::read(lab, &[above, start].concat());
+    match script.ok().and_then(|mut script| script.lines.pop()?.statement.ok()) {
+        Some(_) => Continuation::OptionalWords,
+        None => Continuation::RequiredWords,
+    }
+}

@@ -1,0 +1,89 @@
+//! The first line gives the nodes that its author meant, or says why it cannot.
+
+use super::{holds, only_remark};
+use faultline_lab::script::RemarkKind::{Error, Warning};
+use serde_json::Value;
+
+#[track_caller]
+fn names(text: &str) -> String {
+    let scenario: Value = serde_json::from_str(&holds(text).to_json()).expect("it is JSON");
+    Vec::from_iter((1..).map_while(|it| scenario["names"][format!("n{it}")].as_str())).join(" ")
+}
+
+#[test]
+fn a_range_can_be_written_in_all_usual_ways_in_any_line() {
+    let crashes = holds("raft S1-S5\ncrash S1 S2 S3 S4").inputs;
+    let ranges = "S1-S4|S1 – S4|S1 -S4|S1- S4|S1--S4|S1-4|S1 - 4|S1..4|S1...S4|S1…S4|S1～S4|\
+                  S1, ..., S4|S1,…,S4|S1, S2, … and S4|S1 .. S4|S1-s4";
+    for range in ranges.split('|') {
+        assert_eq!(names(&format!("raft {range}")), "S1 S2 S3 S4", "{range}");
+        assert_eq!(holds(&format!("raft S1-S5\ncrash {range}")).inputs, crashes, "{range}");
+    }
+}
+
+#[test]
+fn the_nodes_have_the_names_that_were_meant() {
+    for (text, wanted) in [
+        ("raft S01-S03\nS01 times out\ncrash S2", "S01 S02 S03"),
+        ("raft S08-S10", "S08 S09 S10"),
+        ("raft S9-S11", "S9 S10 S11"),
+        ("raft A to C", "A B C"),
+        ("raft A, ..., C", "A B C"),
+        ("raft node-1-node-3", "node-1 node-2 node-3"),
+        ("paxos proposers P1-2, acceptors A1 - A3", "P1 P2 A1 A2 A3"),
+        ("raft A B C // cluster\n// An election\nA times out // and wins", "A B C"),
+        ("raft A B C //cluster", "A B C"),
+        ("raft {A, B, C}", "A B C"),
+        ("gossip nodes: A, B, C", "A B C"),
+    ] {
+        assert_eq!(names(text), wanted, "{text}");
+    }
+}
+
+#[test]
+fn names_that_only_resemble_a_role_or_a_range_stay_names() {
+    for (text, wanted) in [
+        ("2pc Coordinator A B", "Coordinator A B"),
+        ("2pc Coordinator, A, B", "Coordinator A B"),
+        ("2pc Coordinator A, B\nbook at Coordinator", "Coordinator A B"),
+        ("rpc client server", "client server"),
+        ("rpc client, server", "client server"),
+        ("chain Head Mid Tail, Master", "Head Mid Tail Master"),
+        ("raft paris rome, athens oslo", "paris rome athens oslo"),
+        ("raft A B, \"learners\" \"-\"", "A B learners -"),
+        ("raft dc1-1 dc1-2 dc2-1\ncrash dc1-2", "dc1-1 dc1-2 dc2-1"),
+        ("raft us-east eu-1 C#", "us-east eu-1 C#"),
+        ("raft 🐶 🐱 🐭", "🐶 🐱 🐭"),
+    ] {
+        assert_eq!(names(text), wanted, "{text}");
+    }
+}
+
+#[test]
+fn a_role_or_a_mark_does_not_silently_become_a_node() {
+    for (text, kind, words) in [
+        ("raft A B C, learners D", Error, "no “learners” in the first line; it has servers and"),
+        ("raft A B C, and Witness D", Error, "“Witness”"),
+        ("paxos proposers P, acceptors A B C; client X", Error, "“client”"),
+        ("2pc coordinator TC, participants A B", Error, "“2pc Coordinator Participant1-"),
+        ("chain servers Head Mid Tail, master M", Error, "“servers”"),
+        ("rpc client: Shop, server: Bank", Error, "“client”"),
+        ("ntp server S, client C", Error, "“server”"),
+        ("chain A -> B", Error, "“->” is no name"),
+        ("raft A B C -- cluster", Error, "“--” is no name"),
+        ("raft S1 ... Sn", Error, "“...” is no name"),
+        ("raft A B C learners D", Warning, "“learners” is the name of a node"),
+        ("raft S5-S1", Warning, "the name of one node"),
+        ("2pc 3 participants", Warning, "participants is 2, not 3"),
+    ] {
+        let said = only_remark(text, kind, 1);
+        assert!(said.contains(words), "{text}: {said}");
+    }
+}
+
+#[test]
+fn naming_the_nodes_leaves_the_other_settings_to_the_author() {
+    holds("generals A B\nattack at A\n  confirmation only to A");
+    assert_eq!(holds("generals A B\nset first_wants = 3").config["first_wants"], 3);
+    assert_eq!(holds("pubsub 4\nset subscribers = 2").config, holds("pubsub 4").config);
+}
