@@ -53,7 +53,7 @@ slowTest("whatever the title holds, a picture is XML and has a usable name", asy
   }
 });
 
-test("a picture has only colours that every reader of SVG knows", async (t) => {
+slowTest("a picture has only colours that every reader of SVG knows", async (t) => {
   const options = { fragment: "p=commit", query: "autoplay=0&t=3000", colorScheme: "dark" };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   await user.waitUntilAfter(2.9);
@@ -133,7 +133,7 @@ test("a picture can leave out its caption and background, and is also a vector P
   assert.deepEqual(await parts(), { captions: [false, false], backgrounds: [false, false] });
 });
 
-test("the page names the characters that a PDF cannot show", async (t) => {
+slowTest("the page names the characters that a PDF cannot show", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
   const title = "Año → 年";
   await user.dropFile(JSON.stringify({ format: 1, protocol: "echo", version: 1, seed: 1, title }));
@@ -142,6 +142,18 @@ test("the page names the characters that a PDF cannot show", async (t) => {
   await user.press("Export");
   await download(user, "Picture (PDF)");
   await user.page.getByRole("alert").getByText(/question marks.*\(年\)/).waitFor();
+});
+
+test("a PNG names the characters that no font has, and Hebrew is not stretched", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
+  await user.dropFile("raft אב B\ntitle Año \u{10fffd}\nB times out\n> Año \u{10fffd}\n");
+  await user.heading(/Año/).waitFor();
+  const name = user.page.locator(".picture text", { hasText: "אב" }).first();
+  assert.equal(await name.getAttribute("textLength"), null);
+  await user.press("Share");
+  await user.press("Export");
+  await download(user, "Picture (PNG)");
+  await user.page.getByRole("alert").getByText("device has (\u{10fffd})").waitFor();
 });
 
 test("a story can be saved as a lettered strip and as a sequence diagram", async (t) => {

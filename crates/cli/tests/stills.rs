@@ -208,3 +208,17 @@ fn a_gif_moves_and_then_rests_at_its_caption() {
     let delays: Vec<u16> = controls.map(|it| u16::from_le_bytes([it[4], it[5]])).collect();
     assert!(delays.len() > 3 && delays.contains(&8) && delays.last() >= Some(&200), "{delays:?}");
 }
+
+#[test]
+fn a_line_in_several_fonts_has_no_empty_boxes() {
+    for (caption, letter) in
+        [("A सर्वर first", 'स'), ("A เป็นผู้นำ", 'ป'), ("A 当选 ✓ first", '当'), ("A שרת", 'ש')]
+    {
+        let (pdf, warnings) = file_with(caption, &["--step", "1"], "mixed.pdf");
+        let pdf = String::from_utf8_lossy(&pdf);
+        // Glyph 0 of a font is its empty box.
+        assert!(!pdf.contains("beginbfchar\n<0000>"), "{caption}");
+        let is_drawn = pdf.contains(&format!("<{:04X}", u32::from(letter)));
+        assert_ne!(is_drawn, warnings.contains(letter), "{caption}: {warnings}");
+    }
+}

@@ -77,7 +77,8 @@ impl Typesetter for StandardFonts {
                 (usual, b'?')
             })
         };
-        let glyphs: Vec<(Typeface, u8)> = text.chars().map(encode).collect();
+        let visible = text.chars().filter(|letter| !matches!(letter, '\u{200b}'..='\u{200f}'));
+        let glyphs: Vec<(Typeface, u8)> = visible.map(encode).collect();
         let stretch = rect.size().x / text_width(font, text).max(1.0);
         let baseline = rect.centre().y + font.size * BASELINE;
         content.begin_text().set_text_matrix([stretch, 0.0, 0.0, -1.0, rect.left, baseline]);

@@ -4,6 +4,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::Point;
 use crate::base::shapes::{Colour, Paint, Picture, Subject};
+use crate::base::text_line::{is_right_to_left, line_of};
 
 const MARGIN: f32 = 12.0;
 const LINE_HEIGHT: f32 = 19.0;
@@ -20,9 +21,14 @@ pub fn with_caption(picture: Picture, heading: &str, sentence: &str) -> Picture 
     canvas.path(rule, Paint::rule(1.0));
     bottom += MARGIN / 2.0;
     for (text, font) in [(heading, Font::NAME), (sentence, Font { is_bold: false, ..Font::NAME })] {
-        for line in font.wrap(text, width - 2.0 * MARGIN).iter().take(LINES_MAX) {
-            let start = Point::new(MARGIN, bottom + LINE_HEIGHT / 2.0);
-            canvas.text(start, Align::Left, line, font, Colour::Ink);
+        let (edge, align) = if is_right_to_left(text) {
+            (width - MARGIN, Align::Right)
+        } else {
+            (MARGIN, Align::Left)
+        };
+        for line in font.wrap_anywhere(text, width - 2.0 * MARGIN).iter().take(LINES_MAX) {
+            let start = Point::new(edge, bottom + LINE_HEIGHT / 2.0);
+            canvas.text(start, align, &line_of(text, line), font, Colour::Ink);
             bottom += LINE_HEIGHT;
         }
     }

@@ -8,6 +8,7 @@ use crate::base::shapes::{Colour, Mark, Paint, Picture, Shape, Subject};
 pub use crate::base::icons::all_icons;
 pub use crate::base::numbers::decimal;
 pub use crate::base::scripts::{count_words, is_ideographic};
+pub use crate::base::text_line::{TextLine, is_right_to_left, line_of};
 pub use crate::caption::with_caption;
 pub use crate::figure::Drawn;
 pub use crate::graph::table::graph_table;
@@ -45,10 +46,10 @@ pub fn text_width(font: Font, text: &str) -> f32 {
     font.width(text)
 }
 
-/// The lines of a text. Only a single word can be wider than `width_max`.
+/// The lines of a text. A word that is too long for a line goes on in the next one.
 #[must_use]
 pub fn wrap(font: Font, text: &str, width_max: f32) -> Vec<String> {
-    font.wrap(text, width_max)
+    font.wrap_anywhere(text, width_max)
 }
 
 /// The paint of a line.

@@ -4,6 +4,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Picture, Shape, Subject};
+use crate::base::text_line::{is_right_to_left, line_of};
 
 /// The free space around a strip, and between two of its panels.
 pub(crate) const MARGIN: f32 = 14.0;
@@ -37,15 +38,20 @@ impl Caption {
             lines[LINES_MAX - 1] = "…".to_owned();
         }
         canvas.begin(Subject::Legend);
+        let (edge, align, forwards) = if is_right_to_left(&self.text) {
+            (width, Align::Right, -1.0)
+        } else {
+            (0.0, Align::Left, 1.0)
+        };
         for (index, line) in lines.iter().enumerate() {
-            let mut start = corner + Point::new(0.0, (float(index) + 0.5) * LINE_HEIGHT);
+            let mut start = corner + Point::new(edge, (float(index) + 0.5) * LINE_HEIGHT);
             let mut rest = line.as_str();
             if index == 0 && !self.letter.is_empty() {
-                canvas.text(start, Align::Left, &self.letter, bold, Colour::Ink);
-                start.x += bold.width(&self.letter) + FONT.width(" ");
+                canvas.text(start, align, &self.letter, bold, Colour::Ink);
+                start.x += forwards * (bold.width(&self.letter) + FONT.width(" "));
                 rest = line.strip_prefix(&self.letter).unwrap_or(line).trim_start();
             }
-            canvas.text(start, Align::Left, rest, FONT, Colour::Ink);
+            canvas.text(start, align, &line_of(&self.text, rest), FONT, Colour::Ink);
         }
         corner.y + float(lines.len()) * LINE_HEIGHT
     }

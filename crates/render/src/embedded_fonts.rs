@@ -1,7 +1,8 @@
 //! Texts of a PDF in the fonts of the system, of which it embeds the glyphs that it uses.
 
 use crate::Fonts;
-use faultline_core::export_text::xml_text;
+use crate::fonts::is_invisible;
+use faultline_core::drawing::write_text;
 use faultline_core::picture::{Font, Rect};
 use faultline_pdf::Typesetter;
 use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, UnicodeCmap};
@@ -58,7 +59,7 @@ impl<'a> EmbeddedFonts<'a> {
         let round = |value: f32| (value * 1_000.0).round() / 1_000.0;
         for glyph in glyphs {
             let number = subset.numbers.remap(glyph.id.0);
-            if !glyph.text.is_empty() {
+            if !glyph.text.chars().all(is_invisible) {
                 subset.texts.entry(number).or_insert_with(|| glyph.text.clone());
             }
             let (place, scale) = (glyph.transform(), subset.units_per_em / size);
@@ -71,21 +72,18 @@ impl<'a> EmbeddedFonts<'a> {
 impl Typesetter for EmbeddedFonts<'_> {
     /// The line is laid out as it is for a PNG, with ligatures, directions and other fonts.
     fn draw(&mut self, content: &mut Content, rect: Rect, text: &str, font: Font) {
-        let svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1\" height=\"1\"><text x=\"{}\" \
-             y=\"{}\" font-size=\"{}\" font-weight=\"{}\" textLength=\"{}\" \
-             lengthAdjust=\"spacingAndGlyphs\">{}</text></svg>",
-            rect.left,
-            rect.centre().y + font.size * faultline_pdf::BASELINE,
-            font.size,
-            if font.is_bold { "bold" } else { "normal" },
-            rect.size().x,
-            xml_text(text),
-        );
+        let mut svg =
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1\" height=\"1\">\n".to_owned();
+        // Writing to a string cannot fail.
+        let _ = write_text(&mut svg, rect, text, font, "black");
+        svg += "</svg>";
         let tree = self.fonts.read(&svg).expect("there are fonts, and the text is escaped");
-        let Some(Node::Text(line)) = tree.root().children().first() else { return };
+        let spans = tree.root().children().iter().flat_map(|node| match node {
+            Node::Text(run) => run.layouted(),
+            _ => &[],
+        });
         content.begin_text();
-        for span in line.layouted() {
+        for span in spans {
             for glyphs in span.positioned_glyphs.chunk_by(|one, next| one.font == next.font) {
                 self.draw_glyphs(content, glyphs);
             }

@@ -1,7 +1,8 @@
 //! Chooses among the fonts of the system, always in the same order.
 
+use crate::text_runs;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Style};
-use resvg::usvg::{FontResolver, Options, Tree};
+use resvg::usvg::{FontFamily, FontResolver, Options, Tree};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -20,6 +21,8 @@ const PREFERRED: [&str; 11] = [
     "Microsoft YaHei",
 ];
 const WEIGHTS: [u16; 2] = [400, 700];
+/// How many split lines are kept for the next frames of a film.
+const KEPT_LINES_MAX: usize = 1_000;
 
 /// The fonts of the system.
 pub struct Fonts {
@@ -28,6 +31,8 @@ pub struct Fonts {
     ranked: [Vec<ID>; 2],
     /// For each character that has been drawn, its best regular and its best bold face.
     chosen: BTreeMap<char, [Option<ID>; 2]>,
+    /// Lines of SVG, and the runs that replace them if they need any.
+    runs: BTreeMap<String, Option<String>>,
 }
 
 impl Fonts {
@@ -41,7 +46,12 @@ impl Fonts {
             faces.sort_by_cached_key(|face| rank(face, weight));
             faces.into_iter().map(|face| face.id).collect()
         });
-        let mut fonts = Self { database: Arc::new(database), ranked, chosen: BTreeMap::new() };
+        let mut fonts = Self {
+            database: Arc::new(database),
+            ranked,
+            chosen: BTreeMap::new(),
+            runs: BTreeMap::new(),
+        };
         fonts.choose('?');
         fonts
     }
@@ -64,17 +74,31 @@ impl Fonts {
         if self.is_empty() {
             return Err("this system has no font; install one, such as Liberation Sans".into());
         }
-        // One character without a font would keep the rest of its line from finding theirs.
-        let drawable = |letter: char| match letter {
-            _ if letter.is_ascii() || is_invisible(letter) || self.choose(letter) => letter,
-            _ => '?',
-        };
-        let svg: String = svg.chars().map(drawable).collect();
-        let best = |letter: char, weight: u16| {
-            self.chosen.get(&letter).unwrap_or(&self.chosen[&'?'])[usize::from(weight > 500)]
+        let mut in_runs = String::new();
+        for line in svg.split_inclusive('\n') {
+            if !line.is_ascii() && !self.runs.contains_key(line) {
+                let runs = text_runs::split(line, self);
+                self.runs.insert(line.to_owned(), runs);
+            }
+            in_runs += self.runs.get(line).and_then(Option::as_deref).unwrap_or(line);
+        }
+        if self.runs.len() > KEPT_LINES_MAX {
+            self.runs.clear();
+        }
+        self.parse(&in_runs)
+    }
+
+    /// Lays an SVG out. The family `U` and a number stands for the best face of that character.
+    fn parse(&self, svg: &str) -> Result<Tree, String> {
+        let best = |letter: char, weight: u16| self.best(letter, weight > 500);
+        let letter_of = |family: &FontFamily| {
+            let FontFamily::Named(name) = family else { return None };
+            char::from_u32(name.strip_prefix('U')?.parse().ok()?)
         };
         let font_resolver = FontResolver {
-            select_font: Box::new(|font, _| best('?', font.weight())),
+            select_font: Box::new(|font, _| {
+                best(font.families().iter().find_map(letter_of).unwrap_or('?'), font.weight())
+            }),
             select_fallback: Box::new(|letter, tried, database| {
                 let weight = database.face(*tried.first()?)?.weight.0;
                 best(letter, weight).filter(|face| !tried.contains(face))
@@ -82,11 +106,16 @@ impl Fonts {
         };
         let fontdb = Arc::clone(&self.database);
         let options = Options { fontdb, font_resolver, ..Options::default() };
-        Tree::from_str(&svg, &options).map_err(|error| error.to_string())
+        Tree::from_str(svg, &options).map_err(|error| error.to_string())
     }
 
-    /// Chooses the faces of a character, and returns whether there are any.
-    fn choose(&mut self, letter: char) -> bool {
+    /// The face that has been chosen for a character, or else the usual one.
+    pub(crate) fn best(&self, letter: char, is_bold: bool) -> Option<ID> {
+        self.chosen.get(&letter).unwrap_or(&self.chosen[&'?'])[usize::from(is_bold)]
+    }
+
+    /// Chooses the faces of a character, and returns the regular one.
+    pub(crate) fn choose(&mut self, letter: char) -> Option<ID> {
         let draws = |data: &[u8], index: u32| {
             // Bitmaps and the outlines of CFF 2 cannot be embedded.
             ttf_parser::Face::parse(data, index).is_ok_and(|face| {
@@ -100,7 +129,7 @@ impl Fonts {
         let first = |faces: &Vec<ID>| {
             faces.iter().copied().find(|id| self.database.with_face_data(*id, draws) == Some(true))
         };
-        self.chosen.entry(letter).or_insert_with(|| self.ranked.each_ref().map(first))[0].is_some()
+        self.chosen.entry(letter).or_insert_with(|| self.ranked.each_ref().map(first))[0]
     }
 }
 
@@ -109,6 +138,7 @@ fn rank(face: &FaceInfo, weight: u16) -> impl Ord + use<> {
     (
         face.style != Style::Normal,
         PREFERRED.iter().position(is_named).unwrap_or(PREFERRED.len()),
+        !face.post_script_name.contains("Sans"),
         face.stretch.to_number().abs_diff(5),
         face.weight.0.abs_diff(weight),
         face.post_script_name.clone(),
@@ -116,6 +146,7 @@ fn rank(face: &FaceInfo, weight: u16) -> impl Ord + use<> {
 }
 
 /// Joiners, marks of direction and selectors of variants, which need no glyph.
-fn is_invisible(letter: char) -> bool {
-    matches!(letter, '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{2069}' | '\u{fe00}'..='\u{fe0f}')
+pub(crate) fn is_invisible(letter: char) -> bool {
+    matches!(letter, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
+        || matches!(letter, '\u{2060}'..='\u{2069}' | '\u{fe00}'..='\u{fe0f}')
 }

@@ -7,6 +7,7 @@
 
 mod embedded_fonts;
 mod fonts;
+mod text_runs;
 
 pub use fonts::Fonts;
 
@@ -17,7 +18,7 @@ use resvg::tiny_skia::{Pixmap, Transform};
 /// How many pixels a PNG has for each pixel of the picture, across and down.
 const SHARPNESS: f32 = 2.0;
 /// A larger PNG is made less sharp.
-const PIXELS_MAX: f32 = 40_000_000.0;
+const PIXELS_MAX: u32 = 40_000_000;
 
 /// A picture as a PDF. On a system without fonts it has the standard fonts of PDF.
 #[must_use]
@@ -35,7 +36,7 @@ pub fn pdf(still: &Still, style: Style, fonts: &mut Fonts) -> faultline_pdf::Doc
 pub fn png(svg: &str, fonts: &mut Fonts) -> Result<Vec<u8>, String> {
     let tree = fonts.read(svg)?;
     let (width, height) = (tree.size().width(), tree.size().height());
-    let scale = SHARPNESS.min((PIXELS_MAX / (width * height)).sqrt());
+    let scale = SHARPNESS.min((PIXELS_MAX as f32 / (width * height)).sqrt());
     let size = [width, height].map(|length| (length * scale).round() as u32);
     rasterise(&tree, size)?.encode_png().map_err(|error| error.to_string())
 }

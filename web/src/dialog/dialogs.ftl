@@ -126,6 +126,8 @@ page-share-pdf = Picture (PDF)
 page-share-pdf-missing =
     The PDF shows question marks for characters that its fonts lack ({ $characters }). To keep them,
     save the picture as SVG.
+page-share-font-missing =
+    The picture shows boxes for characters that no font on this device has ({ $characters }).
 page-share-png = Picture (PNG)
 page-share-film = Film of what happens next
 page-film-runs = The film is saved when the run stops, or after twelve seconds.

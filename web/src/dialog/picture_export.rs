@@ -2,7 +2,7 @@
 
 use super::documents;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session};
+use crate::base::lab::{Command, Session, StoryPhase};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::opening::local_files;
@@ -34,10 +34,26 @@ pub(super) enum PictureFormat {
     Pdf,
 }
 
-/// The diagram at this moment, with the title of the run and what just happened.
+/// The diagram at this moment, with the title of the run and the author's caption. Between the
+/// steps of a story, and without one, the caption says what just happened.
 pub(super) fn still(lab: &LabHandle) -> Still {
     let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
-    lab.read(|session| Still::of_session(session, size))
+    let mut still = lab.read(|session| Still::of_session(session, size));
+    if let Some(caption) = authors_caption(lab) {
+        still.sentence = caption;
+    }
+    still
+}
+
+/// The text of the step at which the run stands, or else its question or its task.
+fn authors_caption(lab: &LabHandle) -> Option<String> {
+    let story = lab.story().filter(|story| story.state != StoryPhase::Left(true))?;
+    let now = lab.read(Session::moment).time;
+    let (step, _) = story.steps.iter().zip(&story.moments).rfind(|(_, at)| **at == now)?;
+    let question = step.question.as_ref().map(|question| &question.text);
+    let task = step.exercise.as_ref().map(|task| &task.text);
+    let mut texts = [Some(&step.text), question, task].into_iter().flatten();
+    texts.find(|text| !text.is_empty()).map(|text| faultline_lab::markup::plain(text))
 }
 
 fn svg(lab: &LabHandle) -> String {
@@ -98,7 +114,14 @@ async fn save_picture(
     } else {
         local_files::save(&file_name(lab, ".svg"), &svg)
     };
-    saved.ok_or_else(|| words::plain("page-cannot-save"))
+    saved.ok_or_else(|| words::plain("page-cannot-save"))?;
+    if format == PictureFormat::Png
+        && !svg.is_ascii()
+        && let Ok(documents) = documents::load().await
+    {
+        return (documents.font_warning)(&svg).map_or(Ok(()), Err);
+    }
+    Ok(())
 }
 
 /// Saves a picture as a PNG file, with so many pixels for each of its own.

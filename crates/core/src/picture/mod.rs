@@ -14,6 +14,8 @@ mod run_reader;
 mod stale_reads;
 
 pub(crate) use direction::{Direction, Remark};
+#[doc(hidden)]
+pub use faultline_picture::internal::{TextLine, is_right_to_left};
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,

@@ -12,3 +12,4 @@ pub(crate) mod shapes;
 pub(crate) mod spread;
 pub(crate) mod text_block;
 pub(crate) mod icons;
+pub(crate) mod text_line;

@@ -3,7 +3,7 @@
 use super::shapes;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{KeptElement, set_text};
-use faultline_lab::picture::{Mark, Shape, Subject};
+use faultline_lab::picture::{Mark, Shape, Subject, TextLine};
 use web_sys::Element;
 
 /// How far ahead the element of a mark is looked for. Without a limit, each new mark would be
@@ -84,7 +84,7 @@ impl PaintedMark {
         match (shape, self.mark.shapes.get(place)) {
             (Shape::Text(_, text, ..), Some(Shape::Text(_, old, ..))) if text == old => {}
             (Shape::Sign(_, sign, _), Some(Shape::Sign(_, old, _))) if sign == old => {}
-            (Shape::Text(_, text, ..), _) => set_text(element, text),
+            (Shape::Text(_, text, ..), _) => set_text(element, &TextLine::new(text).text),
             // A sign is compiled into the program, and the only markup here.
             (Shape::Sign(_, sign, _), _) => element.set_inner_html(sign),
             (Shape::Box(..) | Shape::Path(..), _) => {}

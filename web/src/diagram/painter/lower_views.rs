@@ -8,7 +8,7 @@ use crate::base::lab::MarkLevel;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{Description, point_list};
 use faultline_lab::lower_views::{Drawing, Role, ViewMark};
-use faultline_lab::picture::{FONT_FAMILY, Paint, Shape};
+use faultline_lab::picture::{FONT_FAMILY, Paint, Shape, TextLine};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
@@ -54,7 +54,7 @@ pub(crate) fn paint_shapes<'a>(shapes: impl IntoIterator<Item = &'a Shape>) -> H
                 continue;
             }
             Shape::Box(..) => Html::default(),
-            Shape::Text(_, text, ..) => Html::from(text),
+            Shape::Text(_, text, ..) => Html::from(&*TextLine::new(text).text),
             // A sign is compiled into the program, and the only markup here.
             Shape::Sign(_, sign, _) => Html::from_html_unchecked(AttrValue::Static(sign)),
         };

@@ -5,7 +5,7 @@ use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::svg_element::{
     Description, fill_in, number, point_list, rect_attributes, write_number,
 };
-use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject};
+use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject, TextLine};
 
 /// A browser paints in tiles, and for each goes through every path that touches it. A path of this
 /// size touches few of them.
@@ -46,13 +46,14 @@ pub(super) fn describe(shape: &Shape, origin: Point) -> Description {
         Shape::Path(points, paint) => {
             ("polyline", painted(vec![("points", point_list(points, origin))], *paint))
         }
-        Shape::Text(rect, _, font, colour) => {
-            let rect = shifted(rect);
+        Shape::Text(rect, text, font, colour) => {
+            let (rect, line) = (shifted(rect), TextLine::new(text));
             let attributes = vec![
-                ("x", number(rect.left)),
+                ("x", number(line.start(rect))),
+                ("text-anchor", only_if(line.is_right_to_left, "end")),
                 ("y", number(rect.centre().y + font.size * 0.35)),
                 // Another font than the one that the layout assumes is fitted to its widths.
-                ("textLength", number(rect.size().x)),
+                ("textLength", if line.is_fitted { number(rect.size().x) } else { String::new() }),
                 ("lengthAdjust", "spacingAndGlyphs".to_owned()),
                 // A magnified font needs more than one decimal.
                 ("font-size", fill_in("#e-2", &[font.size * 100.0])),

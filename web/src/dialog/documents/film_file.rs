@@ -1,6 +1,6 @@
 //! Draws a film frame by frame from a run of its own, and saves it as a GIF.
 
-use super::{call, get, pause_if_due};
+use super::{call, get, missing_glyphs, pause_if_due};
 use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::dialog::picture_export::{load_image, new_canvas, theme};
@@ -32,7 +32,7 @@ pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
         Film::begin(&order.scenario, order.part, theme()).map_err(|it| it.to_string())?;
     let mut gif = GifWriter::new(order.size, order.repeats).ok_or_else(cannot_save)?;
     let context = new_context(order.size).map_err(|_| cannot_save())?;
-    let (mut length_ms, mut paused_at) = (0, 0.0);
+    let (mut length_ms, mut paused_at, mut letters) = (0, 0.0, String::new());
     let is_cut = loop {
         pause_if_due(&mut paused_at).await;
         if order.is_cancelled.get() {
@@ -44,6 +44,7 @@ pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
             FilmProgress::Frame(svg, duration_ms) => {
                 let pixels = pixels(&svg, &context, order.size).await.map_err(|_| cannot_save())?;
                 gif.add(pixels, duration_ms).ok_or_else(cannot_save)?;
+                missing_glyphs::collect(&svg, &mut letters);
                 length_ms += duration_ms;
                 order.on_progress.emit(film.percent());
             }
@@ -60,10 +61,14 @@ pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
         ("minutes", (FILM_MS_MAX / 60_000).into()),
         ("most", (FILM_BYTES_MAX >> 20).into()),
     ];
-    Ok(words::say(if is_cut { "page-film-cut" } else { "page-film-saved" }, &figures))
+    let mut report = words::say(if is_cut { "page-film-cut" } else { "page-film-saved" }, &figures);
+    if let Some(warning) = missing_glyphs::warning(&letters) {
+        report.extend([" ", &warning]);
+    }
+    Ok(report)
 }
 
-fn new_context([width, height]: [u16; 2]) -> Result<CanvasRenderingContext2d, JsValue> {
+pub(super) fn new_context([width, height]: [u16; 2]) -> Result<CanvasRenderingContext2d, JsValue> {
     let (canvas, options) = (new_canvas()?, Object::new());
     canvas.set_width(width.into());
     canvas.set_height(height.into());
@@ -79,6 +84,14 @@ async fn pixels(
 ) -> Result<Vec<u8>, JsValue> {
     let (image, [width, height]) = (load_image(svg).await?, size.map(f64::from));
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    read_pixels(context, size)
+}
+
+pub(super) fn read_pixels(
+    context: &CanvasRenderingContext2d,
+    size: [u16; 2],
+) -> Result<Vec<u8>, JsValue> {
+    let [width, height] = size.map(f64::from);
     let area = [0.0, 0.0, width, height].map(JsValue::from);
     let data = call(context, "getImageData", &area.each_ref())?;
     Ok(Uint8Array::new(&get(&get(&data, "data"), "buffer")).to_vec())

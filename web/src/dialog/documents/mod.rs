@@ -3,6 +3,7 @@
 
 mod film_file;
 mod handout_file;
+mod missing_glyphs;
 mod shown_view;
 
 pub(super) use film_file::FilmOrder;
@@ -41,6 +42,8 @@ pub(crate) struct DocumentsChunk {
     pub(super) shown_view: fn(&LabHandle, Style) -> String,
     /// Saves a picture as a PDF with this name. An error is a warning for the user.
     pub(super) pdf: fn(&str, &Still, Style) -> Result<(), String>,
+    /// A warning if the browser has no font for some characters of an SVG.
+    pub(super) font_warning: fn(&str) -> Option<String>,
 }
 
 static DOCUMENTS: DocumentsChunk = DocumentsChunk {
@@ -50,6 +53,7 @@ static DOCUMENTS: DocumentsChunk = DocumentsChunk {
     story: |story, options| Box::pin(draw_story(story, options)),
     shown_view: shown_view::svg,
     pdf: save_pdf,
+    font_warning: missing_glyphs::warning,
 };
 
 chunk!(

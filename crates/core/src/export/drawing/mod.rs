@@ -20,6 +20,8 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
 
+#[doc(hidden)]
+pub use paint::write_text;
 pub use paint::{DASHES, FAINT_OPACITY, Style, Theme, opacity_of, paint};
 pub use still::Still;
 pub use story::{StoryDrawing, StoryOptions, StoryViewKind};

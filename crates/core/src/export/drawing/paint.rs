@@ -2,7 +2,7 @@
 
 use crate::base::export_text::xml_text;
 use crate::picture::{
-    Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, Rect, Shape, Subject,
+    Colour, FONT_FAMILY, Font, Mark, Paint, Picture, Point, Rect, Shape, Subject, TextLine,
 };
 use std::fmt::Write;
 
@@ -150,13 +150,8 @@ fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Resul
             svg.push('"');
             write_paint(svg, *paint, theme)
         }
-        Shape::Text(rect, text, Font { size, is_bold, .. }, colour) => {
-            let (left, baseline, width) = (rect.left, rect.centre().y + size * 0.35, rect.size().x);
-            write!(svg, "<text x=\"{left:.1}\" y=\"{baseline:.1}\" font-size=\"{size}\" ")?;
-            write!(svg, "textLength=\"{width:.1}\" lengthAdjust=\"spacingAndGlyphs\" ")?;
-            let weight = if *is_bold { " font-weight=\"bold\"" } else { "" };
-            write!(svg, "fill=\"{}\"{weight}>", theme.value(*colour))?;
-            writeln!(svg, "{}</text>", xml_text(text))
+        Shape::Text(rect, text, font, colour) => {
+            write_text(svg, *rect, text, *font, theme.value(*colour))
         }
         Shape::Sign(rect, elements, colour) => {
             let (Rect { left, top, .. }, scale) = (rect, rect.size().x / 24.0);
@@ -165,6 +160,29 @@ fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Resul
             writeln!(svg, "fill=\"none\" stroke=\"{stroke}\" stroke-width=\"2\">{elements}</g>")
         }
     }
+}
+
+/// Writes the element of a text on a line of its own. One that is not fitted has the width of its
+/// space in `data-width`, for a painter that can measure it.
+#[doc(hidden)]
+pub fn write_text(
+    svg: &mut String,
+    rect: Rect,
+    text: &str,
+    font: Font,
+    fill: &str,
+) -> std::fmt::Result {
+    let (line, size) = (TextLine::new(text), font.size);
+    let (start, baseline, width) = (line.start(rect), rect.centre().y + size * 0.35, rect.size().x);
+    write!(svg, "<text x=\"{start:.1}\" y=\"{baseline:.1}\" font-size=\"{size}\" ")?;
+    if line.is_fitted {
+        write!(svg, "textLength=\"{width:.1}\" lengthAdjust=\"spacingAndGlyphs\" ")?;
+    } else {
+        write!(svg, "data-width=\"{width:.1}\" ")?;
+    }
+    let anchor = if line.is_right_to_left { " text-anchor=\"end\"" } else { "" };
+    let weight = if font.is_bold { " font-weight=\"bold\"" } else { "" };
+    writeln!(svg, "fill=\"{fill}\"{weight}{anchor}>{}</text>", xml_text(&line.text))
 }
 
 /// Ends the element of a shape.

@@ -43,7 +43,12 @@ pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Cap
     let mut bottom = top + HEADING_HEIGHT;
     for (line, font) in lines(caption, SIZE.y - bottom - 6.0) {
         let height = font.size * LINE_SPACING;
-        shapes.push(text_at(Point::new(MARGIN, bottom + height / 2.0), &line, font, Colour::Ink));
+        let left = if layout::is_right_to_left(&line) {
+            SIZE.x - MARGIN - layout::text_width(font, &line)
+        } else {
+            MARGIN
+        };
+        shapes.push(text_at(Point::new(left, bottom + height / 2.0), &line, font, Colour::Ink));
         bottom += height;
     }
     let mut slide = stage;
@@ -60,7 +65,7 @@ fn lines(caption: &Caption, height: f32) -> Vec<(String, Font)> {
         for (text, is_bold) in [(&caption.text, false), (&caption.question, true)] {
             let (font, text) = (layout::font(size, is_bold), shortened(text, TEXT_CHARS_MAX));
             let wrapped = layout::wrap(font, &plain_line(&text), SIZE.x - 2.0 * MARGIN - size);
-            lines.extend(wrapped.into_iter().map(|line| (line, font)));
+            lines.extend(wrapped.into_iter().map(|line| (layout::line_of(&text, &line), font)));
         }
         let fits = |count: &u8| f32::from(*count) * size * LINE_SPACING <= height;
         fitting = (1..u8::MAX).take_while(fits).count();
