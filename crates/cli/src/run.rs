@@ -224,6 +224,9 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
     }
     drop(progress);
     let recording = exporter.recording();
+    if let Some(explainer) = explainer {
+        explainer.finish(recording, out)?;
+    }
     if let Some(name) = &options.history {
         write_history(recording, name, out)?;
     }

@@ -124,13 +124,25 @@ pub fn table(session: &Session, columns_max: usize) -> Table {
     table_of_scene(session.node_table(columns_max), &session.branch_run().play, &session.scene())
 }
 
+/// The text of an entry in a log, with the names that the scenario gives to nodes.
+#[must_use]
+pub fn entry_text(session: &Session, cell: &StripCell) -> String {
+    session.branch_run().play.cell_text(cell)
+}
+
+/// The name that the scenario gives to a node, or else [`Session::short_name`].
+#[must_use]
+pub fn short_name(session: &Session, node: NodeId) -> String {
+    session.branch_run().play.drawn_short_name(node)
+}
+
 pub(crate) fn table_of_scene(table: NodeTable, play: &ScenarioRun, scene: &Scene) -> Table {
     let (columns, cells): (Vec<String>, Vec<Vec<TableCell>>) = match table {
         NodeTable::Logs { first, columns, rows, has_terms } => {
             let row = |entries: Vec<(usize, StripCell)>| {
                 let mut row = vec![TableCell::Value(String::new()); columns];
                 for (column, cell) in entries {
-                    row[column] = entry(&cell, has_terms);
+                    row[column] = entry(play, &cell, has_terms);
                 }
                 row
             };
@@ -146,8 +158,8 @@ pub(crate) fn table_of_scene(table: NodeTable, play: &ScenarioRun, scene: &Scene
     Table { columns, rows: rows.filter(|(row, _)| !absent.contains(&row.node)).collect() }
 }
 
-fn entry(cell: &StripCell, has_terms: bool) -> TableCell {
-    let mut text = cell.text.to_string();
+fn entry(play: &ScenarioRun, cell: &StripCell, has_terms: bool) -> TableCell {
+    let mut text = play.cell_text(cell);
     if has_terms {
         text = words::say("word-entry", &[("term", cell.hue.into()), ("command", text.into())]);
     }
@@ -158,7 +170,7 @@ fn row_headings(play: &ScenarioRun, scene: &Scene) -> Vec<RowHeading> {
     let heading = |node: &SceneNode| RowHeading {
         node: node.id,
         name: shortened(&play.names().of(node.id), NAME_CHARS_MAX),
-        short_name: shortened(&play.short_name(node.id), NAME_CHARS_MAX),
+        short_name: shortened(&play.drawn_short_name(node.id), NAME_CHARS_MAX),
         status: words::plain(match node.condition {
             Condition::Up => node.role_word,
             Condition::Down => "picture-crashed",

@@ -39,7 +39,7 @@ type InspectorContent = (String, Html, Html);
 fn node_content(props: &Props, session: &Session, node: NodeId) -> Option<InspectorContent> {
     let panel = session.node_panel(node)?;
     let scene = session.scene();
-    let log = scene.nodes.get(node.index()).map(log).unwrap_or_default();
+    let log = scene.nodes.get(node.index()).map(|node| log(session, node)).unwrap_or_default();
     let of_node = |message: &&SceneMessage| message.name.from == node || message.name.to == node;
     let messages: Vec<&SceneMessage> = scene.messages.iter().filter(of_node).collect();
     let linked = |other: &NodeId| {
@@ -145,17 +145,18 @@ fn field(row: &FieldRow) -> Html {
 }
 
 /// All entries of the log, with index, term and command.
-fn log(node: &SceneNode) -> Html {
+fn log(session: &Session, node: &SceneNode) -> Html {
     let cells = node.strip.iter().enumerate().map(|(index, cell)| {
         let (state_class, state) = match cell.state {
             CellState::Settled => ("committed", "page-cell-firm"),
             CellState::Tentative => ("uncommitted", "page-cell-open"),
         };
         let class = classes!("log-cell", crate::diagram::svg_element::hue(cell.hue), state_class);
+        let text = faultline_lab::lower_views::entry_text(session, cell);
         let entry_index = node.strip_before + index as u64 + 1;
         html! {
             <li {class} title={words::plain(state)}>
-                <small>{ entry_index }</small><b>{ cell.hue }</b><span>{ cell.text.as_str() }</span>
+                <small>{ entry_index }</small><b>{ cell.hue }</b><span>{ text }</span>
                 <span class="visually-hidden">{ words::plain(state) }</span>
             </li>
         }

@@ -66,7 +66,9 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
 
 fn bar(props: &LowerViewProps, operation: &ClientOperation, now: Time) -> Operation {
     let client = match operation.client {
-        Party::Node(node) => props.lab.read(|session| session.short_name(node)),
+        Party::Node(node) => {
+            props.lab.read(|session| faultline_lab::lower_views::short_name(session, node))
+        }
         Party::Client(client) => client.to_string(),
     };
     Operation {

@@ -147,3 +147,18 @@ paxos-picture-votes-for = votes { $value }
 paxos-says-knows-already-short = already decided: { $value }
 paxos-says-accepts-short = votes for { $value }
 paxos-says-proposer-stopped-short = holds no votes
+generals-picture-messengers = Messengers of A and B, caught ones first
+partitioning-picture-had-to-move = { $count } had to move
+shop-picture-at-gateway = Gateway’s queue and workers
+shop-picture-needs-payment = needs Payment
+shop-picture-needs-database = needs Database
+leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
+shop-knob-skip_refund-premise = { $value ->
+    [0] saga: if a step fails, the others are undone
+   *[other] no refund if Payment did not reply in time
+}
+bittorrent-knob-swarm-premise = { $value ->
+    [0] one server: only n1 sends
+   *[other] peers pass on the pieces that they have
+}
+clocks-knob-sync_ms-premise = clocks are set by that of n1 every { $value }

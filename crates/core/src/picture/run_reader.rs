@@ -187,6 +187,10 @@ impl Source for RunReader<'_> {
         self.play.short_name(node)
     }
 
+    fn given_name(&self, node: NodeId) -> Option<&str> {
+        self.play.names().given(node)
+    }
+
     fn order_of_sides(&self) -> Vec<NodeId> {
         let index = self.play.log_index();
         let events = index.events(EventKind::Input, 0, self.scene.moment.events);

@@ -283,6 +283,7 @@ fn answer_message_id(fate: AnswerFate) -> &'static str {
 pub(crate) fn named_value(about: &ProtocolInfo, names: &NodeNames, shown: Value) -> String {
     match shown {
         Value::Node(node) => names.of(node),
+        Value::Label(_) => names.in_text(about.id, &value(about, shown)),
         other => value(about, other),
     }
 }

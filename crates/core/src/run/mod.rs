@@ -8,6 +8,7 @@ pub(crate) mod contradicting_entries;
 pub(crate) mod event_text;
 pub(crate) mod expectation_check;
 pub(crate) mod headless_run;
+mod ids_in_texts;
 pub(crate) mod input_sentences;
 pub(crate) mod inspector;
 mod log_index;

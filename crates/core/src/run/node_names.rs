@@ -1,5 +1,6 @@
 //! What the nodes of a run are called in sentences and pictures.
 
+use super::ids_in_texts;
 use crate::Staging;
 use crate::catalogue::words::{self, TextArgument};
 use faultline_kernel::illustration::{Argument, Arrival, Past, PastNote, PastRequest, Phrase};
@@ -12,6 +13,8 @@ pub(crate) struct NodeNames {
     shown: Vec<String>,
     /// Targets that name a text mean the English one. It is empty if English is shown.
     english: Vec<String>,
+    /// Whether each name comes from the scenario.
+    is_given: Vec<bool>,
 }
 
 impl NodeNames {
@@ -20,7 +23,8 @@ impl NodeNames {
     pub(crate) fn new(protocol: &str, world: &World, staging: &Staging) -> Self {
         let names = || Self::names(protocol, world, staging);
         let english = words::language().map(|_| words::in_english(names));
-        Self { shown: names(), english: english.unwrap_or_default() }
+        let is_given = world.members().iter().map(|it| staging.name(it.id).is_some()).collect();
+        Self { shown: names(), english: english.unwrap_or_default(), is_given }
     }
 
     fn names(protocol: &str, world: &World, staging: &Staging) -> Vec<String> {
@@ -51,6 +55,16 @@ impl NodeNames {
         self.shown.get(node.index()).map_or_else(|| node.to_string(), String::clone)
     }
 
+    /// The name that the scenario gives to a node.
+    pub(crate) fn given(&self, node: NodeId) -> Option<&str> {
+        self.is_given.get(node.index())?.then(|| self.shown[node.index()].as_str())
+    }
+
+    /// Text from a run, such as `n1, n3`, with the scenario's names in place of ids.
+    pub(crate) fn in_text(&self, protocol: &str, text: &str) -> String {
+        ids_in_texts::replace(protocol, text, &|node| self.given(node))
+    }
+
     /// A node as the argument of a message. A selection goes by its id.
     pub(crate) fn node(&self, node: NodeId) -> TextArgument {
         TextArgument::from(node.to_string()).shown_as(self.of(node))
@@ -66,6 +80,10 @@ impl NodeNames {
     pub(crate) fn argument(&self, protocol: &str, value: Value) -> TextArgument {
         match value {
             Value::Node(node) => self.node(node),
+            Value::Label(label) => {
+                let shown = self.in_text(protocol, &words::data(label.as_str()));
+                TextArgument::from(label.as_str()).shown_as(shown)
+            }
             other => TextArgument::value(protocol, other),
         }
     }
@@ -89,7 +107,7 @@ impl NodeNames {
     ) -> Vec<(&'static str, TextArgument)> {
         let arguments = phrase.args.iter().map(|(name, argument)| match argument {
             Argument::Value(value) => (*name, self.argument(protocol, *value)),
-            Argument::Text(text) => (*name, text.as_str().into()),
+            Argument::Text(text) => (*name, self.in_text(protocol, text).into()),
             Argument::Phrase(inner) => (*name, self.say(protocol, inner).into()),
             _ => (*name, "".into()),
         });

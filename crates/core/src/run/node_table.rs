@@ -1,8 +1,12 @@
 //! The logs of all nodes, aligned by index; or their fields if the protocol has no log.
 
 use crate::run::event_text;
-use crate::run::scenario_run::ScenarioRun;
+use crate::run::scenario_run::{ScenarioRun, indexed_strip};
 use faultline_kernel::{Field, NodeId, ProtocolInfo, StripCell};
+
+/// How many events are replayed to see a log as it was before a crash, and among how many nodes.
+const REPLAYED_MAX: u32 = 4_000;
+const REPLAYED_NODES_MAX: usize = 20;
 
 /// A table with a row for each node.
 #[derive(Clone, PartialEq, Debug)]
@@ -33,7 +37,16 @@ impl NodeTable {
     pub(crate) fn of(about: &ProtocolInfo, play: &ScenarioRun, columns_max: usize) -> Self {
         let nodes = || (0..play.members()).map(|node| NodeId(node as u32));
         let log = |node: NodeId| -> (usize, Vec<StripCell>) {
-            let (first, cells) = play.indexed_strip(node);
+            let (first, mut cells) = play.indexed_strip(node);
+            if let Some((start, known)) = log_before_crash(play, node) {
+                let skipped = start.saturating_sub(first) as usize;
+                let known = known.iter().skip(first.saturating_sub(start) as usize);
+                for (cell, old) in cells.iter_mut().skip(skipped).zip(known) {
+                    if (cell.hue, cell.text) == (old.hue, old.text) {
+                        cell.state = old.state;
+                    }
+                }
+            }
             (usize::try_from(first - 1).unwrap_or(0), cells)
         };
         let logs: Vec<(usize, Vec<StripCell>)> = nodes().map(log).collect();
@@ -82,4 +95,16 @@ impl NodeTable {
                 .collect(),
         }
     }
+}
+
+/// The log of a node that is down as it last knew it, since no disk says what is committed.
+fn log_before_crash(play: &ScenarioRun, node: NodeId) -> Option<(u64, Vec<StripCell>)> {
+    if play.members() > REPLAYED_NODES_MAX {
+        return None;
+    }
+    let crash = play.crash_of(node, play.run.view().events())?;
+    if !play.has_full_strip(node) || play.run.events_since_snapshot(crash) > REPLAYED_MAX {
+        return None;
+    }
+    play.run.with_world_at(crash, REPLAYED_MAX, |world| indexed_strip(world, node))
 }

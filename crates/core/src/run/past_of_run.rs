@@ -4,7 +4,7 @@ use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, ViewSubject};
 use faultline_kernel::{MessageView, NodeId, Time, Value};
-use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
+use faultline_sim::{AnswerFate, EventKind, Input, Record, RequestFate};
 
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
 const LATEST_MAX: usize = 4_096;
@@ -22,6 +22,19 @@ impl ScenarioRun {
     pub(crate) fn absent_nodes(&self) -> Vec<NodeId> {
         let (world, subject) = (self.run.view(), &ViewSubject::default());
         world.absent_nodes(&PastOfRun { play: self, events: world.events(), subject })
+    }
+
+    /// The event in which a node crashed, if it has not restarted within so many events.
+    pub(crate) fn crash_of(&self, node: NodeId, events: u32) -> Option<u32> {
+        let mut crash = None;
+        for event in self.log_index().events(EventKind::Input, 0, events).iter().rev() {
+            match self.run.inputs().get(self.run.log().get(*event)?.other as usize)?.input {
+                Input::Restart { node: restarted } if restarted == node => break,
+                Input::Crash { node: crashed } if crashed == node => crash = Some(*event),
+                _ => {}
+            }
+        }
+        crash
     }
 
     /// The sentence for this event, if its property broke in an answer that was promised less.
@@ -72,11 +85,34 @@ impl Past for PastOfRun<'_> {
         self.notes_if(kinds, &|note| index.first_send_caused_by(note.cause) < self.events)
     }
 
+    fn note_before_crash(
+        &self,
+        node: NodeId,
+        kinds: &[u8],
+        if_made_known: &[u8],
+    ) -> Option<PastNote> {
+        let crash = self.play.crash_of(node, self.events)?;
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let last = |kind: &u8| {
+            let counts = |note: &Record| {
+                note.node == node.0
+                    && (kinds.contains(kind) || index.first_send_caused_by(note.cause) < crash)
+            };
+            let latest = index.events(EventKind::Note, *kind, crash).iter().rev().take(LATEST_MAX);
+            latest.copied().find(|event| log.get(*event).is_some_and(counts))
+        };
+        let record = log.get(kinds.iter().chain(if_made_known).filter_map(last).max()?)?;
+        Some((record.time, node, *log.note(record)?))
+    }
+
+    fn is_named(&self, node: NodeId) -> bool {
+        self.play.names().given(node).is_some()
+    }
+
     fn crashes(&self) -> Vec<(Time, NodeId)> {
         let crash = |(_, record): (u32, &Record)| {
             let input = &self.play.run.inputs().get(record.other as usize)?.input;
-            matches!(input, faultline_sim::Input::Crash { .. })
-                .then_some((record.time, record.node_id()?))
+            matches!(input, Input::Crash { .. }).then_some((record.time, record.node_id()?))
         };
         self.latest(EventKind::Input, &[0]).into_iter().filter_map(crash).collect()
     }

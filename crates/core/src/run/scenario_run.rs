@@ -97,6 +97,16 @@ impl ScenarioRun {
         if self.protocol.guest.is_some() { self.names().of(node) } else { node.to_string() }
     }
 
+    /// What a picture calls a node where the protocol's name for it is too long.
+    pub(crate) fn drawn_short_name(&self, node: NodeId) -> String {
+        self.names().given(node).map_or_else(|| self.short_name(node), str::to_owned)
+    }
+
+    /// The text of a cell, with the scenario's names in place of ids.
+    pub(crate) fn cell_text(&self, cell: &StripCell) -> String {
+        self.names().in_text(self.protocol.about.id, cell.text.as_str())
+    }
+
     /// The few words by which the message of an event is called, if it has its own.
     pub(crate) fn brief(&self, event: u32) -> Option<String> {
         Some(self.run.log().detail(event)?.brief())

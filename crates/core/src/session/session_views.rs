@@ -240,7 +240,9 @@ impl Session {
         if let Some(violation) = rows.first_mut().filter(is_violation) {
             if let Some(found) = ContradictingEntries::at(&self.branch_run().play, event) {
                 let [node, other] = found.nodes.map(|node| self.names().node(node));
-                let [here, there] = found.entries.map(|entry| entry.as_str().into());
+                let [here, there] = found
+                    .entries
+                    .map(|entry| self.names().in_text(self.about().id, entry.as_str()).into());
                 let arguments = [
                     ("index", found.index.into()),
                     ("node", node),

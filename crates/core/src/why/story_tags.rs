@@ -100,7 +100,7 @@ impl Past<'_> {
         let hue = new.last()?.1.hue;
         let skipped = new.len().saturating_sub(ENTRIES_MAX);
         let mut texts: Vec<String> =
-            new[skipped..].iter().map(|it| it.1.text.to_string()).collect();
+            new[skipped..].iter().map(|(_, cell)| self.play.cell_text(cell)).collect();
         if skipped > 0 {
             texts.insert(0, "…".to_owned());
         }

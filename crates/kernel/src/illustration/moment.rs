@@ -117,6 +117,24 @@ pub trait Past {
         MessageView::new()
     }
 
+    /// The last note that a node which is down added before its crash: one of `kinds`, or one of
+    /// `if_made_known` that [`Past::notes_made_known`] would list. It is found however long ago the
+    /// crash was.
+    fn note_before_crash(
+        &self,
+        _node: NodeId,
+        _kinds: &[u8],
+        _if_made_known: &[u8],
+    ) -> Option<PastNote> {
+        None
+    }
+
+    /// Whether the scenario gives a node a name. Then no letter, sign or word may refer to the name
+    /// that the protocol has for it.
+    fn is_named(&self, _node: NodeId) -> bool {
+        false
+    }
+
     /// What the reader cares about after all this.
     fn subject(&self) -> ViewSubject {
         ViewSubject::default()

@@ -122,7 +122,8 @@ fn write_name(drawing: &mut NodeDrawing<'_>, mut line: Rect, font: Font, colour:
     let NodeDrawing { run, node, card, .. } = *drawing;
     let mut name = run.name(node.id);
     if font.width(&name) > line.size().x {
-        name = shortened(run.source.short_name(node.id), font, line.size().x);
+        name = super::given_names::shortened(run, node.id, font, line.size().x)
+            .unwrap_or_else(|| shortened(run.source.short_name(node.id), font, line.size().x));
     }
     let sign = signs::fault_sign(node.condition).or(card.sign.map(icons::elements));
     if let Some(sign) = sign.filter(|_| font.width(&name) + font.size + 6.0 <= line.size().x) {

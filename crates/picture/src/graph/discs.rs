@@ -93,7 +93,10 @@ fn write_name(drawing: &mut NodeDrawing<'_>, ink: Colour, is_seat: bool) {
         middle.y += radius * 0.28;
     }
     let fitting = |name: String| (font.width(&name) + 3.0 <= 2.0 * radius).then_some(name);
-    if let Some(name) = fitting(run.name(node.id)).or_else(|| fitting(abbreviated(run, node))) {
+    let given = || super::given_names::shortened(run, node.id, font, 2.0 * radius - 3.0);
+    if let Some(name) =
+        fitting(run.name(node.id)).or_else(given).or_else(|| fitting(abbreviated(run, node)))
+    {
         canvas.text(middle, Align::Middle, &name, font, ink);
     }
 }

@@ -194,6 +194,8 @@ impl ShownRun<'_> {
                 self.note_message(&[self.protocol.id, "picture", id], &arguments, text)
             }
             (None, [(_, Argument::Value(value))]) => drop(self.show(*value)),
+            // Text from the run keeps its id when the names of nodes are put into it.
+            (None, [(_, Argument::Text(own))]) if own != text => self.note(own, &[], text),
             (None, [_]) => {}
             (None, _) => self.note("list", &arguments, text),
         }

@@ -20,6 +20,9 @@ pub trait Source {
     /// The id of a node, or its name in a run that has no use for ids.
     fn short_name(&self, node: NodeId) -> String;
 
+    /// The name that the scenario gives to a node.
+    fn given_name(&self, node: NodeId) -> Option<&str>;
+
     /// A node of each group of the latest cut, in the order in which the cut names them.
     fn order_of_sides(&self) -> Vec<NodeId>;
     /// The links that have a capacity, with their queues.

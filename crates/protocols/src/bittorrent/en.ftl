@@ -114,7 +114,7 @@ bittorrent-knob-rarest_first = peers ask first for the piece that the fewest oth
 bittorrent-knob-slots = how many others may ask a peer for pieces at a time
 bittorrent-knob-swarm = peers pass pieces on to one another (off: only n1 sends)
     .premise = { $value ->
-        [0] one server: only n1 sends
+        [0] one server: only the seed sends
        *[other] peers pass on the pieces that they have
     }
 bittorrent-knob-free_rider = node that never sends a piece (0: none)

@@ -76,7 +76,7 @@ clocks-knob-order_by = clock that decides the order (0: wall clock, 1: Lamport, 
        *[other] sorted by hybrid clocks: a time + a counter
     }
 clocks-knob-sync_ms = how often a server synchronises its wall clock with n1 (0: never)
-    .premise = clocks are set by that of n1 every { $value }
+    .premise = clocks are set by the first server’s every { $value }
 clocks-knob-sync_error_ms = largest error that a server accepts when it sets its clock
 clocks-knob-ignore_timestamps = Lamport’s clocks ignore the timestamps of posts
     .premise = counters ignore timestamps

@@ -201,6 +201,7 @@ commit-picture-place = { $number ->
     [9] table
    *[other] seat
     }
+commit-picture-any-place = place
 commit-picture-acceptor = Acceptor { $number }
 commit-picture-decision = decision
 commit-picture-undecided = none
@@ -263,6 +264,7 @@ commit-picture-found = { $number ->
        *[other] { $count } seats
         }
     }
+commit-picture-found-at = { $count } at { $node }
 commit-picture-partly-booked-for = partly booked: { $time }
 commit-picture-phase-prepare = { $phases ->
     [3] { $number }: prepare

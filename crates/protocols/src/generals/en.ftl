@@ -122,7 +122,8 @@ generals-picture-night-count = { $count ->
     [one] 1 night
    *[other] { $count } nights
 }
-generals-picture-messengers = Messengers of A and B, caught ones first
+generals-picture-messengers = Messengers, caught ones first
+generals-picture-named-sending = night { $night }: { $node }
 generals-picture-sending = night { $night }: { $general ->
     [1] A
    *[other] B

@@ -187,7 +187,7 @@ leaderless-picture-own-reply = replied { $reply }
 leaderless-picture-only-reads = A read needs R = { $read } of N = { $all } replicas
 leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
 leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W ≤ N
-leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
+leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the stand-in may count as one
 leaderless-picture-told = What the clients asked, and what they were told
 leaderless-picture-out-of-date-for = { $node } out of date for { $time }
 

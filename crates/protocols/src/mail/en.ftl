@@ -106,8 +106,8 @@ mail-picture-attempt = try { $number }
 mail-picture-delivers-id = ID { $id } in the inbox
 
 # The graph
-mail-picture-has-quorum = a route from Ann to Ben
-mail-picture-lacks-quorum = no route from Ann to Ben
+mail-picture-has-quorum = a route from end to end
+mail-picture-lacks-quorum = no route from end to end
 mail-picture-keeps-copy = keeps a copy
 mail-picture-keeps-trying = no reply: retries
 mail-picture-gave-up = gave up

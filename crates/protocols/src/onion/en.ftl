@@ -95,5 +95,5 @@ onion-picture-sees-nothing = nothing seen
 onion-picture-from = from
 onion-picture-to = to
 onion-picture-unknown = unknown
-onion-picture-has-quorum = within Ann’s reach
-onion-picture-lacks-quorum = out of Ann’s reach
+onion-picture-has-quorum = in the sender’s reach
+onion-picture-lacks-quorum = out of reach

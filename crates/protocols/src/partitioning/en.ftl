@@ -204,7 +204,7 @@ partitioning-picture-modulo = key mod { $servers } = { $remainder }
 partitioning-picture-modulo-soon = soon: key mod { $servers } = { $remainder }
 partitioning-picture-at-place = place { $place } in the list
 partitioning-picture-new-place = place { $old } → { $place }
-partitioning-picture-had-to-move = { $count } had to move
+partitioning-picture-had-to-move = { $count } as its share
 partitioning-picture-moved-needlessly = { $count } needlessly
 
 partitioning-picture-loads = Keys of each server

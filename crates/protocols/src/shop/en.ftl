@@ -159,7 +159,7 @@ shop-knob-assume_paid = an order counts as paid if the payment service does not 
 shop-knob-skip_refund = the money is not returned if the payment service did not reply in time
     .premise = { $value ->
         [0] saga: if a step fails, the others are undone
-       *[other] no refund if Payment did not reply in time
+       *[other] no refund if payment did not reply in time
     }
 shop-knob-forget_orders = the order service forgets its open orders when it restarts
 
@@ -206,9 +206,9 @@ shop-picture-queues = customers queue
 shop-picture-breaker-is-closed = breaker closed
 shop-picture-breaker-is-open = breaker open
 shop-picture-times-out = gives up after { $waited }
-shop-picture-at-gateway = Gateway’s queue and workers
+shop-picture-at-gateway = The gateway’s queue and workers
 shop-picture-more = +{ $count }
-shop-picture-needs-payment = needs Payment
+shop-picture-needs-payment = needs payment
 shop-picture-needs-no-payment = does not
 shop-picture-calls-wait = { $count ->
     [one] 1 waits
@@ -216,7 +216,7 @@ shop-picture-calls-wait = { $count ->
     }
 shop-picture-is-door = the way in
 shop-picture-latest-order = order { $number }
-shop-picture-needs-database = needs Database
+shop-picture-needs-database = needs database
 shop-picture-is-slow = slow
 shop-picture-trial = one trial
 shop-picture-blocks = breaker open: no new call
@@ -253,9 +253,9 @@ shop-picture-has-answered = answered order { $number }
 shop-picture-timed-out = request timed out
 shop-picture-was-declined = card declined
 shop-picture-failed-fast = order { $number } failed fast
-shop-picture-awaits-login = awaits Login
-shop-picture-awaits-catalogue = awaits Catalogue
-shop-picture-awaits-orders = awaits Orders
+shop-picture-awaits-login = awaits login
+shop-picture-awaits-catalogue = awaits catalogue
+shop-picture-awaits-orders = awaits orders
 shop-picture-step-reserve = step 1: reserve
 shop-picture-step-charge = step 2: charge
 shop-picture-step-complete = step 3: complete

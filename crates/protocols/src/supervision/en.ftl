@@ -157,6 +157,7 @@ supervision-picture-mailbox = mailbox
 supervision-picture-order = #{ $order }
 supervision-picture-faulty = #{ $order } faulty
 supervision-picture-done = orders done
+supervision-picture-named-address = { $node } #{ $start }
 supervision-picture-address = { $letter }{ $start }
 supervision-picture-sends-to = sends to { $address }
 supervision-picture-counter = Counter: { $count }

@@ -141,7 +141,7 @@ fn an_actor_shows_its_mailbox_and_what_it_has_counted() {
 fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which() {
     let rows = [
         ("partitioning", "ring", "17|", "|Server E"),
-        ("partitioning", "modulo", "Server E||4, 9, 14, 19, ", "4 had to move|"),
+        ("partitioning", "modulo", "Server E||4, 9, 14, 19, ", "4 as its share|"),
         ("blockchain", "two-at-once", "Block 3, by Cem|Block 2, by Eli|", "|Bo, Cem, Dee"),
     ];
     for (protocol, story, start, end) in rows {

@@ -142,8 +142,8 @@ fn only_the_server_that_missed_its_checks_is_out_of_use() {
 fn the_list_shows_whose_keys_a_server_gets_with_its_new_place() {
     let picture = picture_at("partitioning", "places-not-names", 200_000);
     let mut moves = texts(&picture, |it| it == Subject::Figure);
-    moves.retain(|it| it.ends_with("to move") || it.ends_with("needlessly"));
-    assert_eq!(moves, ["4 had to move", "4 needlessly", "3 needlessly"]);
+    moves.retain(|it| it.ends_with("its share") || it.ends_with("needlessly"));
+    assert_eq!(moves, ["4 as its share", "4 needlessly", "3 needlessly"]);
 }
 
 #[test]

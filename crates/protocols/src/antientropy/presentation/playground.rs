@@ -25,7 +25,8 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let has_come_back = comeback.is_some();
     let of_request = Vec::from_iter(comeback.or_else(|| spread(now, key, change?)));
     let outages = Outage::all(now.around, &sites);
-    let of_outages = outages.iter().map(|outage| left_out(now, key, outage)).collect();
+    let is_deleted = change.is_some_and(|change| change.kind != note::WRITES);
+    let of_outages = outages.iter().map(|outage| left_out(now, key, is_deleted, outage)).collect();
     let mut sentences = newest_first(now.around, &sites, of_request, of_outages);
     sentences.extend(violations(
         now,
@@ -136,11 +137,14 @@ fn comeback(now: &Now<'_>, key: Key, change: Noted) -> Option<Sentence> {
 }
 
 /// Which side of an outage is behind.
-fn left_out(now: &Now<'_>, key: Key, outage: &Outage) -> Sentence {
+fn left_out(now: &Now<'_>, key: Key, is_deleted: bool, outage: &Outage) -> Sentence {
     let others = outage.others(now.around, &now.node_ids());
     let stamp =
         |sites| newest(now, sites, key).map(|item| (item.timestamp.time, item.timestamp.by));
+    let has_value = newest(now, &now.node_ids(), key).is_some_and(|item| item.value.is_some());
     let id = match stamp(&outage.nodes).cmp(&stamp(&others)) {
+        // A site is not behind for lacking a value that has been deleted.
+        _ if is_deleted && has_value => "away",
         core::cmp::Ordering::Less => "away-and-behind",
         core::cmp::Ordering::Equal => "away",
         core::cmp::Ordering::Greater => "away-and-ahead",

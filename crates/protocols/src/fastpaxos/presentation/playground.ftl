@@ -1,5 +1,7 @@
 # The texts of the playground.
 
+fastpaxos-says-two-values = Two different values have been chosen. Each was accepted by a quorum, so the nodes can disagree about the result.
+    .concept = consensus
 fastpaxos-says-forgot-promise = { $node } forgot a promise. That left it free to accept a value in an older round, although a coordinator was relying on it to refuse.
     .short = Forgot its promise
     .concept = crash-recovery

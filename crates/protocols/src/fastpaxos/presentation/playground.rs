@@ -49,8 +49,13 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     }
     let sizes = Sentence::normal("quorums").with("all", roles.acceptors);
     let sizes = sizes.claim(Claim::Knob("acceptors", roles.acceptors.into()));
-    let sentences =
-        [vec![first_violation(around, VIOLATIONS)], faults, progress, vec![Some(sizes)]];
+    let two_values = first_violation(around, &[(property::ONE_VALUE_CHOSEN, "two-values")]);
+    let sentences = [
+        vec![two_values, first_violation(around, VIOLATIONS)],
+        faults,
+        progress,
+        vec![Some(sizes)],
+    ];
     let (fast, classic) = (now.config.fast_quorum.enough, now.config.classic_quorum.enough);
     let sentences = sentences.into_iter().flatten().flatten();
     let sentences = sentences.map(|it| it.with("fast", fast).with("classic", classic)).collect();

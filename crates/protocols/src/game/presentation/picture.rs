@@ -3,7 +3,7 @@
 use crate::game::config::SERVER;
 use crate::game::protocol_info::note;
 use crate::game::world::SQUARES;
-use crate::game::{Config, Node, OnlineGame, World};
+use crate::game::{Node, OnlineGame, World};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -26,13 +26,13 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, OnlineGame>) -> Illustration {
         Phrase::new(id).with("player", noted.value("player")).with("square", noted.value("square"))
     }));
     server.tint = Some(Tint::Plain);
-    server.rows = vec![squares(config, &world, &world).on_disk()];
+    server.rows = vec![squares(moment, &world, &world).on_disk()];
 
     let mut picture = Illustration::default();
     picture.cards.push(server);
     picture
         .cards
-        .extend(config.player_ids().map(|id| player(config, id, moment.memory(id), &world)));
+        .extend(config.player_ids().map(|id| player(moment, id, moment.memory(id), &world)));
     picture.has_quiet_clients = true;
     let mut graph = Graph::of_boxes(2).needing(1, vec![SERVER]);
     let key = [("confirmed", true), ("predicted", false)];
@@ -43,7 +43,12 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, OnlineGame>) -> Illustration {
     picture
 }
 
-fn player(config: &Config, id: NodeId, node: Option<&Node>, world: &World) -> Card {
+fn player(
+    moment: &Illustrated<'_, OnlineGame>,
+    id: NodeId,
+    node: Option<&Node>,
+    world: &World,
+) -> Card {
     let mut card = Card::new(Sign::new("Laptop"), Some(Phrase::new("player").with("number", id.0)));
     let Some(node) = node else { return card };
     let (status, tint) = match node.unconfirmed.len() as u64 {
@@ -54,15 +59,23 @@ fn player(config: &Config, id: NodeId, node: Option<&Node>, world: &World) -> Ca
         count => (Phrase::new("unconfirmed").with("count", count), Tint::Plain),
     };
     (card.status, card.tint) = (Some(status), Some(tint));
-    card.rows = vec![squares(config, &node.screen, &node.world)];
+    card.rows = vec![squares(moment, &node.screen, &node.world)];
     card
 }
 
 /// The row of squares. A player is hollow on a square that the server has not confirmed.
-fn squares(config: &Config, shown: &World, confirmed: &World) -> Row {
+fn squares(moment: &Illustrated<'_, OnlineGame>, shown: &World, confirmed: &World) -> Row {
+    let initial = |id: &NodeId| {
+        if moment.past.is_named(*id) {
+            Phrase::of(*id)
+        } else {
+            Phrase::new("initial").with("number", id.0)
+        }
+    };
     let cell = |square| {
-        let here: Vec<_> = config.player_ids().filter(|id| shown.square(*id) == square).collect();
-        let text = Phrase::list(here.iter().map(|id| Phrase::new("initial").with("number", id.0)));
+        let here: Vec<_> =
+            moment.config.player_ids().filter(|id| shown.square(*id) == square).collect();
+        let text = Phrase::list(here.iter().map(initial));
         match here[..] {
             [] => Cell::new(text, Tint::Quiet, false),
             [id] => Cell::new(text, Tint::Hue(id.0.into()), confirmed.square(id) == square),

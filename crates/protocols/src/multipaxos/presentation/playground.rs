@@ -18,7 +18,6 @@ const VIOLATIONS: &[(u8, &str)] = &[
     (property::READS_ARE_FRESH, "stale-read"),
     (property::PROMISE_ONLY_RISES, "forgot-promise"),
     (property::ONE_VALUE_PER_BALLOT, "shared-ballot"),
-    (property::ONE_VALUE_CHOSEN, "two-commands"),
     (property::APPLIED_ONCE, "applied-twice"),
 ];
 
@@ -27,7 +26,9 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let leaders = servers.iter().filter_map(|id| Some((*id, now.memory(*id)?.leading()?)));
     let newest = leaders.clone().max_by_key(|(_, leader)| leader.ballot);
     let old = leaders.clone().find(|(_, it)| newest.is_some_and(|(_, new)| it.ballot < new.ballot));
-    let mut sentences = vec![first_violation(around, VIOLATIONS), answer(now), forgotten(now)];
+    let two_commands = first_violation(around, &[(property::ONE_VALUE_CHOSEN, "two-commands")]);
+    let mut sentences =
+        vec![two_commands, first_violation(around, VIOLATIONS), answer(now), forgotten(now)];
     sentences.extend([
         old.map(|(id, leader)| as_leader(id, leader, Sentence::trouble("old-leader").about(id))),
         restarted(around, &servers, "restarted"),

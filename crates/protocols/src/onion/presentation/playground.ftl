@@ -1,38 +1,38 @@
 # The texts of the playground.
 
-onion-says-rule = Every visit takes a detour. Ann picks three of the { $relays } relays at random, so that the website does not see her address.
+onion-says-rule = Every visit takes a detour. The sender picks three of the { $relays } relays at random, so that the website does not see who is asking.
     .concept = onion-routing
-onion-says-chose = { $node } has chosen a circuit. Her request is to pass { $entry }, { $middle } and { $exit }.
+onion-says-chose = { $node } has chosen a circuit. The request is to pass { $entry }, { $middle } and { $exit }.
     .concept = onion-routing
-onion-says-retries = { $node } tries a new circuit. The page did not come in time, so she has picked { $entry }, { $middle } and { $exit }.
+onion-says-retries = { $node } tries a new circuit. The page did not come in time, so the new one has { $entry }, { $middle } and { $exit }.
     .concept = retry
 onion-says-peeled = { $node } has removed one layer. It learns only that the request came from { $source } and goes on to { $target }.
     .concept = onion-routing
     .short = Knows only its neighbours
-onion-says-served = The website does not see Ann. The request came from { $source }, so it sends the page there.
+onion-says-served = The website does not see the sender. The request came from { $source }, so it sends the page there.
     .concept = onion-routing
     .short = Does not know who asked
-onion-says-loaded = { $node } has the page. It came back through { $exit }, { $middle } and { $entry }, so the website never saw her address.
+onion-says-loaded = { $node } has the page. It came back through { $exit }, { $middle } and { $entry }, so the website never saw who asked.
     .concept = onion-routing
-onion-says-gave-up = { $node } has given up. None of her three circuits brought the page in time.
+onion-says-gave-up = { $node } has given up. None of the three circuits brought the page in time.
     .concept = timeout
-onion-says-linked = The observer has linked Ann to the website. { $entry } saw her request enter the circuit, and { $exit } saw it leave with the same timing.
+onion-says-linked = The observer has linked the sender to the website. { $entry } saw the request enter the circuit, and { $exit } saw it leave with the same timing.
     .concept = onion-routing
     .short = Has seen both ends
-onion-says-read-all = { $node } has learned that Ann visits the website. Without encryption, the first relay can read the whole route.
+onion-says-read-all = { $node } has learned that the sender visits the website. Without encryption, the first relay can read the whole route.
     .concept = onion-routing
 onion-says-broken = The circuit is broken, because { $nodes } is { $fault ->
         [down] down
         [paused] paused
         [one-way] cut off from { $peer } in one direction
        *[cut] cut off from { $peer }
-    }. Ann is not told, and waits for the page until her timeout.
+    }. The sender is not told, and waits for the page until the timeout.
     .concept = partial-failure
-onion-says-relay-away = Ann has lost contact with { $nodes }. She does not know that, and may still choose a circuit that cannot work.
+onion-says-relay-away = The sender has lost contact with { $nodes }. Nobody reports that, so the sender may still choose a circuit that cannot work.
     .concept = partial-failure
 onion-says-end-stopped = No new page can be loaded without { $nodes }. Relays can replace one another, but not the ends of a circuit.
     .concept = partial-failure
-onion-says-observer-stopped = The observer has stopped. Ann notices nothing, because it is not part of any circuit.
+onion-says-observer-stopped = The observer has stopped. The sender notices nothing, because it is not part of any circuit.
     .concept = onion-routing
 onion-says-restarted = { $node } has restarted. All that it knew about earlier circuits is gone.
     .concept = crash-recovery

@@ -5,3 +5,4 @@ pub(super) mod outcomes;
 pub(super) mod picture;
 pub(super) mod playground;
 pub(super) mod show;
+mod violations;

@@ -2,14 +2,11 @@
 
 use super::controls::{buttons, controls};
 use super::outcomes::{adoption, gives_up_wish, voters};
+use super::violations::violations;
 use crate::paxos::protocol_info::{note, property, role};
-use crate::paxos::{Ballot, Paxos, Phase};
-use crate::shared::consensus::ballot_deeds::ballot_in;
+use crate::paxos::{Paxos, Phase};
 use crate::shared::declare::role_groups::nodes;
-use crate::shared::presentation::sentences::{
-    Reach, first_violation, fresh_request, restarted, stopped,
-};
-use alloc::vec;
+use crate::shared::presentation::sentences::{Reach, fresh_request, restarted, stopped};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::Noted;
 use faultline_kernel::playground::{Claim, Playground, Sentence, Situation, Tone};
@@ -24,7 +21,8 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let (config, around, roles) = (now.config, now.around, now.config.roles);
     let [proposers, acceptors, learners]: [Vec<NodeId>; 3] =
         [roles.proposers(), roles.acceptors(), roles.learners()].map(|ids| nodes(ids).collect());
-    let mut sentences = vec![violation(now), answer(now), livelock(now)];
+    let mut sentences = Vec::from(violations(now));
+    sentences.extend([answer(now), livelock(now)]);
     let mut newest_first = proposers.clone();
     let newest = now.last_note(&[note::PREPARES]).map(|prepares| prepares.node);
     newest_first.rotate_left(proposers.iter().position(|id| Some(*id) == newest).unwrap_or(0));
@@ -44,13 +42,13 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         ]);
     }
 
-    sentences.extend([
-        contact,
-        Some(choice(now, &acceptors)),
-        Some(quorums(now)),
-        proposers.iter().find_map(|id| unaware(now, *id)),
-        reply(now),
-    ]);
+    sentences.push(contact);
+    // These speak of the chosen value as if there could be only one.
+    if around.violation_of(property::ONE_VALUE_CHOSEN).is_none() {
+        let unaware = proposers.iter().find_map(|id| unaware(now, *id));
+        sentences.extend([Some(choice(now, &acceptors)), Some(quorums(now)), unaware]);
+    }
+    sentences.push(reply(now));
     let sentences = sentences.into_iter().flatten().map(|it| with_present_fields(now, it));
     let goals = [
         ("adopt", now.notes(&[note::ADOPTS]).iter().any(gives_up_wish)),
@@ -100,28 +98,6 @@ fn last_note_of(now: &Now<'_>, node: NodeId, kinds: &[u8]) -> Option<Noted> {
 /// How many acceptors a ballot needs for both of its phases.
 fn needed(now: &Now<'_>) -> u32 {
     now.config.phase1_quorum.enough.max(now.config.phase2_quorum.enough)
-}
-
-fn violation(now: &Now<'_>) -> Option<Sentence> {
-    if let Some(second) = now.around.violation_of(property::ONE_VALUE_CHOSEN) {
-        let broken = |id| Sentence::broken(id, second.property);
-        let ignored = now.notes(&[note::IGNORES]).into_iter().find(|noted| {
-            ballot_in(noted, "ballot") == Ballot(second.place)
-                && noted.value("told") != noted.value("value")
-        });
-        if let Some(ignored) = ignored {
-            return Some(broken("two-values-by-ignoring").reporting(ignored));
-        }
-        if !now.config.phase1_quorum.intersects(now.config.phase2_quorum) {
-            return Some(broken("two-values-by-quorums").pointing_at(&second.witnesses));
-        }
-    }
-    let sentences = [
-        (property::PROMISE_ONLY_RISES, "forgot-promise"),
-        (property::ONE_VALUE_PER_BALLOT, "shared-ballot"),
-        (property::LATER_BALLOTS_AGREE, "contradicts-choice"),
-    ];
-    first_violation(now.around, &sentences)
 }
 
 /// Why the last client got its answer, unless its own value has just been chosen.

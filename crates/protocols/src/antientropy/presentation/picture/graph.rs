@@ -4,22 +4,31 @@
 use super::super::show::NAMED_KEYS;
 use super::{CHANGES, Moment, store, tint, version};
 use crate::antientropy::item::{Item, Key};
-use faultline_kernel::NodeId;
-use faultline_kernel::Time;
+use crate::antientropy::protocol_info::note;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustration, Phrase, Row, SideCount, Sign, Tint,
 };
+use faultline_kernel::{NodeId, Time, Value};
 
 pub(super) fn picture(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
-    let changed = moment.notes(&CHANGES).pop().map(|change| change.value("key"));
+    let change = moment.notes(&CHANGES).pop();
+    let changed = change.map(|change| change.value("key"));
     let key = keys.iter().copied().find(|key| changed == Some((*key).into())).unwrap_or(Key(0));
     let sites = moment.node_ids();
     let versions = sites.iter().map(|site| store(moment, *site).get(&key));
     let newest = versions.clone().flatten().max_by_key(|item| item.timestamp);
-    let value = |item: Option<&Item>| item.and_then(|item| item.value);
+    let value = |item: Option<&Item>| Value::from(item.and_then(|item| item.value));
+    // The last change may have left no version behind, as a deletion without a certificate does.
+    let current = match change {
+        Some(change) if change.kind != note::WRITES => Value::Nothing,
+        Some(write) if newest.is_none_or(|item| item.timestamp.time < write.time) => {
+            write.value("value")
+        }
+        Some(_) | None => value(newest),
+    };
 
     let mut graph = Graph::of_boxes(2);
-    graph.count = SideCount::Nodes(versions.map(|item| value(item) == value(newest)).collect());
+    graph.count = SideCount::Nodes(versions.map(|item| value(item) == current).collect());
     graph.routine = Some(Phrase::new("routine"));
     let mut picture = Illustration::default();
     picture.cards = sites.iter().map(|site| card(moment, *site, key)).collect();

@@ -89,7 +89,11 @@ fn piles(moment: &Moment<'_>, shown: &[NodeId]) -> Grid {
                 _ => Cell::new(Phrase::default(), REQUEST, had.is_some()),
             })
         };
-        let name = lettered("letter", server.0 - 1, moment.config.servers);
+        let name = if moment.past.is_named(server) {
+            Phrase::of(server)
+        } else {
+            lettered("letter", server.0 - 1, moment.config.servers)
+        };
         let mut column = Column::new(name, (1..=PILE_MAX).rev().map(cell).collect());
         column.quorum = had.map(|had| ((0..PILE_MAX).collect(), counted("had", had)));
         column.quorum_tint = if is_picked { Tint::Good } else { Tint::Hue(2) };

@@ -62,7 +62,10 @@ fn coordinator(moment: &Moment<'_>, node: Option<&Node>, disk: &Disk) -> Card {
 
 fn participant(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk: &Disk) -> Card {
     let numbered = |id| Phrase::new(id).with("number", member.rank + 1);
-    let sign = SIGNS.get(member.rank as usize).copied().unwrap_or(Sign::SERVER);
+    let (sign, label) = match SIGNS.get(member.rank as usize) {
+        Some(sign) if !moment.past.is_named(member.id) => (*sign, numbered("place")),
+        Some(_) | None => (Sign::new("Database"), Phrase::new("any-place")),
+    };
     let mut card = Card::new(sign, Some(numbered("company")));
     let record = node.map_or(disk, |node| &node.record);
     let state = current_state(moment, record);
@@ -81,7 +84,7 @@ fn participant(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>, disk
         _ if record.booked >= moment.config.places => word("sold-out", Tint::Plain),
         TransactionState::Working | TransactionState::Aborted => word("free", Tint::Plain),
     };
-    let row = Row::new(numbered("place"), place).showing(&["state"]);
+    let row = Row::new(label, place).showing(&["state"]);
     card.rows.push(if record.state == disk.state { row.on_disk() } else { row });
     card.status = Some(Phrase::new(status));
     card.tint = Some(tint);

@@ -105,6 +105,9 @@ pub(super) fn found(moment: &Moment<'_>) -> Phrase {
     let companies: Vec<NodeId> = moment.config.participants().collect();
     let counts = moment.subject.choose(&companies, LISTED_MAX).into_iter().map(|company| {
         let booked = moment.storages[company.index()].disk.booked;
+        if moment.past.is_named(company) {
+            return Phrase::new("found-at").with("count", booked).with("node", company);
+        }
         Phrase::new("found").with("count", booked).with("number", company.0)
     });
     Phrase::new("reader-finds").with_phrase("counts", Phrase::list(counts))

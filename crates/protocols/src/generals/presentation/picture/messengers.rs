@@ -66,7 +66,11 @@ fn arrow(moment: &Moment<'_>, sending: &Sending) -> Option<Trace> {
 /// Those who have arrived come last, because a narrow stage keeps the last columns.
 fn grid(moment: &Moment<'_>, sendings: &[Sending]) -> Grid {
     let name = |it: &Sending| {
-        (Phrase::new("sending").with("night", it.night).with("general", it.general.0 + 1), None)
+        let night = |id| Phrase::new(id).with("night", it.night);
+        if moment.past.is_named(it.general) {
+            return (night("named-sending").with("node", it.general), None);
+        }
+        (night("sending").with("general", it.general.0 + 1), None)
     };
     let mut grid = Grid::with_rows(Phrase::new("messengers"), sendings.iter().map(name).collect());
     grid.rows.resize(ROWS, (Phrase::default(), None));

@@ -77,7 +77,7 @@ pub(super) fn with_list(cluster: &Cluster<'_>) -> Tree {
 
 fn with_router(cluster: &Cluster<'_>) -> Tree {
     let (mut board, servers) = bins(cluster, [0, 100], [42, 58]);
-    let heading = Cell::new(Phrase::new("router"), Tint::Plain, false);
+    let heading = Cell::new(cluster.router_name(), Tint::Plain, false);
     let line = wanted(cluster).is_none().then(|| counted("lists", servers.len()));
     let router = add_box(&mut board, [30, 0, 40, 24], heading, Vec::new(), line);
     if let Some(key) = wanted(cluster)

@@ -113,6 +113,11 @@ impl<'a> Cluster<'a> {
         self.keys.iter().filter_map(Key::moved).filter(move |way| way.to == server)
     }
 
+    /// Stored steps point at the label `router`, so only a name from the scenario replaces it.
+    pub(super) fn router_name(&self) -> Phrase {
+        if self.moment.past.is_named(ROUTER) { Phrase::of(ROUTER) } else { Phrase::new("router") }
+    }
+
     /// The box of a node that has crashed is dashed, and says so.
     pub(super) fn mark_if_down(&self, node: NodeId, branch: &mut Branch) {
         if self.moment.memory(node).is_none() {

@@ -35,8 +35,9 @@ pub(super) fn picture(cluster: &Cluster<'_>) -> Illustration {
 fn router_card(cluster: &Cluster<'_>, read: Option<(NodeId, u64)>) -> Card {
     let mut card = Card::new(Sign::new("Split"), Some(Phrase::new("router")));
     let Some(router) = cluster.router else { return card };
-    let routes =
-        |server, key: u64| Phrase::new("routes").with("key", key).with("letter", letter(server));
+    let routes = |server, key: u64| {
+        Phrase::new("routes").with("key", key).with("letter", letter(cluster, server))
+    };
     let status = match (cluster.open_request(), router.last_missing, read) {
         (Some(open), ..) => match open.server {
             Some(server) => routes(server, open.key.into()),
@@ -62,7 +63,7 @@ fn server_card(cluster: &Cluster<'_>, server: NodeId, asked: Option<u64>) -> Car
         (false, true) => Phrase::new("removed"),
         (false, false) => Phrase::new("unused"),
     };
-    let name = Phrase::new("server").with("letter", letter(server));
+    let name = Phrase::new("server").with("letter", letter(cluster, server));
     let colour = if is_listed || count > 0 { tint(server) } else { Tint::Quiet };
     let mut card = named(Sign::SERVER, name, status, Some(colour));
     card.rows.extend(keys(cluster, server, asked));

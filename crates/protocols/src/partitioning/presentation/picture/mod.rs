@@ -17,7 +17,7 @@ use cluster::Cluster;
 use faultline_kernel::illustration::{
     Density, Figure, FigurePlace, Illustrated, Illustration, Tint,
 };
-use faultline_kernel::{Choice, NodeId, ShortText};
+use faultline_kernel::{Choice, NodeId, ShortText, Value};
 use handover::Handover;
 
 type Moment<'a> = Illustrated<'a, Partitioning>;
@@ -85,10 +85,13 @@ fn tint(server: NodeId) -> Tint {
     }
 }
 
-/// A, B, C and so on; after Z the number of the server.
-fn letter(server: NodeId) -> ShortText {
+/// A, B, C and so on; after Z the number of the server. A name from the scenario replaces it.
+fn letter(cluster: &Cluster<'_>, server: NodeId) -> Value {
+    if cluster.moment.past.is_named(server) {
+        return server.into();
+    }
     match char::from_u32(u32::from('A') + server.0 - 1).filter(char::is_ascii_uppercase) {
-        Some(letter) => ShortText::format(format_args!("{letter}")),
-        None => ShortText::format(format_args!("{}", server.0)),
+        Some(letter) => ShortText::format(format_args!("{letter}")).into(),
+        None => ShortText::format(format_args!("{}", server.0)).into(),
     }
 }

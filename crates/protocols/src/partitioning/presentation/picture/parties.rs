@@ -70,7 +70,7 @@ fn state(handover: &Handover<'_>, node: NodeId) -> Phrase {
         _ if cluster.disks[node.index()].list.contains(changed) => "list-with",
         _ => "list-without",
     };
-    Phrase::new(id).with("letter", letter(changed))
+    Phrase::new(id).with("letter", letter(cluster, changed))
 }
 
 /// During a change: which servers have told the router that they are done.
@@ -80,7 +80,7 @@ fn reports(handover: &Handover<'_>) -> Vec<Cell> {
     let report = |server: &NodeId| {
         let is_awaited = router.change.unfinished.contains(server);
         let tint = if is_awaited { Tint::Warning } else { Tint::Quiet };
-        let mut cell = Cell::new(Phrase::of(letter(*server)), tint, is_awaited);
+        let mut cell = Cell::new(Phrase::of(letter(cluster, *server)), tint, is_awaited);
         cell.sign = Some(if is_awaited { Sign::new("Hourglass") } else { Sign::new("Check") });
         cell
     };

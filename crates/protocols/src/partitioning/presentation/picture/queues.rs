@@ -22,7 +22,7 @@ pub(super) fn board(cluster: &Cluster<'_>) -> Tree {
     let hot = passed.iter().filter(|it| it.value("key") == HOT_KEY.into()).count();
     let title = counted("hot", hot).with("all", passed.len() as u64).with("key", HOT_KEY);
     let mut board = Tree::new(if has_hot_key { title } else { cluster.headline() });
-    let heading = Cell::new(Phrase::new("router"), Tint::Quiet, false);
+    let heading = Cell::new(cluster.router_name(), Tint::Quiet, false);
     let router = add_box(&mut board, [0, 0, 100, 13], heading, Vec::new(), None);
     cluster.mark_if_down(ROUTER, &mut board.branches[router]);
     let request = |key: u32| {

@@ -111,7 +111,8 @@ fn arcs(config: &Config, list: &ServerList, colour: &dyn Fn(NodeId) -> Tint) -> 
 fn loads(cluster: &Cluster<'_>, share: usize, colour: &dyn Fn(NodeId) -> Tint) -> Bars {
     let config = cluster.config;
     let bar = |server: NodeId| {
-        let name = counted("gains", cluster.gains(server).count()).with("letter", letter(server));
+        let name =
+            counted("gains", cluster.gains(server).count()).with("letter", letter(cluster, server));
         (name, cluster.keys_of(server).len() as u64, colour(server))
     };
     let mut bars = Bars::new(Phrase::new("loads"), config.all_servers().map(bar).collect());

@@ -111,6 +111,7 @@ fn subscriber_card(moment: &Moment<'_>, node: NodeId, rank: usize) -> Card {
         let otherwise = (Phrase::new("is-subscribed"), Tint::Plain);
         last_deed(moment, node, SUBSCRIBER_DEEDS, "event").unwrap_or(otherwise)
     };
+    let sign = if moment.past.is_named(node) { Sign::SERVER } else { sign };
     let mut card = Card::new(sign, Some(counted(name, rank / Filter::ALL.len() + 1)));
     let is_unwanted = last_event(moment, node).is_some_and(|it| !filter.matches(it.topic));
     if is_unwanted || last_repeated(processed, |event| event.number).is_some() {

@@ -26,8 +26,10 @@ pub(super) fn grid(moment: &Moment<'_>, committed: u64) -> Grid {
     let mut grid = Grid::new(Phrase::new("logs"), &servers);
     grid.key = key(moment);
     let committed_log = committed_log(moment, committed);
+    let commits = past::commit_indexes(moment);
     for index in indexes(moment) {
-        let cells = servers.iter().map(|server| cell(moment, *server, index)).collect();
+        let cell = |server: &NodeId| cell(moment, *server, index, index <= commits[server.index()]);
+        let cells = servers.iter().map(cell).collect();
         let mut column = Column::new(Phrase::of(index), cells);
         column.line_after = (index == committed).then(|| Phrase::new("commit-line"));
         if let Some(term) = committed_log.and_then(|log| log.term_at(index)) {
@@ -76,7 +78,7 @@ pub(super) fn is_only_a_term(moment: &Moment<'_>, entry: Entry) -> bool {
     moment.config.skip_no_op && entry.command == Command::NoOp
 }
 
-fn cell(moment: &Moment<'_>, server: NodeId, index: u64) -> Option<Cell> {
+fn cell(moment: &Moment<'_>, server: NodeId, index: u64, is_committed: bool) -> Option<Cell> {
     let log = log_of(moment, server);
     let Some(entry) = log.entry(index) else {
         // A snapshot stands at its last index, with its values if they are few.
@@ -89,7 +91,6 @@ fn cell(moment: &Moment<'_>, server: NodeId, index: u64) -> Option<Cell> {
         }
         return Some(cell);
     };
-    let is_committed = moment.memory(server).is_some_and(|node| index <= node.commit_index);
     let mut cell = Cell::new(text(log, index, entry), Tint::Hue(entry.term.into()), is_committed);
     cell.above = Some(match entry.command.configuration() {
         Some(list) => Phrase::new(if list.learners.is_empty() { "voters" } else { "learner" }),

@@ -9,7 +9,7 @@ use crate::shared::presentation::past_messages::arrived;
 use crate::shared::presentation::periods::{Period, unbroken};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Arrival, Noted};
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Span, Time, Value};
 
 /// The notes with which a server begins an election.
 pub(super) const CANDIDACIES: [u8; 4] = [
@@ -38,6 +38,21 @@ pub(super) fn notes(moment: &Moment<'_>, kinds: &[u8]) -> Vec<Noted> {
 /// A server's last note of these kinds.
 pub(super) fn last_note(moment: &Moment<'_>, me: NodeId, kinds: &[u8]) -> Option<Noted> {
     notes(moment, kinds).into_iter().rfind(|note| note.node == me)
+}
+
+/// The commit index of each server. Of one that is down, it is the one that it last knew.
+pub(super) fn commit_indexes(moment: &Moment<'_>) -> Vec<u64> {
+    const OWN: [u8; 3] = [note::COMMITS, note::COMMITS_OLD_TERM, note::READS_DISK];
+    let before_crash = |me| {
+        // Until a follower has replied, its disk may still have the entries that it is replacing.
+        let last = moment.past.note_before_crash(me, &OWN, &[note::LEARNS_COMMIT_INDEX]);
+        match last.map(|(.., note)| (note.kind, note.args)) {
+            Some((kind, [Value::Number(index), ..])) if kind != note::READS_DISK => index,
+            Some(_) | None => 0,
+        }
+    };
+    let index = |me| moment.memory(me).map_or_else(|| before_crash(me), |node| node.commit_index);
+    moment.members.iter().map(|member| index(member.id)).collect()
 }
 
 /// An argument of a note that always has this number.

@@ -1,8 +1,8 @@
 //! The ends of the logs in the graph: as a strip at each server, and as a plain table. The layout
 //! draws the one for which the stage has space.
 
-use super::servers::{self, log_of, running};
-use super::{Moment, log_grid};
+use super::servers::{self, log_of};
+use super::{Moment, log_grid, past};
 use crate::raft::presentation::deleted::{Deleted, deleted_entries};
 use crate::raft::{Command, note};
 use alloc::{vec, vec::Vec};
@@ -23,12 +23,13 @@ const TABLE_SHARE: u8 = 34;
 
 pub(super) fn add(moment: &Moment<'_>, picture: &mut Illustration) {
     let deleted = recently_deleted(moment);
+    let commits = past::commit_indexes(moment);
     for (member, card) in moment.members.iter().zip(&mut picture.cards) {
-        card.rows.insert(0, strip(moment, member.id, &deleted));
+        card.rows.insert(0, strip(moment, member.id, commits[member.id.index()], &deleted));
     }
     let has_table = picture.cards.iter().filter(|it| !it.is_absent).count() <= TABLE_SERVERS_MAX;
     if has_table {
-        picture.figure = Some(Figure::Grid(table(moment, &deleted)));
+        picture.figure = Some(Figure::Grid(table(moment, &commits, &deleted)));
         picture.figure_place = FigurePlace::Right(TABLE_SHARE);
     }
     if let Some(graph) = &mut picture.graph {
@@ -51,13 +52,14 @@ fn recently_deleted(moment: &Moment<'_>) -> Vec<Deleted> {
 }
 
 /// The last entries of a server. One that it has just deleted stands before its replacement.
-fn strip(moment: &Moment<'_>, me: NodeId, deleted: &[Deleted]) -> Row {
+fn strip(moment: &Moment<'_>, me: NodeId, committed: u64, deleted: &[Deleted]) -> Row {
     let log = log_of(moment, me);
     let before = log.last_index().saturating_sub(ENTRIES_MAX).max(log.before().index);
     if before > 0 && before == log.last_index() {
         return Row::disk("entries", Content::Log(vec![snapshot(before)], 0));
     }
-    let entries = (before + 1..=log.last_index()).filter_map(|index| cell(moment, me, index));
+    let entries =
+        (before + 1..=log.last_index()).filter_map(|index| cell(moment, me, index, committed));
     let mut cells: Vec<Cell> = entries.collect();
     let own = deleted.iter().rev().filter(|entry| entry.node == me && entry.index > before);
     let mut own: Vec<&Deleted> = own.take(DELETED_MAX).collect();
@@ -70,21 +72,29 @@ fn strip(moment: &Moment<'_>, me: NodeId, deleted: &[Deleted]) -> Row {
     Row::disk("entries", Content::Log(cells, before)).showing(&["log-length", "commit-index"])
 }
 
-fn table(moment: &Moment<'_>, deleted: &[Deleted]) -> Grid {
+fn table(moment: &Moment<'_>, commits: &[u64], deleted: &[Deleted]) -> Grid {
     let servers = moment.node_ids();
     let mut grid = Grid::new(Phrase::new("logs"), &servers);
     grid.key = log_grid::key(moment);
     grid.slots = 4;
     let indexes = log_grid::indexes(moment);
     for index in indexes.start.max(indexes.end.saturating_sub(ENTRIES_MAX))..indexes.end {
-        let cells = servers.iter().map(|server| table_cell(moment, *server, index, deleted));
+        let cells = servers
+            .iter()
+            .map(|server| table_cell(moment, *server, index, commits[server.index()], deleted));
         grid.columns.push(Column::new(Phrase::of(index), cells.collect()));
     }
     grid
 }
 
 /// An entry below the one that it has just replaced, or its part of the snapshot.
-fn table_cell(moment: &Moment<'_>, me: NodeId, index: u64, deleted: &[Deleted]) -> Option<Cell> {
+fn table_cell(
+    moment: &Moment<'_>,
+    me: NodeId,
+    index: u64,
+    committed: u64,
+    deleted: &[Deleted],
+) -> Option<Cell> {
     let compacted = log_of(moment, me).before().index;
     if index == compacted {
         return Some(snapshot(index));
@@ -93,26 +103,19 @@ fn table_cell(moment: &Moment<'_>, me: NodeId, index: u64, deleted: &[Deleted]) 
         part.joins_next = true;
         return Some(part);
     }
-    let mut place = cell(moment, me, index);
+    let mut place = cell(moment, me, index, committed);
     if let Some(entry) = deleted.iter().rfind(|entry| entry.node == me && entry.index == index) {
         log_grid::mark_lost(&mut place, entry.label.clone());
     }
     place
 }
 
-fn cell(moment: &Moment<'_>, me: NodeId, index: u64) -> Option<Cell> {
+fn cell(moment: &Moment<'_>, me: NodeId, index: u64, committed: u64) -> Option<Cell> {
     let log = log_of(moment, me);
     let entry = log.entry(index)?;
-    // A crashed server knows nothing, so its entries show what the running ones know.
-    let is_committed = match moment.memory(me) {
-        Some(node) => index <= node.commit_index,
-        None => running(moment).any(|other| {
-            index <= other.node.commit_index && other.node.log.term_at(index) == Some(entry.term)
-        }),
-    };
     let is_bare = log_grid::is_only_a_term(moment, entry);
     let text = if is_bare { Phrase::of(entry.term) } else { log_grid::text(log, index, entry) };
-    let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), is_committed);
+    let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), index <= committed);
     cell.is_narrow = entry.command == Command::NoOp && !is_bare;
     Some(cell)
 }

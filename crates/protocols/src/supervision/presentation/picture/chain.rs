@@ -51,6 +51,9 @@ pub(super) fn board(moment: &Moment<'_>) -> Tree {
     let address = |worker: NodeId, time: Time| {
         let later = begins.iter().filter(|it| it.node == worker && it.time > time).count() as u64;
         let start = u64::from(moment.storages[worker.index()].disk.starts).saturating_sub(later);
+        if moment.past.is_named(worker) {
+            return Phrase::new("named-address").with("node", worker).with("start", start);
+        }
         Phrase::new("address").with("letter", letter(worker)).with("start", start)
     };
     let mut board = Tree::new(Phrase::new("chain"));

@@ -23,10 +23,8 @@ fn for_each_cell(
     }
 }
 
-/// Adds what the logs do not say: commits before a crash, entries within a snapshot, repeated
-/// writes and deleted entries.
+/// Adds what the logs do not say: entries within a snapshot, repeated writes and deleted entries.
 pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
-    let commits = past::notes(moment, &past::COMMITS);
     let repeats = past::notes(moment, &[note::SKIPS_DUPLICATE, note::APPLIES_DUPLICATE]);
     let deletions = past::notes(moment, &[note::REPLACES_ENTRIES]);
     let writes = past::notes(moment, &[note::APPENDS_ENTRY, note::CHANGES_CONFIGURATION]);
@@ -37,8 +35,6 @@ pub(super) fn mark_fates(moment: &Moment<'_>, grid: &mut Grid, topic: Topic) {
             place.get_or_insert(Cell::new(Phrase::default(), Tint::Good, true)).joins_next = true;
         }
         if let (Some(cell), Some(entry)) = (place.as_mut(), log.entry(index)) {
-            let is_commit = |it: &Noted| it.node == server && number(it, "index") >= index;
-            cell.filled |= moment.memory(server).is_none() && commits.iter().any(is_commit);
             cell.above.take_if(|above| !has_terms && above.id == Some("term"));
             // The no-op of a later leader decides elections and commits, so its term is written.
             cell.is_narrow &= !has_terms || entry.term == 1;
