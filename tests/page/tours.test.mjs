@@ -145,7 +145,27 @@ test("a failed task gives a hint, and can be tried again", async (t) => {
   assert.match(await card.innerText(), /heartbeats/);
 });
 
-const TASKS = [["raft", 4, ["n2"]], ["paxos", 2, ["n3", "n5"]], ["rumour", 3, ["n1", "n4", "n5"]]];
+test("a new run is announced before and when it begins, and the recap is none", async (t) => {
+  const { page, card, has, goOn } = await open(t, "#tour=raft&chapter=4");
+  await card.getByText("A new run begins").waitFor();
+  await goOn();
+  assert.doesNotMatch(await card.innerText(), /new run/);
+  while (!/S2 wins/.test(await card.innerText())) await goOn();
+  assert.equal(await page.locator(MAIN).innerText(), "Start a new run");
+  await goOn();
+  assert.match(await card.innerText(), /^A new run begins\s+The network can fail/);
+  assert.deepEqual(await page.locator(".tour-curtain").boundingBox(),
+    await page.locator(".stage").boundingBox());
+  while (!/newer term wins/.test(await card.innerText())) await goOn();
+  assert.equal(await page.locator(MAIN).innerText(), "Continue");
+  await goOn();
+  await waitForRedraw(page);
+  assert.ok(await has(".tour.recap") && !(await has(".tour-new-run, .tour-curtain")));
+  assert.equal(await page.locator(".picture text", { hasText: "x=3" }).count(), 5);
+});
+
+const TASKS = [["raft", 3, ["n1", "n2", "n3"]], ["raft", 4, ["n2"]], ["paxos", 2, ["n3", "n5"]],
+  ["rumour", 3, ["n1", "n4", "n5"]]];
 for (const [tour, chapter, nodes] of TASKS) {
   test(`the task in chapter ${chapter} of ${tour} can be solved`, async (t) => {
     const { page, card, has, goOn } = await open(t, `#tour=${tour}&chapter=${chapter}`);

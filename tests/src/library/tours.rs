@@ -1,17 +1,22 @@
 //! The tours in `examples/tours/` hold, are short, and show nothing before it is introduced.
 
+use super::pictures::{self, outlines};
+use super::tasks::{apply, at_task, play};
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{Command, Scenario, Session, Step, script};
+use faultline_lab::{Command, Condition, Input, Scenario, Session, Step, TaskState, script};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-const TOURS: [&str; 3] = ["raft", "paxos", "rumour"];
+pub(super) const STAGE: Point = Point::new(910.0, 740.0);
+pub(super) const TOURS: [&str; 3] = ["raft", "paxos", "rumour"];
 /// What a picture may say before any caption has said it.
 const EVERYDAY: &str = "after any cut each for from gave how in it lost many me more needs no \
                         nothing of off other round the up waiting wants were yes";
 
-fn scripts(tour: &str) -> Vec<Scenario> {
+pub(super) fn scripts(tour: &str) -> Vec<Scenario> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/tours").join(tour);
     let mut files = Vec::from_iter(fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()));
     files.sort();
@@ -96,7 +101,7 @@ fn no_term_appears_in_a_text_or_a_picture_before_its_caption() {
                 session.apply(Command::RunTo(step.at_us)).unwrap();
                 while session.work(10_000) {}
                 assert_eq!(session.moment().time, step.at_us);
-                let picture = session.picture(Point::new(910.0, 740.0));
+                let picture = session.picture(STAGE);
                 for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
                     if let Shape::Text(_, text, ..) = shape
                         && stems(text).any(|stem| !known.contains(&stem))
@@ -108,4 +113,70 @@ fn no_term_appears_in_a_text_or_a_picture_before_its_caption() {
         }
     }
     assert!(early.is_empty(), "{early:#?}");
+}
+
+fn at_last_step(scenario: &Scenario) -> Session {
+    let mut session = open(scenario);
+    session.tell_story();
+    apply(&mut session, Command::RunTo(scenario.steps.last().unwrap().at_us));
+    session
+}
+
+#[test]
+fn a_recap_continues_the_last_picture() {
+    for tour in TOURS {
+        let scripts = scripts(tour);
+        let [last, recap] = scripts.last_chunk().unwrap();
+        assert_eq!((&last.config, &last.inputs), (&recap.config, &recap.inputs), "{tour}");
+        let [last, recap] = [last, recap].map(|it| at_last_step(it).picture(STAGE));
+        assert_eq!(outlines(&last), outlines(&recap), "{tour}");
+        assert_eq!(pictures::texts(&last, |_| true), pictures::texts(&recap, |_| true), "{tour}");
+    }
+}
+
+/// Whether these crashes solve a task. Between two of them, the reader watches for a while.
+fn solves(scenario: &Scenario, crashed: &[u32], watched: Span) -> bool {
+    let mut session = at_task(scenario);
+    for node in crashed {
+        apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(*node) }));
+        if watched > Span(0) && Some(node) != crashed.last() {
+            play(&mut session, watched);
+        }
+    }
+    play(&mut session, Span::millis(5_000));
+    session.task().unwrap().state == TaskState::Done
+}
+
+#[test]
+fn exactly_the_crashes_that_a_task_asks_for_solve_it() {
+    type IsSolution = fn(&[u32]) -> bool;
+    let as_worded: [IsSolution; 4] = [
+        // No majority of the five servers is left.
+        |crashed| crashed.len() >= 3,
+        // S2 is the leader.
+        |crashed| crashed.contains(&1),
+        // No majority of the three acceptors, which follow the two proposers, is left.
+        |crashed| crashed.iter().filter(|node| **node >= 2).count() >= 2,
+        // Any three nodes.
+        |crashed| crashed.len() == 3,
+    ];
+    let moves = |it: &Scenario| it.steps.last()?.exercise.as_ref()?.interventions_max;
+    let tasks = TOURS.into_iter().flat_map(scripts).filter_map(|it| Some((moves(&it)?, it)));
+    let tasks = Vec::from_iter(tasks);
+    assert_eq!(tasks.len(), as_worded.len());
+    for ((moves, scenario), is_solution) in tasks.iter().zip(as_worded) {
+        let scene = at_task(scenario).scene();
+        let running = || scene.nodes.iter().filter(|node| node.condition == Condition::Up);
+        for set in (1_u32..1 << running().count()).filter(|set| set.count_ones() <= *moves) {
+            let chosen = running().enumerate().filter(|(index, _)| set >> index & 1 == 1);
+            let crashed = Vec::from_iter(chosen.map(|(_, node)| node.id.0));
+            let is_done = solves(scenario, &crashed, Span(0));
+            assert_eq!(is_done, is_solution(&crashed), "{}: {crashed:?}", scenario.title);
+        }
+    }
+}
+
+#[test]
+fn the_rumour_has_also_spread_for_a_reader_who_watches_after_each_crash() {
+    assert!(solves(&scripts("rumour")[3], &[0, 1, 2], Span::millis(1_000)));
 }

@@ -1,7 +1,9 @@
 //! The caption of a tour at one moment, with its question or task, and the button that goes on.
 
+use super::contents::starts_over;
 use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{QuestionView, Session, StoryPhase, StoryView, TaskState, TaskView};
 use crate::base::words;
@@ -58,7 +60,7 @@ impl Caption {
             && self.question(self.place.step).is_some_and(is_open)
     }
 
-    pub(super) fn view(&self, send: &Callback<UserAction>) -> Html {
+    pub(super) fn view(&self, place: TourPlace, send: &Callback<UserAction>) -> Html {
         let question = self.question(self.place.step);
         let decided = self.place.decided.and_then(|step| self.question(step));
         // On the way to its answer, the run is watched with the question in sight.
@@ -67,6 +69,9 @@ impl Caption {
         let text = pending.map_or(&self.text, |question| &question.text);
         html! {
             <div class="current" aria-current={self.place.is_reached.then_some("step")}>
+                if self.place.step == 0 && starts_over(place) {
+                    <p class="tour-new-run">{ words::plain("page-tour-new-run") }</p>
+                }
                 <>{ for decided.and_then(view_verdict) }</>
                 <p class="tour-text" hidden={text.is_empty()}>{ marked(text) }</p>
                 <>{ for question.map(|question| view_question(send, &self.story, question)) }</>
@@ -87,10 +92,17 @@ impl Caption {
 
     /// The main button. It is never `disabled`, which would take the focus from it. While a
     /// question waits for its answer, it leads there.
-    pub(super) fn view_main_button(&self, send: &Callback<UserAction>) -> Html {
+    pub(super) fn view_main_button(&self, place: TourPlace, send: &Callback<UserAction>) -> Html {
         let asks = self.story.state == StoryPhase::Asks;
         let skips = self.task.as_ref().is_some_and(|task| task.state != TaskState::Done);
-        let usual = || words::plain(if skips { "page-tour-skip" } else { "page-story-continue" });
+        let next = TourPlace { script: place.script + 1, ..place };
+        let usual = if skips {
+            "page-tour-skip"
+        } else if self.ends_script() && starts_over(next) {
+            "page-tour-next-run"
+        } else {
+            "page-story-continue"
+        };
         let send = send.clone();
         let onclick = move |_: MouseEvent| match asks {
             true => focus(gloo::utils::document().query_selector(OPEN_QUESTION).ok().flatten()),
@@ -99,7 +111,7 @@ impl Caption {
         let class = classes!("story-continue", (!skips).then_some("primary-button"));
         html! {
             <button type="button" {class} aria-disabled={asks.then_some("true")} {onclick}>
-                { self.button.clone().unwrap_or_else(usual) }
+                { self.button.clone().unwrap_or_else(|| words::plain(usual)) }
             </button>
         }
     }

@@ -1,7 +1,7 @@
 //! The column of a tour: its chapters, the caption or the recap, and the buttons.
 
 use super::caption::Caption;
-use super::contents::{Tour, reach};
+use super::contents::{Tour, reach, starts_over};
 use super::record::{self, Record};
 use super::{Props, moves, share};
 use crate::actions::course_place::offers_solver;
@@ -55,10 +55,10 @@ pub(super) fn Column(props: &Props) -> Html {
     let ends_frame = caption.ends_script() && place.script + 1 == reach(place).end;
     let (content, main_button) = match (is_recap, ends_frame) {
         (true, _) => (view_recap(props), Html::default()),
-        (false, true) => (caption.view(&send), view_again_button(props)),
-        (false, false) => (caption.view(&send), caption.view_main_button(&send)),
+        (false, true) => (caption.view(place, &send), view_again_button(props)),
+        (false, false) => (caption.view(place, &send), caption.view_main_button(place, &send)),
     };
-    html! {
+    html! { <>
         <section class={classes!("story", "tour", is_recap.then_some("recap"))}
             aria-label={tour.title()}>
             <h2>{ tour.title() }</h2>
@@ -71,7 +71,12 @@ pub(super) fn Column(props: &Props) -> Html {
                 { share::view(place, &send) }
             }
         </section>
-    }
+        if place.step == 0 && starts_over(place) {
+            <div key={place.script} class="tour-curtain" aria-hidden="true">
+                { words::plain("page-tour-new-run") }
+            </div>
+        }
+    </> }
 }
 
 fn view_chapters(Props { place, send, .. }: &Props, tour: Tour) -> Html {
@@ -88,7 +93,7 @@ fn view_chapters(Props { place, send, .. }: &Props, tour: Tour) -> Html {
                     <span class="tour-number" aria-hidden="true">
                         if is_read { { icon(Icon::Check) } } else { { index + 1 } }
                     </span>
-                    <span class="tour-chapter">{ words::translated(title) }</span>
+                    <span class="tour-chapter">{ words::translated(&title) }</span>
                     if is_read {
                         <span class="visually-hidden">{ words::plain("page-tour-read") }</span>
                     }

@@ -34,10 +34,10 @@ impl Tour {
     }
 
     /// The title and the scripts of each chapter.
-    pub(super) fn chapters(self) -> Vec<(&'static str, Range<usize>)> {
-        let mut chapters: Vec<(&str, Range<usize>)> = Vec::new();
+    pub(super) fn chapters(self) -> Vec<(String, Range<usize>)> {
+        let mut chapters: Vec<(String, Range<usize>)> = Vec::new();
         for (index, script) in self.scripts[..self.recap()].iter().enumerate() {
-            let title = script.lines().find_map(|it| it.strip_prefix("title ")).unwrap_or_default();
+            let title = faultline_lab::script::title(script).unwrap_or_default();
             match chapters.last_mut() {
                 Some((last, scripts)) if *last == title => scripts.end += 1,
                 _ => chapters.push((title, index..index + 1)),
@@ -62,6 +62,11 @@ pub(super) fn reach(place: TourPlace) -> Range<usize> {
     let tour = Tour::of(place);
     let chapter = tour.chapters().into_iter().nth(tour.chapter_of(place.script));
     chapter.filter(|_| place.is_one_chapter).map_or(0..tour.scripts.len(), |it| it.1)
+}
+
+/// Whether the script of a place replaces the run before it. The recap continues that run.
+pub(super) fn starts_over(place: TourPlace) -> bool {
+    place.script > reach(place).start && place.script < Tour::of(place).recap()
 }
 
 /// The fragment that leads to the chapter of a place. That of the recap names only the tour.
