@@ -72,6 +72,8 @@ pub struct SentenceRow {
     pub claims: Vec<Claim>,
     /// The events that it reports, or else the latest that has to do with it.
     pub(super) events: Vec<u32>,
+    /// Whether a fault, a repair or a request came after the first of these.
+    is_old_news: bool,
 }
 
 /// An intervention with a name of its own.
@@ -102,6 +104,7 @@ impl SentenceRow {
     pub fn explanation(&self) -> Explanation {
         let mut explanation = Explanation::new(self.nodes.clone(), self.events.clone());
         explanation.is_trouble = self.tone != Tone::Normal;
+        explanation.is_old_news = self.is_old_news;
         explanation.with_claims(&self.claims)
     }
 
@@ -124,6 +127,7 @@ impl SentenceRow {
             event: None,
             claims: Vec::new(),
             events: Vec::new(),
+            is_old_news: false,
         }
     }
 
@@ -217,7 +221,7 @@ impl RunAt<'_> {
         let faults = faults[faults.len().saturating_sub(FAULTS_MAX)..].iter();
         let of_move = self.explain_move(&sentences);
         let sentences = sentences.into_iter().take(SENTENCES_MAX);
-        let sentences: Vec<_> = sentences.map(|sentence| self.sentence_row(sentence)).collect();
+        let sentences: Vec<_> = sentences.map(|sentence| self.current_row(sentence)).collect();
         let offers_work = buttons.iter().any(|button| button.is_work);
         Some(Narration {
             request: self.request_since_fault().and_then(|event| formatter.row(event)),
@@ -231,6 +235,26 @@ impl RunAt<'_> {
             goals,
             reached_now: reached,
         })
+    }
+
+    /// A sentence about the present may rest on an event from before the last action. It is still
+    /// true, but the picture must not announce that event as if it were the result of the action.
+    fn current_row(self, sentence: Sentence) -> SentenceRow {
+        let action = self.request_since_fault().or_else(|| Some(self.faults().pop()?.0));
+        let is_old = |event: &u32| Some(*event) < action;
+        let is_under_way = |claim: &Claim| match claim {
+            Claim::Request(request) => request.answer.is_none(),
+            claim => matches!(claim, Claim::InFlight(..)),
+        };
+        let is_over = sentence.tone == Tone::Normal
+            && !common_sentences::tells_of_fault(&sentence)
+            && !sentence.claims.iter().any(is_under_way);
+        let mut row = self.sentence_row(sentence);
+        row.is_old_news = row.tone != Tone::Broken && row.events.first().is_some_and(is_old);
+        if is_over && row.event.is_some() && row.events.iter().all(is_old) {
+            row.short = None;
+        }
+        row
     }
 
     pub(super) fn sentence_row(self, sentence: Sentence) -> SentenceRow {
@@ -249,6 +273,7 @@ impl RunAt<'_> {
             event: claims.iter().find_map(|claim| self.event_of(claim)),
             claims,
             events,
+            is_old_news: false,
         }
     }
 

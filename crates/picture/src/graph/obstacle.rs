@@ -33,12 +33,16 @@ impl Obstacle {
     }
 
     /// If the explanation is about a node that is cut off: its shortest route to a node that it
-    /// needs beyond the partition.
+    /// needs beyond the partition, among those on which one of its messages was stopped.
     fn of_explanation(drawing: &Drawing<'_>) -> Option<Self> {
         let (scene, (node, among)) = (drawing.run.scene, stopped_node(drawing)?);
         let centre = |node| drawing.outline(node).centre();
-        let beyond =
-            among.iter().filter(|it| drawing.is_present(**it) && scene.is_partitioned(node, **it));
+        let stopped = drawing.run.source.history()?.stopped_messages();
+        let beyond = among.iter().filter(|&&other| {
+            drawing.is_present(other)
+                && scene.is_partitioned(node, other)
+                && stopped.iter().any(|message| message.way == (node, other))
+        });
         let nearest =
             beyond.min_by_key(|other| (centre(**other) - centre(node)).length() as u32)?;
         let route = Route::between(&drawing.places.nodes, (node, *nearest));

@@ -75,10 +75,10 @@ pub(super) fn of_step(drawing: &Drawing<'_>) -> Vec<Flight> {
 }
 
 /// The message with news whose arrival caused the event of a sentence. It gives way to one that is
-/// in flight on its link, and is not drawn across a fault that came later.
+/// in flight on its link, and is not drawn across a fault or once the event is no longer news.
 pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<Flight> {
     let run = drawing.run;
-    if run.is_at_step() || drawing.places.count() >= MANY {
+    if run.is_at_step() || run.explanation.is_old_news || drawing.places.count() >= MANY {
         return None;
     }
     let sending = run.source.arrival_behind(*run.explanation.events.first()?)?;

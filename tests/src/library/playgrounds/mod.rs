@@ -9,6 +9,8 @@ mod hostile_runs;
 mod journal;
 mod omissions;
 mod reading;
+#[cfg(not(feature = "selection"))]
+mod repairs;
 mod sessions;
 mod settings;
 mod texts;

@@ -126,6 +126,9 @@ raft-says-falls-behind = { $node } is falling behind. It is out of contact with 
     }.
     .short = misses new entries
     .concept = replicated-log
+raft-says-caught-up = { $node } caught up. The leader { $leader } sent it the committed entries that it was missing.
+    .short = caught up
+    .concept = replicated-log
 raft-says-snapshot-starts-over = { $node } has had to start its snapshot over { $count } times. Each time, the leader began to send another snapshot before the last one had fully arrived.
     .short = started over { $count } times
     .concept = replicated-log

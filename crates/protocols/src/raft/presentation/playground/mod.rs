@@ -1,5 +1,6 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
+mod catching_up;
 mod leadership;
 mod logs;
 mod outcomes;
@@ -27,6 +28,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         logs::blocked_write(now, &leaders),
         outcomes::news(now),
         outcomes::newly_forgotten(now),
+        catching_up::news(now),
         logs::restart(now, &leaders),
     ];
     let mut sentences: Vec<Sentence> = news.into_iter().flatten().collect();
