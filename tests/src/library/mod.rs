@@ -1,6 +1,8 @@
 //! What comes with every protocol is true: its goldens, stories, cases, tables and injected bugs.
 //! It never knows the rules of one protocol.
 
+#[cfg(not(feature = "selection"))]
+mod arrow_labels;
 mod cases;
 mod choices;
 // They name stories of several protocols.

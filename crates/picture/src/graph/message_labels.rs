@@ -4,9 +4,10 @@
 //! At a step, a label is on its arrow, or beside one that is short or has an oncoming one. Three or
 //! more equal messages from or to one node share a label, unless the step names each.
 
+use super::nearest_arrow::Arrow;
 use super::placement::MANY;
 use super::traffic::{Fate, Flight};
-use super::{Drawing, labels};
+use super::{Drawing, labels, traces};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
@@ -25,6 +26,8 @@ const NEAR: f32 = 12.0;
 const SHAFT_MIN: f32 = 96.0;
 /// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
 const HIDING_COST: f32 = 45.0;
+/// What it costs to be too near to another arrow. Only needed words can afford that.
+const MISLEADING_COST: f32 = 2.0 * UNPOINTED_COST;
 /// What it costs to stand on the inner side of an arrow, where the other arrows are.
 const INWARD_COST: f32 = 3.0;
 /// The highest cost of words that are said already, and of those that a step does not point at.
@@ -78,7 +81,7 @@ pub(super) fn draw_in_motion(drawing: &mut Drawing<'_>, flights: &[Flight]) {
         let slowest = copies.min_by(|a, b| a.progress.total_cmp(&b.progress)).unwrap_or(flight);
         let label = Label { flight: slowest, text: flight.words.clone().unwrap_or_default() };
         let limit = if flight.is_explained { f32::MAX } else { 1.5 * UNPOINTED_COST };
-        write(drawing, &[&label], font, limit, &[]);
+        write(drawing, &[&label], font, limit, flights);
     }
 }
 
@@ -120,12 +123,14 @@ fn write<'a>(
     choices: &[&'a Label<'a>],
     font: Font,
     limit: f32,
-    still: &[Flight],
+    flights: &[Flight],
 ) -> Option<&'a Flight> {
+    let still = if drawing.run.is_at_step() { flights } else { &[] };
+    let arrows = traces::arrows_with(drawing, flights);
     let (canvas, area) = (&mut drawing.canvas, drawing.places.nodes.area);
     let mut best = Cheapest::below(limit);
     for label in choices {
-        search(&mut best, canvas, label, font, area, still);
+        search(&mut best, canvas, label, font, area, still, &arrows);
     }
     // The words of an explained message are needed, wherever they find space.
     let anywhere = || {
@@ -214,10 +219,12 @@ fn search<'a>(
     font: Font,
     area: Rect,
     still: &[Flight],
+    arrows: &[Arrow],
 ) {
     let (flight @ Flight { route, share: progress, .. }, size) = (label.flight, label.size(font));
     let (length, own) = (route.length().max(1.0), route.until(flight.end));
     let (is_still, covered) = (!still.is_empty(), route.covered_by(size));
+    let arrow = flight.arrow(is_still);
     let (normal, flat) = (route.direction().turned(), (size.x - size.y) / 2.0);
     // Beside a steep line it is the end of the words that touches it, and else their middle.
     let lean = (3.0 * normal.x).clamp(-1.0, 1.0);
@@ -265,6 +272,8 @@ fn search<'a>(
             let doubts = float(near) + 2.0 * canvas.hidden(between, &own).min(2.0);
             let is_ahead = is_still && share > *progress;
             let cost = cost + HIDING_COST * (hidden + float(u8::from(is_ahead))) + 6.0 * doubts;
+            let confusion = if cost < best.cost { arrow.confusion(rect, arrows) } else { None };
+            let cost = cost + confusion.map_or(0.0, |pixels| MISLEADING_COST + pixels);
             // Words that touch the line need none to it.
             let on_way = if (1..5).contains(&step) { rect.centre() } else { on_way };
             best.offer(cost, Place { label, rect, on_way });

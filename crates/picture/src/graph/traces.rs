@@ -1,5 +1,6 @@
 //! The lasting relations between nodes, such as who follows whom or who told whom.
 
+use super::nearest_arrow::Arrow;
 use super::network::{has_crash, is_cut, is_severed};
 use super::placement::MANY;
 use super::routes::Route;
@@ -18,6 +19,8 @@ use faultline_kernel::illustration::{Tint, Trace};
 /// they would only be a grey ground.
 const ARROWS_MAX: usize = 64;
 pub(super) const NODES_MAX: usize = 300;
+/// What it costs to be too near to another arrow, per pixel.
+const MISLEADING_COST: f32 = 30.0;
 
 /// Whether a trace says what has happened, so that no later fault ends it.
 fn is_history(drawing: &Drawing<'_>, trace: &Trace) -> bool {
@@ -155,11 +158,33 @@ fn is_replaced(drawing: &Drawing<'_>, flights: &[Flight], trace: &Trace) -> bool
     drawing.run.is_at_step() && flights.iter().any(|it| it.joins(way) && stands_for_it(it))
 }
 
+fn arrow(drawing: &Drawing<'_>, trace: &Trace) -> Arrow {
+    let words = trace.words.as_ref().map(|words| drawing.run.say(words));
+    Arrow { way: (trace.from, trace.to), words, line: route_of(drawing, trace).0 }
+}
+
+/// The arrows of these messages, and at a step also the traces that have words.
+pub(super) fn arrows_with(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec<Arrow> {
+    let is_still = drawing.run.is_at_step();
+    let mut arrows =
+        Vec::from_iter(flights.iter().filter(|it| it.is_arrow).map(|it| it.arrow(is_still)));
+    if is_still {
+        for (trace, _) in shown(drawing) {
+            if trace.words.is_some() && !is_replaced(drawing, flights, trace) {
+                arrows.push(arrow(drawing, trace));
+            }
+        }
+    }
+    arrows
+}
+
 /// Writes their words on them, or right beside one that is short. Those that a step names come
 /// first, and stand in a pill that it can stress.
 pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: bool) {
     let run = drawing.run;
     let font = Font { size: labels::font(drawing, false).size.min(13.0), is_bold: false };
+    // While the run moves, the words would jump whenever a message passes.
+    let arrows = if run.is_at_step() { arrows_with(drawing, flights) } else { Vec::new() };
     for (trace, holds) in shown(drawing) {
         let Some(words) = trace.words.as_ref().filter(|_| holds) else { continue };
         let (words, way) = (run.say(words), (trace.from, trace.to));
@@ -175,10 +200,8 @@ pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: boo
             let middle = Rect::of(route_of(drawing, trace).at(0.5));
             labels::around(&drawing.canvas, middle, size, drawing.places.nodes.area).found
         };
-        let Some(rect) = place_words(drawing, trace, size).or_else(|| is_named.then(nearby)?)
-        else {
-            continue;
-        };
+        let place = place_words(drawing, trace, size, &arrows);
+        let Some(rect) = place.or_else(|| is_named.then(nearby)?) else { continue };
         let (ink, canvas) = (colour(trace).unwrap_or(Colour::Soft), &mut drawing.canvas);
         canvas.begin(Subject::Link(way.0, way.1));
         if has_pill {
@@ -192,9 +215,9 @@ pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: boo
 }
 
 /// The words leave a short arrow in sight, and keep off other lines.
-fn place_words(drawing: &Drawing<'_>, trace: &Trace, size: Point) -> Option<Rect> {
+fn place_words(drawing: &Drawing<'_>, trace: &Trace, size: Point, all: &[Arrow]) -> Option<Rect> {
     let (route, canvas, nodes) = (route_of(drawing, trace), &drawing.canvas, &drawing.places.nodes);
-    let along = route.direction();
+    let (along, own) = (route.direction(), arrow(drawing, trace));
     let beside =
         along.turned() * (size.x / 2.0 * along.y.abs() + size.y / 2.0 * along.x.abs() + 3.0);
     // On the side of an oncoming arrow they would seem to be its words.
@@ -210,6 +233,7 @@ fn place_words(drawing: &Drawing<'_>, trace: &Trace, size: Point) -> Option<Rect
         for share in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8] {
             let rect = Rect::around(route.at(share) + beside * side, size);
             if cost < best.cost && canvas.is_free(rect) && nodes.area.encloses(rect) {
+                let cost = cost + MISLEADING_COST * own.confusion(rect, all).unwrap_or(0.0);
                 best.offer(cost + 4.0 * canvas.hidden(rect, &route.0), rect);
             }
         }

@@ -2,6 +2,7 @@
 //! and a lost one ends in a cross. A step shows only those that matter to it.
 
 use super::message_words::{described, words_and_colour};
+use super::nearest_arrow::Arrow;
 use super::network::{is_cut, obstacle};
 use super::placement::MANY;
 use super::routes::Route;
@@ -90,6 +91,12 @@ impl Flight {
     /// Whether its arrow joins these nodes, in either direction.
     pub(super) fn joins(&self, (one, other): (NodeId, NodeId)) -> bool {
         self.is_arrow && (self.way == (one, other) || self.way == (other, one))
+    }
+
+    /// A moving arrow counts with its whole route, so that labels can stay in place.
+    pub(super) fn arrow(&self, is_still: bool) -> Arrow {
+        let line = self.route.until(if is_still { self.share } else { self.end });
+        Arrow { way: self.way, words: self.words.clone(), line }
     }
 
     /// Turns the share of its time into a place on its route. The simulator loses a blocked message

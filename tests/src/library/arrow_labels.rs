@@ -1,0 +1,135 @@
+//! At a step, a label is nearer to its own arrow than to any that says something else.
+
+use super::pictures::{STAGES, go_to};
+use super::tours::{self, TOURS, scripts};
+use crate::parallel::for_each_on_all_cores;
+use crate::support::library_scenarios::scenarios;
+use crate::support::random_commands::open;
+use faultline_kernel::NodeId;
+use faultline_lab::Scenario;
+use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+
+/// A label that is further from an arrow cannot be taken for its words.
+const REACH: f32 = 120.0;
+
+type Way = (NodeId, NodeId);
+
+struct Arrow<'a> {
+    way: Way,
+    colour: Colour,
+    is_in_flight: bool,
+    points: &'a [Point],
+}
+
+struct Label<'a> {
+    way: Way,
+    text: &'a str,
+    pill: Rect,
+}
+
+fn way_of(mark: &Mark) -> Option<Way> {
+    match mark.subject {
+        Subject::Link(from, to) => Some((from, to)),
+        Subject::Message(name) => Some((name.from, name.to)),
+        _ => None,
+    }
+}
+
+/// A line that is followed by its head, or by the disc of its cross.
+fn arrow(mark: &Mark) -> Option<Arrow<'_>> {
+    let is_in_flight = matches!(mark.subject, Subject::Message(_));
+    mark.shapes.windows(2).find_map(|pair| match pair {
+        [
+            Shape::Path(points, Paint { stroke: Some((colour, 1.1..)), .. }),
+            Shape::Path(_, Paint { fill: Some(_), .. }) | Shape::Box(..),
+        ] => Some(Arrow { way: way_of(mark)?, colour: *colour, is_in_flight, points }),
+        _ => None,
+    })
+}
+
+fn label(mark: &Mark) -> Option<Label<'_>> {
+    let is_joined = matches!(mark.shapes.first()?, Shape::Path(..));
+    match &mark.shapes[usize::from(is_joined)..] {
+        [Shape::Box(pill, ..), .., Shape::Text(_, text, ..)] => {
+            Some(Label { way: way_of(mark)?, text, pill: *pill })
+        }
+        _ => None,
+    }
+}
+
+/// How near an arrow comes to the middle line of a pill.
+fn distance(pill: Rect, arrow: &Arrow<'_>) -> f32 {
+    let axis = pill.grown(-pill.size().y / 2.0);
+    let points = arrow.points.windows(2).flat_map(|piece| {
+        (0..=500_u16).map(|part| piece[0].towards(piece[1], f32::from(part) / 500.0))
+    });
+    points.map(|point| (axis.nearest_to(point) - point).length()).fold(f32::MAX, f32::min)
+}
+
+/// For each label of an arrow, what is wrong with its place.
+fn verdicts(picture: &Picture) -> Vec<Option<String>> {
+    let arrows = Vec::from_iter(picture.marks.iter().filter_map(arrow));
+    let labels = Vec::from_iter(picture.marks.iter().filter_map(label));
+    let verdict = |label: &Label<'_>| {
+        let own = || arrows.iter().filter(|arrow| arrow.way == label.way);
+        let to_own = own().map(|arrow| distance(label.pill, arrow)).reduce(f32::min)?;
+        // Equal messages share a label, and a relation without words is only the background.
+        let differs = |other: &&Arrow<'_>| {
+            let mut its_labels = labels.iter().filter(|it| it.way == other.way).peekable();
+            match its_labels.peek() {
+                Some(_) => its_labels.all(|it| it.text != label.text),
+                None => other.is_in_flight && own().all(|arrow| arrow.colour != other.colour),
+            }
+        };
+        let mut others = arrows.iter().filter(differs);
+        // Of two arrows under a label, the one through its centre is the nearer.
+        let centre = Rect::around(label.pill.centre(), Point::default());
+        let is_centred = own().any(|arrow| distance(centre, arrow) < 1.0);
+        let part = if is_centred { centre } else { label.pill };
+        let nearer = others.find(|other| distance(part, other) < REACH.min(to_own + 0.5));
+        Some(nearer.map(|other| {
+            let (text, (from, to)) = (label.text, other.way);
+            format!("“{text}” is at the arrow from {from} to {to}")
+        }))
+    };
+    labels.iter().filter_map(verdict).collect()
+}
+
+/// How many labels these stories have on these stages, and those that are misplaced.
+fn survey(stories: &[(String, Scenario)], stages: &[Point]) -> (usize, Vec<String>) {
+    let all = for_each_on_all_cores(stories, |(id, scenario)| {
+        let (mut session, mut all) = (open(scenario), Vec::new());
+        session.tell_story();
+        for (number, step) in (1..).zip(&scenario.steps) {
+            go_to(&mut session, step.at_us);
+            let pictures = stages.iter().map(|size| session.picture(*size));
+            for picture in pictures.filter(|picture| !picture.has_lanes) {
+                let placed = |flaw| format!("{id}, step {number}, {} wide: {flaw}", picture.size.x);
+                all.extend(verdicts(&picture).into_iter().map(|flaw| flaw.map(placed)));
+            }
+        }
+        all
+    });
+    let all = all.concat();
+    (all.len(), all.into_iter().flatten().collect())
+}
+
+#[test]
+fn in_a_tour_every_label_is_nearest_to_its_own_arrow() {
+    let all = Vec::from_iter(TOURS.into_iter().flat_map(scripts).map(|it| (it.title.clone(), it)));
+    let (count, flaws) = survey(&all, &[&STAGES[..], &[tours::STAGE]].concat());
+    assert!(count > 50 && flaws.is_empty(), "of {count} labels: {flaws:#?}");
+}
+
+#[test]
+fn on_a_laptop_every_label_of_a_story_is_nearest_to_its_own_arrow() {
+    let (count, flaws) = survey(&scenarios(), &STAGES[..1]);
+    assert!(count > 1_000 && flaws.is_empty(), "of {count} labels: {flaws:#?}");
+}
+
+/// A label that a step needs is drawn even if there is no space beside its arrow.
+#[test]
+fn on_small_stages_at_most_one_label_in_25_is_nearer_to_another_arrow() {
+    let (count, flaws) = survey(&scenarios(), &STAGES[1..]);
+    assert!(count > 1_000 && 25 * flaws.len() <= count, "of {count} labels: {flaws:#?}");
+}
