@@ -15,10 +15,6 @@ pub(super) fn write(id: &str, detail: &str, situation: Option<&str>) -> String {
     let mut text = if detail.is_empty() { id.to_owned() } else { [id, ".", detail].concat() };
     if let Some(situation) = situation {
         text += &link::pack("&a1=", situation);
-        // At the end of a link this would count as punctuation. What follows the data is ignored.
-        if text.ends_with('_') {
-            text.push('A');
-        }
     }
     text
 }

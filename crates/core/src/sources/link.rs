@@ -97,6 +97,10 @@ pub fn pack(prefix: &str, json: &str) -> String {
     let packed = compress_to_vec(json.as_bytes(), COMPRESSION_LEVEL);
     let mut link = String::from(prefix);
     BASE64.encode_string(packed, &mut link);
+    // Markdown and chat programs take these for punctuation. What follows the data is ignored.
+    if link.ends_with(['_', '-']) {
+        link.push('A');
+    }
     link
 }
 
@@ -283,7 +287,21 @@ fn inflater() -> Option<Inflate> {
     if cfg!(feature = "chunks") { INFLATER.get().copied() } else { Some(inflate) }
 }
 
+/// Earlier releases wrote records that end in `_` or `-`, which GitHub and others leave out of a
+/// link. Only a whole group of four characters can end so, which tells how many are missing.
 fn inflate(record: &str) -> Result<String, Error> {
+    inflate_as_written(record).or_else(|error| {
+        let endings = ["_", "-", "__", "___"].into_iter();
+        endings
+            .filter(|ending| (record.len() + ending.len()).is_multiple_of(4))
+            .filter_map(|ending| inflate_as_written(&[record, ending].concat()).ok())
+            // By chance, an ending may also close a record that has lost much more.
+            .find(|json| parse(json).is_ok())
+            .ok_or(error)
+    })
+}
+
+fn inflate_as_written(record: &str) -> Result<String, Error> {
     // One character more than a multiple of four is no byte yet.
     let whole = record.len() - usize::from(record.len() % 4 == 1);
     let packed = BASE64
