@@ -16,6 +16,9 @@ mod po;
 mod po_parser;
 #[path = "src/prose.rs"]
 mod prose;
+// Depending on that crate would compile the simulator a second time.
+#[path = "../script/src/reading/prose.rs"]
+mod script_prose;
 #[path = "src/tag.rs"]
 mod tag;
 

@@ -4,7 +4,9 @@ import { button, visit } from "./course-user.mjs";
 import { servePage } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
-/** The parts of the editor, and what a user does with them. */
+/** @typedef {import("playwright-core").Page} Page */
+
+/** The parts of the editor, and what a user does with them. @param {Page} page */
 export function editorOf(page) {
   const field = page.getByRole("textbox", { name: "The text of the script" });
   const line = (text) => field.locator(".cm-line", { hasText: text });
@@ -31,6 +33,7 @@ export function editorOf(page) {
   };
 }
 
+/** Serves the page, and opens a fragment. @param {import("node:test").TestContext} t */
 export async function open(t, fragment = "write", options = {}) {
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, fragment, options);

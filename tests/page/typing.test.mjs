@@ -59,3 +59,16 @@ test("the scripts of the README and the manual can be typed as they are printed"
   }
   assert.deepEqual(pageErrors, []);
 });
+
+test("Enter ends a whole line, even if its last word begins a suggestion", async (t) => {
+  const { page, type, text } = await open(t);
+  await type("raft A B C\nset pre_v");
+  await page.getByRole("option", { name: "pre_vote" }).waitFor();
+  // "x" is also the beginning of a node's name.
+  const script = "raft Xavier Yuki Zoe\nZoe times out\nread x";
+  await type(script);
+  // Suggestions come after a pause, and ignore keys in their first moment.
+  await page.waitForTimeout(500);
+  await page.keyboard.press("Enter");
+  assert.equal(await text(), `${script}\n`);
+});

@@ -48,7 +48,7 @@ const theme = EditorView.theme({
 
 const scriptTheme = EditorView.theme({
   ".cm-scroller.cm-scroller": { lineHeight: "1.4" },
-  ".cm-line.cm-line": { padding: "4px 8px 4px calc(2ch + 4px)", textIndent: "-2ch" },
+  ".cm-line.cm-line": { padding: "4px", paddingInline: "calc(2ch + 4px) 8px", textIndent: "-2ch" },
   ".cm-lineNumbers.cm-lineNumbers .cm-gutterElement": { minWidth: "34px", padding: "0 6px 0 0" },
   // Padding would give a height to the hidden element that sets the width of the gutter.
   ".cm-gutterElement::before": { content: '""', display: "block", height: "4px" },
@@ -60,7 +60,7 @@ const scriptTheme = EditorView.theme({
   ".cm-tooltip.cm-tooltip.cm-tooltip": { borderRadius: "6px", overflow: "hidden" },
   ".cm-tooltip.cm-tooltip-autocomplete.cm-tooltip > ul > li": { padding: "4px 10px" },
   ".cm-snippetField.cm-snippetField": { background: tint("--focus") },
-  ".keyword": { fontWeight: "700" },
+  ".keyword": { fontWeight: "700", color: "var(--text-color)" },
   ".told": { color: "var(--focus-text)" },
   ".comment": { color: "var(--secondary-text-color)", fontStyle: "italic" },
   ".holds": { color: "var(--good)" },

@@ -7,7 +7,7 @@ import {
 import { basics, createView } from "./field.js";
 import { scriptLooks } from "./looks.js";
 import { remarkAt, remarks, setRemarks } from "./script-remarks.js";
-import { TEXT_MAX, completion, highlighting, setVerbs } from "./script-words.js";
+import { TEXT_MAX, completion, highlighting, setOutline } from "./script-words.js";
 
 /** @typedef {Parameters<Parameters<typeof EditorView.updateListener.of>[0]>[0]} Update */
 /** @typedef {"typed" | "inserted" | "replaced"} Change */
@@ -121,9 +121,9 @@ export class ScriptEditor {
     if (this.#announce()) this.view.dispatch({ effects: this.#scrollTo(head) });
   }
 
-  /** @param {string} verbs the first words of the protocol's requests, with spaces between them */
-  highlight(verbs) {
-    this.view.dispatch({ effects: setVerbs.of(verbs.split(" ")) });
+  /** @param {string} json a list of the type `OutlineLine` */
+  highlight(json) {
+    this.view.dispatch({ effects: setOutline.of(JSON.parse(json)) });
   }
 
   /** Puts the cursor at the end of a line. @param {number} line */

@@ -1,6 +1,7 @@
 //! Finds every English text that can be translated, and says in which PO file it belongs.
 
 use crate::po::Entry;
+use crate::script_prose::{self, Prose};
 use crate::{message_format, prose, words};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -144,10 +145,9 @@ impl Collection {
 
 /// What a reader sees of a line of a tour's script.
 fn text_of_line(line: &str) -> Option<&str> {
-    match line.trim_start().split_once(' ')? {
-        (">" | "title" | "button" | "ask" | "task" | "hint" | "because", text) => Some(text),
-        ("-", answer) => answer.split(" if ").next(),
-        _ => None,
+    match script_prose::read(line.trim())? {
+        (Prose::Answer, answer) => Some(script_prose::split_answer(answer).0),
+        (_, text) => Some(text),
     }
 }
 

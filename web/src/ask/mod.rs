@@ -19,6 +19,7 @@ use crate::base::lab::{Session, load_protocol};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
+use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
@@ -80,6 +81,9 @@ fn WithProtocol(props: &Props) -> Html {
                 <p role="alert">{ words::plain("page-ask-not-loaded") }</p>
                 <button type="button" onclick={move |_: MouseEvent| load_again()}>
                     { words::plain("page-try-again") }
+                </button>
+                <button type="button" onclick={|_| page_url::reload_with(&page_url::fragment())}>
+                    { words::plain("page-reload") }
                 </button>
             </main>
         },

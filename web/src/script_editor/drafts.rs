@@ -9,6 +9,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 const TAB_KEY: &str = "faultline-open-script";
+/// The tab has this entry while its text is a change that could not be stored as a draft.
+const UNSAVED_KEY: &str = "faultline-open-script-unsaved";
 
 thread_local! {
     /// The text of this tab, and whether its storage has that.
@@ -51,9 +53,21 @@ fn read(id: String) -> Option<Draft> {
 /// The text that this tab had last, or else the latest draft, or else the first example.
 pub(super) fn latest() -> String {
     OPEN.with_borrow(|open| open.as_ref().map(|(text, _)| text.to_string()))
-        .or_else(|| tab_storage()?.get_item(TAB_KEY).ok()?)
+        .or_else(|| tab_entry(TAB_KEY))
         .or_else(|| Some(all().into_iter().next()?.text))
         .unwrap_or_else(|| examples::first().to_owned())
+}
+
+fn tab_entry(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok()?
+}
+
+/// Keeps a text for a reload; `None` if the tab's storage is missing or full.
+fn keep_in_tab(text: &str, is_unsaved: bool) -> Option<()> {
+    let storage = tab_storage()?;
+    storage.set_item(TAB_KEY, text).ok()?;
+    if is_unsaved { storage.set_item(UNSAVED_KEY, "") } else { storage.remove_item(UNSAVED_KEY) }
+        .ok()
 }
 
 /// The fragment that leads back to the text. Without storage it has to carry that.
@@ -66,8 +80,10 @@ pub(super) fn fragment() -> Option<String> {
 
 impl OpenDraft {
     pub(super) fn new(text: Rc<str>) -> Self {
-        let mut open =
-            Self { given: text.clone(), text: text.clone(), id: None, is_unsaved: false };
+        // A change that could not be stored is still the user's work, so storing is tried again.
+        let was_unsaved = tab_entry(UNSAVED_KEY).is_some() && latest() == *text;
+        let given = if was_unsaved { "".into() } else { text.clone() };
+        let mut open = Self { given, text: text.clone(), id: None, is_unsaved: false };
         open.replace(text);
         open
     }
@@ -118,7 +134,9 @@ impl OpenDraft {
     }
 
     fn remember(&mut self, text: Rc<str>) {
-        let is_kept = tab_storage().is_some_and(|storage| storage.set_item(TAB_KEY, &text).is_ok());
+        let is_kept = keep_in_tab(&text, self.is_unsaved).is_some();
+        // Without the tab's storage, a text from the address may be the only copy of a change.
+        self.is_unsaved |= !is_kept && !self.is_stored() && !examples::has(&text);
         OPEN.set(Some((text.clone(), is_kept)));
         self.text = text;
     }

@@ -1,13 +1,14 @@
 //! The state of the editor. The text is the only source: each change plays it again, and an action
 //! in the picture changes the text.
 
-use super::drafts::OpenDraft;
+use super::drafts::{self, OpenDraft};
 use super::field::{Change, Field, Report};
 use super::moments::Moments;
 use super::{Props, examples, opening, picture_actions, remarks};
 use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::{Command, Input, NodeId, Session, Time};
 use crate::base::words;
+use crate::browser::page_url;
 use crate::dialog::script_link::UNPLAYABLE;
 use crate::opening::local_files;
 use faultline_lab::script::{self, Remark, RemarkKind};
@@ -43,8 +44,6 @@ pub(super) struct Editor {
     /// The moment to which the editor has put the run; `None` while it is on its way there.
     shown: Option<Time>,
     follower: Option<Interval>,
-    /// The protocol whose requests are highlighted.
-    highlighted: &'static str,
     pub(super) notice: Option<Notice>,
     pub(super) choose: Callback<String>,
     pub(super) delete: Callback<()>,
@@ -81,6 +80,8 @@ pub(super) enum Msg {
     Choose(String),
     Delete,
     Save,
+    /// Reloads the page with the text, because the site may have been updated.
+    Reload,
 }
 
 /// See [`super::ScriptEditorChunk::takes`].
@@ -121,7 +122,6 @@ impl Component for Editor {
             pause: None,
             shown: None,
             follower: None,
-            highlighted: "",
             notice: None,
             choose: ctx.link().callback(Msg::Choose),
             delete: ctx.link().callback(|()| Msg::Delete),
@@ -162,6 +162,7 @@ impl Component for Editor {
                 self.draft.remove();
                 self.replace(examples::blank());
             }
+            Msg::Reload => drafts::fragment().iter().for_each(|it| page_url::reload_with(it)),
             Msg::Save => {
                 let name = local_files::file_name(&examples::name(&text), ".txt");
                 if local_files::save(&name, &text).is_none() {
@@ -232,16 +233,17 @@ impl Editor {
         UNPLAYABLE.set(Some(text.clone()));
         // Pausing is always possible.
         let _ = lab.apply(Command::Pause);
+        let outline = script::outline(&text);
+        self.with_field(|field| field.show_outline(&outline));
         if let Some(protocol) = opening::missing_protocol(&text) {
             return self.load(ctx, protocol);
         }
         self.notice.take_if(|it| matches!(it, Notice::Loading(_) | Notice::NotLoaded(_)));
         let played = script::play(&text);
         let (is_met, error) = (played.is_met(), played.error().map(|error| error.line));
-        (self.moments, self.remarks) = (Moments::new(&text, &played), played.remarks);
+        (self.moments, self.remarks) = (Moments::new(&outline, &played), played.remarks);
         if let Some(mut session) = played.scenario.and_then(|it| Session::open(it).ok()) {
             UNPLAYABLE.set(error.map(|_| text));
-            self.highlight(session.protocol());
             session.tell_story();
             lab.replace(session);
             send.emit(UserAction::RunReplaced);
@@ -271,14 +273,6 @@ impl Editor {
             let is_loaded = opening::load(protocol).await;
             link.send_message(if is_loaded { Msg::Read } else { Msg::NotLoaded(protocol) });
         });
-    }
-
-    fn highlight(&mut self, protocol: &'static str) {
-        if std::mem::replace(&mut self.highlighted, protocol) != protocol {
-            let requests = script::glossary(&self.draft.text).map(|it| it.requests);
-            let verbs = requests.iter().flatten().filter_map(|request| request.split(' ').next());
-            self.with_field(|field| field.highlight(&Vec::from_iter(verbs).join(" ")));
-        }
     }
 
     fn show_remarks(&mut self) {

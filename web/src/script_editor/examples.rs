@@ -4,6 +4,7 @@ use super::drafts;
 use crate::actions::keyboard_shortcuts::close_drop_down;
 use crate::base::lab::protocol_title;
 use crate::base::words;
+use crate::base::writing_direction::direction_of;
 use crate::widgets::shared_widgets::drop_down;
 use faultline_lab::script;
 use yew::prelude::*;
@@ -26,17 +27,10 @@ pub(super) fn has(text: &str) -> bool {
     text == blank() || script::examples().iter().any(|(_, example)| *example == text)
 }
 
-/// The names of the protocols, as scripts begin with them.
-pub(super) fn protocols() -> Vec<String> {
-    let first_word = |text: &str| text.split_whitespace().next().map(str::to_owned);
-    script::examples().iter().filter_map(|(_, text)| first_word(text)).collect()
-}
-
 /// The title of a script, or else its first line.
 pub(super) fn name(text: &str) -> String {
-    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-    let title = lines.clone().find_map(|line| line.strip_prefix("title "));
-    title.or_else(|| lines.next()).unwrap_or_default().chars().take(NAME_CHARS_MAX).collect()
+    let name = script::title(text).or_else(|| script::first_line(text));
+    name.as_deref().unwrap_or(text.trim()).chars().take(NAME_CHARS_MAX).collect()
 }
 
 /// What the menu is given. It is not redrawn while the user types.
@@ -95,5 +89,5 @@ fn group(title: String, open: bool, items: Html) -> Html {
 
 fn button(name: String, chosen: Callback<()>) -> Html {
     let onclick = chosen.reform(|_: MouseEvent| drop(close_drop_down(None)));
-    html! { <button type="button" {onclick}>{ name }</button> }
+    html! { <button type="button" dir={direction_of(&name)} {onclick}>{ &name }</button> }
 }

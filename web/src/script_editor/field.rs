@@ -1,8 +1,9 @@
 //! The field in which a script is written: the editor of `web/editor/script.js`.
 
-use super::examples;
 use crate::base::words;
-use faultline_lab::script;
+use faultline_lab::picture::is_right_to_left;
+use faultline_lab::script::{self, Continuation, LineKind, OutlineLine};
+use serde_json::{Value, json};
 use std::ops::Deref;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -25,7 +26,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub(super) fn mark(this: &FaultlineScriptEditor, json: &str);
     #[wasm_bindgen(method)]
-    pub(super) fn highlight(this: &FaultlineScriptEditor, verbs: &str);
+    fn highlight(this: &FaultlineScriptEditor, json: &str);
     #[wasm_bindgen(method, js_name = moveTo)]
     pub(super) fn move_to(this: &FaultlineScriptEditor, line: usize);
     #[wasm_bindgen(method)]
@@ -84,6 +85,16 @@ impl Field {
             FaultlineScriptEditor::new(host, &label, text, tell.as_ref(), suggest.as_ref());
         Some(Self { editor: editor.ok()?, _tell: tell, _suggest: suggest })
     }
+
+    /// Highlights the lines, in the form that `web/editor/script-words.js` takes.
+    pub(super) fn show_outline(&self, outline: &[OutlineLine]) {
+        let lines = outline.iter().map(|line| {
+            let is_prose = matches!(line.kind, LineKind::Step | LineKind::Text);
+            let prose = line.text.splitn(line.keywords.len() + 1, ' ').last().filter(|_| is_prose);
+            json!([line.number, line.keywords, is_prose, prose.is_some_and(is_right_to_left)])
+        });
+        self.editor.highlight(&Value::Array(lines.collect()).to_string());
+    }
 }
 
 impl Deref for Field {
@@ -100,7 +111,13 @@ impl Drop for Field {
     }
 }
 
-fn suggest(text: String, start: String, is_first_line: bool) -> String {
-    if is_first_line { examples::protocols() } else { script::suggestions(&text, &start) }
-        .join("\n")
+/// Enter takes a suggestion, so a line that may end here gets none unless the user has asked.
+fn suggest(above: String, start: String, is_asked: bool) -> String {
+    let phrases = match script::continuation(&above, &start) {
+        Continuation::Protocol => script::protocol_suggestions(),
+        Continuation::RequiredWords => script::suggestions(&above, &start),
+        Continuation::OptionalWords if is_asked => script::suggestions(&above, &start),
+        _ => Vec::new(),
+    };
+    phrases.join("\n")
 }

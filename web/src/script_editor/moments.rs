@@ -1,7 +1,7 @@
 //! Which moment of the run belongs to which line of a script.
 
 use crate::base::lab::Time;
-use faultline_lab::script::Played;
+use faultline_lab::script::{LineKind, OutlineLine, Played};
 
 /// The lines that were played.
 #[derive(Default)]
@@ -19,10 +19,10 @@ struct PlayedLine {
 }
 
 impl Moments {
-    pub(super) fn new(text: &str, played: &Played) -> Self {
-        let written: Vec<&str> = text.lines().collect();
+    pub(super) fn new(outline: &[OutlineLine], played: &Played) -> Self {
         let lines = played.lines.iter().map(|line| {
-            let is_told = written.get(line.number - 1).is_some_and(|text| is_told(text));
+            let is_told =
+                outline.iter().any(|it| it.number == line.number && it.kind == LineKind::Step);
             PlayedLine { number: line.number, at: line.at, is_told }
         });
         let lines: Vec<PlayedLine> = lines.collect();
@@ -69,9 +69,4 @@ impl Moments {
     fn index_of(&self, line: usize) -> usize {
         self.lines.partition_point(|it| it.number <= line).saturating_sub(1)
     }
-}
-
-fn is_told(line: &str) -> bool {
-    let word = line.trim_start().split([' ', ':']).next().unwrap_or_default();
-    word.starts_with(['>', '＞']) || ["ask", "task"].iter().any(|it| it.eq_ignore_ascii_case(word))
 }

@@ -7,7 +7,6 @@ page-script-manual = How to write a script
 page-script-save = Save as text
 page-script-own = Back to “{ $title }”
 page-script-unsaved = The browser does not keep this script. Save it as text before you leave.
-page-script-not-loaded = { $protocol } could not be loaded.
 
 page-script-examples = Examples
 page-script-new = New script

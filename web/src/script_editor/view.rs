@@ -65,8 +65,13 @@ impl Editor {
             Notice::Loading(id) => Some(html! { <p>{ loading_text(&protocol_title(id)) }</p> }),
             Notice::NotLoaded(id) => {
                 let protocol = [("protocol", protocol_title(id).into())];
-                let text = words::say("page-script-not-loaded", &protocol);
-                Some(with_button(text, "page-try-again", Msg::Read))
+                Some(html! {
+                    <p>
+                        { words::say("page-not-loaded", &protocol) }{ " " }
+                        { text_button(ctx, words::plain("page-try-again"), Msg::Read) }{ " " }
+                        { text_button(ctx, words::plain("page-reload"), Msg::Reload) }
+                    </p>
+                })
             }
             Notice::Refusal(text) => Some(html! { <p class="script-refusal">{ text }</p> }),
             Notice::Replaced => {

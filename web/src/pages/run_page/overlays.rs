@@ -7,8 +7,8 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
-use crate::opening::link_writing::fragment_of;
 use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};
+use crate::pages::page::Page;
 use crate::widgets::shared_widgets::banner;
 use yew::prelude::*;
 
@@ -82,7 +82,7 @@ impl RunPage {
                 let action = action.clone();
                 let try_again = self.common.send.reform(move |_| action.clone());
                 let close = ctx.link().callback(|_| Msg::OverlayStatus(ChunkStatus::Hidden));
-                let fragment = self.lab.read(fragment_of).unwrap_or_else(page_url::fragment);
+                let fragment = self.fragment().unwrap_or_else(page_url::fragment);
                 not_loaded_banner(words::plain("page-part"), fragment, try_again, close)
             }
         }
