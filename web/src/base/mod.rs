@@ -5,3 +5,4 @@ pub(crate) mod commands_at_end;
 pub(crate) mod lab;
 pub(crate) mod node_names;
 pub(crate) mod words;
+pub(crate) mod writing_direction;

@@ -19,6 +19,7 @@ page-strange-value =
     The address contains “{ $part }”, which Faultline does not understand and has ignored.
 page-broken-link = This link cannot be opened ({ $reason }). Here is the first scenario instead.
 page-cannot-open = This cannot be opened ({ $reason }). The current run is unchanged.
+page-check-fails = A check fails in line { $line } of this script: { $reason }
 page-loading = Loading { $protocol }…
 page-not-loaded =
     { $protocol } could not be loaded. You may be offline, or this site has been updated. The current

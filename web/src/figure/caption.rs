@@ -3,6 +3,7 @@
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{StoryPhase, StoryView, TaskView, Time};
 use crate::base::words;
+use crate::base::writing_direction::direction_of;
 use crate::glossary::marked;
 use crate::panel::story::view_question;
 use crate::panel::task::view_task;
@@ -98,7 +99,7 @@ impl<'a> Telling<'a> {
             html! {
                 <button type="button" class={if forward { "next" } else { "back" }} {onclick}
                     aria-label={name.clone()} aria-disabled={(!is_enabled).then_some("true")}>
-                    { icon(Icon::Chevron) }<span>{ name }</span>
+                    { icon(Icon::Chevron) }<span dir={direction_of(&name)}>{ &name }</span>
                 </button>
             }
         };

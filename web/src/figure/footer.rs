@@ -11,6 +11,7 @@ use crate::browser::full_screen::is_full_screen;
 use crate::browser::mount_page;
 use crate::browser::page_url::{self, ShownControls, ViewOptions};
 use crate::diagram::svg_element::set;
+use crate::opening::script_player::failed_check_in;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::play_button;
 use crate::widgets::shared_widgets::scroll_story_to;
@@ -101,6 +102,7 @@ pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
     });
     // A slider may replace the scenario, so it is remembered when the run opens.
     let start = use_memo(parts.run, |_| parts.scenario.emit(()));
+    let failure = use_memo(parts.run, |_| failed_check_in((*start).as_ref()?));
     let start_again = {
         let (start, send) = (start.clone(), parts.send.clone());
         move |_: MouseEvent| start.iter().for_each(|start| send.emit(open_again(start.clone())))
@@ -138,6 +140,9 @@ pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
                     { link_to_page(&parts.fragment) }
                 }
             </div>
+            if let Some(failure) = &*failure {
+                <p class="figure-failure" role="alert">{ failure }</p>
+            }
         </footer>
     }
 }

@@ -14,6 +14,7 @@ pub(crate) use find_words::{Piece, entries, split};
 
 use crate::base::lab::read_json;
 use crate::base::node_names::NodeNames;
+use crate::base::writing_direction::directed;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use faultline_concepts::Map;
@@ -75,15 +76,14 @@ pub(crate) fn fetch_later(loaded: Callback<()>) {
 /// The text, in which the words of the glossary are explained once it is there, and the names of
 /// nodes can be lit.
 pub(crate) fn explain(text: &str, names: &NodeNames) -> Html {
-    match glossary::loaded() {
-        Some(chunk) => (chunk.explain)(text, names),
-        None => html! { text },
-    }
+    let view = glossary::loaded().map(|chunk| (chunk.explain)(text, names));
+    directed(text, view.unwrap_or_else(|| html! { text }))
 }
 
 /// A text of a story with its paragraphs, emphasis and code, once the chunk is there.
 pub(crate) fn marked(text: &str) -> Html {
-    glossary::loaded().map_or_else(|| html! { text }, |chunk| (chunk.marked)(text))
+    let view = glossary::loaded().map(|chunk| (chunk.marked)(text));
+    directed(text, view.unwrap_or_else(|| html! { text }))
 }
 
 /// The same text without its marks.

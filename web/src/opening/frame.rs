@@ -63,7 +63,8 @@ pub(super) fn send(message: &OutgoingMessage) {
     }
     if is_ready && let Some(mistake) = script_player::mistake_in(&page_url::link()) {
         // A new object takes every field.
-        let _ = Reflect::set(&written, &"scriptError".into(), &mistake.into());
+        let _ = Reflect::set(&written, &"scriptError".into(), &mistake.text.into());
+        let _ = Reflect::set(&written, &"scriptPlays".into(), &mistake.plays.into());
     }
     post(&written);
     if is_ready {
@@ -143,7 +144,8 @@ fn send_height() {
 fn footer_height() -> Option<u32> {
     let height = |selector| Some(document().query_selector(selector).ok()??.client_height());
     let both = height(".page .caption-space")? + height(".page .figure-controls")?;
-    Some(both.unsigned_abs() + AROUND_FOOTER)
+    let failure = height(".page .figure-failure").unwrap_or_default();
+    Some((both + failure).unsigned_abs() + AROUND_FOOTER)
 }
 
 /// The height for a frame of this width. It must not depend on the height that the frame has.

@@ -237,6 +237,10 @@ impl Source {
         {
             scenario = Ok(nearest);
         }
+        if scenario.as_ref().is_ok_and(|it| it.script().is_some()) {
+            // Without the player the run still opens, but a check that fails is not reported.
+            script_player::load().await;
+        }
         // The first load can draw only the usual view.
         if let Ok(scenario) = &scenario
             && !scenario.has_only_usual_view()

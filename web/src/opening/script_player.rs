@@ -1,21 +1,34 @@
 //! The player of scripts. A chunk of the program: most links have no script.
 
+use crate::actions::course_place;
+use crate::base::lab::Scenario;
+use crate::base::words;
 use crate::browser::chunk::chunk;
 use faultline_lab::link::SCRIPT_PREFIX;
-use faultline_lab::script::{self, RemarkKind};
+use faultline_lab::script::{self, Played, Remark, RemarkKind};
+
+/// The first line of a script that cannot happen, or else the first whose check fails.
+pub(super) struct Mistake {
+    /// The line and the reason.
+    pub(super) text: String,
+    /// Whether the script plays to its end all the same.
+    pub(super) plays: bool,
+}
 
 /// The functions of the chunk. Each text is a link.
 pub(crate) struct PlayerChunk {
     /// Lets links and files have scripts from now on.
     enable: fn(),
     missing_protocol: fn(&str) -> Option<&'static str>,
-    mistake: fn(&str) -> Option<String>,
+    mistake: fn(&str) -> Option<Mistake>,
+    failed_check: fn(&Scenario) -> Option<String>,
 }
 
 static PLAYER: PlayerChunk = PlayerChunk {
     enable: script::enable_player,
     missing_protocol: |link| script::missing_protocol(&readable_script(link)?),
     mistake,
+    failed_check,
 };
 
 chunk!(player, crate::opening::script_player::PLAYER, crate::opening::script_player::PlayerChunk);
@@ -31,8 +44,14 @@ pub(super) fn missing_protocol(link: &str) -> Option<&'static str> {
     (player::loaded()?.missing_protocol)(link)
 }
 
-/// The first line of a link's readable script that cannot happen, or whose expectation fails.
-pub(super) fn mistake_in(link: &str) -> Option<String> {
+/// What the reader is told if a check of the scenario's script fails. In graded homework the reason
+/// could give an answer away.
+pub(crate) fn failed_check_in(scenario: &Scenario) -> Option<String> {
+    if course_place::is_graded() { None } else { (player::loaded()?.failed_check)(scenario) }
+}
+
+/// The mistake in a link's readable script.
+pub(super) fn mistake_in(link: &str) -> Option<Mistake> {
     (player::loaded()?.mistake)(link)
 }
 
@@ -40,8 +59,18 @@ fn readable_script(link: &str) -> Option<String> {
     link.contains(SCRIPT_PREFIX).then(|| script::in_link(link))?
 }
 
-fn mistake(link: &str) -> Option<String> {
+fn mistake(link: &str) -> Option<Mistake> {
     let played = script::play(&readable_script(link)?);
-    let failure = || played.remarks.iter().find(|remark| remark.kind == RemarkKind::Fails);
-    played.error().or_else(failure).map(ToString::to_string)
+    let text = played.error().or_else(|| first_failure(&played))?.to_string();
+    Some(Mistake { text, plays: played.error().is_none() })
+}
+
+fn failed_check(scenario: &Scenario) -> Option<String> {
+    let played = script::play(scenario.script()?);
+    let Remark { line, text, .. } = first_failure(&played)?.clone();
+    Some(words::say("page-check-fails", &[("line", line.into()), ("reason", text.into())]))
+}
+
+fn first_failure(played: &Played) -> Option<&Remark> {
+    played.remarks.iter().find(|remark| remark.kind == RemarkKind::Fails)
 }

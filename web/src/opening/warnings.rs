@@ -1,8 +1,9 @@
 //! What the user is told of an address or a scenario that could not be understood.
 
 use crate::actions::scenario_request::split_at_question;
-use crate::base::lab::link;
+use crate::base::lab::{Session, link};
 use crate::base::words::{self, TextArgument, join_sentences};
+use crate::opening::script_player;
 use faultline_wasm::view_options::{InvalidOption, ViewOptions, excerpt};
 
 /// A warning about the view options that could not be understood.
@@ -21,6 +22,14 @@ pub(crate) fn unknown_fragment_text(fragment: &str) -> Option<String> {
 
 fn unknown_part_text(part: &str) -> String {
     words::say("page-strange-value", &[("part", TextArgument::from(excerpt(part)))])
+}
+
+/// A warning that a check of the run's script fails. A figure says so in its footer instead.
+pub(crate) fn failed_check_text(session: &Session, view_options: &ViewOptions) -> Option<String> {
+    if view_options.is_figure() {
+        return None;
+    }
+    script_player::failed_check_in(session.opened_scenario())
 }
 
 /// That a scenario is invalid, and why.

@@ -12,7 +12,7 @@ use crate::browser::{loader, mount_page};
 use crate::opening::scenario_loading::{
     LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, loading_text,
 };
-use crate::opening::warnings::{cannot_open, invalid_options_text};
+use crate::opening::warnings::{cannot_open, failed_check_text, invalid_options_text};
 use crate::pages::run_page::screen::Screen;
 use crate::pages::run_page::{RunPage, first_screen};
 use crate::pages::{first_paint, swarm};
@@ -174,7 +174,8 @@ fn run_page(
     if screen == Screen::First {
         first_screen::start(&lab, view_options)?;
     }
-    let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned))]);
+    let failure = lab.read(|session| failed_check_text(session, view_options));
+    let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned)), failure]);
     let start_time = lab.read(|session| session.moment().time);
     let view_options = view_options.clone();
     let opening = OpeningStatus::Hidden;

@@ -9,6 +9,7 @@ use crate::base::lab::{Command, QuestionView, Session, StepView, StoryPhase, Sto
 use crate::base::lab::{LibraryRow, TaskState, Time, link::library_link};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
+use crate::base::writing_direction::{direction_of, isolated};
 use crate::glossary::{self, marked, unmarked};
 use crate::panel::task::{view_task, view_unchecked_task};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -136,7 +137,7 @@ pub(crate) fn Story(props: &Props) -> Html {
     html! {
         <section class={classes!("story", left, has_task)} aria-label={words::plain("page-story")}>
             <header class="story-head">
-                <h2>{ words::translated(title) }</h2>
+                <h2 dir={direction_of(title)}>{ words::translated(title) }</h2>
                 <p class={(!waits).then_some("visually-hidden")}>{ &story.summary }</p>
             </header>
             <progress class="story-progress" max={count.to_string()} value={told.to_string()}
@@ -268,7 +269,7 @@ pub(crate) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)>
     }
     let (right, because) = question.outcome.as_ref()?;
     let id = if question.chosen == Some(*right) { "page-story-right" } else { "page-story-wrong" };
-    let answer = TextArgument::from(unmarked(&question.answers[*right]));
+    let answer = TextArgument::from(isolated(unmarked(&question.answers[*right])));
     Some((words::say(id, &[("answer", answer)]), Some(because.as_str())))
 }
 
@@ -373,6 +374,6 @@ fn view_main_button(
     };
     html! {
         <button type="button" class="story-continue primary-button" {onclick}
-            aria-disabled={is_idle.then_some("true")}>{ label }</button>
+            dir={direction_of(&label)} aria-disabled={is_idle.then_some("true")}>{ &label }</button>
     }
 }

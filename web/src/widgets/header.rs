@@ -5,6 +5,7 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::{link::library_link, protocol_title};
 use crate::base::words;
+use crate::base::writing_direction::direction_of;
 use crate::browser::loader;
 use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
@@ -74,7 +75,7 @@ pub(crate) fn Header(props: &Props) -> Html {
         html! {
             <h1>
                 <span class="protocol-name">{ protocol_title(protocol) }</span>
-                <b class="run-title">{ words::translated(title) }</b>
+                <b class="run-title" dir={direction_of(title)}>{ words::translated(title) }</b>
             </h1>
         }
     });

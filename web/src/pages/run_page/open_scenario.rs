@@ -6,11 +6,12 @@ use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session};
+use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
 use crate::opening::host_messages::host_messages;
 use crate::opening::host_page::requested_scenario;
-use crate::opening::warnings::cannot_open;
+use crate::opening::warnings::{cannot_open, failed_check_text};
 use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
 use crate::panel::settings::settings;
@@ -71,6 +72,8 @@ impl Page for RunPage {
         self.enter(Screen::of(request));
         if self.screen == Screen::First {
             self.common.banner = first_screen::start(&self.lab, view_options).err();
+        } else if self.screen == Screen::Lab {
+            self.report_failed_check(view_options);
         } else if request.tour.is_some() && !request.adds_to_history {
             // A reload would otherwise return to the chapter before.
             self.update_address();
@@ -116,6 +119,11 @@ impl RunPage {
         self.why = None;
         self.tool = None;
         self.open_view_of_story();
+    }
+
+    fn report_failed_check(&mut self, view_options: &ViewOptions) {
+        let failure = self.lab.read(|session| failed_check_text(session, view_options));
+        self.common.banner = join_sentences([self.common.banner.take(), failure]);
     }
 
     /// Plays the run with other settings up to the same time, and keeps it as it was.
@@ -194,6 +202,7 @@ impl RunPage {
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
         self.common.banner = request.unknown_part();
+        self.report_failed_check(view_options);
         self.enter(Screen::of(request));
         if view_options.is_figure() { self.start_figure(view_options) } else { Ok(()) }
     }
