@@ -9,6 +9,8 @@ export interface Ready {
   features: string[];
   /** The first line of the frame's script that is wrong, and why. */
   scriptError?: string;
+  /** Whether only a check of that script fails, so that it still plays. */
+  scriptPlays?: boolean;
 }
 
 export type Theme = "auto" | "light" | "dark" | "contrast";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cp, symlink } from "node:fs/promises";
+import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "./engines/programs.mjs";
@@ -62,7 +62,8 @@ test("the markup of every generator gives the script, also when the page changes
   const { page, pageErrors } =
     await open(t, `${GAP}<main>${Object.values(markups).join("")}${others}</main>`);
   const shown = () => page.locator("main > :visible").evaluateAll((all) =>
-    all.map((it) => [it.localName, it.lastElementChild?.textContent ?? it.textContent]));
+    all.map((it) => it.shadowRoot?.querySelector("fault-line") ?? it)
+      .map((it) => [it.localName, it.lastElementChild?.textContent ?? it.textContent]));
   const figures = Object.keys(markups).map(() => ["fault-line", script]);
   assert.deepEqual(await shown(), [...figures, ["code", "inline"], ["pre", "other"]]);
   assert.equal(await page.locator("iframe").count(), 0, "the reader is far away");
@@ -73,6 +74,21 @@ test("the markup of every generator gives the script, also when the page changes
   assert.deepEqual(await shown(), [["fault-line", "raft 3"]]);
   await page.locator("main > pre").evaluate((block) => block.remove());
   assert.deepEqual([await shown(), pageErrors], [[], []]);
+});
+
+test("the markup of a generator that hydrates its page stays as it was sent", async (t) => {
+  const block =
+    '<div class="language-faultline"><pre><code>raft 3\nTitle: Three</code></pre></div>';
+  const markup = `${block}${block}<p>Due on Friday.</p>`;
+  const { page, lab, pageErrors } = await open(t, `<main>${markup}</main>`);
+  await lab.getByTitle("Three", { exact: true }).waitFor();
+  assert.equal(await page.locator("main").innerHTML(), markup);
+  await page.locator("main > div").first().evaluate((reused) => {
+    reused.className = "language-sh";
+    reused.querySelector("code").textContent = "make all";
+  });
+  await page.getByText("make all").waitFor();
+  assert.deepEqual([await page.locator("fault-line").count(), pageErrors], [1, []]);
 });
 
 test("a figure has its captions, Back and Next, and follows the page's colours", async (t) => {
@@ -149,13 +165,30 @@ test("a still picture stands in until the reader comes near, and is what prints"
 
 test("a wrong script shows its text, and its line with the reason", async (t) => {
   const { page } = await open(t, `<fault-line>${inside("raft A B C\n\ncrash Z")}</fault-line>
-    <pre class="faultline">raft A B C\nexpect B is leader</pre>`);
+    <pre class="faultline">raft A B C\nrestart Y</pre>`);
   const [element, fence] = await page.locator("fault-line").all();
   assert.match(await element.locator("[part=error]").innerText(), /^line 3: .*Z/);
   assert.equal(await element.locator("pre").innerText(), "raft A B C\n\ncrash Z");
   assert.match(await fence.locator("[part=error]").innerText(), /^line 2: /);
   assert.ok(await fence.locator("pre").isVisible());
   assert.equal(await page.locator("iframe:visible").count(), 0);
+});
+
+test("a figure whose check fails plays, says so, and gives its host the error", async (t) => {
+  const { page } = await open(t, `<script>globalThis.failure = new Promise((resolve) =>
+    addEventListener("faultline-error", ({ detail }) => resolve(detail)))</script>
+    <pre class="faultline">raft A B C\nexpect B is leader\n> One.\nB times out\n> Two.</pre>`,
+  { reducedMotion: "reduce" });
+  const frame = page.frameLocator("iframe");
+  await button(frame, "Next").click();
+  await step(frame, "Two.").waitFor();
+  const failure = frame.getByText(/^A check fails in line 2 of this script: .*follower/);
+  const picture = await frame.locator(".scene").boundingBox();
+  const text = await failure.boundingBox();
+  assert.ok(text.y >= picture.y + picture.height, "it does not cover the picture");
+  const { code, message } = await page.evaluate(() => globalThis.failure);
+  assert.equal(code, "scenario");
+  assert.match(message, /^line 2: .*follower/);
 });
 
 test("Share offers a script as its text, in forms that a page shows", async (t) => {
@@ -215,3 +248,29 @@ for (const name of Object.keys(LECTURES)) {
     assert.deepEqual(pageErrors, []);
   });
 }
+
+slowTest("VitePress keeps its whole text, though it hydrates after the tag has run", async (t) => {
+  const folder = await temporaryFolder({ push: (cleanUp) => t.after(cleanUp) });
+  const fences = [RAFT, PAXOS].map((script) => `\`\`\`faultline\n${script}\n\`\`\`\n\n`).join("");
+  const head = [["script", { defer: "", src: "/lab/fault-line.classic.js" }]];
+  await mkdir(join(folder, ".vitepress"));
+  for (const [name, text] of Object.entries({
+    "package.json": "{}",
+    ".vitepress/config.mjs": `export default ${JSON.stringify({ head })}`,
+    "index.md": `# Lecture\n\n${fences}[Next week](next.md)\n\n## Homework\n\nDue on Friday.\n`,
+    "next.md": "```faultline\nraft A B C\n> Nobody leads.\n```\n",
+  })) await writeFile(join(folder, name), text);
+  await shell(folder, "npm install --ignore-scripts vitepress@1.6.4\nnpx vitepress build");
+  const site = await serveFolders(t, { "/lab/": DIST, "/": join(folder, ".vitepress/dist") }, {});
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  page.setDefaultTimeout(60_000);
+  await page.goto(site);
+  await page.waitForFunction(() => document.querySelector("#app").__vue_app__);
+  assert.match(await page.locator("main").innerText(), /Next week\s+Homework[^]*Due on Friday\./);
+  assert.equal(await page.locator("fault-line").count(), 2);
+  const frame = page.locator("fault-line").first().frameLocator("iframe");
+  await step(frame, "B leads five servers.").waitFor();
+  await page.getByRole("link", { name: "Next week" }).click();
+  await step(frame, "Nobody leads.").waitFor();
+  assert.deepEqual(pageErrors, []);
+});

@@ -234,10 +234,9 @@ export const FaultLineElement = class extends Base {
     const { frame, channel, address, listening: { signal } } = shown;
     if (channel.isOpen) channel.close(new FaultLineError("closed", "The frame has reloaded."));
     if (this.#failure) this.#showFrame();
+    const mistake = this.#script === null ? undefined : ready.scriptError;
     try {
-      if (ready.scriptError && this.#script !== null) {
-        throw new FaultLineError("scenario", ready.scriptError);
-      }
+      if (mistake && !ready.scriptPlays) throw new FaultLineError("scenario", mistake);
       const src = this.#src();
       const unsent = address.hash ? null : this.#script;
       const text = src ? await fetchText(src, this.baseURI, signal) : unsent;
@@ -253,6 +252,7 @@ export const FaultLineElement = class extends Base {
     shown.theme = address.searchParams.get("theme");
     this.#followTheme();
     this.#tell("ready", ready);
+    if (mistake) this.#tell("error", { code: "scenario", message: mistake });
   }
 
   /** Shows the frame in place of the children. A figure keeps its still picture for paper. */

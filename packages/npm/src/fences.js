@@ -1,8 +1,11 @@
 // Turns what a generator of sites has made of a fenced block `faultline` into a figure.
 //
-// The block stays as it is, because a framework may own it. The figure is put before it, and a rule
-// hides the block.
+// The block stays as it is, because a framework may own it. Generators that hydrate their pages
+// wrap it in a `div`, and take any new sibling for a part of their own text. So there the figure
+// goes into a shadow root, which they do not see. A `pre` cannot have one: the figure is put before
+// it, and a rule hides the block.
 
+/** @import { FaultLineElement } from "../types.js" */
 import { SCRIPT_TYPE } from "./children.js";
 
 /** The generators put the name on the code, on its `pre`, or on a wrapper around both. */
@@ -10,6 +13,21 @@ const NAMED = ".language-faultline, .highlight-faultline, pre.faultline, code.fa
 const FIGURE = "fault-line[data-fence]";
 const FENCE_STYLES = `${FIGURE} + * { display: none !important }
   :where(${FIGURE}) { margin-block: 1em } :where(${FIGURE} > pre) { overflow-x: auto }`;
+/** The wrapper loses the looks of a code block. Whether it is displayed is left to the site. */
+const WRAPPER_STYLES = `:host { background: none !important; color: inherit !important;
+    border: 0 !important; box-shadow: none !important; padding: 0 !important;
+    margin-inline: 0 !important }
+  :host::before, :host::after { content: none !important } pre { overflow-x: auto }`;
+
+/** The figures in shadow roots, by their blocks. @type {Map<Element, Element>} */
+const shadowed = new Map();
+
+/** @param {string} rules */
+function styleSheet(rules) {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(rules);
+  return sheet;
+}
 
 /** The text of a block, whose lines may end with `<br>`. @param {Node} node @returns {string} */
 function textOfCode(node) {
@@ -34,8 +52,8 @@ function fencedBlocks() {
 }
 
 /** @param {Element} block */
-function figureBefore(block) {
-  const figure = document.createElement("fault-line");
+function newFigure(block) {
+  const figure = /** @type {FaultLineElement} */ (document.createElement("fault-line"));
   figure.dataset.fence = "";
   figure.setAttribute("loading", "lazy");
   const language = block.closest("[lang]")?.getAttribute("lang");
@@ -43,26 +61,54 @@ function figureBefore(block) {
   const script = document.createElement("script");
   script.type = SCRIPT_TYPE;
   figure.append(script, document.createElement("pre"));
-  block.before(figure);
+  figure.addEventListener("faultline-ready", () => {
+    // If the frame has been replaced meanwhile, the next one gives the title.
+    figure.getState().then(({ title }) => figure.setAttribute("label", title), () => {});
+  });
   return figure;
+}
+
+/** The figure of a block, which is added if there is none yet. @param {Element} block */
+function figureOf(block) {
+  const present = shadowed.get(block) ?? block.previousElementSibling;
+  if (present?.matches(FIGURE)) return present;
+  const figure = newFigure(block);
+  if (block.matches("div.language-faultline")) {
+    const root = block.shadowRoot ?? block.attachShadow({ mode: "open" });
+    figure.part.add("figure");
+    figure.setAttribute("exportparts", "frame, error, script");
+    root.adoptedStyleSheets = [styleSheet(WRAPPER_STYLES)];
+    root.replaceChildren(figure);
+    shadowed.set(block, figure);
+  } else {
+    block.before(figure);
+  }
+  return figure;
+}
+
+/** A framework may reuse a wrapper for other code, which has to show. @param {Element} figure */
+function removeFigure(figure) {
+  const root = figure.parentNode;
+  figure.remove();
+  if (!(root instanceof ShadowRoot)) return;
+  shadowed.delete(root.host);
+  root.adoptedStyleSheets = [];
+  root.append(document.createElement("slot"));
 }
 
 /** Gives each block a figure with its script, and removes the figures of blocks that are gone. */
 function showFences() {
-  const unused = new Set(document.querySelectorAll(FIGURE));
+  const unused = new Set([...document.querySelectorAll(FIGURE), ...shadowed.values()]);
   for (const [block, text] of fencedBlocks()) {
-    const before = block.previousElementSibling;
-    const figure = before?.matches(FIGURE) ? before : figureBefore(block);
+    const figure = figureOf(block);
     unused.delete(figure);
     const [script, fallback] = figure.children;
     if (script.firstChild?.nodeValue === `\n${text}`) continue;
     // The element takes the first line break for that of the tag.
     script.replaceChildren(`\n${text}`);
     fallback.replaceChildren(Object.assign(document.createElement("code"), { textContent: text }));
-    const title = /^\s*title\s+(.+)/im.exec(text)?.[1];
-    figure.setAttribute("label", title ?? "Faultline");
   }
-  for (const figure of unused) figure.remove();
+  unused.forEach(removeFigure);
 }
 
 /** Shows the blocks of the document from now on, also where a site changes pages in place. */
@@ -72,9 +118,7 @@ export function watchFences() {
     document.addEventListener("DOMContentLoaded", watchFences, { once: true });
     return;
   }
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(FENCE_STYLES);
-  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, styleSheet(FENCE_STYLES)];
   const changes = { childList: true, characterData: true, subtree: true };
   new MutationObserver(showFences).observe(document, changes);
   showFences();
