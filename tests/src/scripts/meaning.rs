@@ -173,3 +173,14 @@ fn captions_and_expectations_do_not_change_a_random_run_and_no_input_is_in_vain(
         assert_eq!(in_vain, [], "{text}");
     }
 }
+
+#[test]
+fn a_violation_does_not_compare_a_node_with_itself() {
+    let scenario = holds(
+        "paxos proposers P, acceptors A B C\nset restart_ballots\npropose v1 at P in ballot 1\n\
+         Accept only to A\ncrash P\nrestart P\npropose v2 at P in ballot 1\nPrepare only to B C\n\
+         expect a violation",
+    );
+    let transcript = run(&scenario).transcript();
+    assert!(transcript.contains("is violated") && !transcript.contains("P and P"), "{transcript}");
+}

@@ -225,7 +225,7 @@ impl EventFormatter<'_> {
         let note = self.play.run.log().note(record);
         let [number, other, ..] = note.map_or_else(Default::default, |note| note.args);
         let text = match other {
-            Value::Node(other) => {
+            Value::Node(other) if record.node_id() != Some(other) => {
                 arguments.push(("other", self.play.names().node(other)));
                 say("event-broken-two", &arguments)
             }
