@@ -132,6 +132,26 @@ function onWasmTrap(error) {
   if (error instanceof WebAssembly.RuntimeError) showPanic(error.message);
 }
 
+/**
+ * A node that is clicked in the shell is clicked again as soon as the page has replaced it.
+ * @param {any} event
+ */
+function keepClick({ x, y, currentTarget: shell }) {
+  const node = [...shell.querySelectorAll(".node, .still [data-of]")].find((group) => {
+    const box = group.getBoundingClientRect();
+    return box.left < x && x < box.right && box.top < y && y < box.bottom;
+  });
+  if (!node || node.style.opacity) return;
+  node.style.opacity = 0.5;
+  const button = `.first-screen [data-node=${node.dataset.of}]`;
+  const repeat = () => {
+    if (shell.isConnected) return void requestAnimationFrame(repeat);
+    node.style.opacity = "";
+    document.querySelector(button)?.click();
+  };
+  repeat();
+}
+
 /** The shell needs some options before its first paint. The program reads them again later. */
 function prepareShell() {
   const options = new URLSearchParams(loader.query());
@@ -141,6 +161,7 @@ function prepareShell() {
   }
   const isFirstScreen = /^#?$/.test(loader.fragment() ?? "") && loader.hasFirstScreen();
   document.querySelector(".shell")?.classList.toggle("first-screen", isFirstScreen);
+  if (isFirstScreen) document.querySelector(".shell")?.addEventListener("pointerdown", keepClick);
   let savedTheme = null;
   try { savedTheme = localStorage.getItem("faultline-theme"); } catch { /* A sandboxed frame. */ }
   document.documentElement.dataset.theme = options.get("theme") ?? savedTheme ?? "auto";

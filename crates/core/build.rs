@@ -68,7 +68,7 @@ fn main() {
     write("export.txt", words::write(&words::read(&[here.join("src/export/en.ftl")], |_| true)));
     let goals = |entry: &Entry| playgrounds::goals(&entry.id, &protocols.join(&entry.id));
     write("goals.txt", library.entries().iter().map(goals).collect());
-    write("sandboxes.txt", playgrounds::sandboxes(library.entries(), &protocols));
+    write("starts.txt", playgrounds::newest_starts(library.entries(), &protocols));
     // Only the page loads its protocols in chunks; every other program has them all.
     let in_chunks = env::var("CARGO_FEATURE_CHUNKS").is_ok();
     write("catalogue.rs", catalogue(&ids, &here, in_chunks));
@@ -185,22 +185,18 @@ fn message_table(name: &str, file: &str) -> String {
 
 /// The source of the fields of a bundle that guests and the first load of the page do without.
 fn later_fields(protocol_type: &str, folder: &Path) -> String {
-    let start = playgrounds::start(folder, playgrounds::START);
-    let sandbox = match folder.join(playgrounds::SANDBOX).exists() {
-        true => playgrounds::start(folder, playgrounds::SANDBOX),
-        false => String::new(),
-    };
+    let starts = playgrounds::starts(folder);
     format!(
         "illustrator: Some(faultline_sim::Illustrator::of::<{protocol_type}>()), \
          narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), \
-         playground: {start:?}, sandbox: {sandbox:?}"
+         starts: &{starts:?}"
     )
 }
 
 /// The source of a static with what belongs to a protocol.
 fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
     let kit = if name == "FIRST" { "GRIDS_ONLY" } else { "ALL_FIGURES" };
-    let without = "illustrator: None, narrator: None, playground: \"\", sandbox: \"\"";
+    let without = "illustrator: None, narrator: None, starts: &[]";
     let later = later.as_deref().unwrap_or(without);
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \

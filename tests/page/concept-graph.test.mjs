@@ -85,10 +85,10 @@ test("the arrow keys follow the arrows, and the focus goes with the centre", asy
   assert.deepEqual(pageErrors, []);
 });
 
-test("from the graph, the lab opens with the run of the concept", async (t) => {
+test("from the graph, the header opens the playground of the concept", async (t) => {
   const { page } = await open(t, "#c=paxos");
-  await page.getByRole("button", { name: "Open the lab" }).click();
-  await page.waitForURL(/#p=paxos/);
+  await page.getByRole("button", { name: "Playground" }).click();
+  await page.waitForURL(/#p=paxos&scene=sandbox/);
 });
 
 slowTest("in a course, the graph and the run are the same item", async (t) => {
@@ -96,7 +96,7 @@ slowTest("in a course, the graph and the run are the same item", async (t) => {
   const { page, pageErrors } =
     await open(t, `#${courseFragment({ title: "Week 1", items })}&item=1`);
   await link(page, "See it run").click();
-  await page.getByRole("region", { name: "In the picture" }).waitFor();
+  await page.getByRole("region", { name: "Story" }).waitFor();
   await link(page, "Neighbours").click();
   await isCentre(page, "Raft");
   await page.getByRole("link", { name: /^Next in the course/ }).waitFor();

@@ -42,16 +42,17 @@ const storyOf = (page) => page.getByRole("region", { name: "Story" });
 const map = (page) => page.getByRole("navigation", { name: "Map" });
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 
-test("from the first page to the map, to a concept, into the lab, and back again", async (t) => {
+test("from the first page to the map, to a concept, into its playground, and back", async (t) => {
   const { page, pageErrors, user } = await open(t, "p=raft", { query: "" });
   await page.getByRole("link", { name: "Map" }).click();
   await heading(page, "How it all hangs together").waitFor();
   await map(page).getByRole("link", { name: "Raft" }).click();
   await link(page, "See it run").click();
+  await storyOf(page).waitFor();
+  assert.equal(await caption(page).count(), 0, "it plays from the beginning");
+  await user.press("Playground");
+  await heading(page, /^Raft·.*Playground/).waitFor();
   await user.actOnNode("n1", "Crash");
-  await user.press("Open the lab");
-  await heading(page, /^Raft·/).waitFor();
-  assert.deepEqual(await user.nodesInRole("crashed"), ["n1"], "the lab keeps the moment");
   await page.locator(".header-title").getByRole("link", { name: "Raft" }).click();
   await heading(page, "Raft").waitFor();
   assert.deepEqual(await user.nodesInRole("crashed"), [], "a link opens the page anew");
@@ -165,7 +166,7 @@ function looseEnds(graph) {
 
 /** Waits until the story stands at the step with this number, which can take ten seconds. */
 async function waitForStep(page, number) {
-  const resting = ".story:has(.story-continue:not([aria-disabled]), .answer:enabled)";
+  const resting = ".story:has(.story-continue[data-state=ready], .answer:enabled)";
   await page.locator(`${resting} progress[value="${number}"]`).waitFor({ timeout: 30_000 });
 }
 

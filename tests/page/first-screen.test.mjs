@@ -39,7 +39,7 @@ test("the first screen has a cluster with a leader, a sentence and two ways in",
     ["Learn Raft in ten minutes", "Open the playground", "Pause"]);
   assert.equal(await tourLink(page).getAttribute("href"), "#tour=raft");
   const labels = await page.locator(".picture text").allTextContents();
-  assert.ok(labels.includes("leader") && labels.length <= 12, labels.join());
+  assert.ok(labels.includes("leader") && labels.includes("x=1") && labels.length <= 30, labels.join());
   await page.getByRole("button", { name: "Pause" }).click();
   await page.clock.runFor(100);
   const picture = await page.locator(".picture").innerHTML();
@@ -55,6 +55,44 @@ test("the first screen has a cluster with a leader, a sentence and two ways in",
   await page.goBack();
   await page.locator(".playground").waitFor();
   assert.deepEqual(pageErrors, []);
+});
+
+test("the first screen says what follows from each crash, even from an early one", async (t) => {
+  // The leader is clicked as soon as it is drawn, while the page is still a shell.
+  const prepare = (page) => page.addInitScript(() => new MutationObserver((_, observer) => {
+    const node = document.querySelector(".shell .node[data-of=n4]");
+    if (!node) return;
+    observer.disconnect();
+    const { x, y, width, height } = node.getBoundingClientRect();
+    const place = { clientX: x + width / 2, clientY: y + height / 2, bubbles: true };
+    node.dispatchEvent(new PointerEvent("pointerdown", place));
+  }).observe(document, { childList: true, subtree: true }));
+  const { page, site, pageErrors } = await openFirst(t, { prepare, reducedMotion: "reduce" });
+  const says = (text) => page.locator(".welcome").getByRole("status").getByText(text).waitFor();
+  const follower = page.getByRole("button", { name: /follower/ }).first();
+  await says("has taken over. 4 of 5 servers are enough.");
+  await follower.click();
+  await says("is down, but writes go on");
+  await follower.press("Enter");
+  await says("No write can succeed with 2 of 5 servers");
+  await page.getByRole("button", { name: /^n4/ }).click();
+  await says("n4 is back");
+  assert.deepEqual([page.url(), pageErrors], [site, []]);
+});
+
+test("a click beside a menu of the header closes it and is not swallowed", async (t) => {
+  const user = await open(t);
+  const menu = (name) => user.page.getByRole("dialog", { name });
+  await user.press("Menu");
+  await menu("Menu").waitFor();
+  await user.press("Create");
+  await menu("Create").waitFor();
+  await user.press("Create");
+  await menu("Create").waitFor({ state: "detached" });
+  await user.press("Menu");
+  await user.press("Playground");
+  await user.page.locator(".playground").waitFor();
+  assert.equal(await menu("Menu").count(), 0);
 });
 
 slowTest("on a small phone the first screen fits, and with reduced motion it is still",
@@ -95,8 +133,8 @@ test("the first story has one obvious action, few controls and one typeface", as
 const ROUTES = [
   [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash"],
   [["Ask"], "Can this entry be lost", "Is it safe with a changed rule", "Paste logs"],
-  [["Stories"], "A leader is cut off", "Start without a story"],
-  [["All systems", "\\d+ stories"], "Two candidates at once", "Open the playground"],
+  [["Stories"], "A leader is cut off", "Playground"],
+  [["All systems", "\\d+ stories"], "Two candidates at once", "Playground"],
   [["Create"], "Write a script", "Write your own story", "Your own code", "Your own diagram"],
   [["Menu"], "Present", "Can this break", "Save as a file", "Open a file", "Help",
     "Open the manual", "Use without a network", "Theme", "Español"],
@@ -159,7 +197,7 @@ test("the header opens tours and then playgrounds, and every system has a card",
   assert.equal(new Set(pictures).size, ids.length, "each has a picture of its own");
   assert.deepEqual(await axeViolations(page), []);
   await echo.click();
-  await user.heading(/^Echo.*Playground/).waitFor();
+  await user.heading(/^Echo.*There and back/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 

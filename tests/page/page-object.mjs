@@ -10,6 +10,8 @@ export { choose, clockList, press } from "./menus.mjs";
 
 /** The panels of the lab, without a story. */
 export const LAB_PANELS = "&panels=library,inspector,properties,events,sentence";
+/** The main button of a story that neither moves nor asks. */
+export const AT_REST = ".story-continue[data-state=ready]";
 /** Waiting longer than this is an error even on a slow machine. */
 const TIMEOUT_MS = 10_000;
 
@@ -140,12 +142,21 @@ export class PageUser {
     await this.scope.locator(".scene > [aria-busy=false]").waitFor({ state: "attached" });
   }
 
-  /** Selects a node and presses one of the buttons beside it. */
+  /** Opens the menu of a node and chooses an action. */
   async actOnNode(node, action) {
     const [called] = (await this.node(node).getAttribute("aria-label")).split(", ");
     const actions = this.scope.getByRole("group", { name: new RegExp(`^${called} · `) });
     if (!(await actions.isVisible())) await this.node(node).click();
-    await actions.getByRole("button", { name: action, exact: true }).click();
+    await this.act(action);
+  }
+
+  /** Chooses an action of the open menu, under *More* if it is there. */
+  async act(name) {
+    const menu = this.scope.locator(".actions");
+    const action = menu.getByRole("button", { name, exact: true });
+    await menu.waitFor();
+    if (!(await action.isVisible())) await menu.getByRole("button", { name: "More" }).click();
+    await action.click();
     await this.waitForRedraw();
   }
 
@@ -216,9 +227,12 @@ export class PageUser {
   /** Presses an item of the menu *View*, and leaves the menu closed. */
   async chooseView(name) {
     const menu = this.scope.locator(".view-menu");
-    await menu.locator("summary").click();
+    const opener = menu.locator("> summary");
+    await opener.click();
+    const more = menu.locator("details:not([open])", { hasText: name });
+    if (await more.count()) await more.click();
     await menu.getByRole("button", { name, exact: true }).click();
-    if (await menu.evaluate((it) => it.open)) await menu.locator("summary").click();
+    if (await menu.evaluate((it) => it.open)) await opener.click();
   }
 
   /** Shows Raft with more rows and with a figure, as many stories are shown. */

@@ -1,6 +1,7 @@
 // The playground: the reader's own run explains itself, and keeps a few controls in sight.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
@@ -39,9 +40,10 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await page.keyboard.press("Home");
   await user.waitForRedraw();
   assert.doesNotMatch(await situation.innerText(), /is down|won the election/);
+  await page.locator(".journal .is-to-come").getByText("You crashed n1.").waitFor();
   await user.press("Start again");
-  await user.button("Pause").waitFor();
-  assert.ok(await user.button("Undo").isDisabled());
+  await user.button("You crashed n1.").waitFor({ state: "detached" });
+  assert.ok(await user.button("Play").isVisible(), "the pause is kept");
   assert.ok(await page.getByText("1 of 3 done").isVisible());
   assert.deepEqual(user.pageErrors, []);
 });
@@ -155,10 +157,13 @@ slowTest("quorums that need not overlap are accepted, with a caution", async (t)
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("an intervention in a story opens the playground, but a task stays in sight", async (t) => {
+test("an intervention in a story leads to the playground, but a task stays in sight", async (t) => {
   const { user, page, site, situation } = await open(t, { fragment: "", query: "autoplay=0" });
   const stage = await page.locator(".stage").boundingBox();
   await user.actOnNode("n1", "Crash");
+  await situation.waitFor();
+  assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
+  await page.locator(".story-ways").getByText("Playground").click();
   await user.button("You crashed n1.").waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
   await page.getByRole("slider", { name: "Servers" }).fill("6");
@@ -191,7 +196,7 @@ slowTest("the first screen, the library, Find and a concept lead to a playground
   await user.actOnNode("n1", "Crash");
   await user.button("You crashed n1.").waitFor();
   await user.press("Stories");
-  await user.press(/^Open the playground/);
+  await page.getByRole("dialog").getByRole("button", { name: "Playground" }).click();
   await user.button("You crashed n1.").waitFor({ state: "detached" });
   assert.deepEqual(user.pageErrors, []);
 });
@@ -249,4 +254,43 @@ slowTest("four buttons of a playground fit into the toolbar", async (t) => {
     const hidden = await slot.evaluate((it) => it.scrollWidth - it.clientWidth);
     assert.equal(hidden, 0, `${protocol}, ${width} pixels wide`);
   }
+});
+
+test("on a phone the playground is beside the stories, and every sheet closes", async (t) => {
+  const { user, page } = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
+  assert.deepEqual(await page.locator(".column-tabs button:visible").allInnerTexts(),
+    ["Stories", "Playground", "Ask"]);
+  const scene = await page.locator(".scene").boundingBox();
+  const sheets = [[".playground-drawer", "More"], [".right-column", "More", "All settings"]];
+  for (const [sheet, ...buttons] of sheets) {
+    for (const name of buttons) await user.press(name);
+    await page.locator(sheet).waitFor();
+    assert.deepEqual(await page.locator(".scene").boundingBox(), scene);
+    await page.locator(sheet).getByRole("button", { name: "Close" }).click();
+    await page.locator(sheet).waitFor({ state: "hidden" });
+  }
+  await page.locator(".view-menu > summary").click();
+  assert.equal(await page.locator(".view-menu div:has(> details) button:visible").count(), 4);
+});
+
+slowTest("no button of any playground shifts the graph", async (t) => {
+  const catalogue = new URL("../../crates/protocols/catalogue.toml", import.meta.url);
+  const { user, page } = await open(t, { hasTouch: true, reducedMotion: "reduce" });
+  const sizes = async () => {
+    const boxes = [];
+    for (const width of [320, 700, 1100]) {
+      await page.setViewportSize({ width, height: 740 });
+      boxes.push(await page.locator(".scene").boundingBox());
+    }
+    return boxes;
+  };
+  const usual = await sizes();
+  for (const [, id] of (await readFile(catalogue, "utf8")).matchAll(/^id = "(?!raft)(\w+)"/gm)) {
+    const title = await page.title();
+    await page.evaluate((to) => void (location.hash = to), scenarioFragment("playground", id));
+    await page.waitForFunction((before) => document.title !== before, title);
+    await page.locator(".playground-buttons button").last().click();
+    assert.deepEqual(await sizes(), usual, id);
+  }
+  assert.deepEqual(user.pageErrors, []);
 });

@@ -58,8 +58,8 @@ test("a run of one's own starts without a story, with all panels of the lab", as
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { query: "speed=1", story: true });
   await user.press("Stories");
-  await user.press("Start without a story");
-  await user.heading(/Your own run/).waitFor();
+  await user.page.getByRole("dialog").getByRole("button", { name: "Playground" }).click();
+  await user.heading(/Playground/).waitFor();
   await user.press("All settings");
   await user.press("Run");
   await user.scope.getByRole("region", { name: "Events" }).waitFor();

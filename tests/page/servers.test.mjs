@@ -99,6 +99,15 @@ test("while the program arrives there is progress, and the first picture as a st
   assert.deepEqual(pageErrors, []);
 });
 
+test("a click on a node of the still picture crashes it once the program is there", async (t) => {
+  const { page, pageErrors, finish } = await openHalf(t, "?motion=reduced");
+  const { x, y, width, height } = await page.locator(".still").getByText("n2").boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2);
+  finish();
+  await page.getByText("n2 is down, but writes go on.").waitFor();
+  assert.deepEqual(pageErrors, []);
+});
+
 slowTest("a link to another run or a concept has progress without that picture", async (t) => {
   for (const address of [`#${PAXOS}`, "#c=quorum", "?t=900", "?embed=1"]) {
     const { page } = await openHalf(t, address);

@@ -6,9 +6,9 @@ import { servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
-/** Opens a sandbox, paused after 300 ms. */
-async function open(t, protocol, scene = "sandbox") {
-  const options = { fragment: scenarioFragment(scene, protocol), story: true, query: "t=300" };
+/** Opens a sandbox, paused after so many milliseconds. */
+async function open(t, protocol, scene = "sandbox", ms = 300) {
+  const options = { fragment: scenarioFragment(scene, protocol), story: true, query: `t=${ms}` };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   const { page } = user;
   const slider = (name) => page.getByRole("slider", { name });
@@ -46,10 +46,31 @@ test("a slow drag from 5 to 8 servers is one change of membership", async (t) =>
   assert.equal(await user.seconds(), 0.3);
   await slider("Servers").press("ArrowRight");
   await page.getByText("The previous change is not committed yet").waitFor();
-  assert.equal(await slider("Servers").inputValue(), "8");
+  assert.equal(await slider("Servers").inputValue(), "9");
   await user.press("Undo");
   await shows("servers", "5");
   await user.node("n6").waitFor({ state: "detached" });
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the slider Servers waits for a leader, and then shrinks the cluster in steps", async (t) => {
+  const { user, page, slider, slide } = await open(t, "raft");
+  await user.actOnNode("n1", "Crash");
+  await slide("Servers", "2");
+  await page.getByText("this change waits until one is elected").waitFor();
+  assert.equal(await slider("Servers").inputValue(), "2");
+  await user.seekUntil(async () => await page.locator(".node-button").count() === 2);
+  assert.equal(await slider("Servers").inputValue(), "2");
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("a new rumour is compared with the one before the slider was moved", async (t) => {
+  const { user, page, slide, explanation } = await open(t, "rumour", "sandbox", 2_000);
+  await slide("Loss", "20 %");
+  await user.press("Tell n1 a new rumour");
+  await page.locator(".picture").getByText("1 of 30 know").waitFor();
+  await page.locator(".picture").getByText(/^Before: Loss 0/).waitFor();
+  await explanation.getByText("has started to spread").waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -127,6 +148,8 @@ test("Play ends going step by step, but a proposal does not", async (t) => {
   await user.press(/blue/);
   const inboxes = page.getByRole("region", { name: "Inboxes" });
   await inboxes.getByRole("button", { name: /^Deliver Prepare/ }).nth(2).waitFor();
+  await user.press(/^Propose blue/);
+  await page.locator(".stage-answer").getByText("already has a value to propose").waitFor();
   await user.press("Play");
   await inboxes.waitFor({ state: "hidden" });
   await user.waitUntilAfter(0.31);

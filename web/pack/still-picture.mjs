@@ -4,7 +4,7 @@
 import { asClassic, requirePackage } from "./tools.mjs";
 
 /** The place of the picture in a window of 1280 by 800 pixels. Other windows scale it. */
-const SCENE = { clientWidth: 768, clientHeight: 748 };
+const SCENE = { clientWidth: 768, clientHeight: 692 };
 /** How long the program has for its first picture. */
 const DRAWING_MS = 60_000;
 
@@ -43,8 +43,9 @@ export async function stillPicture(html, script, program) {
   await drawn;
   clearTimeout(timer);
   if (!picture.querySelector(".node")) throw new Error("the first picture has no nodes");
-  // What says which node or message a shape stands for is only of use in the live picture.
-  const shapes = picture.innerHTML.replace(/ (data-\w+|class)="(?![^"]*dimmed)[^"]*"/g, "")
+  // Only the nodes need to say what they stand for, so that an early click finds them.
+  for (const group of picture.querySelectorAll("g:not(.node)")) group.removeAttribute("data-of");
+  const shapes = picture.innerHTML.replace(/ (data-to|class)="(?![^"]*dimmed)[^"]*"/g, "")
     .replace(/><\/(rect|path|polyline|circle|line)>/g, "/>")
     .replace(/\n/g, "");
   const kept = ["viewBox", "font-family"].map((name) => `${name}="${picture.getAttribute(name)}"`);

@@ -8,16 +8,19 @@ use std::path::Path;
 /// The file with the texts of a playground.
 pub(crate) const TEXTS: &str = "presentation/playground.ftl";
 
-/// The file of the scenario with which every playground was released.
-pub(crate) const START: &str = "presentation/playground.toml";
-/// The file of the scenario that the page opens instead, if a protocol has one.
-pub(crate) const SANDBOX: &str = "presentation/sandbox.toml";
+/// The scenes with which a playground may start, the oldest first. Each is a file of this name.
+const STARTS: [&str; 3] = ["playground", "sandbox", "blank"];
 
-/// A scenario with which a playground starts, as JSON.
-pub(crate) fn start(folder: &Path, name: &str) -> String {
-    let file = folder.join(name);
-    rerun_if_changed(&file);
-    let text = fs::read_to_string(&file).unwrap_or_default();
+/// The starts that a protocol has, each with its JSON.
+pub(crate) fn starts(folder: &Path) -> Vec<(&'static str, String)> {
+    let files = STARTS.map(|id| (id, folder.join(format!("presentation/{id}.toml"))));
+    let files = files.into_iter().filter(|(id, file)| *id == STARTS[0] || file.exists());
+    files.map(|(id, file)| (id, as_json(&file))).collect()
+}
+
+fn as_json(file: &Path) -> String {
+    rerun_if_changed(file);
+    let text = fs::read_to_string(file).unwrap_or_default();
     let scenario: toml::Table =
         toml::from_str(&text).unwrap_or_else(|error| panic!("{file:?}: {error}"));
     serde_json::to_string(&scenario).expect("a table of TOML can be written as JSON")
@@ -34,8 +37,11 @@ pub(crate) fn goals(protocol: &str, folder: &Path) -> String {
     fs::read_to_string(&file).unwrap_or_default().lines().filter_map(line).collect()
 }
 
-/// A line with the id of each protocol that has a sandbox.
-pub(crate) fn sandboxes(entries: &[Entry], protocols: &Path) -> String {
-    let ids = entries.iter().map(|entry| entry.id.as_str());
-    ids.filter(|id| protocols.join(id).join(SANDBOX).exists()).collect::<Vec<_>>().join("\n")
+/// A line for each protocol that has several starts, with its id and that of the newest.
+pub(crate) fn newest_starts(entries: &[Entry], protocols: &Path) -> String {
+    let line = |entry: &Entry| match &starts(&protocols.join(&entry.id))[..] {
+        [_, .., (newest, _)] => Some(format!("{} {newest}\n", entry.id)),
+        _ => None,
+    };
+    entries.iter().filter_map(line).collect()
 }

@@ -99,13 +99,27 @@ fn a_change_that_raft_cannot_make_now_is_refused_with_its_reason() {
         let said = change(session, "servers", size).expect_err(reason);
         assert!(said.contains(reason), "{said}");
     };
-    assert_refused(&open(&sandbox("raft")), 6, "There was no leader");
+    assert_refused(&open(&sandbox("raft")), 6, "until one is elected");
     let mut session = started("raft");
-    assert_refused(&session, 2, "Remove fewer");
+    assert_refused(&session, 2, "enough of the remaining servers");
     slide(&mut session, "servers", 6);
     assert_refused(&session, 7, "not committed yet");
     act(&mut session, Input::cut(&[vec![NodeId(0)]]));
     assert_refused(&session, 7, "cannot reach a majority");
+}
+
+#[test]
+fn a_size_that_is_impossible_at_once_is_reached_by_waiting_and_in_steps() {
+    let (mut session, mut sizes) = (open(&sandbox("raft")), Vec::new());
+    while let Some(step) = control(&session, "servers").step_towards(2) {
+        if change(&session, "servers", step).is_ok() {
+            slide(&mut session, "servers", step);
+            sizes.push(step);
+        }
+        wait(&mut session, 10);
+        assert!(session.moment().time < Time(1_000_000));
+    }
+    assert_eq!(sizes, [3, 2]);
 }
 
 #[test]

@@ -1,14 +1,10 @@
 //! Step by step, nothing happens but the reader's moves, which can be undone and shared.
 
 use crate::support::random_commands::open;
+pub(super) use crate::support::random_commands::sandbox;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::playground::start_scene;
-use faultline_lab::{Command, Input, MessageState, Scenario, Session, library_scenario, link};
+use faultline_lab::{Command, Input, MessageState, Scenario, Session, link};
 use faultline_sim::Workload;
-
-pub(super) fn sandbox(protocol: &str) -> Scenario {
-    library_scenario(protocol, start_scene(protocol)).expect("it is in the library")
-}
 
 pub(super) fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("the command is possible");

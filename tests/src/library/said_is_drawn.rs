@@ -5,10 +5,11 @@ use super::pictures::{covered_messages, go_to, outlines, shape_flaws, text_flaws
 use crate::parallel::{for_each_on_all_cores, on_all_cores};
 use crate::support::iterations::iterations;
 use crate::support::library_scenarios::scenarios;
+use crate::support::random_commands;
 use crate::support::random_commands::{open, settle};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Value};
 use faultline_lab::picture::{Colour, Explanation, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::playground::{SentenceRow, start_scene};
+use faultline_lab::playground::SentenceRow;
 use faultline_lab::{Command, Input, Session, library_scenario, protocols};
 
 /// The stages of a desktop, a frame of 700 pixels and a phone.
@@ -154,7 +155,7 @@ fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> 
 }
 
 fn flaws_of_session(protocol: &str, seed: u64) -> Vec<String> {
-    let start = library_scenario(protocol, start_scene(protocol)).expect("it has a playground");
+    let start = random_commands::sandbox(protocol);
     let (mut session, mut all) = (open(&start), Vec::new());
     session.set_focus("");
     let mut rng = KeyedRng::new(seed, RngPurpose::Crash, &[]);

@@ -14,6 +14,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 const EMBEDDING: &str = "docs/embedding.md";
+const MESSAGES: &str = "docs/host-messages.md";
 
 #[test]
 fn every_option_of_the_address_is_listed() {
@@ -26,7 +27,7 @@ fn every_option_of_the_address_is_listed() {
 fn every_key_of_the_fragment_is_listed() {
     let listed = rows_under(EMBEDDING, "Keys of the fragment");
     assert_eq!(names(&listed), set(link::PARAMETERS.iter().chain(link::PAGE_PARAMETERS)));
-    let scenes = [playground::SCENE, playground::SANDBOX, link::NO_SCENE];
+    let scenes = [playground::STARTS, &[link::NO_SCENE]].concat();
     assert!(set(scenes).is_subset(&set(code_in(&row(&listed, "scene")[1]))));
 }
 
@@ -48,7 +49,7 @@ fn the_links_in_the_manual_have_only_listed_keys() {
 
 #[test]
 fn every_request_of_a_host_is_listed_with_its_fields_and_its_answer() {
-    let listed = rows_under(EMBEDDING, "From the host");
+    let listed = rows_under(MESSAGES, "From the host");
     assert_eq!(names(&listed), set(FEATURES));
     let read_fields = RefCell::new(BTreeSet::new());
     for kind in FEATURES {
@@ -65,14 +66,14 @@ fn every_request_of_a_host_is_listed_with_its_fields_and_its_answer() {
         let answer = json!(handler::execute(&mut session, request));
         assert_eq!(answer["type"].as_str(), code_in(&row[2]).next(), "{kind}");
     }
-    let mut fields = names(&rows_under(EMBEDDING, "Messages"));
+    let mut fields = names(&rows_under(MESSAGES, "Messages"));
     fields.extend(set(listed.iter().flat_map(|row| code_in(&row[1]))));
     assert_eq!(fields, read_fields.into_inner());
 }
 
 #[test]
 fn every_message_to_a_host_is_listed_with_its_fields() {
-    let listed = &tables_under(EMBEDDING, "To the host")[0];
+    let listed = &tables_under(MESSAGES, "To the host")[0];
     let messages = one_message_of_each_type();
     assert_eq!(names(listed), set(messages.iter().filter_map(|it| it["type"].as_str())));
     for message in &messages {
@@ -85,9 +86,7 @@ fn every_message_to_a_host_is_listed_with_its_fields() {
 
 #[test]
 fn every_message_about_results_is_listed_with_its_fields() {
-    let [to_host, from_host] = &tables_under(EMBEDDING, "Results")[..] else {
-        panic!("two tables")
-    };
+    let [to_host, from_host] = &tables_under(MESSAGES, "Results")[..] else { panic!("two tables") };
     assert_eq!(names(from_host), set(RESULT_FEATURES));
     let mut result = session().story_result().expect("it has a story");
     (result.ended, result.questions[0].right) = (true, Some(0));
@@ -105,7 +104,7 @@ fn every_message_about_results_is_listed_with_its_fields() {
 
 #[test]
 fn every_message_that_only_a_frame_has_is_listed() {
-    let [from_host, to_host] = &tables_under(EMBEDDING, "Only in a frame")[..] else {
+    let [from_host, to_host] = &tables_under(MESSAGES, "Only in a frame")[..] else {
         panic!("two tables")
     };
     assert_eq!(names(from_host), set(FRAME_FEATURES));

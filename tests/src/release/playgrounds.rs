@@ -4,7 +4,7 @@ use crate::event_digests::{events, played};
 use crate::records::{Observed, Topic, at_least, number, text};
 use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
-use faultline_lab::playground::goals_of;
+use faultline_lab::playground::{STARTS, goals_of};
 use faultline_lab::{Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols};
 use serde_json::{Value, json};
 use std::error::Error;
@@ -29,23 +29,23 @@ fn inputs(_: &Path) -> Vec<(String, Value)> {
             let given = handed_in(&session, goal.id).expect(&name);
             inputs.push((name, given));
         }
-        inputs.extend(sandbox_inputs(about.id, &scripts));
+        inputs.extend(STARTS[1..].iter().flat_map(|scene| newer_inputs(about.id, scene, &scripts)));
     }
     inputs
 }
 
-/// The sandbox of a protocol if it has one, and the goals that its scripts also reach from there.
-fn sandbox_inputs(protocol: &str, scripts: &[Value]) -> Vec<(String, Value)> {
-    let start = format!("p={protocol}&scene=sandbox");
-    if link::decode(&start).map_or(true, |scenario| scenario.library_id != "sandbox") {
+/// A newer start if the protocol has it, and the goals that its scripts also reach from there.
+fn newer_inputs(protocol: &str, scene: &str, scripts: &[Value]) -> Vec<(String, Value)> {
+    let start = format!("p={protocol}&scene={scene}");
+    if link::decode(&start).map_or(true, |scenario| scenario.library_id != scene) {
         return Vec::new();
     }
     let reached = goals_of(protocol).into_iter().filter_map(|goal| {
         let script = scripts.iter().find(|script| script["goal"] == goal.id)?;
         let given = handed_in(&follow(&start, script).ok()?, goal.id).ok()?;
-        Some((format!("{protocol}/sandbox-{}", goal.id), given))
+        Some((format!("{protocol}/{scene}-{}", goal.id), given))
     });
-    reached.chain([(format!("{protocol}/sandbox"), json!({ "start": start }))]).collect()
+    reached.chain([(format!("{protocol}/{scene}"), json!({ "start": start }))]).collect()
 }
 
 /// The sessions with which a protocol tests its playground.

@@ -109,3 +109,9 @@ pub(crate) fn random_session(scenario: &Scenario, number: u64) -> Session {
     }
     session
 }
+
+/// The sandbox of a protocol, or else the first start of its playground.
+pub(crate) fn sandbox(protocol: &str) -> Scenario {
+    let start = |scene| faultline_lab::library_scenario(protocol, scene);
+    start("sandbox").or_else(|_| start("playground")).expect("it has a playground")
+}

@@ -15,16 +15,26 @@ pub(crate) enum UserAction {
     PlayOrPause,
     /// Goes on to the next step of the story, or else back, with a key of a clicker.
     TurnPage(bool),
+    /// Goes on in the story, or else back. Unlike a clicker, it never scrolls or changes the slide.
+    TurnStory(bool),
+    /// Takes the run that the reader has changed from its story into the playground.
+    LeaveStory,
     /// The slide that embeds the page is shown, or else left.
     Slide(bool),
     /// Plays faster (1) or slower (-1).
     ChangeSpeed(i32),
     /// Cuts or heals several links at once.
     DoAll(Vec<Input>),
-    /// Selects something in the diagram, or nothing.
+    /// Selects something in the diagram and opens its menu, or selects nothing.
     Select(Option<Selection>),
-    /// Clicks a node: the active tool acts on it, or else it is selected.
-    ClickNode(NodeId),
+    /// Closes that menu. An open inspector keeps its node.
+    CloseMenu,
+    /// Shows something in the open panels, without its menu.
+    Inspect(Selection),
+    /// Says in one sentence why an action had no effect.
+    Say(String),
+    /// Adds the line to a script that makes this node time out.
+    TimeOut(NodeId),
     /// Activates a tool, or deactivates the active one.
     PickTool(Option<Tool>),
     /// Opens a dialog, or closes the open one.
@@ -46,8 +56,8 @@ pub(crate) enum UserAction {
     OpenTab(Option<Tab>),
     /// Asks for another scenario, whose protocol may have to be loaded.
     Request(ScenarioRequest),
-    /// Leaves the page of a concept. Its run goes on in the lab.
-    OpenLab,
+    /// Leaves the map, a concept or a course for the playground that suits it.
+    OpenPlayground,
     /// Opens a scenario for which all is loaded, or says why it is invalid.
     Open(ScenarioRequest, Box<Result<Scenario, String>>),
     /// Plays the run with other settings, and keeps it as it was.
@@ -68,8 +78,6 @@ pub(crate) enum UserAction {
     Shortcuts(bool),
     /// Shows a message in the banner, or closes the banner.
     Banner(Option<String>),
-    /// Moves the focus to the actions for the selection.
-    FocusActions,
     /// Brings a pointer or the focus to the stage.
     UseStage,
     /// Redraws the diagram, because its size, its zoom or the place of a node has changed.

@@ -16,7 +16,6 @@ page-map-first = Know this first
 page-map-then = Leads to
 page-map-related = Related
 page-no-concept = the map has no concept “{ $id }”
-page-open-lab = Open the lab
 
 page-neighbours = Neighbours
 page-tab-run = Run

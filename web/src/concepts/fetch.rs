@@ -94,7 +94,7 @@ pub(super) async fn fetch_page(concept: &ConceptSummary) -> bool {
 }
 
 /// The fragment of a link to the run of a concept, at its opening. It is empty if there is none.
-pub(super) fn run_link(concept: &ConceptSummary) -> String {
+fn run_link(concept: &ConceptSummary) -> String {
     let (protocol, scenario) = concept.live.scenario.split_once('/').unwrap_or_default();
     let opens_at = page(&concept.id).and_then(|page| Some(Time(page.opening.as_ref()?.at_us)));
     opens_at.map(|time| library_link_at(protocol, scenario, time, None)).unwrap_or_default()

@@ -9,9 +9,20 @@ use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use gloo::utils::document;
+use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
+
+thread_local! {
+    /// The scenario that the reader has asked to see running, before it is open.
+    static SKIPPED: Cell<&'static str> = const { Cell::new("") };
+}
+
+/// Lets this scenario play from its start as soon as it is open.
+pub(super) fn skip(scenario: &'static str) {
+    SKIPPED.set(scenario);
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -47,6 +58,9 @@ impl Component for Opening {
     fn create(ctx: &Context<Self>) -> Self {
         let mut opening = Self { revision: None, is_over: false, passes_focus: false };
         opening.follow_run(ctx.props());
+        if SKIPPED.take() == ctx.props().scenario {
+            ctx.link().send_message(PlayFromStart);
+        }
         opening
     }
 

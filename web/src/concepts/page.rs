@@ -2,7 +2,7 @@
 
 use super::graph::ConceptGraph;
 use super::navigation::{OpensAtTop, open_in_place};
-use super::opening::Opening;
+use super::opening::{self, Opening};
 use super::region::RegionGraph;
 use super::request_choice::RequestChoice;
 use super::still_figure::{FigurePlace, view_figure};
@@ -11,7 +11,6 @@ use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
-use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::Time;
 use crate::base::words;
@@ -19,7 +18,7 @@ use crate::browser::{page_url, tab_title};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::Header;
 use crate::widgets::icons::{Icon, icon, icon_of_path};
-use crate::widgets::shared_widgets::playground_button;
+use crate::widgets::shared_widgets::{open_playground, playground_button};
 use faultline_concepts::ConceptSummary;
 use faultline_concepts::page::Page;
 use std::rc::Rc;
@@ -69,11 +68,15 @@ impl ConceptPage<'_> {
         let (concept, send) = (self.concept, self.props.send.clone());
         let label = if self.opens_with_run() { "page-see-it-run" } else { "page-see-example" };
         let button = self.link_to(self.example(), "primary-button see-it", icon(Icon::Play), label);
-        // The run of the concept is not open yet, so the header has to ask for it.
-        let run = fetch::run_link(concept);
-        let of_header = send.reform(move |action| match action {
-            UserAction::OpenLab => UserAction::Request(ScenarioRequest::link(run.clone())),
-            action => action,
+        let plays = self
+            .opens_with_run()
+            .then(|| Callback::from(|_| opening::skip(&concept.live.scenario)));
+        let button = html! { <div onclick={plays}>{ button }</div> };
+        // The run of the concept is not open yet, so the page does not know its protocol.
+        let protocol = self.protocol();
+        let of_header = send.reform(move |action| match (action, protocol) {
+            (UserAction::OpenPlayground, Some(protocol)) => open_playground(protocol),
+            (action, _) => action,
         });
         HtmlAroundRun {
             class: "with-concept without-run",
@@ -99,7 +102,7 @@ impl ConceptPage<'_> {
             let key = concept.id.clone();
             html! { <RequestChoice {key} lab={lab.clone()} send={send.clone()} /> }
         });
-        let protocol = concept.live.scenario.split('/').next().filter(|_| concept.has_run());
+        let protocol = self.protocol();
         HtmlAroundRun {
             class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
             header: html! { <Header send={send.clone()} /> },
@@ -189,6 +192,10 @@ impl ConceptPage<'_> {
         html! {
             <a {class} {href} aria-current={current} {onclick}>{ icon }{ words::plain(label) }</a>
         }
+    }
+
+    fn protocol(&self) -> Option<&'static str> {
+        self.concept.live.scenario.split('/').next().filter(|_| self.concept.has_run())
     }
 
     fn example(&self) -> ConceptsPage {

@@ -1,5 +1,4 @@
 # The texts of the dialogs. They are loaded with them.
-page-library-own-run = Start without a story
 page-playground-about = Try it yourself, with an explanation of whatever happens.
 page-library-count = { $done } of { $count } done
 page-library-done = (read)
@@ -181,7 +180,7 @@ page-key-arrows = move in the focused list or timeline
 page-key-zoom = zoom in, zoom out, show the whole diagram
 page-key-move = move the focused node, or else pan the zoomed diagram
 page-key-put-back = put the focused node back
-page-key-actions = go to the actions for the selection (also the menu key)
+page-key-actions = open the menu of a node (also the menu key)
 page-key-why = explain the latest event or the selection
 page-key-find = find a scenario, a node or a command
 page-key-undo = undo your last change
@@ -191,7 +190,7 @@ page-key-help = what the marks mean, and this list
 page-help-about = Faultline runs real protocols of distributed systems. Read a story, or crash a node, partition the network, and see what the others do.
 page-help-manual = Open the manual
 page-help-no-manual =
-    This file does not include the manual. You can read it on any Faultline site, or by running
+    This copy does not include the manual. You can read it on a full Faultline site, or by running
     the command “faultline serve”.
 page-language = Language
 # The name of this language, in this language.

@@ -1,8 +1,9 @@
 //! What the buttons of the header open: the library, *Create*, and the menu.
 
 use super::draft_list::DraftList;
+use super::header_menu::HeaderMenu;
 use super::scenario_library::ScenarioLibrary;
-use super::{Modal, language_choice, manual, share};
+use super::{language_choice, manual, share};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
@@ -46,15 +47,16 @@ pub(crate) enum Subject {
 /// One of the header's dialogs.
 pub(crate) fn view(dialog: Dialog, page: MenuPage<'_>) -> Html {
     let send = page.send.clone();
-    let (word, menu, rows) = match dialog {
-        Dialog::Menu => ("page-menu", "menu-list", view_menu(&page)),
-        Dialog::Create => ("page-create", "menu-list create-menu", view_create(&page)),
+    let (word, class, opener, rows) = match dialog {
+        Dialog::Menu => ("page-menu", "", ".menu-button", view_menu(&page)),
+        Dialog::Create => ("page-create", "create-menu", ".create-button", view_create(&page)),
         _ => {
             let system = (dialog == Dialog::Library).then_some(page.open_scenario.0);
             return html! { <ScenarioLibrary open_scenario={page.open_scenario} {system} {send} /> };
         }
     };
-    html! { <Modal key={word} title={words::plain(word)} {menu} {send}>{ rows }</Modal> }
+    let title = words::plain(word);
+    html! { <HeaderMenu key={word} {title} {class} {opener} {send}>{ rows }</HeaderMenu> }
 }
 
 fn view_menu(page: &MenuPage<'_>) -> Html {

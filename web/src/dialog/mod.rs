@@ -9,6 +9,7 @@ mod damage;
 mod draft_list;
 pub(crate) mod film;
 pub(crate) mod handout;
+mod header_menu;
 pub(crate) mod help;
 mod language_choice;
 mod legend;
@@ -49,7 +50,7 @@ pub(crate) fn add_texts() {
     });
 }
 
-/// The dialog that is open, if any. The run is paused behind it.
+/// The dialog that is open, if any. The run is paused behind it, unless it is only a menu.
 #[derive(Default)]
 pub(crate) struct OpenDialog {
     dialog: Option<Dialog>,
@@ -71,9 +72,8 @@ impl OpenDialog {
         dialog: Option<Dialog>,
         playing: Option<Command>,
     ) -> Option<Command> {
-        let was_open = self.dialog.is_some();
-        self.dialog = dialog;
-        match (was_open, dialog.is_some()) {
+        let pauses = |dialog| !matches!(dialog, None | Some(Dialog::Menu | Dialog::Create));
+        match (pauses(std::mem::replace(&mut self.dialog, dialog)), pauses(dialog)) {
             (false, true) => {
                 self.resume = playing;
                 Some(Command::Pause)
@@ -125,7 +125,6 @@ pub(crate) fn Modal(props: &Props) -> Html {
     });
     let close = props.send.reform(|_: MouseEvent| UserAction::ShowDialog(None));
     let onclick = props.menu.map(|_| {
-        let close = close.clone();
         Callback::from(move |click: MouseEvent| {
             if is_on_backdrop(&click) {
                 close.emit(click);
@@ -135,12 +134,18 @@ pub(crate) fn Modal(props: &Props) -> Html {
     html! {
         <dialog ref={dialog} class={props.menu} aria-labelledby="dialog-title" {oncancel} {onclose}
             {onclick}>
-            <header>
-                <h2 id="dialog-title">{ &props.title }</h2>
-                { close_button(close) }
-            </header>
+            { view_title(&props.title, &props.send) }
             { props.children.clone() }
         </dialog>
+    }
+}
+
+fn view_title(title: &str, send: &Callback<UserAction>) -> Html {
+    html! {
+        <header>
+            <h2 id="dialog-title">{ title }</h2>
+            { close_button(send.reform(|_: MouseEvent| UserAction::ShowDialog(None))) }
+        </header>
     }
 }
 

@@ -15,7 +15,6 @@ use crate::state::tours;
 use crate::widgets::header::short_title;
 use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::course::Progress;
-use faultline_lab::link::NO_SCENE;
 use faultline_lab::listings::{DESCRIPTIONS, FEATURED, GROUPS, TOPICS};
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
@@ -118,16 +117,14 @@ impl Shelf<'_> {
             (stories.clone().count(), stories.filter(|row| self.is_read(row)).count());
         let word = if read == 0 { "page-library-stories" } else { "page-library-read" };
         let title = protocol_title(id);
+        // Without a tour, a system is introduced by its first story.
+        let introduce =
+            self.follow(if FEATURED.contains(&id) { tours::link(id) } else { ["p=", id].concat() });
         html! {
             <li class="system-card">
                 { thumbnails.view(id) }
                 <div role="group" aria-label={title.clone()}>
-                    <h4>
-                        <button type="button" title={words::plain("page-playground-go")}
-                            onclick={close_and(&self.props.send, open_playground(id))}>
-                            { title }
-                        </button>
-                    </h4>
+                    <h4><button type="button" onclick={introduce}>{ title }</button></h4>
                     <button type="button" onclick={self.show(Some(id))}>
                         { words::say(word, &[("done", read.into()), ("count", count.into())]) }
                     </button>
@@ -152,11 +149,7 @@ impl Shelf<'_> {
                 <p class="library-actions">
                     <button type="button"
                         onclick={close_and(&self.props.send, open_playground(protocol))}>
-                        { words::plain("page-playground-go") }
-                    </button>
-                    <button type="button" class="quiet-button"
-                        onclick={self.open(protocol, NO_SCENE)}>
-                        { words::plain("page-library-own-run") }
+                        { words::plain("page-playground") }
                     </button>
                     <button type="button" class="quiet-button" onclick={self.show(None)}>
                         { words::plain("page-all-systems") }

@@ -1,7 +1,6 @@
 //! The figure of a run: its caption and its controls come from the story or the playground.
 
 use super::Props;
-use super::caption::Told;
 use super::footer::{self, Parts};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, Session, StoryPhase};
@@ -11,7 +10,6 @@ use crate::playground;
 use crate::playground::following::{self, Setup};
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::timeline::Timeline;
-use faultline_lab::captions::{self, Place};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -22,8 +20,6 @@ const BUTTONS_MAX: usize = 2;
 /// See [`super::View`].
 pub(super) fn view(props: &Props<'_>) -> Html {
     footer::add_styles_and_texts();
-    // The stage is rendered after this, and has to know.
-    props.lab.show_only_captions(true);
     let may_skip = props.options.is_figure() && props.options.at_ms.is_none();
     html! {
         <>
@@ -48,11 +44,8 @@ struct FirstPictureProps {
 fn FirstPicture(props: &FirstPictureProps) -> Html {
     let (lab, send, may_skip) = (props.lab.clone(), props.send.clone(), props.may_skip);
     use_effect_with(props.run, move |_| {
-        let is_waiting_script = |it: &Session| {
-            !it.playing() && !it.opens_at_a_moment() && it.scenario_as_opened().script().is_some()
-        };
-        // Before its first caption, a script has nothing to show.
-        if may_skip && lab.read(is_waiting_script) {
+        // Before its first caption, a story has nothing to show.
+        if may_skip && lab.read(|it| !it.playing() && !it.opens_at_a_moment()) {
             complete_step(&lab, &send);
         }
         lab.with_painter(Painter::measure);
@@ -63,29 +56,17 @@ fn FirstPicture(props: &FirstPictureProps) -> Html {
         });
         move || drop(listener)
     });
-    let lab = props.lab.clone();
-    use_effect_with((), move |()| move || lab.show_only_captions(false));
     Html::default()
 }
 
-/// Goes to the step whose caption is shown, if the run is still on its way there.
+/// Goes to the step that the run is on its way to, so that the caption is about the picture.
 fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
-    let (Some(told), steps) = (told(lab), lab.read(Session::scenario_as_opened).steps) else {
-        return;
-    };
-    let place = Place::at(told.now, &steps, &told.story, told.task.is_some());
-    if let Some(place) = place.filter(|place| !place.is_reached)
-        && told.story.state == StoryPhase::Continues
-        && lab.go_on(Command::RunTo(steps[place.step].at_us), false).is_ok()
+    let telling = lab.telling().filter(|telling| telling.story.state == StoryPhase::Continues);
+    if let Some(time) = telling.and_then(|telling| telling.destination)
+        && lab.go_on(Command::RunTo(time), false).is_ok()
     {
         send.emit(UserAction::Do(Command::Pause));
     }
-}
-
-fn told(lab: &LabHandle) -> Option<Told> {
-    let now = lab.read(|session| session.moment().time);
-    let (task, button) = (lab.read(Session::task), lab.read(captions::button));
-    Some(Told { story: lab.story()?, now, task, button })
 }
 
 /// The parts at this moment.
@@ -95,8 +76,8 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
     let is_own_run = task.is_none() && playground::extent(lab, options, false).is_some();
     let chunk = playground::loaded(lab).filter(|_| is_own_run);
     let (narration, setup) = chunk.and(following::shown()).unzip();
-    let told = told(lab);
-    let explanation = match (&narration, &told) {
+    let telling = lab.telling();
+    let explanation = match (&narration, &telling) {
         (Some(_), _) => chunk.map(|chunk| (chunk.explanation)(lab, send)),
         (None, Some(_)) => None,
         (None, None) => Some(html! { <p>{ lab.read(Session::status_line).map(|it| it.text) }</p> }),
@@ -105,12 +86,13 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
     // A click on a node does what these would.
     let is_fault = |input: &Input| matches!(input, Input::Crash { .. } | Input::Restart { .. });
     let buttons = buttons.filter(|button| !is_fault(&button.input)).take(BUTTONS_MAX);
-    let buttons: Html = buttons.filter_map(|button| Some((chunk?.button)(send, button))).collect();
+    let buttons: Html =
+        buttons.filter_map(|button| Some((chunk?.button)(lab, send, button))).collect();
     let controls = setup.iter().flat_map(|setup| &setup.controls);
     let (opened, linked) = (lab.clone(), lab.clone());
     Parts {
         title: lab.read(|session| footer::title(session.protocol(), session.title())),
-        told,
+        telling,
         explanation,
         playing,
         timeline: html! {

@@ -12,7 +12,7 @@ use crate::panel::recording::RecordingPanel;
 use crate::panel::request_form::RequestForm;
 use crate::panel::settings::{SettingsProps, settings};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use crate::widgets::shared_widgets::tab_button;
+use crate::widgets::shared_widgets::{panels_close_button, tab_button};
 use faultline_lab::StopCondition;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
@@ -86,6 +86,7 @@ fn SidePanels(props: &Props) -> Html {
     html! {
         <>
             <aside {class} ref={column} aria-label={words::plain("page-panels")}>
+                { panels_close_button(send) }
                 { run_or_settings(props) }
                 <div key={settings_tab.map_or(0, |tab| tab as u32 + 1)}
                     class={classes!("panel-slot", "settings-slot", settings_shown)}>

@@ -3,6 +3,7 @@
 use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::close_button;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -64,6 +65,7 @@ pub(crate) fn Column(props: &Props) -> Html {
             </div>
             <div class={classes!("playground-drawer", is_open.then_some("is-open"))}
                 onclick={close_after_button}>
+                <div class="panel-close">{ close_button(Callback::noop()) }</div>
                 { props.children.clone() }
                 <div class="playground-footer">
                     { props.footer.clone() }

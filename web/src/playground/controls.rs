@@ -45,6 +45,16 @@ pub(crate) struct Controls {
     is_key_down: bool,
     rest: Option<Timeout>,
     outcome: Option<Outcome>,
+    waiting: Option<Waiting>,
+}
+
+/// A number of nodes that the run cannot have at once. Its slider stays there until it can.
+struct Waiting {
+    id: &'static str,
+    value: u64,
+    /// The epoch of the run, and how many events it had. Going back in time ends the wait.
+    since: (u32, u32),
+    reason: Option<String>,
 }
 
 /// What else the last change has done, or why it was refused.
@@ -81,6 +91,18 @@ impl Component for Controls {
         }
     }
 
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let (epoch, events) = position(ctx);
+        if let Some(Waiting { id, value, since, .. }) = self.waiting.take()
+            && since.0 == epoch
+            && since.1 < events
+            && let Some(control) = find(ctx, id).filter(|it| it.step_towards(value).is_some())
+        {
+            self.change(ctx, control, value);
+        }
+        true
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Point(id) => self.pointed = id,
@@ -94,7 +116,8 @@ impl Component for Controls {
                 if let Some((other, value)) = self.moved.filter(|(other, _)| *other != id) {
                     self.set(ctx, other, value);
                 }
-                let is_new = find(ctx, id).is_some_and(|control| control.row.value != value);
+                let is_new =
+                    find(ctx, id).is_some_and(|control| self.chosen_value(control) != value);
                 (self.moved, self.outcome) = (is_new.then_some((id, value)), None);
             }
             Msg::Release(id, value) if self.is_key_down => {
@@ -112,6 +135,7 @@ impl Component for Controls {
         let Setup { epoch, controls, caution } = &*ctx.props().setup;
         let outcome = self.outcome.as_ref().filter(|outcome| outcome.epoch == *epoch);
         let note = outcome.map(|outcome| outcome.text.clone()).or_else(|| self.warning(ctx));
+        let note = note.or_else(|| self.waiting.as_ref()?.reason.clone());
         html! {
             <div class="playground-controls">
                 <div>{ for controls.iter().map(|control| self.view_control(ctx, control)) }</div>
@@ -126,13 +150,27 @@ impl Component for Controls {
 
 impl Controls {
     fn set(&mut self, ctx: &Context<Self>, id: &str, value: u64) {
-        let Props { lab, setup, send, reports_changes } = ctx.props();
         (self.moved, self.rest, self.pointed) = (None, None, None);
-        let is_new = |it: &&ControlRow| it.row.value != value || lab.read(Session::pending);
-        let Some(control) = find(ctx, id).filter(is_new) else { return };
-        let change = lab.read(|session| session.control_change(control, value));
-        if change.is_ok() && control.row.value != value {
+        self.waiting.take_if(|waiting| waiting.id == id);
+        let is_pending = ctx.props().lab.read(Session::pending);
+        if let Some(control) = find(ctx, id).filter(|it| it.row.value != value || is_pending) {
+            self.change(ctx, control, value);
+        }
+    }
+
+    fn change(&mut self, ctx: &Context<Self>, control: &ControlRow, value: u64) {
+        let Props { lab, setup, send, reports_changes } = ctx.props();
+        let (row, step) = (&control.row, control.step_towards(value));
+        let change = lab.read(|session| session.control_change(control, step.unwrap_or(value)));
+        if step.is_some_and(|step| step != value || change.is_err()) {
+            let reason = change.as_ref().err().map(ToString::to_string);
+            self.waiting = Some(Waiting { id: control.id, value, since: position(ctx), reason });
+        }
+        if change.is_ok() && row.value != value {
             last_change::note(control, following::tells_of_violation());
+            let before = side_effects::value_text(row, None, row.value);
+            let before = [("name", row.name.as_str().into()), ("value", before.into())];
+            lab.read(|it| following::keep_chart(it, words::say("page-playground-before", &before)));
         }
         match change {
             Ok(ControlChange::Inputs(inputs)) => send.emit(UserAction::DoAll(inputs)),
@@ -147,6 +185,7 @@ impl Controls {
                 }
                 send.emit(UserAction::PlayInstead(scenario));
             }
+            Err(_) if step.is_some() => {}
             Err(reason) => self.tell(ctx, setup.epoch, reason.to_string()),
         }
     }
@@ -165,7 +204,13 @@ impl Controls {
     }
 
     fn shown_value(&self, control: &ControlRow) -> u64 {
-        self.moved.filter(|(id, _)| *id == control.id).map_or(control.row.value, |(_, value)| value)
+        let moved = self.moved.filter(|(id, _)| *id == control.id);
+        moved.map_or(self.chosen_value(control), |(_, value)| value)
+    }
+
+    fn chosen_value(&self, control: &ControlRow) -> u64 {
+        let waiting = self.waiting.as_ref().filter(|waiting| waiting.id == control.id);
+        waiting.map_or(control.row.value, |waiting| waiting.value)
     }
 
     fn view_control(&self, ctx: &Context<Self>, control: &ControlRow) -> Html {
@@ -250,6 +295,10 @@ pub(crate) fn restore_focus() {
     if focus_keeper::is_lost() {
         focus(document.query_selector(&format!("[data-control={id}] input")).ok().flatten());
     }
+}
+
+fn position(ctx: &Context<Controls>) -> (u32, u32) {
+    (ctx.props().setup.epoch, ctx.props().lab.read(Session::moment).events)
 }
 
 fn find<'a>(ctx: &'a Context<Controls>, id: &str) -> Option<&'a ControlRow> {

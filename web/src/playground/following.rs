@@ -2,15 +2,13 @@
 
 use super::last_change::{self, RunState, ToldChange};
 use crate::actions::course_place;
-use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
 use crate::state::reached_goals;
 use faultline_lab::library_scenario;
 use faultline_lab::playground::{
-    ControlRow, Follower, Narration, SCENE, Tone, explain_change, keeping_settings, start_scene,
+    ControlRow, Follower, Narration, STARTS, Tone, explain_change, keeping_settings, start_scene,
 };
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -32,7 +30,6 @@ pub(crate) struct Setup {
 struct Followed {
     /// Its number among the runs that this tab has opened.
     run: u32,
-    protocol: &'static str,
     /// The scenario to which *Reset* returns. A frame and a course have chosen their own.
     start: Option<Scenario>,
     /// The same with the reader's settings, if these are different.
@@ -45,17 +42,14 @@ struct Followed {
     change: Option<ToldChange>,
     /// The goals that the reader has reached in this run.
     reached: Vec<&'static str>,
-    /// The goals that were reached before the reader started again.
-    ticked: Vec<&'static str>,
-    /// Whether the next run is a new start of this one, and so keeps the ticks.
-    starts_again: bool,
 }
 
 /// See [`super::PlaygroundChunk::follow`].
 pub(super) fn follow(lab: &LabHandle, epoch: u32) -> bool {
     let mut followed = FOLLOWED.take();
     if followed.run != opened_runs() {
-        followed = followed.for_next_run(lab);
+        followed =
+            Followed { run: opened_runs(), start: lab.read(start_of), ..Followed::default() };
     }
     let has_changed = followed.read(lab, epoch);
     FOLLOWED.set(followed);
@@ -86,25 +80,22 @@ pub(super) fn has_own_settings() -> bool {
     FOLLOWED.with_borrow(|followed| followed.start_as_set.is_some())
 }
 
-/// The start of the playground with the reader's settings, if these are different.
-pub(super) fn start_as_set() -> Option<Scenario> {
-    FOLLOWED.with_borrow(|followed| followed.start_as_set.clone())
+/// The start of the playground, with the reader's settings or else with its own.
+pub(super) fn start(keeps_settings: bool) -> Option<Scenario> {
+    FOLLOWED.with_borrow(|followed| match &followed.start_as_set {
+        Some(start) if keeps_settings => Some(start.clone()),
+        _ => followed.start.clone(),
+    })
 }
 
-/// The action that starts the playground again with its original settings.
-pub(super) fn reset() -> UserAction {
-    FOLLOWED.with_borrow_mut(|followed| {
-        followed.starts_again = true;
-        let is_released = followed.start.as_ref().is_some_and(|start| start.library_id == SCENE);
-        let scene = if is_released { SCENE } else { start_scene(followed.protocol) };
-        let request = ScenarioRequest::library(followed.protocol, scene);
-        let of_host = followed.start.clone().filter(|_| page_url::view_options().embed);
-        match (course_place::fragment(), of_host) {
-            (Some(item), _) => UserAction::Request(ScenarioRequest::link(item)),
-            (None, Some(start)) => UserAction::Open(request, Box::new(Ok(start))),
-            (None, None) => UserAction::Request(request),
-        }
-    })
+/// See [`Follower::take_answer`].
+pub(super) fn take_answer() -> Option<String> {
+    FOLLOWED.with_borrow_mut(|followed| followed.follower.take_answer())
+}
+
+/// See [`Follower::keep_chart`].
+pub(super) fn keep_chart(session: &Session, label: String) {
+    FOLLOWED.with_borrow_mut(|followed| followed.follower.keep_chart(session, label));
 }
 
 /// See [`Followed::start`].
@@ -113,19 +104,11 @@ fn start_of(session: &Session) -> Option<Scenario> {
     if page_url::view_options().embed || course_place::fragment().is_some() {
         return Some(opened);
     }
-    let scene = if opened.library_id == SCENE { SCENE } else { start_scene(protocol) };
-    library_scenario(protocol, scene).ok()
+    let scene = STARTS.iter().copied().find(|scene| *scene == opened.library_id);
+    library_scenario(protocol, scene.unwrap_or(start_scene(protocol))).ok()
 }
 
 impl Followed {
-    fn for_next_run(self, lab: &LabHandle) -> Self {
-        let protocol = lab.read(Session::protocol);
-        let keeps_ticks = self.starts_again && self.protocol == protocol;
-        let ticked = if keeps_ticks { [self.ticked, self.reached].concat() } else { Vec::new() };
-        let start = lab.read(start_of);
-        Self { run: opened_runs(), protocol, start, ticked, ..Self::default() }
-    }
-
     fn read(&mut self, lab: &LabHandle, epoch: u32) -> bool {
         let is_pending = lab.read(Session::pending);
         let version = (lab.view_version(epoch), is_pending);
@@ -150,14 +133,13 @@ impl Followed {
 
     fn narrate(&mut self, lab: &LabHandle, epoch: u32, is_pending: bool) -> bool {
         let narration = if is_pending { None } else { lab.follow(&mut self.follower) };
-        let Some(mut narration) = narration else { return self.fall_silent() };
-        for goal in &mut narration.goals {
+        let Some(narration) = narration else { return self.fall_silent() };
+        for goal in &narration.goals {
             let holds = narration.reached_now.contains(&goal.id);
             if holds && lab.is_readers_work() && !self.reached.contains(&goal.id) {
                 self.reached.push(goal.id);
                 reached_goals::note(lab, goal.id);
             }
-            goal.is_reached |= self.ticked.contains(&goal.id);
         }
         let is_outdated = |it: &Rc<Setup>| it.epoch != epoch || it.controls != narration.controls;
         let is_new = self.setup.as_ref().is_none_or(is_outdated);

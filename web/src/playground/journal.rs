@@ -13,6 +13,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) lines: Arc<[JournalLine]>,
+    /// How many of them have happened at the moment that is shown.
+    pub(super) happened: usize,
     /// The event of the line to whose moment the run has gone back.
     pub(super) current: Option<u32>,
     pub(super) send: Callback<UserAction>,
@@ -29,7 +31,7 @@ pub(super) fn Journal(props: &Props) -> Html {
         move |_: PointerEvent| pointed_at.set(lines.clone())
     };
     let tab_stop = props.current.or(lines.last().map(|line| line.event));
-    let line = |line: &JournalLine| {
+    let line = |(index, line): (usize, &JournalLine)| {
         let moment = line.moment;
         let onclick = props.send.reform(move |_: MouseEvent| UserAction::Do(Command::Seek(moment)));
         let repeats = (line.repeats > 0).then(|| {
@@ -37,7 +39,7 @@ pub(super) fn Journal(props: &Props) -> Html {
             html! { <small>{ " " }{ count }</small> }
         });
         html! {
-            <li>
+            <li class={classes!((index >= props.happened).then_some("is-to-come"))}>
                 <button type="button" {onclick} onkeydown={move_focus}
                     class={classes!((line.icon == JournalIcon::Violation).then_some("is-broken"))}
                     tabindex={if tab_stop == Some(line.event) { "0" } else { "-1" }}
@@ -52,7 +54,7 @@ pub(super) fn Journal(props: &Props) -> Html {
         <section class="journal" aria-labelledby="journal-title">
             <h2 id="journal-title">{ words::plain("page-playground-journal") }</h2>
             <div onpointerenter={hold(Some(props.lines.clone()))} onpointerleave={hold(None)}>
-                <ol>{ for lines.iter().map(line) }</ol>
+                <ol>{ for lines.iter().enumerate().map(line) }</ol>
             </div>
         </section>
     }

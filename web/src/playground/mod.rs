@@ -9,10 +9,12 @@ pub(crate) mod controls;
 pub(crate) mod following;
 mod goals;
 pub(crate) mod last_change;
+mod node_offers;
 pub(crate) mod panel;
 
+use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Session, StoryPhase, load_protocol};
+use crate::base::lab::{NodeId, Session, StoryPhase, load_protocol};
 use crate::browser::chunk::chunk;
 use crate::state::lab_handle::LabHandle;
 use controls::Controls;
@@ -52,20 +54,26 @@ pub(crate) struct PlaygroundChunk {
     prepare: fn(),
     /// Reads the current moment of the run with this epoch. Returns whether the view has changed.
     pub(crate) follow: fn(&LabHandle, u32) -> bool,
+    /// The sentence for a request whose effect nothing else shows, once.
+    pub(crate) take_answer: fn() -> Option<String>,
     pub(crate) view: fn(&Props<'_>) -> Html,
     /// The protocol's buttons, for the toolbar of the stage.
-    pub(crate) buttons: fn(&Callback<UserAction>) -> Html,
+    pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    /// Those of them that can be aimed at a node, for its menu.
+    pub(crate) node_offers: fn(&LabHandle, NodeId) -> Vec<Offer>,
     /// The parts that a figure shows. Most figures have no playground, and load none of them.
     pub(crate) explanation: fn(&LabHandle, &Callback<UserAction>) -> Html,
-    pub(crate) button: fn(&Callback<UserAction>, &ButtonRow) -> Html,
+    pub(crate) button: fn(&LabHandle, &Callback<UserAction>, &ButtonRow) -> Html,
     pub(crate) sliders: fn(LabHandle, Rc<Setup>, Callback<UserAction>) -> Html,
 }
 
 static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     prepare: panel::add_styles_and_texts,
     follow: following::follow,
+    take_answer: following::take_answer,
     view: panel::view,
     buttons: panel::view_buttons,
+    node_offers: node_offers::offers,
     explanation: panel::view_explanation,
     button: panel::view_button,
     sliders: |lab, setup, send| html! { <Controls {lab} {setup} reports_changes=false {send} /> },
@@ -84,7 +92,7 @@ pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -
     offered(lab, options)?;
     let needs_story = match lab.story().map(|story| story.state) {
         None => false,
-        Some(StoryPhase::Left(true)) => lab.read(Session::task).is_some(),
+        Some(StoryPhase::Left(true)) => lab.keeps_story() || lab.read(Session::task).is_some(),
         Some(StoryPhase::Left(false)) if !lab.read(Session::plays_through) => true,
         Some(_) => return None,
     };

@@ -14,7 +14,7 @@ use crate::browser::mount_page;
 use crate::panel::settings;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::{ButtonRow, Narration};
+use faultline_lab::playground::{ButtonRow, Narration, fresh_start};
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -40,9 +40,11 @@ pub(super) fn view(props: &Props<'_>) -> Html {
     }
     let parts = following::shown().map(|(narration, setup)| {
         let (lines, current) = (narration.journal.clone(), current_line(lab, &narration));
+        let now = lab.read(Session::moment).events;
+        let happened = lines.partition_point(|line| line.event < now);
         html! {
             <>
-                <Journal {lines} {current} send={send.clone()} />
+                <Journal {lines} {happened} {current} send={send.clone()} />
                 if options.has_tools() {
                     <Goals goals={narration.goals.clone()}
                         needs_request={narration.needs_request} />
@@ -76,28 +78,42 @@ fn current_line(lab: &LabHandle, narration: &Narration) -> Option<u32> {
     narration.journal.iter().rfind(|line| line.moment == moment).map(|line| line.event)
 }
 
-pub(super) fn view_buttons(send: &Callback<UserAction>) -> Html {
+pub(super) fn view_buttons(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
     let Some((narration, _)) = following::shown() else { return Html::default() };
     html! {
         <div class="playground-buttons" role="group"
             aria-label={words::plain("page-playground-buttons")}>
-            { for narration.buttons.iter().map(|button| view_button(send, button)) }
+            { for narration.buttons.iter().map(|button| view_button(lab, send, button)) }
         </div>
     }
 }
 
-/// One of the protocol's buttons. It also resumes a paused run.
-pub(crate) fn view_button(send: &Callback<UserAction>, button: &ButtonRow) -> Html {
-    let (send, input) = (send.clone(), button.input.clone());
-    let icon = icon(match input {
+/// What a press of one of the protocol's buttons does. It also resumes a paused run.
+pub(crate) fn actions_of(lab: &LabHandle, button: &ButtonRow) -> Vec<UserAction> {
+    let (input, play) = (button.input.clone(), UserAction::Do(Command::Play));
+    if !button.starts_afresh {
+        return vec![UserAction::Do(Command::Intervene(input)), play];
+    }
+    let (start, mut inputs) = lab.read(fresh_start);
+    inputs.push(input);
+    vec![UserAction::PlayInstead(Box::new(start)), UserAction::DoAll(inputs), play]
+}
+
+/// One of the protocol's buttons.
+pub(crate) fn view_button(
+    lab: &LabHandle,
+    send: &Callback<UserAction>,
+    button: &ButtonRow,
+) -> Html {
+    let (lab, send, pressed) = (lab.clone(), send.clone(), button.clone());
+    let icon = icon(match button.input {
         Input::Crash { .. } => Icon::Crash,
         Input::Restart { .. } => Icon::Heal,
         _ if button.id.starts_with("read") => Icon::Eye,
         _ => Icon::Pencil,
     });
     let onclick = move |_: MouseEvent| {
-        send.emit(UserAction::Do(Command::Intervene(input.clone())));
-        send.emit(UserAction::Do(Command::Play));
+        actions_of(&lab, &pressed).into_iter().for_each(|action| send.emit(action));
     };
     let text = button.short.as_ref().unwrap_or(&button.label);
     let is_long = button.short.is_none() || text.chars().count() > SHORT_LABEL_CHARS_MAX;
@@ -150,16 +166,19 @@ fn view_footer(props: &Props<'_>) -> Html {
 }
 
 /// *Start again* keeps the settings. *Reset* is shown while they differ from those of the start.
+/// Both keep a pause that the reader has made.
 fn view_start_again(props: &Props<'_>) -> Html {
-    let (send, plays) = (props.send.clone(), !props.options.reduced_motion);
-    let start_again = move |_: MouseEvent| {
-        let Some(start) = following::start_as_set() else { return send.emit(following::reset()) };
-        send.emit(UserAction::PlayInstead(Box::new(start)));
-        if plays {
-            send.emit(UserAction::Do(Command::Play));
+    let [start_again, reset] = [true, false].map(|keeps_settings| {
+        let (lab, send) = (props.lab.clone(), props.send.clone());
+        move |_: MouseEvent| {
+            let Some(start) = following::start(keeps_settings) else { return };
+            let has_ended = lab.read(Session::ended);
+            send.emit(UserAction::PlayInstead(Box::new(start)));
+            if has_ended {
+                send.emit(UserAction::Do(Command::Play));
+            }
         }
-    };
-    let reset = props.send.reform(|_: MouseEvent| following::reset());
+    });
     html! {
         <span class="to-start">
             <button type="button" onclick={start_again}>

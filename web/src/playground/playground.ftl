@@ -16,3 +16,5 @@ page-playground-search = Can this break?
 page-playground-details = All settings
 page-playground-needs-request = Now send a request to see what has changed.
 page-playground-replays = Changing “{ $name }” replays the run from its start.
+# The key of the curve that a chart had before a slider was moved: “Before: Fan-out 1”.
+page-playground-before = Before: { $name } { $value }

@@ -83,7 +83,7 @@ pub(crate) fn Header(props: &Props) -> Html {
         props.concept.iter().map(|[to, title]| link("concept-link", to, title.clone(), false));
     let (word, sign, action) = match props.run {
         Some(_) => ("page-share", Icon::Link, show(Dialog::Share)),
-        None => ("page-open-lab", Icon::Play, UserAction::OpenLab),
+        None => ("page-playground", Icon::Play, UserAction::OpenPlayground),
     };
     let edit = props.script.clone().map(|text| {
         let action = UserAction::Request(ScenarioRequest::write(Some(text)));

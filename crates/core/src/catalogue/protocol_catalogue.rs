@@ -21,11 +21,15 @@ pub const PLAYGROUND: &str = "playground";
 /// `scene=sandbox` is a newer start, which some protocols have. The older one keeps its run.
 pub const SANDBOX: &str = "sandbox";
 
+/// All scenes with which a playground may start. `scene=blank` waits for the reader where the
+/// sandbox does not.
+pub const STARTS: &[&str] = &[PLAYGROUND, SANDBOX, "blank"];
+
 /// The scene with which the page starts the playground of a protocol, which need not be loaded.
 #[must_use]
 pub fn start_scene(protocol: &str) -> &'static str {
-    let mut with_sandbox = include_str!(concat!(env!("OUT_DIR"), "/sandboxes.txt")).lines();
-    if with_sandbox.any(|id| id == protocol) { SANDBOX } else { PLAYGROUND }
+    let mut newest = include_str!(concat!(env!("OUT_DIR"), "/starts.txt")).lines();
+    newest.find_map(|line| line.strip_prefix(protocol)?.strip_prefix(' ')).unwrap_or(PLAYGROUND)
 }
 
 /// What belongs to one protocol.
@@ -40,10 +44,8 @@ pub(crate) struct ProtocolBundle {
     illustrator: Option<faultline_sim::Illustrator>,
     /// Its playground. Guests have none, and neither has the first load of the page.
     pub(crate) narrator: Option<faultline_sim::Narrator>,
-    /// The JSON of the scenario with which that starts; empty without one.
-    pub(crate) playground: &'static str,
-    /// The JSON of its [`SANDBOX`]; empty without one.
-    pub(crate) sandbox: &'static str,
+    /// The scenes with which that can start, each with its JSON.
+    pub(crate) starts: &'static [(&'static str, &'static str)],
 }
 
 /// A scenario of the library.
@@ -95,7 +97,7 @@ impl LoadableProtocol {
     /// Whether all is there that the scenario with this id needs; without an id, the first one.
     pub(crate) fn has(&self, scenario: Option<&str>) -> bool {
         self.bundle().is_some_and(|bundle| {
-            if matches!(scenario, Some(PLAYGROUND | SANDBOX)) && bundle.playground.is_empty() {
+            if scenario.is_some_and(|id| STARTS.contains(&id)) && bundle.starts.is_empty() {
                 return self.loaded.get().is_some();
             }
             let mut all = bundle.scenarios.iter();

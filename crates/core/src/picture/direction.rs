@@ -6,6 +6,7 @@ use crate::catalogue::words::translated;
 use crate::run::view_subject::SubjectHints;
 use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
+use faultline_kernel::illustration::Bars;
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Explanation;
 use faultline_picture::internal::{self as layout, Hidden, StoryPosition};
@@ -16,6 +17,8 @@ pub(crate) struct Remark {
     pub(crate) pointer: Pointer,
     /// What the graph has to show for the sentence.
     pub(crate) explanation: Explanation,
+    /// The chart of the run before a setting was changed.
+    pub(crate) earlier_chart: Option<Bars>,
     place: Cell<Option<layout::WordsPlace>>,
 }
 
@@ -23,7 +26,12 @@ impl Remark {
     pub(crate) fn new(nodes: &[NodeId], words: Option<String>, event: Option<u32>) -> Self {
         let on = nodes.iter().map(ToString::to_string).collect();
         let explanation = Explanation::new(nodes.to_vec(), event.into_iter().collect());
-        Self { pointer: Pointer { on, words }, explanation, place: Cell::default() }
+        Self {
+            pointer: Pointer { on, words },
+            explanation,
+            earlier_chart: None,
+            place: Cell::default(),
+        }
     }
 
     /// The same as the successor of another remark. Words that stay the same keep their place.
@@ -130,6 +138,10 @@ impl<'a> Direction<'a> {
         };
         explanation.selected = self.selected;
         explanation
+    }
+
+    pub(super) fn earlier_chart(self) -> Option<Bars> {
+        self.remark?.earlier_chart.clone()
     }
 
     /// The view, and what the scenario and the reader say about its subject.

@@ -2,7 +2,9 @@
 //! the links, the clients, and the words for roles.
 
 use crate::base::scene::Scene;
-use faultline_kernel::illustration::{Card, Content, Illustration, Row, SideCount, Sign, Tint};
+use faultline_kernel::illustration::{
+    Card, Content, Illustration, Participation, Row, SideCount, Sign, Tint,
+};
 use faultline_picture::internal::Hidden;
 
 /// The scene without its hidden messages and timers, if anything is hidden.
@@ -38,7 +40,7 @@ pub(super) fn of_illustration(illustration: &mut Illustration, hidden: Hidden<'_
             card.rows.retain(|row| matches!(row.content, Content::Log(..)));
         }
     }
-    if hides("logs") && std::mem::take(&mut graph.figure_has_logs) {
+    if (hides("logs") || hides("table")) && std::mem::take(&mut graph.figure_has_logs) {
         graph.key.clear();
         illustration.figure = None;
     }
@@ -48,6 +50,7 @@ fn of_card(card: &mut Card, hidden: Hidden<'_>) {
     card.chip.take_if(|_| hidden.has("terms"));
     if hidden.has("roles") {
         card.sign.take_if(|sign| *sign == Sign::CROWN);
+        card.participation = Participation::Member;
         (card.status, card.tint, card.is_filled) = (None, Some(Tint::Quiet), false);
     }
     card.rows.retain(|row| !hides_row(hidden, row));

@@ -16,6 +16,8 @@ mod stale_reads;
 pub(crate) use direction::{Direction, Remark};
 #[doc(hidden)]
 pub use faultline_picture::internal::{TextLine, is_right_to_left};
+#[doc(hidden)]
+pub use faultline_picture::partition;
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
@@ -28,7 +30,7 @@ pub(crate) use message_words::{leader_colours, message_words};
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Figure, FigurePlace, LaneMessages};
+use faultline_kernel::illustration::{Bars, Figure, FigurePlace, LaneMessages, ViewSubject};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
 use run_reader::RunReader;
@@ -62,6 +64,15 @@ pub(crate) fn with_targets(
     let picture = reader.lay_out(&mut run, size);
     let targets = layout::possible_targets(&run, &picture);
     (picture, targets)
+}
+
+/// The chart beside the graph of a scene, if it has one.
+pub(crate) fn columns(
+    play: &ScenarioRun,
+    scene: &Scene,
+    scenario: &crate::Scenario,
+) -> Option<Bars> {
+    RunReader::new(play, scene, scenario).illustrate("", &ViewSubject::default()).graph?.columns
 }
 
 /// The figure of a scene as a table, whose first row has the headings. Empty if there is none.

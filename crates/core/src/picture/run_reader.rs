@@ -73,6 +73,9 @@ impl<'a> RunReader<'a> {
             source: self,
             labels: Labels::default(),
         };
+        if let Some(graph) = &mut run.illustration.graph {
+            graph.earlier_columns = direction.earlier_chart();
+        }
         hiding::of_illustration(&mut run.illustration, direction.hidden());
         self.is_unnumbered.set(run.direction.hidden.has("terms"));
         // Between two steps only lanes look at the targets, to give their bars the space.
@@ -191,17 +194,17 @@ impl Source for RunReader<'_> {
         self.play.names().given(node)
     }
 
-    fn order_of_sides(&self) -> Vec<NodeId> {
+    fn cuts(&self) -> Box<dyn Iterator<Item = Vec<Vec<NodeId>>> + '_> {
         let index = self.play.log_index();
-        let events = index.events(EventKind::Input, 0, self.scene.moment.events);
-        let groups = events.iter().rev().find_map(|event| {
-            match &self.play.run.inputs().get(self.log().get(*event)?.other as usize)?.input {
-                Input::Cut { groups } => Some(groups),
+        let events = index.events(EventKind::Input, 0, self.scene.moment.events).to_vec();
+        let node = |party: &Party| if let Party::Node(node) = party { Some(*node) } else { None };
+        let nodes = move |group: &Vec<Party>| group.iter().filter_map(node).collect();
+        Box::new(events.into_iter().rev().filter_map(move |event| {
+            match &self.play.run.inputs().get(self.log().get(event)?.other as usize)?.input {
+                Input::Cut { groups } => Some(groups.iter().map(nodes).collect()),
                 _ => None,
             }
-        });
-        let node = |party: &Party| if let Party::Node(node) = party { Some(*node) } else { None };
-        groups.into_iter().flatten().filter_map(|group| group.iter().find_map(node)).collect()
+        }))
     }
 
     fn carried_by(&self, message: &MessageId) -> Carried {

@@ -6,7 +6,7 @@ use crate::catalogue::protocol_catalogue::{self, start_scene};
 use crate::scenario::Network;
 use crate::settings::{NetworkSetting, Setting, SettingScope};
 use crate::sources::library;
-use crate::{Error, Input, NodeId, Party, Scenario, Session};
+use crate::{Error, Input, NodeId, Party, Scenario, ScheduledInput, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::Resize;
 use faultline_kernel::{Span, Time};
@@ -108,7 +108,7 @@ impl Session {
     }
 
     /// The sides of the partition in the order of its input, which is their order in the picture.
-    fn sides_as_cut(&self) -> Vec<Vec<NodeId>> {
+    pub(super) fn sides_as_cut(&self) -> Vec<Vec<NodeId>> {
         let run = &self.branch_run().play.run;
         let mut done = run.inputs()[..run.view().inputs_done()].iter().rev();
         let groups = done.find_map(|scheduled| match &scheduled.input {
@@ -227,6 +227,11 @@ pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
         (start.time, start.slice_us) = (Some(TimeModel::EventDriven), Some(SWARM_SLICE));
         start.config.remove(SPARES);
         start.inputs.retain(|input| check_inputs(std::slice::from_ref(input)).is_ok());
+        // A swarm has no buttons, so it cannot wait for the reader's first request.
+        if !start.inputs.iter().any(|it| matches!(it.input, Input::Request { .. })) {
+            let input = Input::request(NodeId(0), None);
+            start.inputs.insert(0, ScheduledInput { at: Time::ZERO, after: None, input });
+        }
     } else {
         start.config.extend(spares);
     }

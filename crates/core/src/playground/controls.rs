@@ -49,6 +49,21 @@ impl ControlRow {
         }
     }
 
+    /// The value that it should get now on its way to this one, if it adds or removes nodes: the
+    /// nearest that is possible at this moment, or else the next one, for which it has to wait.
+    #[must_use]
+    pub fn step_towards(&self, wanted: u64) -> Option<u64> {
+        let (resizes, now) = (&self.control.resizes, self.row.value);
+        resizes.iter().find(|(size, _)| *size == wanted)?;
+        let way = now.min(wanted)..=now.max(wanted);
+        let steps = resizes.iter().filter(|(size, _)| *size != now && way.contains(size));
+        let best = steps.min_by_key(|(size, resize)| match resize {
+            Ok(_) => (false, size.abs_diff(wanted)),
+            Err(_) => (true, size.abs_diff(now)),
+        });
+        best.map(|(size, _)| *size)
+    }
+
     /// Whether it is the slider for the number of nodes, which may lead to a swarm.
     pub(super) fn is_size(&self) -> bool {
         !self.control.steps.is_empty()

@@ -59,6 +59,10 @@ you-dropped = { $count ->
        *[other] You dropped { $count } messages.
     }
 move-dropped = The sender is not told that its message was lost.
+press-is-unanswered = The request went to { $node }, and its client is waiting for the answer.
+press-node-is-down = { $node } is down, so nothing happens. Restart it first.
+press-node-is-paused = { $node } is paused, so nothing happens until you resume it.
+press-timer-is-off = Nothing happens, because that timer of { $node } is not running.
 
 # A client at the beginning of a sentence: “A client asks n1 to read x.”
 journal-client = A client

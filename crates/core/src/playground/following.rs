@@ -8,6 +8,7 @@ use super::narration::Narration;
 use crate::Session;
 use crate::base::scene::Moment;
 use crate::picture::Remark;
+use faultline_kernel::illustration::{Bars, Phrase};
 use faultline_kernel::playground::Tone;
 use faultline_sim::EventKind;
 use std::sync::Arc;
@@ -21,6 +22,8 @@ const WAITING_MS_MAX: f64 = 6_000.0;
 const POINTED_MAX: usize = 4;
 /// How many events are replayed at once to find the goals of an earlier moment.
 const REPLAYED_MAX: u32 = 20_000;
+/// A chart with fewer columns is not worth a comparison.
+const COMPARED_COLUMNS_MIN: usize = 3;
 
 /// What a reader has read and reached in a playground. It outlives the sessions that a change of
 /// settings replaces.
@@ -38,17 +41,28 @@ pub struct Follower {
     /// The journal, with the length and the checksum of the log that it was last compared with.
     journal: Arc<[JournalLine]>,
     log: (u32, u64),
+    /// How many events and inputs the run had, and the text of its explanation.
+    told: (u32, usize, String),
+    answer: Option<String>,
+    earlier_chart: Option<Bars>,
 }
 
 impl Follower {
     /// [`Session::narration`], in which a goal that was reached stays so. Call it whenever the
     /// revision of the session has changed, before the picture is drawn. It changes no revision.
+    ///
+    /// Its buttons are for a toolbar, so they do not depend on the selected node.
     pub fn follow(&mut self, session: &mut Session) -> Option<Narration> {
         if self.protocol != session.protocol() {
             *self = Self { protocol: session.protocol(), ..Self::default() };
         }
         self.update_journal(session);
-        let mut narration = session.point_at(Arc::clone(&self.journal))?;
+        let mut narration =
+            session.point_at(Arc::clone(&self.journal), self.earlier_chart.clone())?;
+        self.look_for_press(session, &narration);
+        if session.selected().is_some() {
+            narration.buttons = session.run_at().buttons(None, &|_| true);
+        }
         self.pace(session, &narration);
         self.find_earlier_goals(session, narration.goals.len());
         for goal in &mut narration.goals {
@@ -58,6 +72,34 @@ impl Follower {
             }
         }
         Some(narration)
+    }
+
+    /// A sentence for the reader's last request, if neither a message nor a new explanation shows
+    /// what has become of it.
+    pub fn take_answer(&mut self) -> Option<String> {
+        self.answer.take()
+    }
+
+    /// Keeps the chart beside the graph before a setting changes. Later pictures show it faintly,
+    /// with this label.
+    pub fn keep_chart(&mut self, session: &Session, label: String) {
+        let play = &session.branch_run().play;
+        let chart = crate::picture::columns(play, &session.scene(), session.opened_scenario());
+        if let Some(mut chart) = chart.filter(|chart| chart.bars.len() >= COMPARED_COLUMNS_MIN) {
+            chart.title = Phrase::text(label);
+            self.earlier_chart = Some(chart);
+        }
+    }
+
+    fn look_for_press(&mut self, session: &Session, narration: &Narration) {
+        let run = session.run_at();
+        let text = narration.explanation.as_ref().map(|sentence| sentence.text.clone());
+        let (inputs, text) = (run.world.inputs_done(), text.unwrap_or_default());
+        let (events, inputs_before, text_before) = &self.told;
+        if inputs > *inputs_before && text == *text_before && run.moment == session.end() {
+            self.answer = run.answer_to_press(*events);
+        }
+        self.told = (run.moment.events, inputs, text);
     }
 
     /// While a run plays, most frames bring only messages and timers, which change no line.
@@ -122,16 +164,24 @@ impl Follower {
 impl Session {
     /// [`Session::narration`], at whose explanation the picture points until the next event.
     pub fn point_at_narration(&mut self) -> Option<Narration> {
-        self.point_at(self.journal().into())
+        self.point_at(self.journal().into(), None)
     }
 
-    fn point_at(&mut self, journal: Arc<[JournalLine]>) -> Option<Narration> {
+    fn point_at(
+        &mut self,
+        journal: Arc<[JournalLine]>,
+        earlier_chart: Option<Bars>,
+    ) -> Option<Narration> {
         let narration = self.narration().map(|narration| {
             let is_at_rest = !self.playing() || self.is_step_by_step();
             let of_line = is_at_rest.then(|| self.run_at().explain_line(&journal)).flatten();
             Narration { explanation: of_line.or(narration.explanation), journal, ..narration }
         });
-        self.set_remark(narration.as_ref().and_then(Narration::remark));
+        let mut remark = narration.as_ref().and_then(Narration::remark);
+        if let Some(remark) = &mut remark {
+            remark.earlier_chart = earlier_chart;
+        }
+        self.set_remark(remark);
         narration
     }
 }

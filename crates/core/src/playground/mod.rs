@@ -16,11 +16,12 @@ mod inboxes;
 mod journal;
 mod moves;
 mod narration;
+mod presses;
 mod requests;
 mod round_values;
 mod wording;
 
-pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, start_scene};
+pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, STARTS, start_scene};
 pub use change_sentence::{change_arguments, explain_change, explain_swarm_change};
 pub use control_changes::{
     ControlChange, keeping_settings, knob_controls, size_control, with_size,
@@ -31,7 +32,8 @@ pub use following::Follower;
 pub use goals::{GoalRow, goals_of};
 pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
 pub use journal::{JournalIcon, JournalLine};
-pub use narration::{ButtonRow, Narration, SentenceRow};
+pub use narration::{ButtonRow, Narration, SentenceRow, buttons_at};
+pub use presses::fresh_start;
 
 /// Why a user's program or a recording is not explained.
 #[doc(hidden)]

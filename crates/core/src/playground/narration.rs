@@ -88,6 +88,8 @@ pub struct ButtonRow {
     pub short: Option<String>,
     /// What it does, for [`crate::Command::Intervene`].
     pub input: Input,
+    /// Whether it does that in a new run, which [`super::fresh_start`] makes.
+    pub starts_afresh: bool,
 }
 
 impl Narration {
@@ -158,6 +160,18 @@ impl Session {
     }
 }
 
+/// The protocol's requests and timeouts that can be aimed at this node, for its menu.
+#[must_use]
+pub fn buttons_at(session: &Session, node: NodeId) -> Vec<ButtonRow> {
+    if !session.branch_run().play.run.is_seek_done() {
+        return Vec::new();
+    }
+    let is_aimed = |button: &Button| {
+        button.node == node && matches!(button.action, Action::Request(_) | Action::Fire(_))
+    };
+    session.run_at().buttons(Some(node), &is_aimed)
+}
+
 impl HeadlessRun {
     /// What is going on at the end of what was played; `None` if the protocol has no playground.
     #[must_use]
@@ -195,6 +209,16 @@ impl RunAt<'_> {
         }
         playground.sentences = common_sentences::around(self, playground.sentences);
         Some(playground)
+    }
+
+    /// Some of the buttons that the protocol has while this node is selected.
+    pub(super) fn buttons(
+        self,
+        selected: Option<NodeId>,
+        is_wanted: &dyn Fn(&Button) -> bool,
+    ) -> Vec<ButtonRow> {
+        let buttons = Self { selected, ..self }.playground().unwrap_or_default().buttons;
+        buttons.into_iter().filter(is_wanted).filter_map(|button| self.button_row(button)).collect()
     }
 
     pub(super) fn reached_goals(self) -> Vec<&'static str> {
@@ -331,7 +355,7 @@ impl RunAt<'_> {
     }
 
     fn button_row(self, button: Button) -> Option<ButtonRow> {
-        let Button { label, node, action, .. } = button;
+        let Button { label, node, action, starts_afresh, .. } = button;
         let input = match action {
             Action::Request(request) => {
                 self.play.protocol.encode_input(&faultline_sim::Input::request(node, Some(request)))
@@ -348,6 +372,7 @@ impl RunAt<'_> {
             _ => return None,
         };
         let short = message(self.play, &["button", label.id?, "short"].join("-"), &label);
-        Some(ButtonRow { id: label.id?, label: say(self.play, "button", &label), short, input })
+        let (id, label) = (label.id?, say(self.play, "button", &label));
+        Some(ButtonRow { id, label, short, input, starts_afresh })
     }
 }

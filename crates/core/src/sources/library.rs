@@ -4,7 +4,7 @@ use crate::base::json_values::take_key;
 use crate::base::panels_and_rows::LibraryRow;
 use crate::base::typography::find_name;
 use crate::base::unknown_names::nearest_first;
-use crate::catalogue::protocol_catalogue::{self, BundledScenario, PLAYGROUND, SANDBOX};
+use crate::catalogue::protocol_catalogue::{self, BundledScenario, STARTS};
 use crate::catalogue::protocol_names::{self, ProtocolName};
 use crate::catalogue::words;
 use crate::sources::link;
@@ -140,19 +140,14 @@ pub fn protocol_count() -> usize {
 /// The ids of the scenarios of a protocol; none if it is not loaded.
 pub(crate) fn scenario_ids(protocol: &str) -> Vec<&'static str> {
     let stories = scenarios_of(protocol).unwrap_or_default().iter().map(|scenario| scenario.id);
-    let starts = [PLAYGROUND, SANDBOX].into_iter().filter(|id| start_of(protocol, id).is_some());
+    let starts = STARTS.iter().copied().filter(|id| start_of(protocol, id).is_some());
     stories.chain(starts).collect()
 }
 
 /// The JSON of a scenario with which the playground of a protocol starts, if it is loaded.
 fn start_of(protocol: &str, id: &str) -> Option<&'static str> {
     let bundle = protocol_catalogue::entry(protocol)?.bundle()?;
-    let json = match id {
-        PLAYGROUND => bundle.playground,
-        SANDBOX => bundle.sandbox,
-        _ => return None,
-    };
-    (!json.is_empty()).then_some(json)
+    bundle.starts.iter().find(|(start, _)| *start == id).map(|(_, json)| *json)
 }
 
 /// The id of the protocol that every program has.
@@ -220,7 +215,7 @@ pub fn find(name: &str) -> Result<Scenario, Error> {
     let (protocol, id) = name.split_once('/').map_or((name, None), |it| (it.0, Some(it.1)));
     let Some(known) = protocol_names::find(protocol) else { return first_scenario_of(protocol) };
     match id.map(|id| find_name(id, &scenario_ids(known.id)).unwrap_or(id)).or(known.story) {
-        Some(start @ (PLAYGROUND | SANDBOX)) if known.story.is_some() => {
+        Some(start) if STARTS.contains(&start) && known.story.is_some() => {
             link::decode(&link::library_link(known.name, start))
         }
         Some(id) => scenario(known.id, id),

@@ -107,12 +107,14 @@ pub struct Bars {
     pub level: Option<(u64, Phrase)>,
     /// The number that the axis reaches at least, so that the scale stays while bars grow.
     pub axis_min: u64,
+    /// In the columns of a graph, how many rounds lie between one bar and the next.
+    pub step: u64,
 }
 
 impl Bars {
     /// These bars.
     #[must_use]
     pub fn new(title: Phrase, bars: Vec<(Phrase, u64, Tint)>) -> Self {
-        Self { title, bars, unit: None, level: None, axis_min: 0 }
+        Self { title, bars, unit: None, level: None, axis_min: 0, step: 1 }
     }
 }

@@ -1,6 +1,6 @@
 //! The graph of the present: small nodes, messages in flight, and the sides of a partition.
 
-use super::{Bars, Cell, Phrase};
+use super::{Bars, Cell, Phrase, Tint};
 use crate::NodeId;
 use alloc::vec::Vec;
 
@@ -28,12 +28,16 @@ pub struct Graph {
     pub count: SideCount,
     /// What the looks of cells or discs mean: each as a cell whose text is its meaning.
     pub key: Vec<Cell>,
+    /// What the colours of arrows mean, where they tell several kinds apart.
+    pub arrow_key: Vec<(Phrase, Tint)>,
     /// What the ring around a disc means.
     pub ring: Option<Phrase>,
     /// What the routine messages are, which are drawn as grey dots.
     pub routine: Option<Phrase>,
     /// Columns beside the nodes, such as the number that know a rumour after each round.
     pub columns: Option<Bars>,
+    /// The columns before a setting was changed, which the lab adds. They become a faint curve.
+    pub earlier_columns: Option<Bars>,
 }
 
 impl Graph {

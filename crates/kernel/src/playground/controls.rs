@@ -154,6 +154,8 @@ pub struct Button {
     pub action: Action,
     /// Whether it gives the system work. After a fault, the reader is asked to press such a button.
     pub is_work: bool,
+    /// Whether it acts in a new run with the same settings and faults, because this one is over.
+    pub starts_afresh: bool,
 }
 
 impl Button {
@@ -161,7 +163,7 @@ impl Button {
     #[must_use]
     pub fn new(label: Phrase, node: NodeId, action: Action) -> Self {
         let is_work = matches!(action, Action::Request(_));
-        Self { label: label.with("node", node), node, action, is_work }
+        Self { label: label.with("node", node), node, action, is_work, starts_afresh: false }
     }
 
     /// A button that makes a request.

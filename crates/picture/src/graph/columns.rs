@@ -5,13 +5,15 @@ use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
-use faultline_kernel::illustration::Graph;
+use faultline_kernel::illustration::{Bars, Graph};
 
 /// On a narrower stage the nodes need all the space.
 const STAGE_WIDTH_MIN: f32 = 560.0;
 const HEIGHT_MAX: f32 = 320.0;
 /// The chart keeps space for so many columns, so that the first ones do not change their width.
 const SLOTS_MIN: usize = 6;
+/// It makes space for so many columns of an earlier run.
+const SLOTS_MAX: usize = 24;
 
 /// Draws the chart at the right of an area, and returns the width that it takes.
 pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
@@ -30,7 +32,9 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     canvas.paragraph(start, Align::Left, &title, Font::HEADING, 15.0, Colour::Soft);
     canvas.path([plot.left, plot.right].map(|x| Point::new(x, base)), Paint::rule(1.0));
     let whole = chart.bars.iter().map(|(_, count, _)| *count).fold(chart.axis_min.max(1), u64::max);
-    let pitch = size.x / float(chart.bars.len().max(SLOTS_MIN));
+    let curve = graph.earlier_columns.as_ref().map_or(Vec::new(), |it| curve(it, chart.step));
+    let slots = curve.last().map_or(0.0, |end| end.x + 1.0);
+    let pitch = size.x / float(chart.bars.len().max(SLOTS_MIN)).max(slots);
     let middle = |index: usize| plot.left + (float(index) + 0.5) * pitch;
     let level = |count: u64| base - (base - top) * float(count) / float(whole);
     canvas.boxed(Rect { top, bottom: base, ..plot }, 0.0, Paint::faint(Colour::Quiet));
@@ -38,6 +42,19 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
         let (left, right) = (middle(index) - pitch * 0.4, middle(index) + pitch * 0.4);
         let bar = Rect { left, top: level(*count).min(base - 1.0), right, bottom: base };
         canvas.boxed(bar, 2.0, Paint::area(colour_or_soft(*tint)));
+    }
+    if let Some(earlier) = &graph.earlier_columns {
+        let paint = Paint::line(Colour::Quiet, 2.0).dashed_if(true);
+        let place = |it: &Point| Point::new(middle(0) + it.x * pitch, base - (base - top) * it.y);
+        // It has to be seen in front of the columns too.
+        for paint in [Paint::line(Colour::Paper, 4.0), paint] {
+            canvas.path(curve.iter().map(place).collect::<Vec<_>>(), paint);
+        }
+        let key = |x| Point::new(plot.left + x, base + 30.0);
+        canvas.path([key(0.0), key(18.0)], paint);
+        let label = Font::SMALL.wrap(&run.say(&earlier.title), size.x - 24.0);
+        let start = key(24.0) + Point::new(0.0, 7.0 * (float(label.len()) - 1.0));
+        canvas.paragraph(start, Align::Left, &label, Font::SMALL, 14.0, Colour::Soft);
     }
     // Where numbers would touch, only every few columns have them, counted from the latest.
     let every =
@@ -49,4 +66,13 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
         canvas.text(at(base + 11.0), Align::Middle, &run.say(name), Font::SMALL, Colour::Soft);
     }
     width
+}
+
+/// The tops of some columns: where each belongs among columns with this step, and its share of the
+/// height. So runs with different numbers of nodes can be compared.
+fn curve(chart: &Bars, step: u64) -> Vec<Point> {
+    let (pitch, whole) = (float(chart.step) / float(step.max(1)), float(chart.axis_min.max(1)));
+    let counts = chart.bars.iter().map(|(_, count, _)| float(*count)).enumerate();
+    let tops = counts.map(|(index, count)| Point::new(float(index) * pitch, count / whole));
+    tops.take_while(|top| top.x < float(SLOTS_MAX)).collect()
 }

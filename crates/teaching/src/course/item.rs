@@ -14,7 +14,7 @@ use faultline_core::internal::library;
 use faultline_core::internal::parse;
 use faultline_core::internal::quoted;
 use faultline_core::link;
-use faultline_core::playground::{SANDBOX, SCENE, goals_of, start_scene};
+use faultline_core::playground::{SCENE, STARTS, goals_of, start_scene};
 use faultline_core::{Error, Scenario, nearest_first};
 use std::sync::Arc;
 
@@ -210,10 +210,10 @@ impl Item {
         let value = |name: &str| parts.iter().find_map(|part| part.strip_prefix(name));
         match (parts.len(), value("c="), value("p=").zip(value("scene="))) {
             (1, Some(concept), _) => Some(Self::concept(concept)),
-            (3, _, Some((protocol, SCENE | SANDBOX))) => {
+            (3, _, Some((protocol, scene))) if STARTS.contains(&scene) => {
                 value("goal=").map(|id| Self::goal(&format!("{protocol}/{id}")))
             }
-            (2, _, Some((protocol, id))) if ![link::NO_SCENE, SCENE, SANDBOX].contains(&id) => {
+            (2, _, Some((protocol, id))) if id != link::NO_SCENE && !STARTS.contains(&id) => {
                 Some(Self::story(&format!("{protocol}/{id}")))
             }
             _ => None,

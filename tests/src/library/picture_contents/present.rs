@@ -2,19 +2,19 @@
 
 use crate::library::pictures::{STAGES, go_to, outlines, picture_at, texts};
 use crate::library::stories_in_motion::story;
+use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Span;
 use faultline_lab::lower_views::{Id, Role, space_time_diagram, table};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::playground::start_scene;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, library_scenario, link};
+use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject, partition};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, link};
 use serde_json::json;
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "rumour"];
 const N1: NodeId = NodeId(0);
 
 fn sandbox(protocol: &str, time_ms: u64) -> Session {
-    let mut session = open(&library_scenario(protocol, start_scene(protocol)).expect("it has one"));
+    let mut session = open(&random_commands::sandbox(protocol));
     go_to(&mut session, Time(time_ms * 1_000));
     session
 }
@@ -61,19 +61,21 @@ fn each_side_of_a_partition_holds_its_nodes_under_a_heading() {
         ("rumour", ["1 of 2 know", "0 of 28 know"]),
     ] {
         let (mut session, minority) = (sandbox(protocol, 2), [vec![N1, NodeId(2)]]);
-        let before = outlines(&session.picture(STAGES[0]));
         apply(&mut session, Command::Intervene(Input::cut(&minority)));
         let picture = session.picture(STAGES[0]);
         assert_eq!((picture.sides.len(), &picture.sides[0].0), (2, &minority[0]), "{protocol}");
-        for ((nodes, area), heading) in picture.sides.iter().zip(headings) {
-            let inside = outlines(&picture).into_iter().filter(|it| area.encloses(it.1));
+        let sides = Vec::from_iter(picture.sides.iter().map(|(nodes, _)| nodes.clone()));
+        let areas = partition::areas(&picture, &sides);
+        for ((nodes, area), heading) in sides.iter().zip(areas).zip(headings) {
+            let is_in = |it: Rect| partition::contains(&area, it.centre());
+            let inside = outlines(&picture).into_iter().filter(|it| is_in(it.1));
             assert_eq!(&inside.map(|it| it.0).collect::<Vec<_>>(), nodes, "{protocol}");
             let written = labels(&picture, |it| it == Subject::Figure);
-            assert!(written.iter().any(|it| area.encloses(it.0) && it.1 == heading), "{written:?}");
+            assert!(written.iter().any(|it| is_in(it.0) && it.1 == heading), "{written:?}");
         }
         apply(&mut session, Command::Intervene(Input::Heal));
         let healed = session.picture(STAGES[0]);
-        assert_eq!((healed.sides.len(), outlines(&healed)), (0, before), "{protocol}");
+        assert_eq!((healed.sides.len(), outlines(&healed)), (0, outlines(&picture)), "{protocol}");
     }
 }
 

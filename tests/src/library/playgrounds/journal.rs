@@ -1,10 +1,10 @@
 //! The journal keeps what has happened, and one explanation tells what is going on.
 
 use crate::library::pictures::go_to;
-use crate::support::random_commands::open;
+use crate::support::random_commands::{self, open};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::chaos::chaos;
-use faultline_lab::playground::{ControlChange, Follower, JournalLine, SentenceRow, start_scene};
+use faultline_lab::playground::{ControlChange, Follower, JournalLine, SentenceRow};
 use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario, link};
 
 const N1: NodeId = NodeId(0);
@@ -17,7 +17,7 @@ struct Reader {
 
 impl Reader {
     fn of(protocol: &str) -> Self {
-        let start = library_scenario(protocol, start_scene(protocol)).expect("it is listed");
+        let start = random_commands::sandbox(protocol);
         Self { session: open(&start), follower: Follower::default() }
     }
 

@@ -4,15 +4,19 @@
 mod cases;
 mod changes;
 mod claims;
+#[cfg(not(feature = "selection"))]
+mod gossip;
 mod hostile_runs;
 #[cfg(not(feature = "selection"))]
 mod journal;
 mod omissions;
+mod presses;
 mod reading;
 #[cfg(not(feature = "selection"))]
 mod repairs;
 mod sessions;
 mod settings;
+pub(super) mod still_nodes;
 mod texts;
 mod truth;
 

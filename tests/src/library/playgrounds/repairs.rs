@@ -2,17 +2,18 @@
 
 use super::check_each;
 use crate::library::pictures::{STAGES, go_to, outlines, texts};
+use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::{Picture, Rect, Shape, Subject};
-use faultline_lab::playground::{SentenceRow, start_scene};
-use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario};
+use faultline_lab::playground::SentenceRow;
+use faultline_lab::{Command, HeadlessRun, Input, Session};
 use faultline_sim::EventKind;
 
 const FOLLOWER: NodeId = NodeId(2);
 
 fn playground(protocol: &str) -> Session {
-    open(&library_scenario(protocol, start_scene(protocol)).expect("it is listed"))
+    open(&random_commands::sandbox(protocol))
 }
 
 fn act(session: &mut Session, input: Input) {

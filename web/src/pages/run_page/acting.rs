@@ -5,29 +5,39 @@ use super::screen::Screen;
 use crate::actions::handover;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Session, StoryPhase};
+use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::page_url::ViewOptions;
-use crate::pages::listen::focus_actions;
 use crate::pages::page::Page;
 use crate::widgets::playback_controls;
 
 impl RunPage {
     pub(super) fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
         match action {
-            UserAction::Do(Command::Undo) if !self.lab.can_undo() && handover::can_undo() => {
-                handover::undo(&self.common.send);
+            UserAction::Do(Command::Undo) if !self.lab.can_undo() => self.undo_opening(),
+            UserAction::Do(Command::Redo) if !self.lab.can_redo() => {
+                self.say(words::plain("page-nothing-to-redo"));
+            }
+            UserAction::Do(command @ Command::Intervene(_))
+                if self.screen == Screen::First && view_options.reduced_motion =>
+            {
+                self.command(command);
+                self.skip_to_result();
             }
             UserAction::Do(command) => self.command(command),
             UserAction::DoAll(inputs) => self.command(Command::InterveneAll(inputs)),
             UserAction::PlayOrPause => self.play_or_pause(view_options),
             UserAction::TurnPage(forward) => self.turn_page(forward),
+            UserAction::TurnStory(forward) => _ = self.turn(forward),
+            UserAction::LeaveStory => self.lab.leave_story(),
             UserAction::Slide(is_shown) => self.follow_slide(is_shown),
             UserAction::ChangeSpeed(by) => {
                 let tempo = self.lab.read(Session::tempo);
                 self.command(Command::Tempo(playback_controls::next_tempo(tempo, by)));
             }
             UserAction::Select(selection) => self.select(selection),
-            UserAction::ClickNode(node) => self.click_node(node, view_options),
+            UserAction::Inspect(selection) => self.inspect(selection),
+            UserAction::Say(text) => self.say(text),
             UserAction::PickTool(tool) => self.tool = tool,
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
             UserAction::Ask(question) => self.ask(question),
@@ -47,7 +57,7 @@ impl RunPage {
                 // On a narrow window the open panel would cover it.
                 self.common.open_tab = None;
             }
-            UserAction::OpenLab => self.open_lab(),
+            UserAction::OpenPlayground => self.open_playground(view_options),
             UserAction::Request(request) => {
                 self.common.open_tab = None;
                 self.request(request);
@@ -58,7 +68,7 @@ impl RunPage {
             }
             UserAction::RunReplaced => {
                 self.view_version.epoch += 1;
-                (self.selection, self.why) = (None, None);
+                (self.inspected, self.why) = (None, None);
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
@@ -70,8 +80,17 @@ impl RunPage {
             }
             UserAction::Banner(Some(text)) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
-            UserAction::FocusActions => focus_actions(),
-            UserAction::UseStage | UserAction::Redraw => {}
+            UserAction::CloseMenu => self.menu = None,
+            UserAction::TimeOut(_) | UserAction::UseStage | UserAction::Redraw => {}
+        }
+    }
+
+    /// Goes back to the run that this one has replaced, if there is one.
+    fn undo_opening(&mut self) {
+        if handover::can_undo() {
+            handover::undo(&self.common.send);
+        } else {
+            self.say(words::plain("page-nothing-to-undo"));
         }
     }
 
@@ -92,6 +111,10 @@ impl RunPage {
     pub(super) fn command(&mut self, command: Command) {
         if self.lab.undo_or_redo_restart(&command) {
             return self.reset_for_scenario();
+        }
+        // Another attempt at a task needs the same tool.
+        if matches!(command, Command::ReturnToStory) && self.lab.read(Session::task).is_none() {
+            self.tool = None;
         }
         if matches!(command, Command::ReturnToStory) && self.lab.shows_changed_run() {
             self.show_other_run();

@@ -1,4 +1,4 @@
-//! The first screen: a cluster at work, one sentence, and the links to the tour and the playground.
+//! The first screen: a cluster that the reader can break, and the links to the tour and the playground.
 
 use super::RunPage;
 use crate::actions::user_actions::UserAction;
@@ -10,12 +10,15 @@ use crate::state::tours;
 use crate::widgets::header::short_title;
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::playground::start_scene;
+use faultline_lab::{Session, Span, first_screen_news};
 use yew::prelude::*;
 
 /// The classes of the page. `web/boot.js` gives the last one to the shell.
 pub(crate) const CLASS: &str = "page first-screen";
 /// The speed, as a share of the usual one.
-const SPEED: f64 = 0.3;
+const SPEED: f64 = 0.8;
+/// Without motion, a click leads this far ahead, where its result can be seen.
+const RESULT_AFTER: Span = Span::millis(700);
 
 /// Lets the run play slowly, unless the reader prefers no motion.
 pub(crate) fn start(lab: &LabHandle, options: &ViewOptions) -> Result<(), String> {
@@ -24,6 +27,11 @@ pub(crate) fn start(lab: &LabHandle, options: &ViewOptions) -> Result<(), String
 }
 
 impl RunPage {
+    /// Shows what comes of a click to a reader who prefers no motion.
+    pub(super) fn skip_to_result(&mut self) {
+        self.command(Command::RunTo(self.lab.read(Session::moment).time + RESULT_AFTER));
+    }
+
     pub(super) fn view_first_screen(&self, playing: bool) -> Html {
         let protocol = self.lab.read(|session| session.protocol());
         let link = |class: &'static str, fragment: String, text: String| {
@@ -33,9 +41,13 @@ impl RunPage {
         let playground = library_link(protocol, start_scene(protocol));
         let (sign, word) =
             if playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+        let (news, node, count) = self.lab.read(first_screen_news);
+        let (name, all) = (self.lab.names().of(node), self.lab.read(Session::nodes));
+        let arguments = [("node", name.into()), ("count", count.into()), ("all", all.into())];
         html! {
             <main class="welcome">
                 <h1>{ words::plain("page-first-sentence") }</h1>
+                <p role="status">{ words::say(&["page-first-", news].concat(), &arguments) }</p>
                 { link("button primary-button", tours::link(protocol), tour) }
                 { link("button", playground, words::plain("page-playground-go")) }
                 <button type="button" class="icon-button" aria-label={words::plain(word)}

@@ -1,8 +1,12 @@
 //! When the page shows the playground, and how it is loaded.
 
 use super::{Msg, RunPage, screen::Screen};
+use crate::actions::allowed::Offer;
+use crate::base::lab::NodeId;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
+use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::listings::FEATURED;
 use faultline_wasm::view_options::ViewOptions;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -30,6 +34,9 @@ impl RunPage {
         self.own_run.extent = extent.filter(|_| self.own_run.failed_for != run);
         if let Some((chunk, _)) = self.playground() {
             (chunk.follow)(&self.lab, self.view_version.epoch);
+            if let Some(answer) = (chunk.take_answer)() {
+                self.say(answer);
+            }
         } else if extent.is_some() && self.own_run.requested_for != run {
             self.own_run.requested_for = run;
             let (lab, link) = (self.lab.clone(), ctx.link().clone());
@@ -38,6 +45,12 @@ impl RunPage {
                 link.send_message(if is_loaded { Msg::PartLoaded } else { Msg::NoPlayground(run) });
             });
         }
+    }
+
+    /// Opens the playground of the run's protocol, or else of the first one.
+    pub(super) fn open_playground(&self, options: &ViewOptions) {
+        let protocol = playground::offered(&self.lab, options).unwrap_or(FEATURED[0]);
+        self.common.send.emit(open_playground(protocol));
     }
 
     /// The playground, if it is shown.
@@ -51,12 +64,23 @@ impl RunPage {
             return Some((editor.tools)(&self.lab, self.tool, &self.common.send));
         }
         let (chunk, extent) = self.playground()?;
-        (extent == Extent::Whole).then(|| (chunk.buttons)(&self.common.send))
+        (extent == Extent::Whole).then(|| (chunk.buttons)(&self.lab, &self.common.send))
+    }
+
+    /// What the protocol adds to the menu of a node, if the whole playground is shown.
+    pub(super) fn node_offers(&self) -> Option<Callback<NodeId, Vec<Offer>>> {
+        let ((chunk, extent), lab) = (self.playground()?, self.lab.clone());
+        let offers = move |node| (chunk.node_offers)(&lab, node);
+        (extent == Extent::Whole).then(|| offers.into())
     }
 
     pub(super) fn view_playground(&self, options: &ViewOptions) -> Html {
         let Some((chunk, extent)) = self.playground() else { return Html::default() };
         let (lab, send) = (&self.lab, &self.common.send);
+        // A story shows the explanation with its caption.
+        if extent == Extent::Sentences && lab.has_story() {
+            return Html::default();
+        }
         (chunk.view)(&playground::Props { lab, extent, options, details: self.details, send })
     }
 }

@@ -304,14 +304,21 @@ impl SwarmPage {
                 let next = index.saturating_add_signed(by as isize).min(SPEEDS.len() - 1);
                 self.command(Command::Tempo(self.swarm.tempo(SPEEDS[next])));
             }
-            UserAction::TurnPage(forward) => match self.swarm.turn_page(forward) {
-                Ok(true) => {}
-                Ok(false) => self.leave_story(forward),
+            UserAction::TurnPage(forward) | UserAction::TurnStory(forward) => match self
+                .swarm
+                .turn(forward)
+            {
+                Ok(false) if matches!(action, UserAction::TurnPage(_)) => self.leave_story(forward),
+                Ok(_) => {}
                 Err(error) => self.warn(error.to_string()),
             },
             UserAction::Slide(is_shown) => {
                 let command = self.common.follow_slide(is_shown, self.swarm.playing_command());
+                let plays_on = matches!(command, Some(Command::Play));
                 command.into_iter().for_each(|it| self.go_on(it, self.swarm.plays_through()));
+                if plays_on {
+                    self.swarm.rest_at_step();
+                }
             }
             UserAction::Escape if self.common.open_tab.is_none() => pass_to_host("Escape"),
             UserAction::Escape => self.common.open_tab = None,
@@ -333,22 +340,24 @@ impl SwarmPage {
                 self.shortcuts = enabled;
                 set_shortcuts_enabled(enabled);
             }
-            UserAction::Banner(Some(text)) => self.warn(text),
+            UserAction::Banner(Some(text)) | UserAction::Say(text) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             // These need single nodes, messages or events.
             UserAction::ShowDialog(Some(Dialog::Damage(_) | Dialog::Partition))
             | UserAction::DoAll(_)
             | UserAction::Select(_)
-            | UserAction::ClickNode(_)
+            | UserAction::CloseMenu
+            | UserAction::Inspect(_)
+            | UserAction::TimeOut(_)
             | UserAction::PickTool(_)
             | UserAction::Explain(_)
             | UserAction::ExplainCurrent
-            | UserAction::OpenLab
+            | UserAction::OpenPlayground
+            | UserAction::LeaveStory
             | UserAction::ShowView(_)
             | UserAction::ShowOtherRun
             | UserAction::RunReplaced
             | UserAction::PlayInstead(_)
-            | UserAction::FocusActions
             | UserAction::UseStage => {}
             UserAction::Redraw => self.painter.invalidate(),
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),

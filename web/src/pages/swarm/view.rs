@@ -13,11 +13,13 @@ use crate::dialog::menus::{self, MenuPage, Subject};
 use crate::figure;
 use crate::pages::listen::drop_file;
 use crate::pages::page::{page_class, playground_class};
-use crate::panel::story::{Story, decided_question};
-use crate::panel::story_announcer;
+use crate::reader::{announcer, story::Story};
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::{banner, start_button, tab_button};
+use crate::widgets::shared_widgets::{
+    banner, open_playground, panels_close_button, start_button, tab_button,
+};
+use faultline_lab::captions::Telling;
 use faultline_lab::swarm::{RoleCount, SwarmSide, group_digits};
 use yew::prelude::*;
 
@@ -65,22 +67,19 @@ impl SwarmPage {
         } else {
             page_class(view_options, self.details, has_story)
         };
-        let story = self.swarm.story();
-        let decided = story.as_ref().and_then(|it| decided_question(it, &self.swarm.scenario()));
         html! {
             <div class={class + " swarm"}
                 ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <Header {run} tab={ColumnTab::of(has_story)} {editable} send={send.clone()} />
-                <Story title={self.swarm.title().to_owned()} {story} {decided}
-                    playing={self.swarm.playing()} details={self.details} glossary={self.glossary}
-                    plays_through={self.swarm.plays_through()} send={send.clone()}
-                    commentary={self.swarm.commentary()} now={self.swarm.time()} />
+                { self.view_story(view_options) }
                 if has_column {
                     { self.view_column(view_options) }
                 }
                 <aside class={classes!("right-column", self.common.open_tab.map(|_| "shown"))}
-                    aria-label={words::plain("page-panels")}>{ self.view_counts(editable) }</aside>
+                    aria-label={words::plain("page-panels")}>
+                    { panels_close_button(send) }{ self.view_counts(editable) }
+                </aside>
                 <nav class="tabs" aria-label={words::plain("page-panels")}>
                     { tab(Tab::Inspector, "inspector", "page-swarm-numbers") }
                 </nav>
@@ -182,12 +181,29 @@ impl SwarmPage {
         }
     }
 
+    fn view_story(&self, options: &ViewOptions) -> Option<Html> {
+        let telling = Telling::of_swarm(&self.swarm)?;
+        let explanation = || html! { <p class="going-on">{ self.view_explanation() }</p> };
+        let story = Story {
+            title: self.swarm.title(),
+            explanation: telling.has_left().then(explanation),
+            telling,
+            names: Default::default(),
+            details: self.details,
+            offers_why: false,
+            playground: options.has_playground().then(|| open_playground(self.swarm.protocol())),
+            glossary: self.glossary,
+            send: &self.common.send,
+        };
+        Some(story.view())
+    }
+
     fn view_live_regions(&self) -> Html {
         let swarm = &self.swarm;
         html! {
             <>
                 <LiveRegion announcement={self.announcement()} />
-                { story_announcer::view(swarm.story(), swarm.commentary(), None, swarm.playing()) }
+                { announcer::view(Telling::of_swarm(swarm).as_ref()) }
             </>
         }
     }

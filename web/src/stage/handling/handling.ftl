@@ -7,15 +7,31 @@ page-magnify = Zoom in on the diagram
 page-reduce = Zoom out of the diagram
 page-show-all = Show the whole diagram
 page-put-back = Put the nodes back
-page-stroke-nothing = crosses no link
+page-stroke-nothing = separates nothing yet
+page-stroke-missed = That line didn’t separate any nodes. Draw it between them, or draw a loop around some.
 page-stroke-links = cuts { $count ->
     [one] one link
    *[other] { $count } links
 }
-page-link-cut = Cut both directions
+page-link-cut = Cut the link
 page-link-cut-one = Cut { $from } → { $to }
-page-link-heal = Heal both directions
+page-link-heal = Heal the link
 page-link-heal-one = Heal { $from } → { $to }
+
+# Menus and answers
+page-actions-more = More
+page-actions-inspect = Show state
+page-actions-catch = Catch a message
+page-actions-next = Next message
+page-here-write = Write here
+page-here-read = Read here
+page-node-cut-off = Cut off
+page-node-reconnect = Reconnect
+page-node-keys = Choose a node with the arrow keys, and press Enter.
+page-tool-done = Back to the toolbar
+page-answer-catching = The run will stop at the next message to { $node }.
+page-answer-wall = No message gets across this line. Press Heal to remove it.
+page-answer-swipe = To split the network, press Partition and then draw the line.
 
 # Partitions
 page-stroke-nodes = { $count } nodes
@@ -28,6 +44,7 @@ page-cut-off = Cut off { $count ->
 page-picked = Chosen: { $nodes }
 page-side-other = Move to the other side
 page-side-of = Move to the side of { $node }
+page-heal-between = Heal the partition between { $one } and { $other }
 page-heal-here = Heal the partition
 
 # Step by step
@@ -77,6 +94,6 @@ page-mark-client = client
 page-mark-cut-link = cut link
     .meaning = No message gets across, unless an arrow shows a direction. Click the link to repair it.
 page-mark-partition = partition
-    .meaning = The network is partitioned. No message gets across. Click the line to repair it.
+    .meaning = The network is partitioned. No message gets across.
 
 page-damage = Damage state…

@@ -6,9 +6,13 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Session, load_protocol, protocol_title};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+/// How many pictures a playground offers before *More*.
+const PICTURES_MAX: usize = 4;
 
 impl Handling {
     pub(super) fn view_menu(&self, ctx: &Context<Self>) -> Html {
@@ -41,9 +45,20 @@ impl Handling {
                 <span class="view-short">{ words::plain("page-view-menu") }</span>
             </>
         };
+        let count = if lab.has_story() { views.len() } else { views.len().min(PICTURES_MAX) };
+        let (first, more) = views.split_at(count);
         let items = html! {
             <>
-                <div hidden={views.len() < 2}>{ for views.iter().cloned().map(choice) }</div>
+                <div hidden={views.len() < 2}>
+                    <>{ for first.iter().cloned().map(choice) }</>
+                    <details hidden={more.is_empty()}
+                        open={more.iter().any(|(id, _)| *id == shown)}>
+                        <summary class="button">
+                            { words::plain("page-actions-more") }{ icon(Icon::Chevron) }
+                        </summary>
+                        <>{ for more.iter().cloned().map(choice) }</>
+                    </details>
+                </div>
                 <div><button type="button" onclick={explain}>{ words::plain(why) }</button></div>
                 { zoom::view_buttons(ctx, self.zoom) }
             </>

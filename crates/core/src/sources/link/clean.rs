@@ -6,7 +6,7 @@ use super::{
 };
 use crate::Error;
 use crate::base::typography::{find_name, is_dash};
-use crate::catalogue::protocol_catalogue::{PLAYGROUND, SANDBOX};
+use crate::catalogue::protocol_catalogue::STARTS;
 use crate::catalogue::protocol_names;
 use crate::sources::library;
 
@@ -211,7 +211,7 @@ fn replace_alias(parts: &mut [String], protocol: &str) {
     let Some(name) = protocol_names::find(protocol) else { return };
     let value = |key: &str| parts.iter().find_map(|part| part.strip_prefix(key));
     let replacement = match (name.story, value("scene="), value("s1=")) {
-        (Some(_), Some(NO_SCENE | PLAYGROUND | SANDBOX), None) => return,
+        (Some(_), Some(scene), None) if scene == NO_SCENE || STARTS.contains(&scene) => return,
         (Some(story), None, None) => library_link(name.id, story),
         _ => ["p=", name.id].concat(),
     };

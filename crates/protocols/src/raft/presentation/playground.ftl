@@ -170,11 +170,11 @@ raft-you-resized-voters = You asked { $node } to change the cluster to { $voters
 
 raft-control-servers = Servers
 raft-control-heartbeat_ms = Heartbeat
-raft-control-no-leader = There was no leader to add or remove servers. Try again once one is elected.
-raft-control-no-majority = The leader cannot reach a majority, so it cannot add or remove servers.
-raft-control-change-under-way = The previous change is not committed yet. Let the run go on, then try again.
-raft-control-leader-is-new = That was too early: a new leader must commit an entry first. Try again.
-raft-control-too-many-leave = Remove fewer servers at once: a majority must stay to commit the change.
+raft-control-no-leader = Only a leader can add or remove servers, so this change waits until one is elected.
+raft-control-no-majority = The leader cannot reach a majority, so this change waits until it can.
+raft-control-change-under-way = The previous change is not committed yet. This one follows as soon as it is.
+raft-control-leader-is-new = A new leader must commit an entry first. This change follows as soon as it has.
+raft-control-too-many-leave = This change waits until enough of the remaining servers can be reached to commit it.
 raft-control-one-at-a-time = Without joint consensus, servers join and leave one at a time.
 
 raft-button-write = Write x = { $value } at { $node }

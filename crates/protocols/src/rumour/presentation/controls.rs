@@ -30,14 +30,19 @@ pub(super) fn origin(now: &Now<'_>) -> NodeId {
     now.notes(&[note::BEGINS]).first().map_or(NodeId(0), |told| told.node)
 }
 
-pub(super) fn buttons(now: &Now<'_>) -> Vec<Button> {
+/// Once the rumour is over, *Tell* starts a new one, unless the reader picks a site that missed it.
+pub(super) fn buttons(now: &Now<'_>, is_over: bool) -> Vec<Button> {
     let sites: Vec<NodeId> = (0..site_count(now)).map(NodeId).collect();
     let is_unaware = |site| now.memory(site).is_some_and(|it| it.state() == State::Susceptible);
-    let listener = now.around.target_among(&[those(&sites, &is_unaware), sites].concat());
     let origin = origin(now);
-    let tell = Button::request::<Rumour>(Phrase::new("tell"), listener, Request {});
+    let starts_afresh = is_over && !now.around.selected.is_some_and(is_unaware);
+    let is_preferred = |site| if starts_afresh { site == origin } else { is_unaware(site) };
+    let listener = now.around.target_among(&[those(&sites, &is_preferred), sites].concat());
+    let label = Phrase::new(if starts_afresh { "tell-afresh" } else { "tell" });
+    let mut tell = Button::request::<Rumour>(label, listener, Request {});
+    tell.starts_afresh = starts_afresh;
     let mut buttons = vec![tell];
-    if !is_absent(now, origin) {
+    if now.last_note(&[note::BEGINS]).is_some() && !is_absent(now, origin) {
         buttons.push(crash_or_restart(now.around, origin));
     }
     buttons

@@ -2,7 +2,7 @@
 
 ## Spreading
 
-rumour-says-untold = No node knows the rumour yet. There is nothing to spread until a client tells one of them.
+rumour-says-untold = No node knows the rumour yet. Press “Tell” to start it, or click the node that should hear it first.
     .concept = rumour-mongering
 rumour-says-told = { $node } has started to spread the rumour. It heard the news from a client.
     .short = told by a client
@@ -57,7 +57,7 @@ rumour-says-counts-down = All { $sites } nodes know the rumour. { $node } cannot
     } “Knew it”.
     .short = counted { $count }, stops at { $k }
     .concept = rumour-mongering
-rumour-says-over = All { $sites } nodes know the rumour. They have stopped spreading it, so go back to an earlier moment to interfere.
+rumour-says-over = All { $sites } nodes know the rumour. They have stopped spreading it, and “Tell” starts a new one.
     .concept = rumour-mongering
 rumour-says-died-out = The rumour died out without reaching { $nodes }. Nobody is spreading it any more, or keeps track of who was missed.
     .short = missed the rumour
@@ -199,6 +199,8 @@ rumour-control-none-runs = None of the nodes that would stay is running. Restart
 
 rumour-button-tell = Tell { $node } the rumour
     .short = Tell
+rumour-button-tell-afresh = Tell { $node } a new rumour
+    .short = Tell
 rumour-button-crash = Crash { $node }, the source
     .short = Crash the source
 rumour-button-restart = Restart { $node }
@@ -219,7 +221,7 @@ rumour-goal-cross-partition = Get the rumour to a node that was cut off
 rumour-changed-nodes = The rumour now has to reach { $value } nodes. Every node that hears it passes it on, so { $vs_before ->
         [below] halving the group saves
        *[above] doubling the group adds
-    } only a round or two. Start again, and watch how fast it spreads.
+    } only a round or two. Watch how many rounds it takes.
 rumour-changed-fanout = Each node now gossips with { $value ->
         [one] one random partner
        *[other] { $value } random partners
@@ -252,4 +254,4 @@ rumour-changed-loss = { $value ->
                 [below] and faster than before
                *[above] only more slowly
             }.
-    } Start again to watch it from the beginning.
+    } Watch how many rounds it takes.

@@ -62,7 +62,8 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     sentences.extend(network_trouble(now.around, &epidemic.sites));
     sentences.push(stopping_rule(now));
     sentences.extend(useless_contact(now));
-    Playground::new(sentences, controls(now), buttons(now), &goals(now, &epidemic))
+    let is_over = epidemic.has_begun() && (epidemic.unaware.is_empty() || !epidemic.is_alive);
+    Playground::new(sentences, controls(now), buttons(now, is_over), &goals(now, &epidemic))
 }
 
 fn has_outlived_origin(now: &Now<'_>, epidemic: &Epidemic) -> bool {

@@ -109,6 +109,7 @@ fn rounds(moment: &Moment<'_>) -> Bars {
     };
     let columns = (0..=last.div_ceil(step)).map(column).collect();
     let mut bars = Bars::new(Phrase::new("known-by-round"), columns);
+    bars.step = step;
     bars.axis_min = (moment.members.len() - absent_nodes(moment).len()) as u64;
     bars
 }

@@ -1,0 +1,70 @@
+//! What a press of a button does besides its input: it may start a new run, and it is answered in
+//! words if nothing else shows its effect.
+
+use super::circumstances::RunAt;
+use super::control_changes::keeping_settings;
+use super::wording::say;
+use crate::run::event_text::EventFormatter;
+use crate::{Input, NodeId, Scenario, Session};
+use faultline_kernel::illustration::Phrase;
+use faultline_sim::internal::Intervention;
+use faultline_sim::{Condition, EventKind, Record};
+
+/// A run in which nothing has happened yet, with the settings of this one, and the inputs that give
+/// it the faults of this moment. A reader may have prepared those for the next attempt.
+#[must_use]
+pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
+    let mut empty = Scenario { open_us: None, ..session.branch_as_scenario() };
+    empty.inputs.clear();
+    empty.disks.clear();
+    let (network, absent) = (session.branch_run().play.network(), session.absent_nodes());
+    let is_present = |node: &NodeId| !absent.contains(node);
+    let mut sides = session.sides_as_cut();
+    sides.iter_mut().for_each(|side| side.retain(is_present));
+    sides.retain(|side| !side.is_empty());
+    let mut faults = Vec::from_iter((sides.len() > 1).then(|| Input::cut(&sides)));
+    let cuts = network.cuts().iter().filter(|(from, to)| is_present(from) && is_present(to));
+    faults.extend(cuts.map(|&(from, to)| Input::CutLink { from, to, both: false }));
+    let nodes = (0..).map(NodeId).take(session.nodes()).filter(is_present);
+    faults.extend(nodes.filter_map(|node| match session.simulated_condition(node) {
+        Condition::Up => None,
+        Condition::Down => Some(Input::Crash { node }),
+        Condition::Paused => Some(Input::Pause { node }),
+    }));
+    faults.extend(session.is_step_by_step().then_some(Input::STEP_BY_STEP));
+    (keeping_settings(session, &empty).unwrap_or(empty), faults)
+}
+
+impl RunAt<'_> {
+    /// What has become of the input of a button that the reader has just pressed, unless the graph
+    /// shows it, as a crash or as a message. `first` is the first event since the last picture.
+    pub(super) fn answer_to_press(self, first: u32) -> Option<String> {
+        use EventKind::{Answer, NoEffect, Note};
+        let (run, events) = (&self.play.run, first..self.moment.events);
+        let (last, record) =
+            (run.inputs()[..self.world.inputs_done()].last()?, run.log().get(first)?);
+        if last.after.is_none() || last.at != record.time {
+            return None;
+        }
+        let kind_of = |event: &u32| run.log().get(*event).map(Record::kind);
+        let latest = |kind| events.clone().rfind(|event| kind_of(event) == Some(kind));
+        let formatter = EventFormatter { about: self.play.protocol.about, play: self.play };
+        let text = |event| self.without_client_id(event).or(Some(formatter.row(event)?.text));
+        let node = match last.input.decode() {
+            Intervention::Request { node, .. } => node,
+            Intervention::Fire { node, .. } if record.kind() == NoEffect => node,
+            Intervention::Fire { .. } | Intervention::Bandwidth { .. } => return text(first),
+            _ => return None,
+        };
+        let about_node = |id| Some(say(self.play, "press", &Phrase::new(id).with("node", node)));
+        match self.world.condition(node) {
+            Condition::Down => about_node("node-is-down"),
+            Condition::Paused => about_node("node-is-paused"),
+            Condition::Up if record.kind() == NoEffect => about_node("timer-is-off"),
+            Condition::Up if self.world.flights().any(|flight| flight.sent_by >= first) => None,
+            Condition::Up => {
+                latest(Note).or(latest(Answer)).map_or_else(|| about_node("is-unanswered"), text)
+            }
+        }
+    }
+}

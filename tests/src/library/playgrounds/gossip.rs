@@ -1,0 +1,65 @@
+//! In the playground of gossip, the reader says when and where a rumour starts.
+
+use crate::library::pictures::go_to;
+use crate::support::random_commands::open;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::course::Progress;
+use faultline_lab::playground::{buttons_at, fresh_start, start_scene, with_size};
+use faultline_lab::{Command, Condition, Input, Scenario, Session, library_scenario};
+
+const SOURCE: NodeId = NodeId(7);
+
+fn start() -> Scenario {
+    library_scenario("rumour", start_scene("rumour")).expect("it is in the library")
+}
+
+fn act(session: &mut Session, inputs: Vec<Input>) {
+    session.apply(Command::InterveneAll(inputs)).expect("they are possible");
+}
+
+fn spreaders(session: &Session) -> Vec<NodeId> {
+    let nodes = session.scene().nodes.into_iter();
+    nodes.filter(|node| node.role.id == "infective").map(|node| node.id).collect()
+}
+
+fn told() -> Session {
+    let mut session = open(&start());
+    go_to(&mut session, Time(100_000));
+    assert_eq!(spreaders(&session), []);
+    let tell = buttons_at(&session, SOURCE).remove(0);
+    act(&mut session, vec![tell.input]);
+    assert_eq!((spreaders(&session), tell.starts_afresh), (vec![SOURCE], false));
+    session
+}
+
+#[test]
+fn any_node_can_be_the_source_whose_crash_earns_the_goal() {
+    let mut session = told();
+    go_to(&mut session, Time(300_000));
+    act(&mut session, vec![Input::Crash { node: SOURCE }]);
+    go_to(&mut session, Time(2_000_000));
+    assert!(Progress::default().note_goal(&session, "lose-origin"));
+}
+
+#[test]
+fn a_new_rumour_starts_at_the_same_source_and_meets_the_same_faults() {
+    let (mut session, side) = (told(), Vec::from_iter((0..15).map(NodeId)));
+    go_to(&mut session, Time(2_000_000));
+    let cut = Input::cut(std::slice::from_ref(&side));
+    act(&mut session, vec![cut, Input::Crash { node: NodeId(2) }]);
+    let tell = session.narration().expect("it is told").buttons.remove(0);
+    assert!(tell.starts_afresh);
+    let (scenario, faults) = fresh_start(&session);
+    let mut again = open(&scenario);
+    act(&mut again, [faults, vec![tell.input]].concat());
+    assert_eq!((spreaders(&again), &again.scene().sides[0]), (vec![SOURCE], &side));
+    assert_eq!(again.scene().nodes[2].condition, Condition::Down);
+}
+
+#[test]
+fn a_swarm_does_not_wait_for_a_button_that_it_lacks() {
+    for scenario in [start(), told().scenario()] {
+        let inputs = with_size(&scenario, 10_000).expect("it is allowed").inputs;
+        assert!(matches!(&inputs[..], [only] if matches!(only.input, Input::Request { .. })));
+    }
+}

@@ -1,0 +1,80 @@
+//! Every button and every slider has an effect that the reader can see, or says why it has none.
+
+use super::check_each;
+use crate::library::pictures::go_to;
+use crate::support::random_commands::open;
+use faultline_kernel::Time;
+use faultline_lab::playground::{ControlChange, Follower, explain_change, start_scene};
+use faultline_lab::{Command, Input, Session, library_scenario};
+
+fn started(protocol: &str) -> Session {
+    let mut session = open(&library_scenario(protocol, start_scene(protocol)).expect(protocol));
+    go_to(&mut session, Time(200_000));
+    session
+}
+
+/// Presses a button, and returns whether the reader sees or reads anything new.
+fn is_answered(session: &mut Session, input: &Input) -> bool {
+    let mut follower = Follower::default();
+    let mut look = |session: &mut Session| {
+        let explanation = follower.follow(session).and_then(|it| it.explanation);
+        (explanation.map(|sentence| sentence.text), session.scene().messages.len())
+    };
+    let before = look(session);
+    session.apply(Command::Intervene(input.clone())).expect("a button offers what is possible");
+    let has_effect = look(session) != before;
+    let answer = follower.take_answer();
+    if let Some(answer) = &answer {
+        println!("{}: {answer}", session.protocol());
+    }
+    has_effect || answer.is_some_and(|text| text.contains(' '))
+}
+
+#[test]
+fn a_button_is_answered_even_if_its_node_is_busy_cut_off_paused_or_down() {
+    check_each(|start| {
+        let mut problems = Vec::new();
+        for button in started(&start.protocol).narration().expect("it is told").buttons {
+            // The graph itself shows a crash and a restart.
+            let (Input::Request { node, .. } | Input::Fire { node, .. }) = button.input else {
+                continue;
+            };
+            let faults = [Input::cut(&[vec![node]]), Input::Pause { node }, Input::Crash { node }];
+            for fault in [None].into_iter().chain(faults.map(Some)) {
+                let mut session = started(&start.protocol);
+                if let Some(fault) = fault.clone() {
+                    session.apply(Command::Intervene(fault)).expect("the node exists");
+                }
+                if !(0..3).all(|_| is_answered(&mut session, &button.input)) {
+                    problems.push(format!("nothing answers {} after {fault:?}", button.id));
+                }
+            }
+        }
+        problems
+    });
+}
+
+#[test]
+fn a_slider_that_is_moved_to_either_end_says_what_has_changed_or_why_nothing_has() {
+    check_each(|start| {
+        let mut problems = Vec::new();
+        for control in started(&start.protocol).controls() {
+            let ends = [control.row.min, control.row.max];
+            for value in ends.into_iter().filter(|end| *end != control.row.value) {
+                let mut session = started(&start.protocol);
+                match session.control_change(&control, value) {
+                    Ok(ControlChange::Scenario(scenario)) => session = open(&scenario),
+                    Ok(ControlChange::Inputs(inputs)) => {
+                        session.apply(Command::InterveneAll(inputs)).expect("they are possible");
+                    }
+                    Err(reason) if reason.to_string().contains(' ') => continue,
+                    Err(_) => {}
+                }
+                if explain_change(&session, &control).is_none() {
+                    problems.push(format!("{} jumps back from {value}", control.id));
+                }
+            }
+        }
+        problems
+    });
+}
