@@ -209,7 +209,7 @@ test("a host is told of answers, tasks and progress, and gives the record back",
   await ask("load", { link: "p=rumour&scene=ten-thousand" });
   await frame.locator(".swarm").waitFor();
   assert.equal(await bar(frame).count(), 0);
-  for (let step = 1; step < 4; step += 1) await button(frame, "Continue").click();
+  for (let step = 1; step < 4; step += 1) await frame.locator("[data-state=ready]").click();
   await button(frame, "Yes, every one").click();
   await told("it.type === 'answer' && it.story === 'rumour/ten-thousand'");
   assert.deepEqual([...first.pageErrors, ...pageErrors], []);

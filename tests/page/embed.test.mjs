@@ -122,7 +122,7 @@ slowTest("a question and its answers are in sight where it is asked", async (t) 
     const asked = { query: "embed=1&controls=play&speed=1", panels: "", scene: "leader-cut-off" };
     const { user, frame } = await openEmbedded(t, { ...asked, width, height });
     const answers = user.scope.locator("[aria-current=step] .answer:enabled");
-    const next = user.scope.locator(".story-continue:not([aria-disabled])");
+    const next = user.scope.locator(".story-continue[data-state=ready]");
     for (;;) {
       await next.or(answers).first().waitFor();
       if (await answers.count() > 0) break;

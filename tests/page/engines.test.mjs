@@ -26,7 +26,7 @@ const nodeLabels = () =>
 async function goToTheQuestion(tab) {
   await tab.until(() => {
     const isAsked = document.querySelector(".current .answer:enabled") !== null;
-    if (!isAsked) document.querySelector(".story-continue:not([aria-disabled])")?.click();
+    if (!isAsked) document.querySelector(".story-continue[data-state=ready]")?.click();
     return isAsked;
   });
 }

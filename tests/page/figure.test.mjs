@@ -192,11 +192,10 @@ for (const viewport of [...atNight({ width: 1920, height: 1080 }), { width: 1024
     const user = await PageUser.open(t, browser, await servePage(t), options);
     const { page } = user;
     await user.press("Present");
-    // Between two steps, the caption is already that of the second.
-    const [before, step] = [await caption(page).innerText(), page.locator("[aria-current=step]")];
-    assert.equal(await step.count(), 0);
+    // Between two steps, the caption is still that of the first.
+    const before = await caption(page).locator(".dimmed").innerText();
     await page.keyboard.press("PageDown");
-    await step.filter({ hasText: before }).waitFor();
+    assert.notEqual(await caption(page).locator(".current:not(.dimmed)").innerText(), before);
     await user.waitUntilStill();
     const { labels, captionSize, controls } = await page.evaluate(() => {
       const all = (selector) => [...document.querySelectorAll(selector)];

@@ -66,6 +66,10 @@ async function doHomework(page) {
     await link(page, "Go on").click();
   }
   const refusal = page.getByText("not available while graded homework is open");
+  await button(page, "Continue").press("Enter");
+  await page.locator(".question:focus").waitFor();
+  await page.locator(".step-ring").last().click();
+  await page.getByText("Answer this question before you go on.").waitFor();
   await button(page, "It will").press("PageDown");
   await refusal.waitFor();
   assert.equal(await page.getByText(/^(Ask|Can this break\?)$/).locator("visible=true").count(), 0);

@@ -20,10 +20,9 @@ function covered(element) {
   }).map((text) => text.textContent);
 }
 
-test("between two steps the story tells what has happened, and not what will", async (t) => {
+test("between two steps the last caption stays, dimmed, and none comes early", async (t) => {
   const { page, pageErrors } = await open(t, "p=raft&scene=first-leader&t=178000");
-  assert.match(await page.locator(".commentary").innerText(), /n4 .*becomes the leader/);
-  assert.doesNotMatch(await page.locator(".story-steps").innerText(), /Each server waited/);
+  assert.match(await page.locator(".current.dimmed").innerText(), /Each server waited/);
   const showsSummary = () => page.locator(".story-head p").evaluate((it) => it.clientHeight > 1);
   assert.equal(await showsSummary(), false);
   await page.getByRole("slider", { name: "Timeline" }).press("Home");

@@ -4,11 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
-import { PageUser, storyProgress } from "./page-object.mjs";
+import { AT_REST, PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
-
-const READY = ".story-continue:not([aria-disabled])";
 
 /** Presses a key until the live region announces a text that matches. */
 async function pressUntilAnnounced(user, key, pattern) {
@@ -90,7 +88,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
     const { page, page: { keyboard } } = user;
     const [step, main] = [".story .current", ".story-continue"].map((it) => page.locator(it));
     const answers = step.locator(".answer:enabled");
-    const stop = () => answers.or(page.locator(READY)).first().waitFor();
+    const stop = () => answers.or(page.locator(AT_REST)).first().waitFor();
     await stop();
     await tabTo(main);
     let [steps, questions] = [0, 0];
@@ -102,9 +100,9 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
       steps += 1;
       if (!(await answers.count())) continue;
       await assertHeard(page, step.locator(".question-text"));
-      // The button leads to the question. On a small page the question takes its place.
-      if (await main.isVisible()) await keyboard.press("Enter");
-      await step.locator(".question:focus").waitFor();
+      // The answers come before the button. On a small page the question takes its place.
+      if (await main.isVisible()) await tabTo(answers, "Shift+Tab");
+      else await step.locator(".question:focus").waitFor();
       await tabTo(answers);
       await keyboard.press("Enter");
       await assertHeard(page, step.locator(".verdict"));
@@ -142,7 +140,7 @@ slowTest("a control that goes leaves the focus nearby", async (t) => {
   const { page } = user;
   const focused = () => page.evaluate(() =>
     document.activeElement.ariaLabel ?? document.activeElement.textContent.slice(0, 30));
-  await page.locator(READY).waitFor();
+  await page.locator(AT_REST).waitFor();
   await user.node("n2").press("Enter");
   await page.locator(".actions").getByRole("button", { name: "Crash" }).press("Enter");
   await page.keyboard.press("Escape");
@@ -150,7 +148,7 @@ slowTest("a control that goes leaves the focus nearby", async (t) => {
   await user.button("Undo").press("Enter");
   assert.equal(await focused(), "Redo");
   await page.keyboard.press("Enter");
-  await page.locator(".to-story").press("Enter");
+  await user.button("Back to the story").press("Enter");
   assert.equal(await focused(), "Continue");
   await user.button("Share").press("Enter");
   await page.getByRole("dialog").waitFor();

@@ -37,8 +37,11 @@ test("a script whose check fails plays from a link or a file, and names the line
     .getByText(new RegExp(`^A check fails in line ${line} of this script: .*follower`));
   await button(page, "Continue").click();
   await page.locator(".story .current").getByText("B leads.").waitFor();
-  await failure(4).waitFor();
+  const [banner, tools] = await Promise.all([failure(4), page.locator(".tools")]
+    .map((part) => part.boundingBox()));
+  assert.ok(banner.y >= tools.y + tools.height, "the banner covers no tool");
   await button(page, "Share").click();
+  await page.getByRole("dialog").getByText(/^A check fails in line 4/).waitFor();
   const { hash } = new URL(await page.getByRole("dialog").getByRole("textbox").inputValue());
   await page.goto(`${site}?figure=1${hash}`);
   await failure(4).waitFor();

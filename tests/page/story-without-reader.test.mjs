@@ -60,7 +60,7 @@ test("a loop plays the whole story again and again, and can be paused", async (t
     assert.ok(await playUntil("Your turn."));
     assert.ok(await playUntil("Your turn.", false), "it begins again");
   }
-  assert.equal(await frame.locator(".story-continue:not([aria-disabled])").innerText(), "Pause");
+  assert.equal(await frame.locator(".story-continue").innerText(), "Pause");
   await press(".story-continue");
   assert.equal(await playUntil("The answer is"), false);
   assert.deepEqual(pageErrors, []);

@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
-import { PageUser, hasStepsAhead, scenarioFragment, storyProgress } from "./page-object.mjs";
+import {
+  AT_REST, PageUser, hasStepsAhead, scenarioFragment, storyProgress,
+} from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** A page with its story, as a first visitor sees it. */
@@ -14,7 +16,7 @@ async function open(t, options = {}) {
   const current = steps.locator("[aria-current=step]");
   /** Waits until the run has stopped and there is something to press. */
   const stopped = async () => {
-    const button = steps.locator(".story-continue:not([aria-disabled]), .answer:enabled").first();
+    const button = steps.locator(`${AT_REST}, .answer:enabled`).first();
     await button.waitFor();
     return (await current.innerText()).trim();
   };
@@ -43,7 +45,7 @@ for (const [width, height, embed] of SIZES) {
       const answer = current.locator(".answer:enabled").first();
       if (await answer.isVisible()) {
         const asked = await user.seconds();
-        assert.equal(await steps.locator(".story-continue").isDisabled(), true);
+        assert.equal(await steps.locator(".story-continue").textContent(), "Show the answer");
         await user.page.keyboard.press("l");
         await user.waitForRedraw();
         assert.equal(await user.seconds(), asked, "no key shows the answer");
@@ -99,14 +101,34 @@ slowTest("a verdict that comes together with the next step stands above it", asy
 });
 
 test("an intervention leaves the story, and one press leads back", async (t) => {
-  const { user, stopped } = await open(t);
-  const text = await stopped();
+  const { user, stopped } = await open(t, { fragment: "p=raft&scene=figure-8-lost" });
+  const [text, positions] = [await stopped(), await user.nodePositions()];
   const at = await user.seconds();
+  const place = await user.button("Continue").boundingBox();
   await user.actOnNode("n1", "Crash");
+  await user.page.locator(".current").getByText(/You have changed this run. n1 crashes/).waitFor();
+  assert.deepEqual(await user.button("Back to the story").boundingBox(), place);
+  await user.page.locator(".current .explanation strong").waitFor();
+  assert.deepEqual(await user.nodePositions(), positions);
   await user.press("Back to the story");
   await user.button("Continue").waitFor();
   assert.deepEqual([await user.seconds(), await stopped()], [at, text]);
-  assert.deepEqual(await user.nodesInRole("crashed"), []);
+  assert.deepEqual(await user.nodesInRole("crashed"), ["n5"]);
+});
+
+test("a second press of Continue arrives at once, and a mark jumps to its step", async (t) => {
+  const options = { fragment: "p=raft&scene=figure-8-lost&t=56000", query: "speed=0.0001" };
+  const { user, steps, current } = await open(t, options);
+  await user.press("Continue");
+  await steps.locator(".dimmed").getByText(/^Five servers keep/).waitFor();
+  await user.press("Continue");
+  await steps.locator(".current:not(.dimmed)").getByText(/is the leader of term 4/).waitFor();
+  await user.page.locator(".step-ring").nth(4).click();
+  assert.equal((await storyProgress(steps)).step, 5);
+  await user.press("Show the answer");
+  await user.press("Continue");
+  await current.getByText("The answer is “Yes”.").waitFor();
+  assert.deepEqual(user.pageErrors, []);
 });
 
 test("a task waits for the reader, says what is missing, and what it shows", async (t) => {

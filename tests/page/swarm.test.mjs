@@ -207,7 +207,7 @@ test("the story of a swarm waits, asks what the counts answer, and leads on", as
     await waitForClock(page, `Cycle ${cycle}`);
     await page.getByRole("img", { name: `Cycle ${cycle}.` }).waitFor();
   }
-  assert.ok(await page.getByRole("button", { name: "Continue" }).isDisabled(), "it asks");
+  assert.ok(await page.getByRole("button", { name: "Show the answer" }).isVisible(), "it asks");
   await press(page, "Yes, every one");
   await page.locator(".story").getByText("The answer is “No, some never do”.").waitFor();
   assert.match(await page.locator(".current").textContent(), /will never hear it/);

@@ -22,7 +22,7 @@ async function open(t, address = "", options = {}) {
     const before = await card.innerText();
     await act();
     await page.waitForFunction((before) =>
-      (document.querySelector(".tour .current[aria-current]")?.innerText ?? before) !== before,
+      (document.querySelector(".tour .current:not(.dimmed)")?.innerText ?? before) !== before,
     before);
   };
   const has = async (selector) => (await page.locator(selector).count()) > 0;
@@ -30,7 +30,7 @@ async function open(t, address = "", options = {}) {
   const goOn = async (press = (page, selector) => page.locator(selector).first().click()) => {
     const asks = await has(".tour .answer:enabled");
     await changed(() => press(page, asks ? ".tour .answer" : MAIN));
-    if (asks) await page.locator(".tour-verdict").waitFor();
+    if (asks) await page.locator(".tour .decided").waitFor();
   };
   return { page, pageErrors, site, card, changed, has, goOn };
 }
@@ -93,10 +93,10 @@ for (const [tour, input] of [...BY_DAY, ...AT_NIGHT]) {
     const median = words[words.length >> 1];
     t.diagnostic(`${words.length} steps; words: median ${median}, most ${words.at(-1)}`);
     assert.ok(words.length > 20 && median <= 80, `${words}`);
-    assert.equal(await page.locator(".tour-ways button").count(), 3);
+    assert.equal(await page.locator(".tour-ways button").count(), 2);
     assert.equal(await page.locator(".tour-chapters .icon").count(), 5);
     assert.deepEqual(await axeViolations(page), []);
-    await press(page, ".tour-ways .primary-button");
+    await press(page, MAIN);
     await page.locator(".with-playground").waitFor();
     assert.equal(await page.locator(`.header-bar ${link}`).count(), 0, "it is finished");
     assert.deepEqual(pageErrors, []);
@@ -188,10 +188,10 @@ test("a task can be solved in a frame that otherwise only shows runs", async (t)
 
 test("a frame shows one chapter, and a wrong link says what is wrong", async (t) => {
   const address = "?embed=1#tour=gossip&chapter=4";
-  const { page, site, card, has, goOn } = await open(t, address);
+  const { page, site, card, goOn } = await open(t, address);
   const first = await card.innerText();
   assert.equal(await page.locator(".tour-chapters li").count(), 1);
-  while (await has(`${MAIN}.primary-button`)) await goOn();
+  while (await page.locator(MAIN).innerText() !== "Go to the start") await goOn();
   await goOn();
   assert.equal(await card.innerText(), first);
   assert.equal(await page.evaluate(() => localStorage.getItem("faultline-tour-rumour")), null);

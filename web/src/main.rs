@@ -14,6 +14,7 @@ mod concepts;
 mod opening;
 mod views;
 mod stage;
+mod reader;
 mod panel;
 mod code;
 mod playground;

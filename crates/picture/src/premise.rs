@@ -103,9 +103,10 @@ pub(crate) fn stands_alone(run: &ShownRun<'_>) -> bool {
     run.direction.steps.is_empty() && run.direction.remark.is_none()
 }
 
-/// Whether the reader sees the settings at the controls of a playground.
+/// Whether the reader sees the settings at the controls of a playground. A story that its reader
+/// has changed keeps its line, so that no node moves.
 pub(crate) fn is_at_controls(run: &ShownRun<'_>) -> bool {
-    run.direction.remark.is_some() && run.direction.position.is_none()
+    run.direction.remark.is_some() && run.direction.steps.is_empty()
 }
 
 fn font_for(stage: Rect) -> Font {

@@ -33,7 +33,7 @@ async function openFromDisk(t, folder) {
 async function answerNo(page) {
   const frame = page.frameLocator("iframe").first();
   await page.locator("fault-line").first().evaluate((lab) => lab.setSpeed(1));
-  const [next, answers] = [".story-continue:not([aria-disabled])", ".answer:enabled"]
+  const [next, answers] = [".story-continue[data-state=ready]", ".answer:enabled"]
     .map((it) => frame.locator(it));
   for (;;) {
     await next.or(answers).first().waitFor();

@@ -105,7 +105,7 @@ export async function followStory(scope, title) {
   const step = scope.locator('.story [aria-current="step"]');
   const first = await step.textContent();
   const later = step.filter({ hasNotText: first });
-  const next = scope.getByRole("button", { name: "Continue", disabled: false });
+  const next = scope.locator(".story-continue[data-state=ready]");
   // A run that a host has loaded stands before its first step, and needs two clicks.
   for (let clicks = 0; clicks < 3 && await later.count() === 0; clicks += 1) {
     await next.click();

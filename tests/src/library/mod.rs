@@ -34,6 +34,8 @@ mod stories_in_motion;
 #[cfg(not(feature = "selection"))]
 mod story_editor;
 mod tasks;
+#[cfg(not(feature = "selection"))]
+mod telling;
 mod thumbnails;
 #[cfg(not(feature = "selection"))]
 mod tours;

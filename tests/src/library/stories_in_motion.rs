@@ -94,7 +94,7 @@ fn a_film_has_only_the_texts_of_its_author() {
             _ => break,
         }
     }
-    assert!(captioned > 1, "a caption is shown on the way to its step");
+    assert_eq!(captioned, 1, "a caption is shown only at its step");
 }
 
 #[test]

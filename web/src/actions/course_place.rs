@@ -94,8 +94,8 @@ pub(crate) fn withholds(action: &UserAction, waits_for_answer: bool) -> bool {
         UserAction::ShowDialog(Some(Dialog::Share | Dialog::ShareAs(_)))
         | UserAction::OpenTab(Some(Tab::Story)) => is_graded(),
         UserAction::Ask(Some(_)) => !offers_solver(),
-        // A clicker leaves an open question to the run.
-        UserAction::TurnPage(true) => waits_for_answer && is_graded(),
+        // These leave an open question to the run.
+        UserAction::TurnPage(true) | UserAction::TurnStory(true) => waits_for_answer && is_graded(),
         _ => false,
     }
 }

@@ -149,7 +149,6 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
         _ => {}
     }
     match (key.as_str(), event.shift_key()) {
-        ("ContextMenu", _) | ("F10", true) => return Some(UserAction::FocusActions),
         ("Home", false) => return Some(UserAction::Do(Command::Start)),
         ("End", false) => return Some(UserAction::Do(Command::End)),
         _ => {}
@@ -165,8 +164,8 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
         (" ", false) if !takes_space => Some(UserAction::PlayOrPause),
         ("arrowright", false) if !takes_arrows => Some(UserAction::Do(Command::StepForward)),
         ("arrowleft", false) if !takes_arrows => Some(UserAction::Do(Command::StepBack)),
-        ("n", false) => Some(UserAction::Do(Command::Continue)),
-        ("n", true) => Some(UserAction::Do(Command::PreviousStep)),
+        ("n", false) => Some(UserAction::TurnStory(true)),
+        ("n", true) => Some(UserAction::TurnStory(false)),
         ("k", false) => Some(UserAction::PlayOrPause),
         ("l", false) => Some(UserAction::Do(Command::StepForward)),
         ("j", false) => Some(UserAction::Do(Command::StepBack)),
@@ -174,7 +173,6 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
         ("j", true) => Some(UserAction::Do(Command::PreviousMark)),
         (",", false) => Some(UserAction::ChangeSpeed(-1)),
         (".", false) => Some(UserAction::ChangeSpeed(1)),
-        ("m", false) => Some(UserAction::FocusActions),
         ("w", false) => Some(UserAction::ExplainCurrent),
         ("?", _) => Some(UserAction::ShowDialog(Some(Dialog::Help))),
         _ => None,

@@ -1,9 +1,5 @@
 # A run as a figure in a course page.
 
-page-figure-caption = Caption
-page-figure-back = Back
-page-figure-position = { $step } of { $count }
-page-figure-next = Next
 page-figure-again = Start again
 page-figure-open = Open in Faultline
 page-figure-click = Click a node to crash it or restart it.

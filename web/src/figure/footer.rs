@@ -1,6 +1,5 @@
 //! The caption and the row of controls, for a run, for a swarm and for the preview in *Share*.
 
-use super::caption::{Telling, Told};
 use super::projector::Projector;
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
@@ -12,11 +11,12 @@ use crate::browser::mount_page;
 use crate::browser::page_url::{self, ShownControls, ViewOptions};
 use crate::diagram::svg_element::set;
 use crate::opening::script_player::failed_check_in;
+use crate::reader::{Layout, Reader};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::play_button;
-use crate::widgets::shared_widgets::scroll_story_to;
-use faultline_lab::drawing;
+use faultline_lab::captions::Telling;
 use faultline_lab::words::in_english;
+use faultline_lab::{Step, drawing};
 use faultline_wasm::view_options::chosen_sliders;
 use std::sync::Once;
 use web_sys::Element;
@@ -26,7 +26,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub(crate) struct Parts {
     pub(crate) title: String,
-    pub(crate) told: Option<Told>,
+    pub(crate) telling: Option<Telling>,
     /// What is said about a run that follows no story, in place of a caption.
     pub(crate) explanation: Option<Html>,
     pub(crate) playing: bool,
@@ -88,18 +88,6 @@ pub(crate) struct Props {
 /// The caption and the controls.
 #[component]
 pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
-    let caption = use_node_ref();
-    let shown_text = use_mut_ref(|| None);
-    use_effect({
-        let caption = caption.clone();
-        move || {
-            let Some(caption) = caption.cast::<Element>() else { return };
-            let text = caption.text_content();
-            if shown_text.replace(text.clone()) != text {
-                show_new_caption(&caption);
-            }
-        }
-    });
     // A slider may replace the scenario, so it is remembered when the run opens.
     let start = use_memo(parts.run, |_| parts.scenario.emit(()));
     let failure = use_memo(parts.run, |_| failed_check_in((*start).as_ref()?));
@@ -108,38 +96,34 @@ pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
         move |_: MouseEvent| start.iter().for_each(|start| send.emit(open_again(start.clone())))
     };
     let steps = (*start).as_ref().map_or(&[][..], |start| &start.steps);
-    let story = parts.told.as_ref().and_then(|told| Telling::new(told, steps, parts.playing));
-    let is_told = story.is_some() && parts.explanation.is_none();
-    let text = parts.explanation.clone().or_else(|| Some(story.as_ref()?.caption(&parts.send)));
     let again = words::plain("page-figure-again");
-    html! {
-        <footer class={classes!("figure-footer", is_told.then_some("of-story"))}>
-            <h1 class="visually-hidden">{ &parts.title }</h1>
-            <section class="figure-caption" ref={caption} tabindex="0"
-                aria-label={words::plain("page-figure-caption")}>
-                { text }
-            </section>
-            { story.as_ref().map(Telling::space) }
-            <div class="figure-controls" hidden={options.controls == ShownControls::None}
-                role="group" aria-label={words::plain("page-transport")}>
-                { play_button(&parts.send, parts.playing) }
-                { story.as_ref().map(|story| story.buttons(&parts.send, options.reduced_motion)) }
-                if options.controls == ShownControls::Full {
-                    { parts.timeline.clone() }
-                }
-                if options.has_tools() {
-                    <div class="figure-experiments">
-                        { parts.buttons.clone() }{ parts.sliders.emit(sliders.clone()) }
-                    </div>
-                }
-                if options.is_figure() {
-                    <button type="button" class="round-button start-again" title={again.clone()}
-                        aria-label={again} onclick={start_again}>
-                        { icon(Icon::Again) }
-                    </button>
-                    { link_to_page(&parts.fragment) }
-                }
+    let after_buttons = html! { <>
+        if options.controls == ShownControls::Full {
+            { parts.timeline.clone() }
+        }
+        if options.has_tools() {
+            <div class="figure-experiments">
+                { parts.buttons.clone() }{ parts.sliders.emit(sliders.clone()) }
             </div>
+        }
+        if options.is_figure() {
+            <button type="button" class="round-button start-again" title={again.clone()}
+                aria-label={again} onclick={start_again}>
+                { icon(Icon::Again) }
+            </button>
+            { link_to_page(&parts.fragment) }
+        }
+    </> };
+    html! {
+        <footer class={classes!("figure-footer", parts.telling.is_some().then_some("of-story"))}>
+            <h1 class="visually-hidden">{ &parts.title }</h1>
+            <Reader layout={Layout::Figure} telling={parts.telling.clone()}
+                explanation={parts.explanation.clone()} send={parts.send.clone()}
+                around_buttons={[play_button(&parts.send, parts.playing), after_buttons]}
+                hides_controls={options.controls == ShownControls::None} />
+            if parts.telling.is_some() {
+                { view_caption_space(steps) }
+            }
             if let Some(failure) = &*failure {
                 <p class="figure-failure" role="alert">{ failure }</p>
             }
@@ -157,11 +141,14 @@ fn open_again(start: Scenario) -> UserAction {
     }
 }
 
-/// A caption that is too long starts at its top, unless that would hide what the story waits for.
-fn show_new_caption(caption: &Element) {
-    caption.set_scroll_top(0);
-    let awaited = ".question:has(.answer:enabled), .exercise .verdict:not([hidden])";
-    scroll_story_to(caption.query_selector(awaited).ok().flatten());
+/// An invisible box as high as the longest caption, so that the picture keeps its size.
+fn view_caption_space(steps: &[Step]) -> Html {
+    let text = |step: &Step| words::translated(&step.text).to_owned();
+    html! {
+        <div class="caption-space" aria-hidden="true">
+            { for steps.iter().map(|step| html! { <p data-text={text(step)} /> }) }
+        </div>
+    }
 }
 
 /// Opens the run in a tab of its own. Its address is written only when the reader is about to use

@@ -3,7 +3,6 @@
 //!
 //! All of it is a chunk of the program. This file is the border: the first load calls nothing else.
 
-pub(crate) mod caption;
 pub(crate) mod footer;
 pub(crate) mod of_run;
 mod projector;

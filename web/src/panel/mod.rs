@@ -1,4 +1,4 @@
-//! The panels beside the diagram: the story, the inspector, lists, and the forms of the settings.
+//! The panels beside the diagram: the inspector, lists, and the forms of the settings.
 //! A panel sends actions, and never knows a dialog or the page that it is on.
 
 pub(crate) mod side_panels;
@@ -15,10 +15,7 @@ pub(crate) mod setting_field;
 pub(crate) mod settings;
 mod settings_navigation;
 pub(crate) mod side_effects;
-pub(crate) mod story;
-pub(crate) mod story_announcer;
 mod story_editor;
-pub(crate) mod task;
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::EventRow;

@@ -4,13 +4,14 @@
 use super::drafts::{self, OpenDraft};
 use super::field::{Change, Field, Report};
 use super::moments::Moments;
-use super::{Props, examples, opening, picture_actions, remarks};
-use crate::actions::user_actions::{Tool, UserAction};
+use super::{Props, examples, opening, picture_actions, remarks, view};
+use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, NodeId, Session, Time};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::script_link::UNPLAYABLE;
 use crate::opening::local_files;
+use crate::reader::position;
 use faultline_lab::script::{self, Remark, RemarkKind};
 use gloo::timers::callback::{Interval, Timeout};
 use std::cell::RefCell;
@@ -34,7 +35,7 @@ pub(super) struct Editor {
     pub(super) draft: OpenDraft,
     /// The cursor's line. It is 0 until a new script has been played.
     line: usize,
-    pub(super) moments: Moments,
+    moments: Moments,
     remarks: Vec<Remark>,
     /// The most serious of the remarks that are shown.
     pub(super) problem: Option<Remark>,
@@ -70,11 +71,9 @@ pub(super) enum Msg {
     Paused,
     Follow,
     Intervene(Vec<Input>),
-    Click(Tool, NodeId),
+    TimeOut(NodeId),
     Undo,
     Redo,
-    /// Goes to the next stop, or else the last one.
-    Turn(bool),
     PlayOrPause,
     GoToLine(usize),
     Choose(String),
@@ -85,19 +84,16 @@ pub(super) enum Msg {
 }
 
 /// See [`super::ScriptEditorChunk::takes`].
-pub(super) fn takes(action: &UserAction, tool: Option<Tool>) -> bool {
-    let msg = match (action, tool) {
-        (UserAction::Do(Command::Intervene(input)), _) => Msg::Intervene(vec![input.clone()]),
-        (UserAction::Do(Command::InterveneAll(inputs)) | UserAction::DoAll(inputs), _) => {
+pub(super) fn takes(action: &UserAction) -> bool {
+    let msg = match action {
+        UserAction::Do(Command::Intervene(input)) => Msg::Intervene(vec![input.clone()]),
+        UserAction::Do(Command::InterveneAll(inputs)) | UserAction::DoAll(inputs) => {
             Msg::Intervene(inputs.clone())
         }
-        (UserAction::ClickNode(node), Some(tool)) if tool != Tool::Cut => Msg::Click(tool, *node),
-        (UserAction::Do(Command::Undo), _) => Msg::Undo,
-        (UserAction::Do(Command::Redo), _) => Msg::Redo,
-        (UserAction::Do(Command::Continue), _) => Msg::Turn(true),
-        (UserAction::Do(Command::PreviousStep), _) => Msg::Turn(false),
-        (UserAction::TurnPage(forward), _) => Msg::Turn(*forward),
-        (UserAction::PlayOrPause, _) => Msg::PlayOrPause,
+        UserAction::TimeOut(node) => Msg::TimeOut(*node),
+        UserAction::Do(Command::Undo) => Msg::Undo,
+        UserAction::Do(Command::Redo) => Msg::Redo,
+        UserAction::PlayOrPause => Msg::PlayOrPause,
         _ => return false,
     };
     OPEN.with_borrow(Callback::clone).emit(msg);
@@ -145,12 +141,11 @@ impl Component for Editor {
                 let lines: Result<Vec<String>, _> = inputs.iter().map(line).collect();
                 self.add(lines.map(|lines| lines.join("\n")));
             }
-            Msg::Click(tool, node) => {
-                self.add(lab.read(|it| picture_actions::line_of_click(it, &text, tool, node)));
+            Msg::TimeOut(node) => {
+                self.add(lab.read(|it| picture_actions::line_of_timeout(it, &text, node)));
             }
             Msg::Undo => self.with_field(|field| field.undo()),
             Msg::Redo => self.with_field(|field| field.redo()),
-            Msg::Turn(forward) => self.turn(ctx, forward),
             Msg::PlayOrPause => self.play_or_pause(ctx),
             Msg::GoToLine(line) => {
                 self.with_field(|field| field.move_to(line));
@@ -182,7 +177,7 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        html! { <>{ self.view_text(ctx) }{ self.view_caption(ctx) }{ self.view_controls(ctx) }</> }
+        html! { <>{ self.view_text(ctx) }{ view::preview(ctx) }</> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -249,7 +244,7 @@ impl Editor {
             send.emit(UserAction::RunReplaced);
         }
         if self.line == 0 {
-            let first_stop = || self.moments.line_at(*self.moments.stops.first()?);
+            let first_stop = || self.moments.line_at(self.moments.span?.0);
             let is_new = *self.draft.text == *examples::blank();
             self.line = error.or(is_new.then_some(2)).or_else(first_stop).unwrap_or(1);
             self.with_field(|field| field.move_to(self.line));
@@ -325,35 +320,27 @@ impl Editor {
             return false;
         }
         self.point_at(now);
-        if let Some(end) = self.moments.stops.last().filter(|end| now > **end) {
-            self.seek(ctx, Some(*end));
+        if let Some((_, end)) = self.moments.span.filter(|(_, end)| now > *end) {
+            self.seek(ctx, Some(end));
+        }
+        if let Some(telling) = ctx.props().lab.telling().filter(|telling| telling.is_current) {
+            let spoken = [position("page-figure-position", &telling), telling.captions.join(" ")];
+            self.notice.take_if(|notice| !matches!(notice, Notice::NotLoaded(_)));
+            self.notice.get_or_insert(Notice::Spoken(spoken.join(": ")));
         }
         true
-    }
-
-    fn turn(&mut self, ctx: &Context<Self>, forward: bool) {
-        let lab = &ctx.props().lab;
-        let Some(stop) = self.moments.stop_from(lab.read(Session::moment).time, forward) else {
-            return;
-        };
-        self.point_at(stop);
-        self.seek(ctx, Some(stop));
-        let caption = lab.story().and_then(|mut story| Some(story.steps.pop()?.text));
-        let spoken = [self.position(stop), caption.unwrap_or_default()].join(": ");
-        self.notice.take_if(|notice| !matches!(notice, Notice::NotLoaded(_)));
-        self.notice.get_or_insert(Notice::Spoken(spoken));
     }
 
     /// At the end of the script it plays from the beginning.
     fn play_or_pause(&mut self, ctx: &Context<Self>) {
         let Props { lab, send, .. } = ctx.props();
         let (playing, now) = lab.read(|session| (session.playing(), session.moment().time));
-        if playing || self.moments.stops.is_empty() {
+        if playing || self.moments.span.is_none() {
             return send.emit(UserAction::Do(Command::Pause));
         }
         if lab.read(Session::waits_for_answer) {
             self.notice = Some(Notice::Refusal(words::plain("page-script-answer-first")));
-        } else if self.moments.stop_from(now, true).is_none() {
+        } else if self.moments.span.is_some_and(|(_, end)| now >= end) {
             self.seek(ctx, self.moments.time_of(1));
         }
         send.emit(UserAction::Do(Command::Play));
@@ -363,7 +350,7 @@ impl Editor {
     fn add(&mut self, line: Result<String, &str>) {
         let end = self.moments.end_of_action(self.line);
         let error = self.remarks.iter().find(|remark| remark.kind == RemarkKind::Error);
-        let error = error.filter(|error| error.line <= self.line || self.moments.stops.is_empty());
+        let error = error.filter(|error| error.line <= self.line || self.moments.span.is_none());
         self.notice = Some(match (error, line) {
             (Some(error), _) => {
                 Notice::Refusal(words::say("page-script-fix-first", &[("line", error.line.into())]))

@@ -7,8 +7,8 @@ use faultline_lab::script::{LineKind, OutlineLine, Played};
 #[derive(Default)]
 pub(super) struct Moments {
     lines: Vec<PlayedLine>,
-    /// Where *Back* and *Next* stop: at the steps of the story, or without one after each action.
-    pub(super) stops: Vec<Time>,
+    /// The first and the last moment of the story, or without one those of the lines.
+    pub(super) span: Option<(Time, Time)>,
 }
 
 struct PlayedLine {
@@ -26,13 +26,12 @@ impl Moments {
             PlayedLine { number: line.number, at: line.at, is_told }
         });
         let lines: Vec<PlayedLine> = lines.collect();
-        let steps = played.scenario.iter().flat_map(|scenario| &scenario.steps);
-        let mut stops: Vec<Time> = steps.map(|step| step.at_us).collect();
-        if stops.is_empty() {
-            stops.extend(lines.iter().map(|line| line.at));
-            stops.dedup();
-        }
-        Self { lines, stops }
+        let steps = played.scenario.as_ref().map_or(&[][..], |scenario| &scenario.steps);
+        let of_story = steps.first().zip(steps.last()).map(|(first, last)| {
+            (first.at_us, last.question.as_ref().map_or(last.at_us, |it| it.decided_at()))
+        });
+        let of_lines = lines.first().zip(lines.last()).map(|(first, last)| (first.at, last.at));
+        Self { lines, span: of_story.or(of_lines) }
     }
 
     /// The moment of a line, or of the last one before it that was played.
@@ -53,17 +52,6 @@ impl Moments {
         let rest = &self.lines[self.index_of(line)..];
         let belongs = |pair: &&[PlayedLine]| pair[1].is_told || pair[1].at == pair[0].at;
         rest.get(rest.windows(2).take_while(belongs).count()).map_or(line, |last| last.number)
-    }
-
-    /// How many stops the run has reached at this time.
-    pub(super) fn reached(&self, time: Time) -> usize {
-        self.stops.partition_point(|stop| *stop <= time)
-    }
-
-    /// The next stop after a time, or else the last one before it.
-    pub(super) fn stop_from(&self, time: Time, forward: bool) -> Option<Time> {
-        let mut stops = self.stops.iter().copied();
-        if forward { stops.find(|stop| *stop > time) } else { stops.rfind(|stop| *stop < time) }
     }
 
     fn index_of(&self, line: usize) -> usize {

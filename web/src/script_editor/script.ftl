@@ -30,12 +30,7 @@ page-script-no-timer = No timer is running at this node.
 page-script-fix-first = Correct line { $line } first.
 page-script-answer-first = Answer the question to play on, or press Next.
 
-page-script-caption = Caption
 page-script-no-caption = Start a line with > to write a caption. It appears here.
-page-script-controls = Steps and publishing
-page-script-back = Back
-page-script-next = Next
-page-script-position = { $step } of { $count }
 page-script-picture = Picture
 page-script-strip = Strip
 page-script-gif = GIF

@@ -4,13 +4,11 @@ use super::editor::{Editor, Msg, Notice};
 use super::examples::{self, Examples};
 use super::{Props, drafts, remarks};
 use crate::actions::user_actions::{Dialog, ShareAs, UserAction};
-use crate::base::lab::{Session, Time, protocol_title};
+use crate::base::lab::protocol_title;
 use crate::base::words;
-use crate::browser::loader;
 use crate::dialog::manual;
-use crate::glossary::marked;
 use crate::opening::scenario_loading::loading_text;
-use crate::panel::story::view_question;
+use crate::reader::{Layout, Reader};
 use crate::widgets::icons::{Icon, icon, icon_of_path};
 use yew::prelude::*;
 
@@ -35,7 +33,7 @@ impl Editor {
                 <div class="script-field" ref={self.host.clone()}></div>
                 <div class="script-status" role="status">{ self.view_status(ctx) }</div>
                 <div class="script-links">
-                    if !loader::is_single_file() {
+                    if manual::is_there() {
                         <a class="text-button" href={manual::SCRIPTS} target="_blank"
                             rel="noopener">
                             { words::plain("page-script-manual") }
@@ -102,81 +100,38 @@ impl Editor {
             </>
         }
     }
+}
 
-    /// The caption of this moment. One that the run has left behind recedes.
-    pub(super) fn view_caption(&self, ctx: &Context<Self>) -> Html {
-        let Props { lab, send, .. } = ctx.props();
-        let now = lab.read(Session::moment).time;
-        let content = match lab.story() {
-            None => html! {
-                <p class="script-advice">{ words::plain("page-script-no-caption") }</p>
-            },
-            Some(story) => {
-                let current = story.steps.iter().zip(&story.moments).rfind(|(_, at)| **at <= now);
-                let step = current.map(|(step, at)| {
-                    let question = step.question.iter().map(|it| view_question(send, &story, it));
-                    html! {
-                        <div class={(*at < now).then_some("secondary-text")}>
-                            <p>{ marked(&step.text) }</p>
-                            <>{ for question }</>
-                            if let Some(task) = &step.exercise {
-                                <p class="question-text">{ marked(&task.text) }</p>
-                            }
-                        </div>
-                    }
-                });
-                step.unwrap_or_default()
-            }
-        };
-        let name = words::plain("page-script-caption");
-        let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
-        let class = classes!("script-caption", asks.then_some("with-question"));
-        html! { <section {class} aria-label={name} tabindex="0">{ content }</section> }
-    }
-
-    pub(super) fn view_controls(&self, ctx: &Context<Self>) -> Html {
-        let Props { lab, playing, send, .. } = ctx.props();
-        let now = lab.read(Session::moment).time;
-        // They are never `disabled`, which would take the focus from them.
-        let turn = |forward: bool, class: &'static str, word: &str| {
-            let is_idle = self.moments.stop_from(now, forward).is_none();
-            html! {
-                <button type="button" {class} aria-disabled={is_idle.then_some("true")}
-                    onclick={ctx.link().callback(move |_| Msg::Turn(forward))}>
-                    { icon(Icon::Chevron) }{ words::plain(word) }
-                </button>
-            }
-        };
-        let export = |(form, word, path): (ShareAs, &str, &'static str)| {
-            let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
-            html! {
-                <button type="button" class="quiet-button" aria-haspopup="dialog" {onclick}>
-                    { icon_of_path(path) }{ words::plain(word) }
-                </button>
-            }
-        };
-        let (sign, word) =
-            if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+/// The story as its reader will see it, with the buttons that play and publish it.
+pub(super) fn preview(ctx: &Context<Editor>) -> Html {
+    let Props { lab, playing, send, .. } = ctx.props();
+    let export = |(form, word, path): (ShareAs, &str, &'static str)| {
+        let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
         html! {
-            <section class="script-controls" aria-label={words::plain("page-script-controls")}>
-                <div class="script-steps">
-                    { turn(false, "script-back", "page-script-back") }
-                    <span class="script-position">{ self.position(now) }</span>
-                    { turn(true, "script-next", "page-script-next") }
-                    <button type="button" class="quiet-button script-play"
-                        onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
-                        { icon(sign) }{ words::plain(word) }
-                    </button>
-                </div>
-                <div class="script-exports">{ for EXPORTS.into_iter().map(export) }</div>
-            </section>
+            <button type="button" class="quiet-button" aria-haspopup="dialog" {onclick}>
+                { icon_of_path(path) }{ words::plain(word) }
+            </button>
         }
-    }
-
-    /// Such as “2 of 3”.
-    pub(super) fn position(&self, time: Time) -> String {
-        let (step, count) = (self.moments.reached(time), self.moments.stops.len());
-        words::say("page-script-position", &[("step", step.into()), ("count", count.into())])
+    };
+    let (sign, word) =
+        if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+    let after_buttons = html! { <>
+        <button type="button" class="quiet-button script-play"
+            onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
+            { icon(sign) }{ words::plain(word) }
+        </button>
+        <div class="script-exports">{ for EXPORTS.into_iter().map(export) }</div>
+    </> };
+    let telling = lab.telling();
+    let advice =
+        || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
+    let explanation = telling.is_none().then(advice);
+    let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
+    html! {
+        <div class={classes!("script-preview", asks.then_some("with-question"))}>
+            <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
+                around_buttons={[Html::default(), after_buttons]} />
+        </div>
     }
 }
 

@@ -1,8 +1,9 @@
 //! The page's access to the lab: one session and one diagram, shared by all parts of the page.
 
 mod restarts;
+mod story;
 
-use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft, StoryPhase, StoryView};
+use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft};
 use crate::base::node_names::NodeNames;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
@@ -44,8 +45,12 @@ struct LabState {
     restarts: RefCell<restarts::Restarts>,
     /// Whether the last change to the run was made by the reader, and not by a link or a host.
     is_readers_work: Cell<bool>,
+    /// Whether the story stays beside a run that its reader has changed.
+    keeps_story: Cell<bool>,
     /// Whether the run or its presentation has a change that the address does not have yet.
     has_change: Cell<bool>,
+    /// The share of its speed at which the run plays while the reader reaches for a message.
+    pace: Cell<f64>,
     painter: RefCell<Option<Painter>>,
     after_drawing: RefCell<Option<Callback<()>>>,
 }
@@ -83,7 +88,9 @@ impl LabHandle {
             shows_changed: Cell::new(false),
             restarts: RefCell::default(),
             is_readers_work: Cell::new(false),
+            keeps_story: Cell::new(false),
             has_change: Cell::new(false),
+            pace: Cell::new(1.0),
             painter: RefCell::new(None),
             after_drawing: RefCell::new(None),
         }))
@@ -126,6 +133,7 @@ impl LabHandle {
     fn note_intervention(&self, command: &Command) {
         if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
             self.0.is_readers_work.set(true);
+            self.keep_story_if_followed();
             self.0.restarts.borrow_mut().undone.clear();
         }
     }
@@ -144,11 +152,6 @@ impl LabHandle {
     /// Sends the commands that the view options ask for when the page opens.
     pub(crate) fn start(&self, options: &ViewOptions, through: bool) -> Result<(), String> {
         self.0.session.borrow_mut().start(options, through)
-    }
-
-    /// Sends the commands for a key of a clicker. Returns whether the story had any use for it.
-    pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
-        self.0.session.borrow_mut().turn_page(forward)
     }
 
     /// Lets a handler of the embedding interface turn a request of the host into commands.
@@ -173,11 +176,6 @@ impl LabHandle {
     pub(crate) fn set_view(&self, id: &str) {
         self.0.has_change.set(true);
         self.0.session.borrow_mut().set_focus(id);
-    }
-
-    /// Sets whether a story has only its captions, as in a figure.
-    pub(crate) fn show_only_captions(&self, only_captions: bool) {
-        faultline_lab::captions::show_only(&mut self.0.session.borrow_mut(), only_captions);
     }
 
     /// Tells the views which node is selected.
@@ -224,6 +222,7 @@ impl LabHandle {
         self.0.earlier.take();
         self.0.restarts.take();
         self.0.is_readers_work.set(false);
+        self.0.keeps_story.set(false);
         self.0.has_change.set(false);
         self.0.shows_changed.set(false);
         self.clear_picture();
@@ -256,16 +255,6 @@ impl LabHandle {
         self.0.shows_changed.set(!self.0.shows_changed.get());
         self.clear_picture();
         true
-    }
-
-    /// The story of the run, or of the run as it was before its settings were changed.
-    pub(crate) fn story(&self) -> Option<StoryView> {
-        let left = |session: &Session| {
-            let story = session.story()?;
-            Some(StoryView { state: StoryPhase::Left(true), ..story })
-        };
-        let earlier = self.0.earlier.borrow();
-        self.read(Session::story).or_else(|| earlier.as_ref().and_then(left))
     }
 
     /// The story to be written on: that of the run, or of the run as it was.
@@ -303,12 +292,20 @@ impl LabHandle {
         if seeking {
             session.work(EVENTS_PER_FRAME);
         }
-        session.tick(elapsed_ms) || seeking
+        let pace = self.0.pace.get();
+        pace > 0.0 && session.tick(elapsed_ms * pace) || seeking
     }
 
     /// Advances the run by whole steps, for a reader who wants no motion.
     pub(crate) fn advance_in_steps(&self, elapsed_ms: f64) {
-        self.0.session.borrow_mut().tick_in_steps(elapsed_ms);
+        if self.0.pace.get() >= 1.0 {
+            self.0.session.borrow_mut().tick_in_steps(elapsed_ms);
+        }
+    }
+
+    /// Slows a playing run to this share of its speed. At 0 it stands, but is not paused.
+    pub(crate) fn set_pace(&self, pace: f64) {
+        self.0.pace.set(pace);
     }
 
     /// Sets the painter of the diagram.

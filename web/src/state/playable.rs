@@ -1,16 +1,29 @@
 //! What a run of events and a swarm have in common for the page that plays them.
 
 use crate::base::lab::{Command, Session, Tempo, Time};
+use crate::browser::page_url;
 use faultline_lab::Error;
 use faultline_lab::swarm::SwarmSession;
 use faultline_wasm::view_options::ViewOptions;
 
-/// A session of either kind. The first four methods are its own.
+/// A session of either kind. The first six methods are its own.
 pub(crate) trait Playable {
     fn apply(&mut self, command: Command) -> Result<(), Error>;
     fn play_through(&mut self) -> Result<(), Error>;
     fn opening_command(&self) -> Option<Command>;
     fn rest_at_step(&mut self);
+    fn turn_page(&mut self, forward: bool) -> Result<bool, Error>;
+    fn playing(&self) -> bool;
+
+    /// Goes on or back in the story, and returns whether it has anything in that direction. With
+    /// reduced motion, the run arrives at once.
+    fn turn(&mut self, forward: bool) -> Result<bool, Error> {
+        let is_used = self.turn_page(forward)?;
+        if is_used && forward && self.playing() && page_url::view_options().reduced_motion {
+            self.turn_page(true)?;
+        }
+        Ok(is_used)
+    }
 
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     fn go_on(&mut self, command: Command, through: bool) -> Result<(), String> {
@@ -57,6 +70,14 @@ impl Playable for Session {
     fn rest_at_step(&mut self) {
         Session::rest_at_step(self);
     }
+
+    fn turn_page(&mut self, forward: bool) -> Result<bool, Error> {
+        Session::turn_page(self, forward)
+    }
+
+    fn playing(&self) -> bool {
+        Session::playing(self)
+    }
 }
 
 impl Playable for SwarmSession {
@@ -74,5 +95,13 @@ impl Playable for SwarmSession {
 
     fn rest_at_step(&mut self) {
         SwarmSession::rest_at_step(self);
+    }
+
+    fn turn_page(&mut self, forward: bool) -> Result<bool, Error> {
+        SwarmSession::turn_page(self, forward)
+    }
+
+    fn playing(&self) -> bool {
+        SwarmSession::playing(self)
     }
 }

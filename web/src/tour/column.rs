@@ -1,34 +1,29 @@
 //! The column of a tour: its chapters, the caption or the recap, and the buttons.
 
-use super::caption::Caption;
 use super::contents::{Tour, reach, starts_over};
 use super::record::{self, Record};
 use super::{Props, moves, share};
 use crate::actions::course_place::offers_solver;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, Tempo};
+use crate::base::lab::{Command, TaskState, Tempo};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
+use crate::reader::{Button, Layout, Reader};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::captions::{ReaderState, Telling};
 use yew::prelude::*;
 
-/// At this speed, the way to the next caption takes one frame.
+/// At this speed, the outcome of a task takes one frame.
 const WITHOUT_MOTION: Tempo = Tempo::Fixed(100.0);
 
 #[component]
 pub(super) fn Column(props: &Props) -> Html {
     let Props { place, lab, send, .. } = props.clone();
-    let (tour, caption) = (Tour::of(place), lab.read(Caption::of));
-    // The stage is rendered after this, and has to know.
-    lab.show_only_captions(true);
-    use_effect_with((), {
-        let lab = lab.clone();
-        move |()| move || lab.show_only_captions(false)
-    });
+    let (tour, telling) = (Tour::of(place), lab.telling());
     use_effect_with(opened_runs(), {
         let lab = lab.clone();
         move |_| {
@@ -38,35 +33,20 @@ pub(super) fn Column(props: &Props) -> Html {
             }
         }
     });
-    let at = caption.as_ref().map(|it| (it.step(), it.ends_script(), it.has_skipped_question()));
-    use_effect_with((opened_runs(), at), {
-        let send = send.clone();
-        move |_| {
-            let Some((step, ends_script, has_skipped_question)) = at else { return };
+    let at = telling.as_ref().map(|it| (it.step(), it.story.steps.len() == it.story.moments.len()));
+    use_effect_with((opened_runs(), at), move |_| {
+        if let Some((step, ends_script)) = at {
             record::keep(TourPlace { step, ..place }, ends_script);
-            if has_skipped_question {
-                // That asks it, and the run waits.
-                send.emit(UserAction::Do(Command::Play));
-            }
         }
     });
-    let Some(caption) = caption else { return Html::default() };
+    let Some(telling) = telling else { return Html::default() };
     let is_recap = place.script == tour.recap();
-    let ends_frame = caption.ends_script() && place.script + 1 == reach(place).end;
-    let (content, main_button) = match (is_recap, ends_frame) {
-        (true, _) => (view_recap(props), Html::default()),
-        (false, true) => (caption.view(place, &send), view_again_button(props)),
-        (false, false) => (caption.view(place, &send), caption.view_main_button(place, &send)),
-    };
     html! { <>
         <section class={classes!("story", "tour", is_recap.then_some("recap"))}
             aria-label={tour.title()}>
             <h2>{ tour.title() }</h2>
             { view_chapters(props, tour) }
-            <div class="tour-card">{ content }</div>
-            <div class="story-controls">
-                { view_back_button(props, &caption, is_recap) }{ main_button }
-            </div>
+            { view_reader(props, telling, is_recap) }
             if props.shares {
                 { share::view(place, &send) }
             }
@@ -77,6 +57,47 @@ pub(super) fn Column(props: &Props) -> Html {
             </div>
         }
     </> }
+}
+
+fn view_reader(props: &Props, mut telling: Telling, is_recap: bool) -> Html {
+    let Props { place, send, .. } = props.clone();
+    // What a goal lacks is said in the words of the protocol, which a beginner does not know yet.
+    if let Some(task) = &mut telling.task {
+        task.interventions_left = None;
+        if task.state != TaskState::Done {
+            task.explanation.clear();
+        }
+    }
+    let new_run = html! {
+        if telling.step() == 0 && starts_over(place) {
+            <p class="tour-new-run">{ words::plain("page-tour-new-run") }</p>
+        }
+    };
+    let recap = is_recap.then(|| view_recap(&std::mem::take(&mut telling.captions), &send));
+    let onward = onward(place, telling.state, is_recap);
+    html! {
+        <Reader layout={Layout::Tour} {telling} {onward} {send}
+            has_previous={place.script > reach(place).start}
+            around_caption={[new_run, recap.unwrap_or_default()]} />
+    }
+}
+
+/// The main button at the end of a script. A chapter in a frame can only be read again.
+fn onward(place: TourPlace, state: ReaderState, is_recap: bool) -> Button {
+    let (reach, next) = (reach(place), TourPlace { script: place.script + 1, ..place });
+    let go_on = |id| Button::new(id, UserAction::TurnStory(true));
+    if is_recap {
+        Button::new("page-playground", open_playground(place.protocol))
+    } else if next.script == reach.end {
+        let start = moves::request(TourPlace { script: reach.start, step: 0, ..place });
+        Button::new("page-start", UserAction::Request(start))
+    } else if state == ReaderState::Task {
+        go_on("page-tour-skip")
+    } else if starts_over(next) {
+        go_on("page-tour-next-run")
+    } else {
+        go_on("page-story-continue")
+    }
 }
 
 fn view_chapters(Props { place, send, .. }: &Props, tour: Tour) -> Html {
@@ -105,51 +126,19 @@ fn view_chapters(Props { place, send, .. }: &Props, tour: Tour) -> Html {
     html! { <ol class="tour-chapters" aria-label={name}>{ for items }</ol> }
 }
 
-/// The lines of the recap's caption, and the three ways on.
-fn view_recap(Props { place, lab, send, .. }: &Props) -> Html {
-    let story = lab.story();
-    let lines = story
-        .iter()
-        .flat_map(|story| &story.steps)
-        .flat_map(|it| it.text.split_inclusive(['.', '。']));
-    let playground = open_playground(place.protocol);
+/// The sentences of the recap's caption as a list, and the ways on other than the playground.
+fn view_recap(captions: &[String], send: &Callback<UserAction>) -> Html {
+    let lines = captions.iter().flat_map(|text| text.split_inclusive(['.', '。']));
     let ask = offers_solver().then(|| UserAction::Ask(Some(String::new())));
-    let way = |class: &'static str, word: &str, action: UserAction| {
+    let way = |word: &str, action: UserAction| {
         let onclick = send.reform(move |_: MouseEvent| action.clone());
-        html! { <button type="button" {class} {onclick}>{ words::plain(word) }</button> }
+        html! { <button type="button" {onclick}>{ words::plain(word) }</button> }
     };
-    html! {
-        <>
-            <div class="current" aria-current="step">
-                <ul>{ for lines.map(|line| html! { <li>{ marked(line.trim()) }</li> }) }</ul>
-            </div>
-            <div class="tour-ways">
-                { way("primary-button story-continue", "page-tour-playground", playground) }
-                { way("", "page-tour-stories", UserAction::ShowDialog(Some(Dialog::Library))) }
-                <>{ for ask.map(|ask| way("", "page-tour-ask", ask)) }</>
-            </div>
-        </>
-    }
-}
-
-fn view_back_button(Props { place, send, .. }: &Props, caption: &Caption, is_recap: bool) -> Html {
-    let is_at_start = caption.begins_script() && place.script == reach(*place).start && !is_recap;
-    let action = if is_at_start { UserAction::Redraw } else { UserAction::TurnPage(false) };
-    html! {
-        <button type="button" class="story-back" aria-disabled={is_at_start.then_some("true")}
-            onclick={send.reform(move |_| action.clone())}>
-            { icon(Icon::Chevron) }{ words::plain("page-story-back") }
-        </button>
-    }
-}
-
-/// A chapter in a frame ends with this.
-fn view_again_button(Props { place, send, .. }: &Props) -> Html {
-    let request = moves::request(TourPlace { script: reach(*place).start, step: 0, ..*place });
-    html! {
-        <button type="button" class="story-continue"
-            onclick={send.reform(move |_| UserAction::Request(request.clone()))}>
-            { words::plain("page-start") }
-        </button>
-    }
+    html! { <>
+        <ul>{ for lines.map(|line| html! { <li>{ marked(line.trim()) }</li> }) }</ul>
+        <div class="tour-ways">
+            { way("page-tour-stories", UserAction::ShowDialog(Some(Dialog::Library))) }
+            { ask.map(|ask| way("page-tour-ask", ask)) }
+        </div>
+    </> }
 }

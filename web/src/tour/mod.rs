@@ -2,7 +2,6 @@
 //!
 //! All of it is the chunk `tour`. This file is the border: the first load calls nothing else.
 
-mod caption;
 mod column;
 mod contents;
 mod moves;

@@ -4,7 +4,6 @@ page-tour-read = (read)
 page-tour-skip = Skip this task
 page-tour-new-run = A new run begins
 page-tour-next-run = Start a new run
-page-tour-playground = Open the playground
 page-tour-stories = More stories
 page-tour-ask = Ask a question
 page-tour-link = Link to the tour

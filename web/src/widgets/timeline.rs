@@ -1,5 +1,6 @@
 //! The timeline: a slider with lanes for the branches and marks for the milestones.
 
+use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, MarkLevel, Session, StoryView, Time};
 use crate::base::words;
@@ -8,6 +9,7 @@ use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::shared_widgets::milestone_class;
+use faultline_lab::captions;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,7 +21,9 @@ const LANES_MAX: usize = 3;
 /// Marks are so far apart that at most this many fit on the timeline.
 const MARKS_MAX: u64 = 14;
 /// A click this near to a mark, in pixels, goes to its moment.
-const MARK_REACH: f64 = 8.0;
+const MARK_REACH: f64 = 12.0;
+/// A pointer that has moved this many pixels drags the playhead, and no longer clicks.
+const DRAG_PIXELS: u32 = 4;
 /// How far an arrow key moves the playhead, as a share of the timeline.
 const ARROW_KEY_SHARE: f64 = 0.02;
 
@@ -30,6 +34,14 @@ pub(crate) struct Props {
     pub(crate) view_version: ViewVersion,
     pub(crate) playback_refs: PlaybackRefs,
     pub(crate) send: Callback<UserAction>,
+}
+
+/// The state of the pointer on the timeline.
+#[derive(Clone, Copy)]
+enum Press {
+    Up,
+    DownAt(i32),
+    Dragging,
 }
 
 /// The time at the right end, in microseconds. With a story it is the story's end. Otherwise it is
@@ -57,7 +69,7 @@ pub(crate) fn percent(time: Time, horizon: u64) -> String {
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
     let track = use_node_ref();
-    let dragging = use_mut_ref(|| false);
+    let press = use_mut_ref(|| Press::Up);
     let (lanes, horizon, now, end, steps) = props.lab.read(|session| {
         (
             branch_lanes(&session.branches()),
@@ -68,26 +80,29 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         )
     });
     let marks = lanes.first().map(|lane| few_marks(&lane.marks, horizon)).unwrap_or_default();
-    let marked: Vec<Time> = marks.iter().map(|mark| mark.1).collect();
+    // A story shows its steps, and under *Details* the milestones.
+    let marked: Vec<Time> = match &steps {
+        Some(story) if props.lab.read(captions::are_shown_alone) => story.moments.clone(),
+        _ => marks.iter().map(|mark| mark.1).collect(),
+    };
     let seek = {
-        let (track, send) = (track.clone(), props.send.clone());
+        let (track, lab, send) = (track.clone(), props.lab.clone(), props.send.clone());
         move |event: &PointerEvent, reach: f64| {
             let Some(track) = track.cast::<Element>() else { return };
             let time = (share_of_width(event, &track) * horizon as f64) as u64;
             let reach = reach * horizon as f64 / f64::from(track.client_width().max(1));
             let near = marked.iter().min_by_key(|mark| mark.0.abs_diff(time));
             let near = near.filter(|mark| mark.0.abs_diff(time) < reach as u64);
-            let time = near.copied().unwrap_or(Time(time));
-            send.emit(UserAction::Do(Command::SeekTime(time)));
+            go_to(near.copied().unwrap_or(Time(time)), &lab, &send);
         }
     };
     let onpointerdown = {
-        let (dragging, seek, track) = (dragging.clone(), seek.clone(), track.clone());
+        let (press, seek, track) = (press.clone(), seek.clone(), track.clone());
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
                 return;
             }
-            *dragging.borrow_mut() = true;
+            press.replace(Press::DownAt(event.client_x()));
             if let Some(track) = track.cast::<Element>() {
                 // Fails only if the pointer is already gone.
                 let _ = track.set_pointer_capture(event.pointer_id());
@@ -96,14 +111,20 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         })
     };
     let onpointermove = {
-        let dragging = dragging.clone();
+        let press = press.clone();
         Callback::from(move |event: PointerEvent| {
-            if *dragging.borrow() {
+            let drags = match *press.borrow() {
+                Press::Up => false,
+                Press::DownAt(x) => x.abs_diff(event.client_x()) >= DRAG_PIXELS,
+                Press::Dragging => true,
+            };
+            if drags {
+                press.replace(Press::Dragging);
                 seek(&event, 0.0);
             }
         })
     };
-    let stop = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+    let stop = Callback::from(move |_: PointerEvent| *press.borrow_mut() = Press::Up);
     let all_lanes = lanes.iter().enumerate().map(|(index, lane)| draw_lane(index, lane, horizon));
     let all_marks = marks.iter().map(|(kind, time)| {
         draw_ring(classes!("timeline-mark", milestone_class(*kind)), *time, horizon)
@@ -148,8 +169,25 @@ fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         event.stop_propagation();
-        send.emit(UserAction::Do(command));
+        match command {
+            Command::SeekTime(time) => go_to(time, &lab, &send),
+            command => send.emit(UserAction::Do(command)),
+        }
     })
+}
+
+/// Goes to a time. In a story that may lie ahead of what was played, but in graded homework not
+/// beyond an open question.
+fn go_to(wanted: Time, lab: &LabHandle, send: &Callback<UserAction>) {
+    let Some((telling, end)) = lab.telling().zip(lab.read(Session::story_end)) else {
+        return send.emit(UserAction::Do(Command::SeekTime(wanted)));
+    };
+    let question = telling.open_question.filter(|at| *at < wanted && course_place::is_graded());
+    send.emit(UserAction::Do(Command::Pause));
+    send.emit(UserAction::Do(Command::RunTo(question.unwrap_or(wanted).min(end))));
+    if question.is_some() {
+        send.emit(UserAction::Say(words::plain("page-story-answer-first")));
+    }
 }
 
 fn lane_y(lane: usize) -> u32 {

@@ -6,7 +6,7 @@ use super::drawing::{Theme, paint};
 use super::story_player::StoryPlayer;
 use super::texts::say;
 use crate::base::markup;
-use crate::catalogue::words::{count_words, translated};
+use crate::catalogue::words::count_words;
 use crate::{Command, Error, Scenario, StepView, StoryView};
 use std::collections::VecDeque;
 
@@ -116,10 +116,6 @@ impl Film {
             self.caption = Caption { text: self.player.sentence(), ..Caption::default() };
         }
         if self.player.playing() && (story.is_some() || self.length_ms < RUN_MS) {
-            if let Some(step) = story.and_then(|story| self.player.coming_caption(&story)) {
-                let text = markup::plain(translated(&step.text));
-                self.caption = Caption { text, ..Caption::default() };
-            }
             let frame = self.frame(FRAME_MS);
             self.player.tick(FRAME_MS.into());
             return Ok(frame);
@@ -153,15 +149,19 @@ impl Film {
         let story = self.player.story().filter(|story| {
             self.part == FilmPart::WholeStory || story.state != crate::StoryPhase::Ended
         });
-        let Some(story) = story else { return self.player.apply(Command::Play) };
+        if story.is_none() {
+            return self.player.apply(Command::Play);
+        }
         self.follows_story = true;
-        self.caption = step_caption(&story);
         let opening = self.player.opening_command().filter(|_| self.part == FilmPart::WholeStory);
         opening.map_or(Ok(()), |command| self.player.apply(command))
     }
 
     /// Notes what there is to read at a stop: what the run has answered, and then a new step.
     fn note_captions(&mut self, story: &StoryView) {
+        if self.player.telling().is_none_or(|telling| !telling.has_begun) {
+            return;
+        }
         let answers: Vec<Caption> = story.steps.iter().filter_map(answer_caption).collect();
         let (steps_told, answers_told) = self.told;
         self.told = (story.steps.len(), answers.len());
@@ -173,9 +173,10 @@ impl Film {
         let duration_ms = duration_ms.min(FILM_MS_MAX - self.length_ms);
         self.length_ms += duration_ms;
         let story = self.player.story().filter(|_| self.follows_story);
+        self.caption.is_dimmed =
+            story.is_some() && self.player.telling().is_some_and(|telling| !telling.is_current);
         let step = story.map(|it| {
-            let numbers =
-                [("step", self.player.step_number(&it).into()), ("steps", it.moments.len().into())];
+            let numbers = [("step", it.steps.len().into()), ("steps", it.moments.len().into())];
             say("export-step-of", &numbers) + " · "
         });
         let position = step.unwrap_or_default() + &self.player.clock_text();
@@ -194,7 +195,7 @@ fn step_caption(story: &StoryView) -> Caption {
     let task = step.exercise.as_ref().map(|it| markup::plain(&it.text));
     let task = task.map(|text| format!("{} {text}", say("export-your-turn", &[])));
     let question = [question, task].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    Caption { text: markup::plain(&step.text), question }
+    Caption { text: markup::plain(&step.text), question, is_dimmed: false }
 }
 
 fn answer_caption(step: &StepView) -> Option<Caption> {
@@ -204,7 +205,7 @@ fn answer_caption(step: &StepView) -> Option<Caption> {
         [&question.text, &question.answers[*right], because].map(|text| markup::plain(text).into());
     let parts = [("question", asked), ("answer", answer), ("because", because)];
     let text = say("export-answer-is", &parts);
-    Some(Caption { text, question: String::new() })
+    Some(Caption { text, ..Caption::default() })
 }
 
 #[cfg(test)]

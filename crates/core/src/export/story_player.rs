@@ -2,9 +2,9 @@
 
 use super::drawing::swarm_picture;
 use crate::picture::{Picture, Point};
-use crate::session::story::captions;
+use crate::session::story::captions::{self, Telling};
 use crate::swarm::SwarmSession;
-use crate::{Command, Error, Scenario, Session, Step, StoryPhase, StoryView, Time};
+use crate::{Command, Error, Scenario, Session, StoryPhase, StoryView, Time};
 
 /// How many events of a run, and how many messages of a swarm, one call of `work` handles.
 const RUN_EVENTS: u32 = 20_000;
@@ -103,21 +103,11 @@ impl StoryPlayer {
         story.filter(|story| !matches!(story.state, StoryPhase::Left(_)))
     }
 
-    /// The step whose text suits the picture of a run, while that is on its way to a step.
-    pub(super) fn coming_caption(&self, story: &StoryView) -> Option<&Step> {
-        let (place, steps) = self.place(story)?;
-        steps.get(place.caption.filter(|_| !place.is_reached)?)
-    }
-
-    /// The number of the step that is shown or that a run is on its way to, from 1.
-    pub(super) fn step_number(&self, story: &StoryView) -> usize {
-        self.place(story).map_or(story.steps.len(), |(place, _)| place.step + 1)
-    }
-
-    fn place(&self, story: &StoryView) -> Option<(captions::Place, &[Step])> {
-        let Self::Run(session) = self else { return None };
-        let steps = &session.opened_scenario().steps;
-        Some((captions::Place::at(session.moment().time, steps, story, false)?, steps))
+    pub(super) fn telling(&self) -> Option<Telling> {
+        match self {
+            Self::Run(session) => Telling::of(session),
+            Self::Swarm(swarm) => Telling::of_swarm(swarm),
+        }
     }
 
     /// The latest event, or the counts of a swarm.

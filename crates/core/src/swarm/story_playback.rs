@@ -5,6 +5,7 @@ use super::{SwarmRun, SwarmSession};
 use crate::scenario::TIME_MAX;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::story::{Question, Step};
+use crate::session::story::captions::Telling;
 use crate::session::story::page_turn::Reader;
 use crate::session::story::results::Reading;
 use crate::session::story::view::{StoryPhase, StoryView};
@@ -31,6 +32,19 @@ impl SwarmRun {
                 place.is_some_and(|place| slice.roles[place] >= nodes)
             })
         })
+    }
+}
+
+impl Telling {
+    /// The story of a swarm, if one is told.
+    #[must_use]
+    pub fn of_swarm(swarm: &SwarmSession) -> Option<Self> {
+        // The slice that shows an answer may be later than its moment.
+        let mut stops = swarm.story.steps.iter().map(Step::last_moment);
+        let stop = stops.rfind(|stop| swarm.time_that_shows(*stop) == swarm.time());
+        let story = swarm.story()?;
+        let now = stop.filter(|stop| *stop >= story.moments[story.steps.len() - 1]);
+        Self::new(&swarm.story, story, now.unwrap_or(swarm.time()), swarm.playing, None)
     }
 }
 

@@ -149,7 +149,7 @@ mod tests {
     #[test]
     fn only_what_depends_on_a_file_is_built_again() {
         assert_eq!(steps("web/styles/main.css"), []);
-        assert_eq!(steps("web/src/panel/story.css"), [], "index.html names it");
+        assert_eq!(steps("web/src/reader/story.css"), [], "index.html names it");
         assert_eq!(steps("web/src/code/panel.css"), [Step::Program], "the program includes it");
         assert_eq!(steps("crates/protocols/src/raft/en.ftl"), [Step::Program]);
         assert_eq!(steps("crates/concepts/texts/quorum.toml"), [Step::Concepts, Step::Reload]);

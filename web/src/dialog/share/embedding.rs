@@ -36,8 +36,8 @@ pub(super) struct Props {
 pub(super) fn Embedding(props: &Props) -> Html {
     let (is_figure, only_play) = (use_state(|| props.suggests_figure), use_state(|| false));
     let sliders = use_state(Vec::<String>::new);
-    let Parts { title, told, offered_sliders, .. } = &props.preview.parts;
-    let has_story = told.is_some();
+    let Parts { title, telling, offered_sliders, .. } = &props.preview.parts;
+    let has_story = telling.is_some();
     let query = match (*is_figure, *only_play) {
         (true, false) if sliders.is_empty() => "?figure=1".to_owned(),
         (true, false) => format!("?figure=1&sliders={}", sliders.join(",")),
@@ -95,7 +95,7 @@ fn view_preview(Preview { picture, parts }: &Preview, query: &str, sliders: &[St
     (style.has_caption, style.has_background) = (false, false);
     let svg = picture.svg(style);
     html! {
-        <div class={classes!("figure-preview", parts.told.is_some().then_some("of-story"))}
+        <div class={classes!("figure-preview", parts.telling.is_some().then_some("of-story"))}
             role="img" aria-label={words::plain("page-share-preview")}>
             <div class="as-figure" inert=true aria-hidden="true">
                 <img src={super::exports::address_of(&svg)} alt="" />

@@ -15,6 +15,7 @@ use crate::base::lab::{Scenario, Session, StoryPhase, link};
 use crate::base::words::{self, TextArgument, join_sentences};
 use crate::browser::page_url;
 use crate::opening::local_files;
+use crate::opening::script_player::failed_check_in;
 use crate::panel::settings::settings;
 use crate::state::lab_handle::LabHandle;
 use crate::state::story_drafts::{self, SharedDraft};
@@ -70,7 +71,8 @@ pub(crate) fn Share(props: &Props) -> Html {
             { exports::other_formats(props) }
         </>
     };
-    let warnings = [(*lost).clone(), doubt, problem].into_iter().flatten();
+    let failure = use_memo((), |()| lab.read(|it| failed_check_in(it.opened_scenario())));
+    let warnings = [(*failure).clone(), (*lost).clone(), doubt, problem].into_iter().flatten();
     let previewed = lab.clone();
     let preview = Callback::from(move |()| preview(&previewed));
     html! {

@@ -4,7 +4,7 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
+use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::browser::full_screen::fill_screen;
 use crate::browser::page_url::ViewOptions;
@@ -12,6 +12,7 @@ use crate::browser::tab_title;
 use crate::figure;
 use crate::pages::page::Page;
 use crate::pages::page_turn::scroll_text;
+use faultline_lab::captions::ReaderState;
 use yew::Html;
 
 impl RunPage {
@@ -25,26 +26,34 @@ impl RunPage {
 
     /// Fills the screen. The toolbar goes, and with it the way to put down a tool.
     pub(super) fn present(&mut self) {
-        (self.tool, self.selection) = (None, None);
+        (self.tool, self.inspected) = (None, None);
         fill_screen();
     }
 
     /// Goes on or back in the story, or in the text that is shown in its place.
     pub(super) fn turn_page(&mut self, forward: bool) {
-        let is_used = match self.screen.place() {
-            Some(_) => Ok(scroll_text(forward)),
-            None => self.lab.turn_page(forward),
-        };
-        match is_used {
-            Ok(true) => {}
-            Ok(false) => self.go_beyond(forward),
-            Err(error) => self.warn(error.to_string()),
+        let is_used =
+            if self.screen.is_place() { scroll_text(forward) } else { self.turn(forward) };
+        if !is_used {
+            self.leave_story(forward);
+        }
+    }
+
+    /// Goes on or back in the story or the tour. Returns whether there is anything to go to.
+    pub(super) fn turn(&mut self, forward: bool) -> bool {
+        match self.lab.turn_page(forward) {
+            Ok(is_used) => is_used || self.turn_script(forward),
+            Err(error) => {
+                self.warn(error.to_string());
+                true
+            }
         }
     }
 
     /// Refuses an action that would give away an answer of graded homework, and says so.
     pub(super) fn withholds(&mut self, action: &UserAction) -> bool {
-        let waits = !self.screen.is_place() && self.lab.read(Session::waits_for_answer);
+        let scrolls = self.screen.is_place() && matches!(action, UserAction::TurnPage(_));
+        let waits = !scrolls && self.lab.telling().is_some_and(|it| it.state == ReaderState::Asks);
         let is_withheld = course_place::withholds(action, waits);
         if is_withheld {
             self.warn(words::plain("page-graded-withheld"));
@@ -56,7 +65,12 @@ impl RunPage {
     pub(super) fn follow_slide(&mut self, is_shown: bool) {
         let playing = self.lab.read(Session::playing_command);
         if let Some(command) = self.common.follow_slide(is_shown, playing) {
+            let plays_on = matches!(command, Command::Play);
             self.go_on(command, self.lab.read(Session::plays_through));
+            if plays_on {
+                // The reader sees the caption only now.
+                self.lab.rest_at_step();
+            }
         }
     }
 

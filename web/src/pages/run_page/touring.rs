@@ -37,12 +37,10 @@ impl RunPage {
         is_command_of_tour || action.is_allowed(options)
     }
 
-    /// Goes to what lies after the story, or else before it.
-    pub(super) fn go_beyond(&mut self, forward: bool) {
-        match self.tour().and_then(|(tour, place)| (tour.beyond)(place, forward)) {
-            Some(request) => self.request(request),
-            None => self.leave_story(forward),
-        }
+    /// Opens the next script of the tour, or else the one before; `false` if there is none.
+    pub(super) fn turn_script(&mut self, forward: bool) -> bool {
+        let request = self.tour().and_then(|(tour, place)| (tour.beyond)(place, forward));
+        request.map(|request| self.request(request)).is_some()
     }
 
     /// The column of the tour, if one is open.

@@ -2,19 +2,20 @@
 
 use super::RunPage;
 use super::screen::Layout;
-use crate::base::lab::{Session, StoryPhase};
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::ViewOptions;
-use crate::panel::story::RunStory;
-use crate::panel::story_announcer;
 use crate::playground;
+use crate::reader::{announcer, story::Story};
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::tours;
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::playback_controls::PlaybackControls;
-use crate::widgets::shared_widgets::start_button;
+use crate::widgets::shared_widgets::{open_playground, start_button};
+use faultline_lab::captions::{self, ReaderState};
 use std::mem::take;
 use yew::prelude::*;
 
@@ -25,6 +26,9 @@ impl RunPage {
         let options = &self.options_of_run(of_address);
         let layout = self.layout(options);
         let playground = playground::offered(&self.lab, of_address);
+        // The events of a story are under *Details*. The stage has to know before it is rendered.
+        let has_events = layout == Layout::Playground || layout == Layout::Story && self.details;
+        self.lab.show_only_captions(!has_events);
         let mut story = Html::default();
         if layout == Layout::Story {
             story = self.view_story(playground, options);
@@ -68,12 +72,22 @@ impl RunPage {
     }
 
     fn view_story(&self, playground: Option<&'static str>, options: &ViewOptions) -> Html {
-        html! {
-            <RunStory lab={self.lab.clone()} view_version={self.view_version}
-                playing={self.lab.read(Session::playing)} details={self.details}
-                offers_why={!options.embed} glossary={self.glossary} {playground}
-                send={self.common.send.clone()} />
-        }
+        let (lab, send) = (&self.lab, &self.common.send);
+        let Some(telling) = lab.telling() else { return Html::default() };
+        let keeps_run = telling.state == ReaderState::Changed && !self.screen.is_place();
+        let way_out = |id| if keeps_run { UserAction::LeaveStory } else { open_playground(id) };
+        let story = Story {
+            title: &lab.read(|session| session.title().to_owned()),
+            telling,
+            explanation: self.playground().map(|(chunk, _)| (chunk.explanation)(lab, send)),
+            names: lab.names(),
+            details: self.details,
+            offers_why: !options.embed,
+            playground: playground.map(way_out),
+            glossary: self.glossary,
+            send,
+        };
+        story.view()
     }
 
     /// The stage with what is around it. It is the same child in all layouts, so it is kept.
@@ -104,7 +118,9 @@ impl RunPage {
         };
         html! { <>
             { column.unwrap_or_default() }
-            <Stage lab={lab.clone()} {view_version} selection={self.selection} tool={self.tool}
+            <Stage lab={lab.clone()} {view_version} selection={self.selection()} tool={self.tool}
+                menu={self.menu} allowed={self.allowed(layout, options)}
+                answer={self.answer.clone()} node_offers={self.node_offers()}
                 {playing} has_handling={stage_handling::loaded().is_some()}
                 is_main={!in_text && layout != Layout::First}
                 {editable} escape_count={self.escape_count} send={send.clone()}
@@ -119,15 +135,17 @@ impl RunPage {
     }
 
     fn view_live_regions(&self, playing: bool) -> Html {
-        let (story, commentary, task) =
-            self.lab.read(|it| (it.story(), it.commentary(), it.task()));
-        // At a step, its text says what has happened.
-        let is_told = story.as_ref().is_some_and(|it| !matches!(it.state, StoryPhase::Left(_)));
-        let announcement = self.announcement(playing).filter(|_| !is_told || commentary.is_some());
+        let telling = self.lab.telling();
+        // A caption says what has happened at its step, and on the way there.
+        let is_told = telling.as_ref().is_some_and(|telling| {
+            let is_moving = telling.state == ReaderState::Moving;
+            telling.is_current || is_moving && self.lab.read(captions::are_shown_alone)
+        });
+        let announcement = if is_told { None } else { self.announcement(playing) };
         html! {
             <>
                 <LiveRegion {announcement} />
-                { story_announcer::view(story, commentary, task, playing) }
+                { announcer::view(telling.as_ref()) }
             </>
         }
     }

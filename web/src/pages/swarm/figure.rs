@@ -3,8 +3,8 @@
 use super::SwarmPage;
 use super::size_slider::SizeSlider;
 use crate::base::lab::{StoryPhase, link};
-use crate::figure::caption::Told;
 use crate::figure::footer::{self, Parts};
+use faultline_lab::captions::Telling;
 use faultline_lab::playground::{ControlRow, knob_controls};
 use yew::prelude::*;
 
@@ -19,12 +19,7 @@ impl SwarmPage {
         let (opened, linked) = (self.link.clone(), self.link.clone());
         Parts {
             title: footer::title(self.swarm.protocol(), self.swarm.title()),
-            told: story.map(|story| Told {
-                story,
-                now: self.swarm.time(),
-                task: None,
-                button: None,
-            }),
+            telling: Telling::of_swarm(&self.swarm),
             explanation,
             playing,
             timeline: self.view_slider(),

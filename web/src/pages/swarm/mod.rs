@@ -288,6 +288,20 @@ impl Component for SwarmPage {
 }
 
 impl SwarmPage {
+    fn turn_page(&mut self, forward: bool) {
+        if !self.turn(forward) {
+            self.leave_story(forward);
+        }
+    }
+
+    /// Goes on or back in the story. Returns whether there is anything to go to.
+    fn turn(&mut self, forward: bool) -> bool {
+        self.swarm.turn(forward).unwrap_or_else(|error| {
+            self.warn(error.to_string());
+            true
+        })
+    }
+
     fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
         match action {
             UserAction::Do(Command::Undo) if !self.swarm.can_undo() && handover::can_undo() => {
@@ -304,14 +318,8 @@ impl SwarmPage {
                 let next = index.saturating_add_signed(by as isize).min(SPEEDS.len() - 1);
                 self.command(Command::Tempo(self.swarm.tempo(SPEEDS[next])));
             }
-            UserAction::TurnPage(forward) | UserAction::TurnStory(forward) => match self
-                .swarm
-                .turn(forward)
-            {
-                Ok(false) if matches!(action, UserAction::TurnPage(_)) => self.leave_story(forward),
-                Ok(_) => {}
-                Err(error) => self.warn(error.to_string()),
-            },
+            UserAction::TurnPage(forward) => self.turn_page(forward),
+            UserAction::TurnStory(forward) => _ = self.turn(forward),
             UserAction::Slide(is_shown) => {
                 let command = self.common.follow_slide(is_shown, self.swarm.playing_command());
                 let plays_on = matches!(command, Some(Command::Play));

@@ -26,6 +26,8 @@ pub(crate) struct Caption {
     pub(crate) text: String,
     /// A question or a task, which follows in bold.
     pub(crate) question: String,
+    /// Whether it is about an earlier moment than the stage.
+    pub(crate) is_dimmed: bool,
 }
 
 /// The slide. `position` says where in the run and its story the stage is.
@@ -40,6 +42,7 @@ pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Cap
         heading(MARGIN, &shortened(title, TITLE_CHARS_MAX)),
         heading(position_left, position),
     ];
+    let colour = if caption.is_dimmed { Colour::Soft } else { Colour::Ink };
     let mut bottom = top + HEADING_HEIGHT;
     for (line, font) in lines(caption, SIZE.y - bottom - 6.0) {
         let height = font.size * LINE_SPACING;
@@ -48,7 +51,7 @@ pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Cap
         } else {
             MARGIN
         };
-        shapes.push(text_at(Point::new(left, bottom + height / 2.0), &line, font, Colour::Ink));
+        shapes.push(text_at(Point::new(left, bottom + height / 2.0), &line, font, colour));
         bottom += height;
     }
     let mut slide = stage;

@@ -1,5 +1,7 @@
 //! A story as it is published: with its author's captions, and no sentences of ours between them.
 
+pub use super::telling::{ReaderState, Telling};
+
 use super::view::{StoryPhase, StoryView};
 use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
@@ -49,15 +51,15 @@ pub struct Place {
     pub step: usize,
     /// Whether the run has reached that step, so that its question or task is due.
     pub is_reached: bool,
-    /// The step whose text is shown: that one, or the last one before it that has a text.
+    /// The step whose text is shown: the last one with a text that the run has reached.
     pub caption: Option<usize>,
     /// The step before, if its question is decided at this very moment.
     pub decided: Option<usize>,
 }
 
 impl Place {
-    /// The place at `now` in the story with these steps. A caption tells what leads up to its step,
-    /// so it is shown on the way there, unless the reader is still busy with a task.
+    /// The place at `now` in the story with these steps. Between two steps the run is on its way to
+    /// the second, unless the reader is still busy with a task.
     #[must_use]
     pub fn at(now: Time, steps: &[Step], story: &StoryView, is_in_task: bool) -> Option<Self> {
         let current = story.steps.len().checked_sub(1)?;
@@ -69,12 +71,13 @@ impl Place {
             |it: &usize| steps[*it].question.is_some() && steps[*it].last_moment() == now;
         let is_reached = now >= steps[step].at_us;
         // A question or a task needs no caption, and an earlier one would not be about it.
-        let asks = steps[step].question.is_some() || steps[step].exercise.is_some();
-        let first = if is_reached && asks { step } else { 0 };
+        let asks = steps[current].question.is_some() || steps[current].exercise.is_some();
+        let first = if asks { current } else { 0 };
+        let is_due = |it: &usize| steps[*it].at_us <= now && !steps[*it].text.is_empty();
         Some(Self {
             step,
             is_reached,
-            caption: (first..=step).rfind(|it| !steps[*it].text.is_empty()),
+            caption: (first..=current).rfind(is_due),
             decided: step.checked_sub(1).filter(is_decided),
         })
     }
@@ -87,7 +90,7 @@ mod tests {
     use crate::Command;
 
     #[test]
-    fn a_caption_is_shown_on_the_way_to_its_step_and_a_question_until_it_is_decided() {
+    fn a_caption_stays_until_the_next_step_and_a_question_until_it_is_decided() {
         let mut session = open(STORY);
         show_only(&mut session, true);
         for (time, step, is_reached) in
@@ -98,7 +101,8 @@ mod tests {
             let place = Place::at(Time(time), session.story_steps(), &story, false);
             let place = place.expect("it has steps");
             assert_eq!((place.step, place.is_reached), (step, is_reached), "{time}");
-            assert_eq!((place.caption, session.commentary()), (Some(step), None), "{time}");
+            let caption = step - usize::from(!is_reached);
+            assert_eq!((place.caption, session.commentary()), (Some(caption), None), "{time}");
         }
     }
 }

@@ -55,7 +55,7 @@ impl Session {
     }
 
     /// Whether the first step is so near that its text already describes the picture.
-    fn opens_with_first_step(&self) -> bool {
+    pub(super) fn opens_with_first_step(&self) -> bool {
         let step = &self.story.steps[self.current_step()];
         self.cursor.time < step.at_us
             && step.question.is_none()

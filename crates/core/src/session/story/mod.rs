@@ -13,4 +13,5 @@ pub(crate) mod results;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod task;
+mod telling;
 pub(crate) mod view;

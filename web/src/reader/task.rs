@@ -17,7 +17,7 @@ pub(super) fn view_unchecked_task(text: &str) -> Html {
 }
 
 /// The exercise that the reader works on, below the step with this index.
-pub(crate) fn view_task(
+pub(super) fn view_task(
     task: &TaskView,
     playing: bool,
     step: usize,

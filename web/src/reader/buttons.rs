@@ -1,0 +1,104 @@
+//! *Back* and the main button. They are never `disabled`, which would take the focus from them.
+
+use super::{Layout, Props, position};
+use crate::actions::course_place;
+use crate::actions::focus_keeper::OPEN_QUESTION;
+use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::Command;
+use crate::base::words;
+use crate::base::writing_direction::direction_of;
+use crate::widgets::icons::{Icon, icon};
+use faultline_lab::captions::{ReaderState, Telling};
+use yew::prelude::*;
+
+/// What the main button says and does.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Button {
+    label: String,
+    /// Without one, the button leads to the open question, if there is any.
+    action: Option<UserAction>,
+}
+
+impl Button {
+    /// A button whose label has this id.
+    pub(crate) fn new(id: &str, action: UserAction) -> Self {
+        Self { label: words::plain(id), action: Some(action) }
+    }
+}
+
+pub(super) fn view(props: &Props, telling: &Telling) -> Html {
+    let (back, main) = (view_back(props, telling), view_main(props, telling));
+    if !props.layout.is_compact() {
+        return html! { <>{ back }{ main }</> };
+    }
+    html! {
+        <div class={classes!("story-turns", returns(telling).then_some("returns"))}>
+            { back }<span>{ position("page-figure-position", telling) }</span>{ main }
+        </div>
+    }
+}
+
+/// Whether the story can only go on without the reader's changes.
+fn returns(telling: &Telling) -> bool {
+    telling.has_left() && !telling.is_at_end
+}
+
+fn main_button(props: &Props, telling: &Telling) -> Button {
+    let is_compact = props.layout.is_compact();
+    let go_on = |id| Button::new(id, UserAction::TurnStory(true));
+    let usual = go_on(if is_compact { "page-figure-next" } else { "page-story-continue" });
+    match telling.state {
+        _ if returns(telling) => {
+            Button::new("page-story-return", UserAction::Do(Command::ReturnToStory))
+        }
+        // A frame that only plays has no other button for it.
+        _ if telling.plays_alone && props.layout == Layout::Story => {
+            Button::new("page-pause", UserAction::PlayOrPause)
+        }
+        _ if telling.is_at_end => props.onward.clone().unwrap_or(Button { action: None, ..usual }),
+        ReaderState::Asks if course_place::is_graded() => Button { action: None, ..usual },
+        ReaderState::Asks if !is_compact => go_on("page-story-show-answer"),
+        ReaderState::Moving => usual,
+        _ => Button { label: telling.button.clone().unwrap_or(usual.label), ..usual },
+    }
+}
+
+fn view_main(props: &Props, telling: &Telling) -> Html {
+    let Button { label, action } = main_button(props, telling);
+    // The button recedes while it would pass over something that the reader is asked to do.
+    let (state, is_primary) = match telling.state {
+        ReaderState::Moving => ("moving", true),
+        ReaderState::Asks => ("asks", false),
+        ReaderState::Task => ("ready", false),
+        _ => ("ready", true),
+    };
+    let (send, is_idle) = (props.send.clone(), action.is_none());
+    let onclick = move |_: MouseEvent| match &action {
+        Some(action) => send.emit(action.clone()),
+        None => focus(gloo::utils::document().query_selector(OPEN_QUESTION).ok().flatten()),
+    };
+    let class = classes!("story-continue", is_primary.then_some("primary-button"));
+    html! {
+        <button type="button" {class} {onclick} data-state={state}
+            aria-disabled={is_idle.then_some("true")}>
+            <span dir={direction_of(&label)}>{ &label }</span>
+            { props.layout.is_compact().then(|| icon(Icon::Chevron)) }
+        </button>
+    }
+}
+
+fn view_back(props: &Props, telling: &Telling) -> Html {
+    let is_idle = !telling.can_go_back && !props.has_previous;
+    let action = if telling.has_left() {
+        UserAction::Do(Command::ReturnToStory)
+    } else {
+        UserAction::TurnStory(false)
+    };
+    html! {
+        <button type="button" class="story-back" aria-disabled={is_idle.then_some("true")}
+            onclick={props.send.reform(move |_: MouseEvent| action.clone())}>
+            { icon(Icon::Chevron) }<span>{ words::plain("page-story-back") }</span>
+        </button>
+    }
+}

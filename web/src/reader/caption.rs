@@ -1,0 +1,64 @@
+//! The caption of one moment with its question or task, or else what the reader has changed.
+
+use super::{Props, question, task};
+use crate::base::words;
+use crate::glossary;
+use faultline_lab::captions::{ReaderState, Telling};
+use yew::prelude::*;
+
+pub(super) fn view(props: &Props, telling: &Telling) -> Html {
+    if let (true, Some(explanation)) = (props.layout.is_compact(), &props.explanation) {
+        return html! { <div class="current changed">{ explanation.clone() }</div> };
+    }
+    if telling.state == ReaderState::Changed {
+        return view_change(props, telling);
+    }
+    let send = &props.send;
+    let view_text = |text: &String| {
+        let explained = props.names.as_ref().map(|names| glossary::explain(text, names));
+        let text = explained.unwrap_or_else(|| glossary::marked(text));
+        html! { <p class="caption-text">{ text }</p> }
+    };
+    let exercise = telling.story.steps.last().and_then(|step| step.exercise.as_ref());
+    let task = match (&telling.task, exercise) {
+        (Some(task), _) => task::view_task(task, telling.playing, telling.step(), send),
+        (None, Some(exercise)) if telling.has_begun => task::view_unchecked_task(&exercise.text),
+        (None, _) => Html::default(),
+    };
+    let question_class = match &telling.question {
+        _ if telling.state == ReaderState::Asks => Some("asks"),
+        Some(question) if question.outcome.is_some() && telling.captions.is_empty() => {
+            Some("answered")
+        }
+        _ => None,
+    };
+    let class = classes!("current", question_class, (!telling.is_current).then_some("dimmed"));
+    let [before, after] = props.around_caption.clone();
+    html! {
+        <div key={telling.step()} {class} aria-current="step">
+            { before }
+            if !telling.has_begun {
+                <p class="caption-text">{ words::plain("story-begins") }</p>
+            }
+            { telling.decided.as_ref().map(|decided| question::view_decided(decided, telling)) }
+            <>{ for telling.captions.iter().map(view_text) }</>
+            { telling.question.as_ref().map(|it| question::view(it, telling.state, send)) }
+            { task }
+            { props.explanation.clone() }
+            { after }
+        </div>
+    }
+}
+
+/// What the reader has done, what comes of it, and how the story goes on.
+fn view_change(props: &Props, telling: &Telling) -> Html {
+    html! {
+        <div class="current changed">
+            <p class="caption-text">
+                <b>{ words::plain("page-story-changed") }</b>{ " " }{ telling.change.clone() }
+            </p>
+            <p class="way-back">{ words::plain("page-story-way-back") }</p>
+            { props.explanation.clone() }
+        </div>
+    }
+}

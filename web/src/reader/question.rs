@@ -1,0 +1,83 @@
+//! A question of a story with its answers, and the verdict once the run has given it.
+
+use crate::actions::course_place;
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, QuestionView};
+use crate::base::words::{self, TextArgument};
+use crate::base::writing_direction::isolated;
+use crate::browser::page_url;
+use crate::glossary::{marked, unmarked};
+use faultline_lab::captions::{ReaderState, Telling};
+use yew::prelude::*;
+
+pub(super) fn view(
+    question: &QuestionView,
+    state: ReaderState,
+    send: &Callback<UserAction>,
+) -> Html {
+    let outcome = if course_place::is_graded() { None } else { question.outcome.as_ref() };
+    let right = outcome.map(|(right, _)| *right);
+    let view_answer = |(index, text): (usize, &String)| {
+        let class = match (right, question.chosen) {
+            (Some(right), _) if right == index => Some("right"),
+            (Some(_), Some(chosen)) if chosen == index => Some("wrong"),
+            (None, Some(chosen)) if chosen == index => Some("chosen"),
+            _ => None,
+        };
+        let send = send.clone();
+        html! {
+            <button type="button" class={classes!("answer", class)}
+                disabled={state != ReaderState::Asks} onclick={move |_| answer(index, &send)}
+                aria-pressed={(question.chosen == Some(index)).to_string()}>
+                { marked(text) }
+            </button>
+        }
+    };
+    html! {
+        <div class="question" role="group" tabindex="-1" aria-label={unmarked(&question.text)}>
+            <p class="question-text">{ marked(&question.text) }</p>
+            <div class="answers">{ for question.answers.iter().enumerate().map(view_answer) }</div>
+            { view_verdict("verdict", question, &[]) }
+        </div>
+    }
+}
+
+fn answer(index: usize, send: &Callback<UserAction>) {
+    // This opens a question that was passed over, and the run waits.
+    send.emit(UserAction::Do(Command::Play));
+    send.emit(UserAction::Do(Command::Answer(index)));
+    if page_url::view_options().reduced_motion {
+        send.emit(UserAction::TurnStory(true));
+    }
+}
+
+/// A verdict that has no moment of its own, and so stands above the next caption.
+pub(super) fn view_decided(question: &QuestionView, telling: &Telling) -> Html {
+    view_verdict("decided", question, &telling.captions)
+}
+
+/// The reason is left out if it is one of the `captions`.
+fn view_verdict(class: &'static str, question: &QuestionView, captions: &[String]) -> Html {
+    let Some((verdict, because)) = verdict(question) else { return Html::default() };
+    let Some(because) = because else { return html! { <p {class}>{ verdict }</p> } };
+    let is_right = question.outcome.as_ref().map(|(right, _)| *right) == question.chosen;
+    let is_new = captions.iter().all(|caption| caption != because);
+    html! {
+        <p {class}>
+            <b class={is_right.then_some("right")}>{ verdict }</b>
+            { " " }{ is_new.then(|| marked(because)) }
+        </p>
+    }
+}
+
+/// Which answer is right and why, once the run has said it. Graded homework has a remark instead.
+pub(super) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)> {
+    if course_place::is_graded() {
+        let remark = question.chosen.map_or("page-graded-first-counts", |_| "page-graded-recorded");
+        return Some((words::plain(remark), None));
+    }
+    let (right, because) = question.outcome.as_ref()?;
+    let id = if question.chosen == Some(*right) { "page-story-right" } else { "page-story-wrong" };
+    let answer = TextArgument::from(isolated(unmarked(&question.answers[*right])));
+    Some((words::say(id, &[("answer", answer)]), Some(because.as_str())))
+}

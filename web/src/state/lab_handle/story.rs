@@ -1,0 +1,56 @@
+//! The story that is read beside the run.
+
+use super::LabHandle;
+use crate::base::lab::{StoryPhase, StoryView};
+use crate::state::playable::Playable;
+use faultline_lab::Error;
+use faultline_lab::captions::{self, ReaderState, Telling};
+
+impl LabHandle {
+    /// What the reader sees of the run's story, or of the one it had before its settings changed.
+    pub(crate) fn telling(&self) -> Option<Telling> {
+        self.read(Telling::of).or_else(|| {
+            let mut left = Telling::of(self.0.earlier.borrow().as_ref()?)?;
+            (left.state, left.story.state) = (ReaderState::Changed, StoryPhase::Left(true));
+            (left.task, left.change, left.is_at_end, left.can_go_back) = (None, None, false, true);
+            left.playing = self.read(Playable::playing);
+            Some(left)
+        })
+    }
+
+    /// That story, as far as it was told.
+    pub(crate) fn story(&self) -> Option<StoryView> {
+        Some(self.telling()?.story)
+    }
+
+    /// Goes on or back in the story. Returns whether it has anything in that direction.
+    pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
+        self.0.session.borrow_mut().turn(forward)
+    }
+
+    /// See `Session::rest_at_step`.
+    pub(crate) fn rest_at_step(&self) {
+        self.0.session.borrow_mut().rest_at_step();
+    }
+
+    /// Sets whether a story has only its captions, and so does not slow down for each event.
+    pub(crate) fn show_only_captions(&self, only_captions: bool) {
+        captions::show_only(&mut self.0.session.borrow_mut(), only_captions);
+    }
+
+    /// Whether the story stays although the run was changed. Otherwise the playground replaces it.
+    pub(crate) fn keeps_story(&self) -> bool {
+        self.0.keeps_story.get() && !self.shows_changed_run()
+    }
+
+    /// Lets the playground replace the story of a changed run.
+    pub(crate) fn leave_story(&self) {
+        self.0.keeps_story.set(false);
+    }
+
+    pub(super) fn keep_story_if_followed(&self) {
+        if self.telling().is_some_and(|telling| !telling.has_left()) {
+            self.0.keeps_story.set(true);
+        }
+    }
+}
