@@ -10,19 +10,18 @@ const RAFT = "p=raft&scene=sandbox&t=100000";
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { fragment: RAFT, story: true, ...options });
 
-/** The ids of the nodes to the left and right of the wall of the partition. */
+/** The ids of the nodes in each of these tinted areas. */
+const nodesIn = (areas) => areas.evaluateAll((all) => all.map((area) =>
+  [...document.querySelectorAll(".picture .node > rect:first-child")].filter((outline) => {
+    const { x, y, width, height } = outline.getBBox();
+    return area.isPointInFill(new DOMPoint(x + width / 2, y + height / 2));
+  }).map((outline) => outline.parentElement.dataset.of)).sort());
+
+/** The ids of the nodes on each side of the partition. */
 async function sides(user) {
   await user.page.locator(".tool.heal").waitFor();
   await user.waitUntilStill();
-  return user.page.locator(".node-button").evaluateAll((buttons) => {
-    const centre = (element) => {
-      const box = element.getBoundingClientRect();
-      return box.x + box.width / 2;
-    };
-    const wall = centre(document.querySelector(".partition > polyline[stroke-dasharray]"));
-    return [true, false].map((isBefore) =>
-      buttons.filter((it) => centre(it) < wall === isBefore).map((it) => it.dataset.node));
-  });
+  return nodesIn(user.page.locator(".picture .partition > polyline[fill]"));
 }
 
 async function cutOff(user, nodes) {
@@ -43,20 +42,63 @@ test("clicked nodes are cut off, change sides by a drag, and are healed in place
   const { mouse } = user.page;
   await mouse.move(n2.x, n2.y);
   await mouse.down();
-  await mouse.move(n5.x, n5.y - 60, { steps: 8 });
-  await user.page.locator(".drop-target.reached").waitFor();
+  await mouse.move(n5.x, n5.y - 120, { steps: 8 });
+  await user.page.locator(".drop-target").waitFor();
   await mouse.up();
   assert.deepEqual(await sides(user), [["n1", "n2", "n5"], ["n3", "n4"]]);
-  assert.equal(await user.hasMovedNodes(), false, "the drag has stored no place");
+  assert.ok(Math.abs((await user.nodePositions()).n2.x - n5.x) < 2, "it stays where it was put");
   await user.press("Undo");
   assert.deepEqual(await sides(user), [["n1", "n5"], ["n2", "n3", "n4"]]);
   await user.actOnNode("n1", "Move to the other side");
-  assert.deepEqual(await sides(user), [["n5"], ["n1", "n2", "n3", "n4"]], "the sides do not swap");
+  assert.deepEqual(await sides(user), [["n1", "n2", "n3", "n4"], ["n5"]]);
   await user.page.keyboard.press("Escape");
   await user.press("Heal the partition");
   await user.button("Heal").waitFor({ state: "hidden" });
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("strokes show their sides and move no node, and each wall heals by itself", async (t) => {
+  const user = await open(t);
+  const { page } = user;
+  const before = await user.nodePositions();
+  const { n5 } = before;
+  await user.stroke({ x: n5.x - 70, y: n5.y - 50 }, { x: n5.x - 70, y: n5.y + 50 });
+  await page.locator(".stage-answer").getByText(/separate any nodes/).waitFor();
+  await user.stroke(...await user.partitionStroke());
+  await page.mouse.move(n5.x - 70, n5.y);
+  await page.mouse.down();
+  for (const [x, y] of [[-70, -70], [70, -70], [70, 70], [-70, 70], [-70, 10]]) {
+    await page.mouse.move(n5.x + x, n5.y + y, { steps: 2 });
+  }
+  const three = [["n1", "n4"], ["n2", "n3"], ["n5"]];
+  assert.deepEqual(await nodesIn(page.locator(".highlights .side")), three);
+  await page.mouse.up();
+  assert.deepEqual([await sides(user), await user.nodePositions()], [three, before]);
+  await user.button(/^Heal the partition between n1.*n4 and n2/).press("Enter");
+  assert.deepEqual(await sides(user), [["n1", "n2", "n3", "n4"], ["n5"]]);
+  await user.press("Heal the partition");
+  await user.button("Heal").waitFor({ state: "hidden" });
+  assert.deepEqual([await user.nodePositions(), user.pageErrors], [before, []]);
+});
+
+for (const protocol of ["raft", "paxos", "rumour"]) {
+  slowTest(`Why? keeps the arrangement of the graph: ${protocol}`, async (t) => {
+    const viewport = { width: 1100, height: 640 };
+    const user = await open(t, { fragment: `p=${protocol}&scene=sandbox&t=100000`, viewport });
+    const shares = (positions) => ["x", "y"].flatMap((axis) => {
+      const all = Object.values(positions).map((it) => it[axis]);
+      return all.map((it) => (it - Math.min(...all)) / (Math.max(...all) - Math.min(...all)));
+    });
+    const before = await user.nodePositions();
+    await user.button("Why?").first().click();
+    const why = user.page.getByRole("region", { name: "Why?" });
+    await why.waitFor();
+    const now = shares(await user.nodePositions());
+    assert.ok(shares(before).every((share, index) => Math.abs(share - now[index]) < 0.13));
+    await why.getByRole("button", { name: /^Close/ }).click();
+    assert.deepEqual(await user.nodePositions(), before);
+  });
+}
 
 test("keys cut a node off and move it back, which heals the network", async (t) => {
   const user = await open(t);
@@ -65,9 +107,9 @@ test("keys cut a node off and move it back, which heals the network", async (t) 
   await user.page.keyboard.press("Enter");
   assert.deepEqual(await axeViolations(user.page), []);
   await user.button("Cut off 1 node").press("Enter");
-  assert.deepEqual(await sides(user), [["n5"], ["n1", "n2", "n3", "n4"]]);
+  assert.deepEqual(await sides(user), [["n1", "n2", "n3", "n4"], ["n5"]]);
   await user.page.keyboard.press("Enter");
-  await user.button("Move to the other side").press("Enter");
+  await user.button("Reconnect").press("Enter");
   await user.button("Heal").waitFor({ state: "hidden" });
   assert.deepEqual(user.pageErrors, []);
 });
@@ -127,13 +169,17 @@ for (const motion of ["full", "reduced"]) {
     const user = await open(t, { query: `autoplay=0&motion=${motion}`, prepare });
     const { page } = user;
     await user.press("Partition");
-    await user.node("n1").click();
+    await user.press("Choose the sides in a list");
+    const dialog = page.getByRole("dialog");
+    for (const name of ["n1", "n3"]) {
+      await dialog.getByRole("group", { name }).getByRole("radio", { name: "B" }).check();
+    }
     await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000));
-    await user.press("Cut off 1 node");
+    await dialog.getByRole("button", { name: "Partition" }).click();
     const positions = new Set();
     for (let frame = 0; frame < 6; frame += 1) {
       await page.clock.runFor(100);
-      positions.add(await page.locator(".node[data-of=n1] > rect").first().getAttribute("x"));
+      positions.add(await page.locator(".node[data-of=n3] > rect").first().getAttribute("x"));
       const gaps = await page.locator(".picture .link > polyline:only-child").evaluateAll(endGaps);
       assert.ok(gaps.length > 0 && Math.max(...gaps) < 12, `links hang in the air: ${gaps}`);
     }
@@ -150,7 +196,7 @@ for (const motion of ["full", "reduced"]) {
 }
 
 for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], ["zh", 320])]) {
-  test(`no tool moves, hides or is clipped: ${lang} at ${width} pixels`, async (t) => {
+  test(`no tool moves or is clipped: ${lang} at ${width} pixels`, async (t) => {
     const viewport = { width, height: 800 };
     const fragment = "p=raft&scene=first-leader";
     const user = await open(t, { fragment, viewport, query: `autoplay=0&lang=${lang}` });
@@ -159,7 +205,8 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
     assert.equal(before.length, 5);
     const tools = user.page.locator(".tools > .tool");
     const split = user.page.locator(".tool-hint .split");
-    for (const button of [tools.nth(1), tools.nth(0), split, tools.nth(2)]) {
+    const [crash, done] = [tools.nth(1), user.page.locator(".tool-done")];
+    for (const button of [crash, tools.nth(0), split, tools.nth(2)]) {
       await button.click();
       await user.waitUntilStill();
       assert.deepEqual(await boxes(user, controls), before);
@@ -169,6 +216,8 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
           return left < 0 || right > innerWidth || it.scrollWidth > it.clientWidth;
         }).map((it) => it.textContent));
       assert.deepEqual(clipped, []);
+      // On a narrow stage the hint takes the place of the tools until it is closed.
+      if (button === crash && await done.isVisible()) await done.click();
     }
   });
 }

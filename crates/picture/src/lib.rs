@@ -33,6 +33,8 @@ pub mod sequence;
 pub mod lower_views;
 mod stage;
 #[doc(hidden)]
+pub mod partition;
+#[doc(hidden)]
 pub mod internal;
 
 pub use base::font::{FONT_FAMILY, Font};

@@ -87,7 +87,8 @@ pub fn lay_out<'a>(run: &'a ShownRun<'a>, figure: Option<&dyn Drawn>, size: Poin
     let network = paint_network(&mut drawing, &mut composition);
     write_words(&mut drawing, &composition, network.as_ref(), whole);
     pointing::outline(&mut drawing.canvas, run, composition.figure);
-    magnified(drawing.canvas.picture, factor, size)
+    let Placement { plan, seating, .. } = drawing.places;
+    magnified(Picture { plan, seating, ..drawing.canvas.picture }, factor, size)
 }
 
 fn bounded(size: Point) -> Point {
@@ -121,11 +122,12 @@ fn magnified(mut picture: Picture, factor: f32, size: Point) -> Picture {
     if factor > 1.0 {
         magnify(&mut picture.marks, Point::default(), factor);
         let areas = picture.sides.iter_mut().map(|(_, area)| area);
-        for area in areas.chain(&mut picture.heal_button) {
+        for area in areas.chain(picture.heal_buttons.iter_mut().map(|button| &mut button.space)) {
             *area = Rect::around(area.centre() * factor, area.size() * factor);
         }
     }
-    Picture { size, ..picture }
+    let heal_button = picture.heal_buttons.first().map(|button| button.space);
+    Picture { size, heal_button, magnification: factor, ..picture }
 }
 
 /// Draws the figure and the legend, and gives the nodes their places.

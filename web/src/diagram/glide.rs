@@ -1,4 +1,4 @@
-//! Nodes glide to their new positions when the sides of a partition or the set of nodes change.
+//! Nodes glide to their new positions when interleaved sides move apart, or nodes join or leave.
 //!
 //! Each frame takes the picture as it was laid out, and moves its marks back by the part of the
 //! distance that their nodes still have to go.
@@ -24,13 +24,6 @@ impl Glide {
     /// Whether more frames are needed.
     pub(crate) fn is_moving(&self) -> bool {
         self.start.is_some()
-    }
-
-    /// Lets a node that was dropped at `centre` glide on from there.
-    pub(crate) fn drop_at(&mut self, node: NodeId, centre: Point) {
-        if let Some(shown) = self.shown.get_mut(node.index()) {
-            *shown = Some(centre);
-        }
     }
 
     /// Moves the marks of `picture`, whose nodes have these `outlines`, to where they are now.

@@ -11,6 +11,8 @@ pub(crate) const TAP_MAX_PX: f32 = 16.0;
 
 /// A shorter stroke does not divide a large network, in pixels.
 const DIVIDING_PX_MIN: f32 = 40.0;
+/// At so many of its points a stroke is asked on which side it is.
+const SAMPLES: f32 = 20.0;
 /// A distance that leads out of every picture, in pixels.
 const FAR_PX: f32 = 10_000.0;
 
@@ -27,9 +29,12 @@ pub(crate) enum StrokeEffect {
 
 /// Finds out what a stroke does to the nodes at `places`. A link runs straight unless it is among
 /// the `ways`. `open` returns whether a link is not cut yet.
+///
+/// It divides those of `sides` in which it crosses most links between the two parts.
 pub(crate) fn interpret(
     stroke: &[Point],
     places: &[Point],
+    sides: &[Vec<usize>],
     ways: &[(NodeId, NodeId, &[Point])],
     open: impl Fn(usize, usize) -> bool,
 ) -> StrokeEffect {
@@ -61,6 +66,15 @@ pub(crate) fn interpret(
     if crossed.is_empty() {
         return StrokeEffect::Nothing;
     }
+    let is_meant = |[one, other]: &[Vec<usize>; 2]| {
+        let joins = |a: &usize, b: &usize| one.contains(a) && other.contains(b);
+        let [crossed, kept] = [&crossed, &kept]
+            .map(|links| links.iter().filter(|(a, b)| joins(a, b) || joins(b, a)).count());
+        crossed > 2 * kept
+    };
+    if let effect @ StrokeEffect::Partition(_) = split(stroke, places, sides, is_meant) {
+        return effect;
+    }
     let before: Vec<(usize, usize)> = kept.iter().chain(&crossed).copied().collect();
     let sides = components(count, &kept);
     if sides.len() > components(count, &before).len() {
@@ -70,9 +84,42 @@ pub(crate) fn interpret(
     }
 }
 
-/// What a stroke does to a network with too many links to aim at one. A loop separates the nodes
-/// inside it, and any other stroke goes on to the edges of the picture. It divides each of `sides`.
+/// What a stroke does to a network with too many links to aim at one. It divides those of `sides`
+/// through which it runs, so a second stroke may end at the first wall.
 pub(crate) fn divide(stroke: &[Point], places: &[Point], sides: &[Vec<usize>]) -> StrokeEffect {
+    let nearest_node = |point: Point| {
+        sides.iter().flatten().min_by_key(|node| (places[**node] - point).length() as u32)
+    };
+    let passed: Vec<&usize> = samples(stroke).into_iter().filter_map(nearest_node).collect();
+    split(stroke, places, sides, |parts| {
+        let within = passed.iter().filter(|node| parts.iter().any(|part| part.contains(node)));
+        within.count() * (sides.len() + 3) >= passed.len()
+    })
+}
+
+/// Points at equal distances along a stroke.
+fn samples(stroke: &[Point]) -> Vec<Point> {
+    let pieces = || stroke.windows(2).map(|piece| (piece, (piece[1] - piece[0]).length()));
+    let pitch = (pieces().map(|(_, length)| length).sum::<f32>() / SAMPLES).max(1.0);
+    let (mut points, mut next) = (Vec::new(), pitch / 2.0);
+    for (piece, length) in pieces() {
+        while next < length {
+            points.push(piece[0].towards(piece[1], next / length));
+            next += pitch;
+        }
+        next -= length;
+    }
+    points
+}
+
+/// Splits each side in two, if the stroke `is_meant` to make these parts. A loop separates the
+/// nodes inside it, and any other stroke goes on to the edges of the picture.
+fn split(
+    stroke: &[Point],
+    places: &[Point],
+    sides: &[Vec<usize>],
+    is_meant: impl Fn(&[Vec<usize>; 2]) -> bool,
+) -> StrokeEffect {
     let &[first, .., last] = stroke else { return StrokeEffect::Nothing };
     let reach = stroke.iter().map(|point| (*point - first).length()).fold(0.0, f32::max);
     if reach < DIVIDING_PX_MIN {
@@ -88,7 +135,8 @@ pub(crate) fn divide(stroke: &[Point], places: &[Point], sides: &[Vec<usize>]) -
     let parts = sides.iter().flat_map(|side| {
         let is_with_first =
             |node: &usize| crossings(&border, places[side[0]], places[*node]).is_multiple_of(2);
-        <[Vec<usize>; 2]>::from(side.iter().copied().partition(is_with_first))
+        let parts = <[Vec<usize>; 2]>::from(side.iter().copied().partition(is_with_first));
+        if is_meant(&parts) { parts } else { [side.clone(), Vec::new()] }
     });
     let parts: Vec<Vec<usize>> = parts.filter(|part| !part.is_empty()).collect();
     if parts.len() > sides.len() { StrokeEffect::Partition(parts) } else { StrokeEffect::Nothing }
@@ -129,18 +177,37 @@ mod tests {
         Point::new(0.0, 100.0),
     ];
 
+    fn whole() -> [Vec<usize>; 1] {
+        [vec![0, 1, 2, 3]]
+    }
+
+    #[test]
+    fn a_loop_around_opposite_nodes_leaves_the_others_together() {
+        let corners = [(-30.0, 0.0), (0.0, -30.0), (130.0, 100.0), (100.0, 130.0), (-20.0, 10.0)];
+        let stroke = corners.map(|(x, y)| Point::new(x, y));
+        let sides = StrokeEffect::Partition(vec![vec![0, 2], vec![1, 3]]);
+        assert_eq!(interpret(&stroke, &SQUARE, &whole(), &[], |_, _| true), sides);
+    }
+
+    #[test]
+    fn in_a_large_network_a_stroke_that_ends_at_a_wall_leaves_the_side_beyond_it_whole() {
+        let stroke = [Point::new(-20.0, 50.0), Point::new(55.0, 50.0)];
+        let sides = StrokeEffect::Partition(vec![vec![0], vec![3], vec![1, 2]]);
+        assert_eq!(divide(&stroke, &SQUARE, &[vec![0, 3], vec![1, 2]]), sides);
+    }
+
     #[test]
     fn a_stroke_through_the_whole_cluster_partitions_it() {
         let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 120.0)];
         let sides = StrokeEffect::Partition(vec![vec![0, 3], vec![1, 2]]);
-        assert_eq!(interpret(&stroke, &SQUARE, &[], |_, _| true), sides);
+        assert_eq!(interpret(&stroke, &SQUARE, &whole(), &[], |_, _| true), sides);
     }
 
     #[test]
     fn a_shorter_stroke_cuts_the_links_it_crosses() {
         let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 20.0)];
         assert_eq!(
-            interpret(&stroke, &SQUARE, &[], |_, _| true),
+            interpret(&stroke, &SQUARE, &whole(), &[], |_, _| true),
             StrokeEffect::CutLinks(vec![(0, 1)])
         );
     }
@@ -150,7 +217,8 @@ mod tests {
         let bend = [Point::new(90.0, -10.0), Point::new(50.0, -60.0), Point::new(10.0, -10.0)];
         let ways = [(NodeId(1), NodeId(0), bend.as_slice())];
         let at = |y: f32| [Point::new(45.0, y - 20.0), Point::new(45.0, y + 20.0)];
-        let effects = [0.0, -60.0].map(|y| interpret(&at(y), &SQUARE, &ways, |_, _| true));
+        let effects =
+            [0.0, -60.0].map(|y| interpret(&at(y), &SQUARE, &whole(), &ways, |_, _| true));
         assert_eq!(effects, [StrokeEffect::Nothing, StrokeEffect::CutLinks(vec![(0, 1)])]);
     }
 
@@ -158,8 +226,8 @@ mod tests {
     fn a_second_stroke_divides_a_side_further() {
         let open = |a: usize, b: usize| [0, 3].contains(&a) == [0, 3].contains(&b);
         let stroke = [Point::new(-20.0, 50.0), Point::new(40.0, 50.0)];
-        let sides = StrokeEffect::Partition(vec![vec![0], vec![1, 2], vec![3]]);
-        assert_eq!(interpret(&stroke, &SQUARE, &[], open), sides);
+        let sides = StrokeEffect::Partition(vec![vec![0], vec![3], vec![1, 2]]);
+        assert_eq!(interpret(&stroke, &SQUARE, &[vec![0, 3], vec![1, 2]], &[], open), sides);
     }
 
     #[test]
@@ -180,6 +248,6 @@ mod tests {
     #[test]
     fn a_stroke_beside_the_cluster_does_nothing() {
         let stroke = [Point::new(-50.0, -20.0), Point::new(-50.0, 120.0)];
-        assert_eq!(interpret(&stroke, &SQUARE, &[], |_, _| true), StrokeEffect::Nothing);
+        assert_eq!(interpret(&stroke, &SQUARE, &whole(), &[], |_, _| true), StrokeEffect::Nothing);
     }
 }

@@ -85,7 +85,8 @@ fn the_graph_has_the_last_line_of_a_log_and_keeps_the_client_in_a_partition() {
     for subject in [Subject::Partition, Subject::Node(NodeId(3))] {
         assert!(picture.marks.iter().any(|mark| mark.subject == subject), "{subject:?}");
     }
-    assert!(picture.sides.is_empty(), "the client belongs to no side");
+    let mut members = picture.sides.iter().flat_map(|(nodes, _)| nodes);
+    assert!(members.all(|node| *node != NodeId(3)), "the client belongs to no side");
 }
 
 #[test]

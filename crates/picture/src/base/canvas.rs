@@ -1,7 +1,7 @@
 //! A picture that is being laid out, and the space that is taken in it.
 
 use super::font::Font;
-use super::geometry::{Point, Rect, float};
+use super::geometry::{Point, Rect, crossing, float};
 use super::shapes::{CardPart, Colour, Mark, Paint, Picture, Role, Shape, Subject};
 use faultline_kernel::NodeId;
 
@@ -212,6 +212,13 @@ impl Canvas {
     pub(crate) fn hidden(&self, rect: Rect, own: &[Point]) -> f32 {
         let is_hidden = |it: &&[Point; 2]| rect.is_crossed(it[0], it[1]) && !own.contains(&it[0]);
         float(self.lines.iter().filter(is_hidden).count())
+    }
+
+    /// Whether a wall runs through a rectangle, or between it and a point.
+    pub(crate) fn is_walled_off(&self, rect: Rect, point: Point) -> bool {
+        self.lines[self.walls.clone()].iter().any(|wall| {
+            crossing([rect.centre(), point], *wall).is_some() || rect.is_crossed(wall[0], wall[1])
+        })
     }
 
     pub(crate) fn is_free(&self, rect: Rect) -> bool {

@@ -2,11 +2,14 @@
 
 pub(crate) mod canvas;
 pub(crate) mod cheapest;
+pub(crate) mod floor_plan;
 pub(crate) mod font;
 pub(crate) mod geometry;
 pub(crate) mod magnify;
 pub(crate) mod numbers;
 pub(crate) mod order;
+pub(crate) mod polygon;
+pub(crate) mod recent;
 pub(crate) mod scripts;
 pub(crate) mod shapes;
 pub(crate) mod spread;

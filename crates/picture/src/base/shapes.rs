@@ -1,6 +1,7 @@
 //! A picture as data: shapes and texts, grouped by what they stand for. Painting it takes no
 //! knowledge of runs.
 
+use super::floor_plan::{FloorPlan, HealButton, Seating};
 use super::font::Font;
 use super::geometry::{Point, Rect};
 use faultline_kernel::illustration::Tint;
@@ -22,10 +23,15 @@ pub struct Picture {
     /// Whether a story leaves the figure out because it is still blank. The nodes have the whole
     /// stage, and move aside when it appears.
     pub awaits_figure: bool,
-    /// The sides of a partition with their nodes, if each side has an area of its own.
+    /// The nodes of each side of a partition in the graph, and the rectangle around its area.
     pub sides: Vec<(Vec<NodeId>, Rect)>,
-    /// The space on the partition that is kept free for a button that heals it.
+    /// The space on the first wall that is kept free for a button that heals it.
     pub heal_button: Option<Rect>,
+    pub(crate) heal_buttons: Vec<HealButton>,
+    pub(crate) plan: FloorPlan,
+    pub(crate) seating: Seating,
+    /// How many times larger it is than its plan.
+    pub(crate) magnification: f32,
 }
 
 /// The shapes of one thing.

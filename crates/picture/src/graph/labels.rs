@@ -30,6 +30,8 @@ const HIDING_COST: f32 = 55.0;
 const BEHIND_COST: f32 = 25.0;
 /// What it costs to be nearer to another node, to which the label would seem to belong.
 const MISLEADING_COST: f32 = 90.0;
+/// What it costs to lie on a wall, or beyond it.
+const WALL_COST: f32 = 150.0;
 /// The step of the search over a whole area.
 const GRID: f32 = 10.0;
 /// A label that is further from its anchor gets a line to it.
@@ -101,6 +103,7 @@ fn offer(
         let is_nearer =
             |node: &Rect| node.gap_to(anchor) > 26.0 && distance(*node) < distance(anchor);
         let cost = cost + if canvas.areas.iter().any(is_nearer) { MISLEADING_COST } else { 0.0 };
+        let cost = cost + if canvas.is_walled_off(rect, anchor.centre()) { WALL_COST } else { 0.0 };
         best.offer(cost + behind + HIDING_COST * canvas.hidden(rect, &[]).min(2.0), rect);
     }
 }
@@ -129,7 +132,47 @@ pub(super) fn join(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) 
     is_joined
 }
 
-/// Writes a text on a plate near `anchor`, within `area` if there is space. Returns the plate.
+/// Joins a label to a node, however near it is. If the node's own texts lie between, which are
+/// those in its `block`, the line goes around them, or else ends at the nearest one.
+pub(super) fn join_to_node(
+    canvas: &mut Canvas,
+    rect: Rect,
+    outline: Rect,
+    block: Rect,
+    paint: Paint,
+) {
+    let is_open = |anchor: &Rect| !is_behind(canvas, rect, *anchor);
+    let texts = canvas.taken.iter().copied().filter(|it| block.contains(it.centre()));
+    let detour = detour(canvas, rect, outline, texts.clone().fold(outline, Rect::joined));
+    let nearest = texts.filter(is_open).min_by(|a, b| a.gap_to(rect).total_cmp(&b.gap_to(rect)));
+    if is_open(&outline) {
+        canvas.path(leader(rect, outline), paint);
+    } else if let Some(points) = detour {
+        canvas.path(points, paint);
+        canvas.keep_clear(&points);
+    } else if let Some(text) = nearest {
+        let start = rect.nearest_to(text.centre());
+        canvas.path([start, text.nearest_to(start)], paint);
+    }
+}
+
+/// A free line from a label to the side of a node, with one bend beside the node's `texts`.
+fn detour(canvas: &Canvas, rect: Rect, outline: Rect, texts: Rect) -> Option<[Point; 3]> {
+    let mut sides = [texts.left - 7.0, texts.right + 7.0];
+    if rect.centre().x > outline.centre().x {
+        sides.reverse();
+    }
+    let on_stage = sides.into_iter().filter(|x| (0.0..canvas.picture.size.x).contains(x));
+    let mut lines = on_stage.map(|x| {
+        let bend = Point::new(x, outline.centre().y);
+        [rect.nearest_to(bend), bend, outline.nearest_to(bend)]
+    });
+    lines.find(|&[start, bend, end]| {
+        !canvas.taken.iter().any(|it| it.is_crossed(start, bend) || it.is_crossed(bend, end))
+    })
+}
+
+/// Writes a text on a plate near `anchor`, within `area`. Returns the plate.
 fn write(
     drawing: &mut Drawing<'_>,
     [anchor, area]: [Rect; 2],
@@ -139,14 +182,7 @@ fn write(
 ) -> Option<Rect> {
     let canvas = &mut drawing.canvas;
     let mut best = Cheapest::below(f32::MAX);
-    let stage = drawing.places.nodes.area.joined(area);
-    for (share, area, cost) in [
-        (1.1, area, 0.0),
-        (0.65, area, 14.0),
-        (1.1, stage, 110.0),
-        (0.65, stage, 120.0),
-        (0.4, stage, 170.0),
-    ] {
+    for (share, cost) in [(1.1, 0.0), (0.65, 14.0), (0.4, 170.0)] {
         if cost < best.cost {
             let lines = font.wrap(text, font.width(text) * share);
             let place = anywhere(canvas, anchor, measure(font, &lines) + PADDING, area);
@@ -176,7 +212,7 @@ pub(super) fn beside_node(
 ) -> Option<Rect> {
     // In a figure, a node may be drawn elsewhere than where its messages end.
     let drawn = drawing.canvas.node(node).map_or(drawing.outline(node), |drawn| drawn.outline);
-    let area = drawing.places.area_of(node).joined(drawn);
+    let area = drawing.places.nodes.area.joined(drawn);
     let place = [drawn.grown(4.0), area];
     write(drawing, place, text, font(drawing, false), colour)
 }

@@ -35,12 +35,10 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
         }
     }
     if let [near, far] = &drawing.places.sides[..]
-        && near.nodes.len() * far.nodes.len() <= LINKS_MAX
+        && near.len() * far.len() <= LINKS_MAX
     {
         // Messages still run into the partition, so clients and labels keep off their routes.
-        for (one, other) in
-            near.nodes.iter().flat_map(|one| far.nodes.iter().map(move |it| (one, it)))
-        {
+        for (one, other) in near.iter().flat_map(|one| far.iter().map(move |it| (one, it))) {
             let route = drawing.route((*one, *other));
             drawing.canvas.keep_clear(&route.0);
         }
@@ -117,14 +115,13 @@ fn working_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
     let all: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
     let tiers = patterns::tiers(drawing.run, &all);
     let tier = |node| tiers.iter().position(|tier| tier.contains(&node)).unwrap_or(0);
-    for side in &drawing.places.sides {
-        for (index, &one) in side.nodes.iter().enumerate() {
-            for &other in &side.nodes[index + 1..] {
-                let are_neighbours = tiers.len() == 1 || tier(one).abs_diff(tier(other)) == 1;
-                let is_linked = scene.link_kind(one, other) != LinkKind::None;
-                if is_linked && are_neighbours && !is_cut(scene, (one, other)) {
-                    links.push((one, other));
-                }
+    let present = &drawing.places.present;
+    for (index, &one) in present.iter().enumerate() {
+        for &other in &present[index + 1..] {
+            let are_neighbours = tiers.len() == 1 || tier(one).abs_diff(tier(other)) == 1;
+            let is_linked = scene.link_kind(one, other) != LinkKind::None;
+            if is_linked && are_neighbours && !is_cut(scene, (one, other)) {
+                links.push((one, other));
             }
         }
     }

@@ -7,10 +7,13 @@ pub(crate) mod arrangement;
 mod boxes;
 mod clients;
 pub(crate) mod columns;
+mod contours;
 pub(crate) mod description;
 mod details;
+mod disc_lines;
 mod discs;
 mod given_names;
+pub(crate) mod heal_buttons;
 mod labels;
 pub(crate) mod legend;
 mod links;
@@ -29,6 +32,8 @@ mod rings;
 pub(crate) mod routes;
 mod rows;
 mod rubber_band;
+mod short_rows;
+pub(crate) mod seats;
 mod sides;
 pub(crate) mod table;
 mod traces;
@@ -68,8 +73,14 @@ impl Drawing<'_> {
     }
 
     fn route(&self, way: (NodeId, NodeId)) -> Route {
-        let find = if self.places.is_crowded { Route::straight } else { Route::between };
-        find(&self.places.nodes, way)
+        let Placement { nodes, walls, is_crowded, .. } = &self.places;
+        if *is_crowded {
+            Route::straight(nodes, way)
+        } else if walls.lines.len() < 2 || self.run.scene.is_partitioned(way.0, way.1) {
+            Route::between(nodes, way)
+        } else {
+            Route::within_side(nodes, way, &walls.lines)
+        }
     }
 
     fn outline(&self, node: NodeId) -> Rect {
@@ -104,6 +115,7 @@ pub(crate) fn paint_nodes(drawing: &mut Drawing<'_>) {
 
 /// Writes the names of sides and regions, and the gauges of links.
 pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground) {
+    heal_buttons::reserve_all(drawing);
     sides::name(drawing);
     regions::name(&mut drawing.canvas, &ground.regions, &drawing.places.nodes);
     queues::draw(drawing);

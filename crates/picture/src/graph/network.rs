@@ -7,7 +7,7 @@ use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 
 /// With more messages times walls than this, none is followed to its wall: it is lost halfway.
-const WALL_SEARCHES_MAX: usize = 4_000;
+const WALL_SEARCHES_MAX: usize = 100_000;
 
 /// Whether a wall or a cut, in either direction, is between two nodes.
 pub(crate) fn is_cut(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool {

@@ -45,7 +45,7 @@ impl Obstacle {
         });
         let nearest =
             beyond.min_by_key(|other| (centre(**other) - centre(node)).length() as u32)?;
-        let route = Route::between(&drawing.places.nodes, (node, *nearest));
+        let route = drawing.route((node, *nearest));
         let share = route.before(&drawing.places.walls.lines)?;
         let texts = vec![drawing.run.plain("picture-blocked")];
         Some(Self { subject: Subject::Partition, route, share, texts })
@@ -100,8 +100,7 @@ impl Obstacle {
     /// Says what the cross means, if there is space right beside it.
     pub(super) fn name(&self, drawing: &mut Drawing<'_>) {
         let (cross, font) = (self.cross(), labels::font(drawing, false));
-        // Lost heartbeats end right at the partition, so the words keep off it.
-        let area = drawing.places.area_at(self.route.at(0.0)).grown(-12.0);
+        let area = drawing.places.nodes.area;
         for (text, share) in self.texts.iter().flat_map(|text| [(text, 1.1), (text, 0.7)]) {
             let lines = font.wrap(text, font.width(text) * share);
             let place = labels::around(&drawing.canvas, cross, labels::measure(font, &lines), area);

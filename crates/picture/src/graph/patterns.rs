@@ -1,5 +1,4 @@
-//! Arranges the nodes of one side: at the places of a story, in the structure of their protocol, or
-//! in a ring.
+//! Arranges the nodes: at the places of a story, in the structure of their protocol, or in a ring.
 
 use super::arrangement::padding;
 use super::placement::{Size, on_stage};
@@ -45,18 +44,6 @@ struct Pattern {
 /// Whether the scenario has given a place to every node.
 pub(super) fn has_given_places(run: &ShownRun<'_>) -> bool {
     !run.direction.pattern.is_empty()
-}
-
-/// The groups from left to right: what was on the left stays there.
-pub(super) fn in_order(run: &ShownRun<'_>, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
-    let place = |group: &Vec<NodeId>| match &run.illustration.structure {
-        Structure::Tiers(tiers) => tiers.iter().flatten().position(|it| group.contains(it)),
-        Structure::Places(places) => {
-            group.iter().filter_map(|it| Some(usize::from(places.get(it.index())?[0]))).min()
-        }
-        _ => None,
-    };
-    sorted(groups, |group| place(group).map_or(0, |place| place + 1))
 }
 
 /// The blocks of these nodes, if they fit in this size.
@@ -123,7 +110,7 @@ pub(super) fn tiers(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
                 .map(<[NodeId]>::to_vec)
                 .collect()
         }
-        // The graph alone keeps to two rows, which leave space for the sides of a partition.
+        // The graph alone keeps to two rows, which a wall can divide in any way.
         Structure::Groups => {
             let is_upper = |node: &&NodeId| run.scene.nodes[node.index()].group.is_multiple_of(2);
             let (upper, lower) = nodes.iter().partition(is_upper);

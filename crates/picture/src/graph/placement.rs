@@ -1,11 +1,13 @@
-//! Where the nodes are, and how large. That depends only on the members, the partition and the
-//! stage, so nodes move only when one of these changes.
+//! Where the nodes are, and how large. That depends only on the members and the stage, so a fault
+//! moves no node. [`seats`] has the one exception.
 
 use super::arrangement::{Arrangement, NodeShape, OFF_STAGE};
 use super::node::{self, DiscLines, Frame};
-use super::patterns;
 use super::walls::{self, Walls};
+use super::{patterns, seats};
+use crate::base::floor_plan::{FloorPlan, Footprint, Seat, Seating};
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::order::sorted;
 use crate::input::direction::PLACE_MAX;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
@@ -17,15 +19,12 @@ pub(super) const MANY: usize = 20;
 const PLACED_DISCS_MAX: usize = 40;
 /// With more nodes than these, no label fits between them.
 const DENSE: usize = 80;
-/// The height of a side's heading, and the gap between two sides.
+/// The height of a side's heading.
 pub(super) const HEADING: f32 = 28.0;
-const SEAM: f32 = 12.0;
-/// More sides than these get no areas.
-const SIDES_MAX: usize = 9;
-/// Each side of a partition gets a share for its nodes and for so many more. These are tried.
-const SPARE_SHARES: [f32; 3] = [1.5, 0.3, 9.0];
-/// In a narrower box, rows lose their labels.
-const READABLE_WIDTH: f32 = 150.0;
+/// In an area of about these proportions, upright or not, many nodes always have the same rows. A
+/// partition that was drawn among them then has the same shape on another screen.
+const CROWD_ASPECT: f32 = 1.4;
+const CROWD_ASPECT_MAX: f32 = 2.4;
 
 /// How every node is drawn.
 #[derive(Clone, Copy)]
@@ -107,22 +106,19 @@ const DISCS: [Size; 8] = [
     disc(30.0, 70.0, 12.0, 4.0, 1),
 ];
 
-/// The nodes that reach each other, and their part of the stage.
-pub(super) struct Side {
-    pub(super) nodes: Vec<NodeId>,
-    pub(super) area: Rect,
-}
-
 /// The places of all nodes.
 pub(crate) struct Placement {
     pub(crate) form: Form,
     pub(crate) nodes: Arrangement,
     /// The outline of each node together with its lines.
     pub(super) blocks: Vec<Rect>,
-    /// One side with all nodes, unless a partition has separated them.
-    pub(super) sides: Vec<Side>,
+    /// The nodes that are drawn, and those on each side if there is a partition.
+    pub(super) present: Vec<NodeId>,
+    pub(super) sides: Vec<Vec<NodeId>>,
+    pub(crate) plan: FloorPlan,
+    pub(crate) seating: Seating,
     pub(super) walls: Walls,
-    /// Whether the nodes are so many that they fill their sides. Lines then pass behind those in
+    /// Whether the nodes are so many that they fill the area. Lines then pass behind those in
     /// their path, or they would wind through them.
     pub(super) is_crowded: bool,
 }
@@ -130,17 +126,16 @@ pub(crate) struct Placement {
 /// Gives the nodes their places in an area of a stage.
 pub(crate) fn place(run: &ShownRun<'_>, graph: &Graph, area: Rect, stage: Point) -> Placement {
     let mut places = fit(run, graph, area, stage).unwrap_or_else(|| {
-        let groups = groups(run, graph);
-        let mut places = Placement::empty(Form::Dot(0.0), run.scene.nodes.len(), area);
-        places.divide(&groups, is_wide(area), float(run.present_count()) * 0.4 + 1.0);
+        let mut places = Placement::empty(run, Form::Dot(0.0), area);
         places.fill();
         places.is_crowded = run.present_count() >= MANY;
         places
     });
-    places.move_chosen(run, stage);
-    if places.sides.len() == 1 {
-        places.add_walls_between_nodes(run);
+    if !(graph.keeps_places || patterns::has_given_places(run)) {
+        places.exchange_seats(run);
     }
+    places.move_chosen(run, stage);
+    places.add_walls(run, false);
     places
 }
 
@@ -155,53 +150,17 @@ pub(crate) fn fit(
     if run.present_count() >= if has_given_places { PLACED_DISCS_MAX } else { MANY } {
         return None;
     }
-    let groups = groups(run, graph);
-    let divided = fit_groups(run, graph, &groups, [area, Rect::at(Point::default(), stage)]);
-    if groups.len() == 1 || run.direction.view.is_empty() {
-        return divided;
-    }
-    // What the nodes of a view say matters more than that they stand on their sides.
-    let whole =
-        fit_groups(run, graph, &[all_present(run)], [area, Rect::at(Point::default(), stage)]);
-    let worth = |places: &Option<Placement>| match places.as_ref()?.form {
-        Form::Box(size) => Some((size.lines, size.width.min(READABLE_WIDTH) as u32)),
-        Form::Disc(size) => Some((size.lines, size.diameter.min(40.0) as u32)),
-        Form::Dot(_) => Some((0, 0)),
-    };
-    if worth(&divided) >= worth(&whole) { divided } else { whole }
-}
-
-fn fit_groups(
-    run: &ShownRun<'_>,
-    graph: &Graph,
-    groups: &[Vec<NodeId>],
-    [area, stage]: [Rect; 2],
-) -> Option<Placement> {
-    let groups = patterns::in_order(run, groups);
-    let spares = if graph.box_lines.is_some() { &SPARE_SHARES[..] } else { &[2.0] };
-    let directions = [is_wide(area), !is_wide(area)].into_iter();
-    let divisions = directions.flat_map(|across| spares.iter().map(move |spare| (across, *spare)));
-    let divisions = divisions.take(if groups.len() > 1 { usize::MAX } else { 1 });
     // Discs may begin to count during a run, and no node moves for that.
-    let may_count = graph.count != SideCount::None
-        || (graph.box_lines.is_none() && run.direction.view.is_empty());
-    // The view of a story seldom has a count, and needs the height for its arrows.
-    let is_told = !(run.direction.view.is_empty() || run.direction.steps.is_empty());
-    let has_heading = groups.len() > 1 || (may_count && !is_told);
+    let may_count = graph.count != SideCount::None || graph.box_lines.is_none();
+    // A view may count only during a partition, so its headings take the space that they find.
+    let top = area.top + if may_count && run.direction.view.is_empty() { HEADING } else { 0.0 };
+    let (space, nodes) = (patterns::Space { area: Rect { top, ..area }, stage }, all_present(run));
     forms(run, graph).into_iter().find_map(|(form, size)| {
         let extent = |node: NodeId| extent(run, form, node);
-        divisions.clone().find_map(|(is_across, spare)| {
-            let mut places = Placement::empty(form, run.scene.nodes.len(), area);
-            places.divide(&groups, is_across, spare);
-            for index in 0..places.sides.len() {
-                let Side { nodes, area } = &places.sides[index];
-                let top = area.top + if has_heading { HEADING } else { 0.0 };
-                let space = patterns::Space { area: Rect { top, ..*area }, stage: stage.size() };
-                let blocks = patterns::arrange(run, graph, nodes, space, size, &extent)?;
-                places.add_blocks(blocks, space.area);
-            }
-            Some(places)
-        })
+        let blocks = patterns::arrange(run, graph, &nodes, space, size, &extent)?;
+        let mut places = Placement::empty(run, form, area);
+        places.add_blocks(blocks, space.area);
+        Some(places)
     })
 }
 
@@ -258,28 +217,44 @@ fn extent(run: &ShownRun<'_>, form: Form, node: NodeId) -> Point {
 }
 
 impl Placement {
-    fn empty(form: Form, count: usize, area: Rect) -> Self {
+    fn empty(run: &ShownRun<'_>, form: Form, area: Rect) -> Self {
         let shape = match form {
             Form::Box(_) => NodeShape::Box,
             Form::Disc(size) => NodeShape::Disc(size.diameter / 2.0),
             Form::Dot(radius) => NodeShape::Disc(radius),
         };
-        let blocks = vec![Rect::of(OFF_STAGE); count];
+        let blocks = vec![Rect::of(OFF_STAGE); run.scene.nodes.len()];
         let nodes = Arrangement { shape, outlines: blocks.clone(), area };
-        Self { form, nodes, blocks, sides: Vec::new(), walls: Walls::default(), is_crowded: false }
+        Self {
+            form,
+            nodes,
+            blocks,
+            present: all_present(run),
+            sides: partition(run),
+            plan: FloorPlan::default(),
+            seating: Seating::default(),
+            walls: Walls::default(),
+            is_crowded: false,
+        }
     }
 
     /// The places that a figure has given to the nodes.
     pub(crate) fn in_figure(run: &ShownRun<'_>, nodes: Arrangement, has_walls: bool) -> Self {
         let radius = if let NodeShape::Disc(radius) = nodes.shape { radius } else { 0.0 };
-        let sides = vec![Side { nodes: all_present(run), area: nodes.area }];
-        let (form, blocks) = (Form::Dot(radius), nodes.outlines.clone());
-        let mut places =
-            Self { form, nodes, blocks, sides, walls: Walls::default(), is_crowded: false };
+        let empty = Self::empty(run, Form::Dot(radius), nodes.area);
+        let mut places = Self { blocks: nodes.outlines.clone(), nodes, ..empty };
         if has_walls {
-            places.add_walls_between_nodes(run);
+            places.add_walls(run, true);
         }
         places
+    }
+
+    /// How much wider the block of a node can get, if its neighbours grow by as much.
+    fn free_width(&self, node: NodeId) -> f32 {
+        let (own, area) = (self.blocks[node.index()], self.nodes.area);
+        let is_beside = |it: &&Rect| **it != own && it.top < own.bottom && own.top < it.bottom;
+        let gaps = self.blocks.iter().filter(is_beside).map(|other| other.gap_to(own) - 6.0);
+        gaps.fold(2.0 * (own.left - area.left).min(area.right - own.right) + 4.0, f32::min)
     }
 
     /// The space in which a node is drawn.
@@ -293,61 +268,30 @@ impl Placement {
                 let distance = f32::midpoint(diameter, font) + 6.5;
                 let first = outline.centre() + Point::new(0.0, distance * outwards);
                 let (step, count) = (DiscLines::pitch(font) * outwards, lines.into());
-                Frame::Disc(outline, Some(DiscLines { first, step, count, width, font }))
+                let spare = self.free_width(node).clamp(0.0, 3.0 * font);
+                Frame::Disc(outline, Some(DiscLines { first, step, count, width, spare, font }))
             }
         }
     }
 
-    /// The area of a node's side.
-    pub(super) fn area_of(&self, node: NodeId) -> Rect {
-        let side = self.sides.iter().find(|side| side.nodes.contains(&node));
-        side.map_or(self.nodes.area, |side| side.area)
-    }
-
-    /// The area of the side on which a point lies.
-    pub(super) fn area_at(&self, point: Point) -> Rect {
-        let side = self.sides.iter().find(|side| side.area.contains(point));
-        side.map_or(self.nodes.area, |side| side.area)
-    }
-
     /// How many nodes are drawn.
     pub(super) fn count(&self) -> usize {
-        self.sides.iter().map(|side| side.nodes.len()).sum()
+        self.present.len()
     }
 
     /// The space of the discs and boxes themselves.
     pub(super) fn occupied(&self) -> Vec<Rect> {
         let outline = |node: &NodeId| self.nodes.outlines[node.index()].grown(1.0);
-        let sides = self.sides.iter().map(|side| side.nodes.iter().map(outline));
+        let outlines = self.present.iter().map(outline);
         if self.count() > DENSE {
-            sides.filter_map(|outlines| outlines.reduce(Rect::joined)).collect()
+            Vec::from_iter(outlines.reduce(Rect::joined))
         } else {
-            sides.flatten().collect()
+            outlines.collect()
         }
     }
 
-    /// Gives each group a strip of the area: from left to right, or else downwards.
-    /// Its share is that of its nodes and of `spare` more.
-    fn divide(&mut self, groups: &[Vec<NodeId>], is_across: bool, spare: f32) {
-        let area = self.nodes.area;
-        let weights: Vec<f32> = groups.iter().map(|group| float(group.len()) + spare).collect();
-        let turn = |x, y| Point::new(x, y).oriented(is_across);
-        let whole = area.size().oriented(is_across);
-        let unit = (whole.x - SEAM * float(groups.len() - 1)) / weights.iter().sum::<f32>();
-        let mut corner = area.corners()[0];
-        for (group, weight) in groups.iter().zip(weights) {
-            if !self.sides.is_empty() {
-                let start = corner - turn(SEAM / 2.0, 0.0);
-                self.walls.lines.push([start, start + turn(0.0, whole.y)]);
-            }
-            let area = Rect::at(corner, turn(unit * weight, whole.y));
-            self.sides.push(Side { nodes: group.clone(), area });
-            corner = corner + turn(unit * weight + SEAM, 0.0);
-        }
-    }
-
-    /// Puts the nodes of a side into these blocks. The lines of a disc are on its outer side, away
-    /// from the messages.
+    /// Puts the nodes into these blocks. The lines of a disc are on its outer side, away from the
+    /// messages.
     fn add_blocks(&mut self, blocks: Vec<(NodeId, Rect)>, area: Rect) {
         let whole = blocks.iter().map(|(_, block)| *block).reduce(Rect::joined).unwrap_or(area);
         for (node, block) in blocks {
@@ -365,84 +309,106 @@ impl Placement {
         }
     }
 
-    /// Spreads dots over each side in staggered rows. A small fixed offset keeps the arrows between
+    /// Spreads dots over the area in staggered rows. A small fixed offset keeps the arrows between
     /// them from lying on one another.
     fn fill(&mut self) {
-        let mut radius = 21.0_f32;
-        for Side { nodes, area } in &self.sides {
-            let spare = (area.size().y * 0.25).min(HEADING);
-            let inner = Rect { top: area.top + spare, bottom: area.bottom - spare, ..*area };
-            let (space, count) = (inner.size(), float(nodes.len()));
-            let rows = (count * space.y / space.x).sqrt().round().min(count).max(1.0);
-            let columns = (count / rows).ceil().max(1.0);
-            let rows = (count / columns).ceil();
-            let pitch = Point::new(space.x / (columns + 0.7), space.y / rows);
-            radius = radius.min(0.31 * pitch.x.min(pitch.y));
-            for (index, node) in nodes.iter().enumerate() {
-                let (row, column) = (index / columns as usize, index % columns as usize);
-                let offset = |factor: usize| float(index * index * factor % 31) / 100.0 - 0.15;
-                let x = float(column) + 0.6 + float(row % 2) * 0.5 + offset(11);
-                let y = float(row) + 0.5 + offset(17);
-                let centre = inner.corners()[0] + Point::new(x * pitch.x, y * pitch.y);
-                self.blocks[node.index()] = Rect::of(centre);
-            }
+        let area = self.nodes.area;
+        let spare = (area.size().y * 0.25).min(HEADING);
+        let inner = Rect { top: area.top + spare, bottom: area.bottom - spare, ..area };
+        let is_wide = inner.size().x >= 0.85 * inner.size().y;
+        let (space, count) = (inner.size().oriented(is_wide), float(self.count()));
+        let aspect = space.x / space.y;
+        let aspect = if aspect > CROWD_ASPECT_MAX { aspect } else { CROWD_ASPECT };
+        let rows = (count / aspect).sqrt().round().min(count).max(1.0);
+        let columns = (count / rows).ceil().max(1.0);
+        let rows = (count / columns).ceil();
+        let pitch = Point::new(space.x / (columns + 0.7), space.y / rows);
+        let radius = (0.3 * pitch.x.max(pitch.y)).min(0.34 * pitch.x.min(pitch.y)).min(21.0);
+        for (index, node) in self.present.iter().enumerate() {
+            let (row, column) = (index / columns as usize, index % columns as usize);
+            let offset = |factor: usize| float(index * index * factor % 31) / 125.0 - 0.12;
+            let x = float(column) + 0.6 + float(row % 2) * 0.5 + offset(11);
+            let y = float(row) + 0.5 + offset(17);
+            let from_corner = Point::new(x * pitch.x, y * pitch.y).oriented(is_wide);
+            self.blocks[node.index()] = Rect::of(inner.corners()[0] + from_corner);
         }
         self.blocks.iter_mut().for_each(|block| *block = block.grown(radius));
         self.nodes.outlines.clone_from(&self.blocks);
         (self.form, self.nodes.shape) = (Form::Dot(radius), NodeShape::Disc(radius));
     }
 
-    /// Moves the nodes for which a place was chosen, unless it is beyond a partition. The places of
-    /// a story have been fitted in as a whole.
+    /// Untangles interleaved sides. A node stays in its tier, and takes only a seat of its size.
+    fn exchange_seats(&mut self, run: &ShownRun<'_>) {
+        let (blocks, outlines) = (self.blocks.clone(), self.nodes.outlines.clone());
+        let (order, tiers) = if self.is_crowded {
+            (sorted(&self.present, |node| blocks[node.index()].left as usize), Vec::new())
+        } else {
+            (self.present.clone(), patterns::tiers(run, &self.present))
+        };
+        let seat = |owner: NodeId| {
+            let block = blocks[owner.index()];
+            let is_alike = |it: &&NodeId| (blocks[it.index()].size() - block.size()).length() < 1.0;
+            let tier = tiers.iter().find(|tier| tier.contains(&owner));
+            let first_alike = tier.and_then(|tier| tier.iter().find(is_alike));
+            Seat { owner, centre: block.centre(), class: first_alike.map_or(0, |it| it.index()) }
+        };
+        self.seating = seats::assign(run, order.into_iter().map(seat).collect());
+        for [node, owner] in &self.seating.moves {
+            self.blocks[node.index()] = blocks[owner.index()];
+            self.nodes.outlines[node.index()] = outlines[owner.index()];
+        }
+    }
+
+    /// Moves the nodes for which a place was chosen. Those of a story were fitted in as a whole.
     fn move_chosen(&mut self, run: &ShownRun<'_>, stage: Point) {
-        let fitted = if patterns::has_given_places(run) { &run.direction.pattern[..] } else { &[] };
-        for Side { nodes, area } in &self.sides {
-            for node in nodes {
-                let Some(place) = place_of(run, *node) else { continue };
-                let point = on_stage(place, stage);
-                let is_beyond = self.sides.len() > 1 && !area.contains(point);
-                if is_beyond || fitted.get(node.index()) == Some(&place) {
-                    continue;
+        for node in &self.present {
+            let Some(place) = place_of(run, *node) else { continue };
+            if run.direction.pattern.get(node.index()) == Some(&place) {
+                continue;
+            }
+            let (block, outline) =
+                (&mut self.blocks[node.index()], &mut self.nodes.outlines[node.index()]);
+            let offset = block.centre() - outline.centre();
+            let wanted = Rect::around(on_stage(place, stage) + offset, block.size());
+            *block = wanted.moved_into(self.nodes.area);
+            *outline = Rect::around(block.centre() - offset, outline.size());
+        }
+    }
+
+    fn add_walls(&mut self, run: &ShownRun<'_>, is_figure: bool) {
+        let radius = if let NodeShape::Disc(radius) = self.nodes.shape { radius } else { 0.0 };
+        let mut footprints = Vec::new();
+        for &id in &self.present {
+            let (outline, mut lines) = (self.nodes.outlines[id.index()], self.blocks[id.index()]);
+            footprints.push(Footprint { node: Some(id), core: outline.grown(-radius), radius });
+            if let Form::Disc(_) = self.form {
+                if lines.centre().y < outline.centre().y {
+                    lines.bottom = outline.top;
+                } else {
+                    lines.top = outline.bottom;
                 }
-                let (block, outline) =
-                    (&mut self.blocks[node.index()], &mut self.nodes.outlines[node.index()]);
-                let offset = block.centre() - outline.centre();
-                *block = Rect::around(point + offset, block.size()).moved_into(*area);
-                *outline = Rect::around(block.centre() - offset, outline.size());
+                footprints.push(Footprint { node: Some(id), core: lines, radius: 0.0 });
             }
         }
+        let halves = run.source.cuts().find(|groups| groups.len() <= 2);
+        let first_half = halves.into_iter().flatten().next().unwrap_or_default();
+        self.plan = FloorPlan { area: self.nodes.area, is_figure, footprints, first_half };
+        self.walls = walls::between(&self.plan, &self.sides);
     }
 
-    fn add_walls_between_nodes(&mut self, run: &ShownRun<'_>) {
-        let mut members = Vec::new();
-        for (side, nodes) in partition(run).iter().enumerate() {
-            members.extend(nodes.iter().map(|node| (self.blocks[node.index()], side)));
-        }
-        self.walls = walls::between(run.scene, &self.with_lines(), &members);
-    }
-
-    /// The outlines of the nodes together with their lines, which walls and regions keep off.
+    /// The outlines of the nodes together with their lines, which regions keep off.
     pub(super) fn with_lines(&self) -> Arrangement {
         let shape = if let Form::Disc(_) = self.form { NodeShape::Box } else { self.nodes.shape };
         Arrangement { shape, outlines: self.blocks.clone(), area: self.nodes.area }
     }
 }
 
-/// The nodes on each side of the partition that has any. The sides have the order of the cut, so
-/// that they stay where they are when a node changes sides.
+/// The nodes on each side of the partition that has any.
 pub(super) fn partition(run: &ShownRun<'_>) -> Vec<Vec<NodeId>> {
-    let mut sides: Vec<&Vec<NodeId>> = run.scene.sides.iter().collect();
-    if !sides.is_empty() {
-        for node in run.source.order_of_sides().iter().rev() {
-            let index = sides.iter().position(|side| side.contains(node)).unwrap_or(0);
-            let side = sides.remove(index);
-            sides.insert(0, side);
-        }
-    }
     let present = |side: &Vec<NodeId>| -> Vec<NodeId> {
         side.iter().copied().filter(|node| run.is_present(*node)).collect()
     };
-    sides.into_iter().map(present).filter(|side| !side.is_empty()).collect()
+    run.scene.sides.iter().map(present).filter(|side| !side.is_empty()).collect()
 }
 
 fn all_present(run: &ShownRun<'_>) -> Vec<NodeId> {
@@ -457,18 +423,4 @@ fn place_of(run: &ShownRun<'_>, node: NodeId) -> Option<[u16; 2]> {
 pub(super) fn on_stage(place: [u16; 2], stage: Point) -> Point {
     let [x, y] = place.map(|part| f32::from(part) / f32::from(PLACE_MAX));
     Point::new(x * stage.x, y * stage.y)
-}
-
-/// Whether the sides of a partition had better be next to each other than above each other.
-fn is_wide(area: Rect) -> bool {
-    area.size().x >= 0.9 * area.size().y
-}
-
-/// The nodes that share a part of the stage: the sides of a partition, if nodes may move to them.
-fn groups(run: &ShownRun<'_>, graph: &Graph) -> Vec<Vec<NodeId>> {
-    let (all, sides) = (all_present(run), partition(run));
-    let has_places = all.iter().all(|node| place_of(run, *node).is_some());
-    let is_everyone_on_a_side = sides.iter().map(Vec::len).sum::<usize>() == all.len();
-    let may_move = !(has_places || graph.keeps_places) && is_everyone_on_a_side;
-    if may_move && (2..=SIDES_MAX).contains(&sides.len()) { sides } else { vec![all] }
 }

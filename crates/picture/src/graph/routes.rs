@@ -58,6 +58,30 @@ impl Route {
         })
     }
 
+    /// The way between two nodes on the same side. It bends around the walls if it can.
+    pub(crate) fn within_side(
+        nodes: &Arrangement,
+        way: (NodeId, NodeId),
+        walls: &[[Point; 2]],
+    ) -> Self {
+        let usual = Self::between(nodes, way);
+        if usual.before(walls).is_none() {
+            return usual;
+        }
+        let (from, to) = (way.0.index(), way.1.index());
+        let step = if from < to { BEND_STEP } else { -BEND_STEP };
+        let is_open = |bend: f32| {
+            let route = Self::bent(nodes, from, to, bend);
+            (route.is_clear(nodes, from, to) && route.before(walls).is_none()).then_some(route)
+        };
+        // The first bend that passes would graze the wall, so the next one is better.
+        let wider = |(count, step): (f32, f32)| {
+            is_open(count * step).map(|route| is_open((count + 1.0) * step).unwrap_or(route))
+        };
+        let counts = (1..=BENDS_MAX).step_by(2).map(f32::from);
+        counts.flat_map(|count| [(count, step), (count, -step)]).find_map(wider).unwrap_or(usual)
+    }
+
     /// The straight line between two nodes, whatever lies on it.
     pub(crate) fn straight(nodes: &Arrangement, (from, to): (NodeId, NodeId)) -> Self {
         let NodeShape::Disc(radius) = nodes.shape else {

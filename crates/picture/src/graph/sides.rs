@@ -1,19 +1,24 @@
 //! The sides of a partition: tinted areas, each with a heading that says what follows.
 
-use super::placement::{HEADING, MANY, partition};
+use super::placement::{HEADING, MANY};
 use super::{Drawing, labels, walls};
-use crate::base::canvas::Align;
+use crate::base::canvas::{Align, pill_size};
+use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
-use crate::base::geometry::{Point, Rect};
-use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::polygon;
+use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Phrase, SideCount};
 
-/// How far a heading keeps from the edges of a side whose nodes have not moved.
-const CORNER_INSET: f32 = 7.0;
-const HEAL_BUTTON: Point = Point::new(64.0, 28.0);
+/// How far a heading keeps from the edges of its side.
+const INSET: Point = Point::new(12.0, 4.0);
+/// A heading is tried at the edges of its side, and in so many steps between them.
+const STEPS: u8 = 8;
+/// More sides than these get no headings.
+const HEADED_SIDES_MAX: usize = 9;
 
 /// What is counted among some nodes.
 pub(super) struct Verdict {
@@ -35,93 +40,54 @@ impl Verdict {
     }
 }
 
-/// Draws the areas and the line between them.
+/// Draws the areas and the walls between them.
 pub(super) fn draw(drawing: &mut Drawing<'_>) {
     let (run, places, canvas) = (drawing.run, &drawing.places, &mut drawing.canvas);
-    if places.walls.lines.is_empty() {
+    if places.walls.all.is_empty() {
         return;
     }
     canvas.begin(Subject::Partition);
-    let tint =
-        |nodes: &[NodeId]| Paint::faint(verdict(run, nodes).map_or(Colour::Quiet, |it| it.colour));
-    if places.sides.len() > 1 {
-        for side in &places.sides {
-            canvas.boxed(side.area, 8.0, tint(&side.nodes));
-            canvas.picture.sides.push((side.nodes.clone(), side.area));
-        }
-    } else if drawing.graph.count != SideCount::None || run.illustration.regions.is_empty() {
-        // A grey that counts nothing would only muddy the regions.
-        let sides = partition(run);
-        for (side, corners) in &places.walls.areas {
-            canvas.path(corners.clone(), tint(&sides[*side]));
+    for (nodes, area) in places.sides.iter().zip(&places.walls.areas) {
+        let outlines = nodes.iter().map(|node| places.nodes.outlines[node.index()]);
+        let whole = outlines.fold(polygon::bounds(area), Rect::joined);
+        canvas.picture.sides.push((nodes.clone(), whole));
+        let colour = match verdict(run, nodes) {
+            Some(verdict) => verdict.colour,
+            // A tint that counts nothing would only muddy the regions.
+            None if !run.illustration.regions.is_empty() => continue,
+            None if places.sides.iter().any(|other| other.len() > nodes.len()) => Colour::Warning,
+            None => Colour::Quiet,
+        };
+        if !area.is_empty() {
+            canvas.path(area.clone(), Paint::faint(colour));
         }
     }
-    walls::draw(canvas, &places.walls.lines);
+    walls::draw(canvas, &places.walls);
 }
 
-/// Writes the headings. Without a partition, a quorum is counted only when a voter is missing.
+/// The sides that are larger than this one. Of two equal ones, the later counts as larger.
+fn larger(sides: &[Vec<NodeId>], index: usize) -> impl Iterator<Item = &Vec<NodeId>> {
+    let rank = (sides[index].len(), index);
+    sides.iter().enumerate().filter(move |it| (it.1.len(), it.0) > rank).map(|(_, side)| side)
+}
+
+/// Writes the headings, and says what the walls are unless the headings do.
 pub(super) fn name(drawing: &mut Drawing<'_>) {
-    let run = drawing.run;
+    let (run, count) = (drawing.run, drawing.places.walls.areas.len());
+    if count == 0 {
+        return name_whole(drawing);
+    }
     let is_named = run.is_at_step() && run.names_anywhere(&run.plain("picture-partition"));
     if is_named {
         name_wall(drawing);
     }
-    let mut groups = partition(run);
-    let is_split = groups.len() > 1;
-    if !is_split || drawing.places.sides.len() > 1 {
-        groups = drawing.places.sides.iter().map(|side| side.nodes.clone()).collect();
+    let mut has_heading = false;
+    if count <= HEADED_SIDES_MAX {
+        (0..count).for_each(|side| has_heading |= name_side(drawing, side));
     }
-    let has_areas = groups.len() == drawing.places.sides.len();
-    for (index, nodes) in groups.iter().enumerate().take(if has_areas { usize::MAX } else { 3 }) {
-        let rank = (nodes.len(), index);
-        let larger = || groups.iter().enumerate().filter(|it| (it.1.len(), it.0) > rank);
-        // What follows for all sides alike is said once, on the largest.
-        let is_said_elsewhere = |own: &Verdict| {
-            let mut others = larger().take(MANY).filter_map(|it| verdict(run, it.1));
-            !own.has_count(run) && others.any(|it| it.text(run) == own.text(run))
-        };
-        let Some(verdict) = verdict(drawing.run, nodes).filter(|it| !is_said_elsewhere(it)) else {
-            // It is the smaller sides that count as cut off.
-            if has_areas && larger().next().is_some() {
-                let others = [("count", (drawing.places.count() - nodes.len()).into())];
-                let text = drawing.run.shared("picture-side", &others);
-                drawing.canvas.begin(Subject::Partition);
-                write_heading(drawing, drawing.places.sides[index].area, &text, Colour::Soft);
-            }
-            continue;
-        };
-        let Verdict { count, whole, mut colour, .. } = verdict;
-        let is_quorum = matches!(drawing.graph.count, SideCount::Quorums(_));
-        let text = verdict.text(drawing.run);
-        // A count would only distract from a step about something else, unless the graph
-        // alone has to say that a quorum is lacking.
-        let is_aside = run.is_at_step()
-            && !(is_quorum && colour == Colour::Warning && run.direction.view.is_empty())
-            && !run.names_anywhere(&text);
-        if !is_split && ((is_quorum && count == whole) || is_aside) {
-            continue;
-        }
-        if !is_split {
-            colour = run.headline_colour(&text, colour);
-        }
-        drawing.canvas.begin(Subject::Figure);
-        let arguments = [("count", count.into()), ("whole", whole.into())];
-        let short = drawing.run.shared("picture-count", &arguments);
-        let area = has_areas.then(|| drawing.places.sides[index].area);
-        let is_written = area.is_some_and(|area| {
-            write_heading(drawing, area, &text, colour)
-                || (verdict.has_count(drawing.run) && write_heading(drawing, area, &short, colour))
-        });
-        let is_written =
-            is_written || (!has_areas && write_in_corner(drawing, index, &text, colour));
-        if !is_written && let Some(node) = nodes.first() {
-            labels::beside_node(drawing, *node, &text, colour);
-        }
-    }
-    if !(has_areas || is_named) && drawing.graph.count == SideCount::None {
+    if !(is_named || has_heading) {
         name_wall(drawing);
     }
-    reserve_heal_button(drawing);
 }
 
 fn name_wall(drawing: &mut Drawing<'_>) {
@@ -129,73 +95,160 @@ fn name_wall(drawing: &mut Drawing<'_>) {
     walls::name(&mut drawing.canvas, drawing.run, &places.walls.lines, places.nodes.area);
 }
 
-fn write_heading(drawing: &mut Drawing<'_>, area: Rect, text: &str, colour: Colour) -> bool {
-    let is_large = drawing.canvas.picture.size.x > 780.0 && !drawing.run.is_at_step();
-    for size in [19.0, 15.0, 14.0, 12.0].into_iter().skip(usize::from(!is_large)) {
-        let font = Font { size, is_bold: true };
-        let lines = font.wrap(text, area.size().x - 8.0);
-        let size = labels::measure(font, &lines);
-        let indent = ((area.size().x - size.x) / 2.0).min(14.0);
-        let top = ((HEADING + 6.0 - size.y) / 2.0 - 2.0).max(1.0);
-        let rect = Rect::at(Point::new(area.left + indent, area.top + top), size);
-        if indent >= 0.0 && size.y <= HEADING && drawing.canvas.is_free(rect.grown(-2.0)) {
-            let start = Point::new(rect.left, rect.centre().y);
-            drawing.canvas.paragraph(start, Align::Left, &lines, font, font.line_height(), colour);
-            drawing.canvas.taken.push(rect);
-            return true;
-        }
+/// Without a partition, a quorum is counted only when a voter is missing.
+fn name_whole(drawing: &mut Drawing<'_>) {
+    let run = drawing.run;
+    let Some(verdict) = verdict(run, &drawing.places.present) else { return };
+    let is_quorum = matches!(drawing.graph.count, SideCount::Quorums(_));
+    let text = verdict.text(run);
+    // A count would only distract from a step about something else, unless the graph alone has to
+    // say that a quorum is lacking.
+    let is_aside = run.is_at_step()
+        && !(is_quorum && verdict.colour == Colour::Warning && run.direction.view.is_empty())
+        && !run.names_anywhere(&text);
+    if !((is_quorum && verdict.count == verdict.whole) || is_aside) {
+        let colour = run.headline_colour(&text, verdict.colour);
+        write_verdict(drawing, None, &Verdict { colour, ..verdict });
     }
-    false
 }
 
-/// Writes a heading into a free corner of the tinted area of a side whose nodes have not moved.
-fn write_in_corner(drawing: &mut Drawing<'_>, side: usize, text: &str, colour: Colour) -> bool {
-    let (font, canvas) = (Font::NAME, &mut drawing.canvas);
-    let size = font.measure(text);
-    for (_, corners) in drawing.places.walls.areas.iter().filter(|(own, _)| *own == side) {
-        let Some(whole) = corners.iter().copied().map(Rect::of).reduce(Rect::joined) else {
-            continue;
-        };
-        // The areas are convex, and their corners follow each other clockwise.
-        let is_inside = |point: &Point| {
-            let mut edges = corners.iter().zip(corners.iter().cycle().skip(1));
-            edges.all(|(start, end)| (*end - *start).turned().dot(*point - *start) >= 0.0)
-        };
-        let inner = whole.grown(-CORNER_INSET);
-        let mut places =
-            inner.corners().map(|it| Rect::around(it, size).moved_into(inner)).into_iter();
-        let is_free = |rect: &Rect| {
-            rect.corners().iter().all(is_inside)
-                && canvas.is_free(*rect)
-                && canvas.hidden(*rect, &[]) == 0.0
-        };
-        if let Some(rect) = places.find(is_free) {
-            canvas.text(rect.centre(), Align::Middle, text, font, colour);
-            canvas.taken.push(rect);
-            return true;
-        }
-    }
-    false
-}
-
-fn reserve_heal_button(drawing: &mut Drawing<'_>) {
-    let Some([start, end]) = drawing.places.walls.lines.first() else { return };
-    let at = |share| {
-        Rect::around(start.towards(*end, share), HEAL_BUTTON).moved_into(drawing.places.nodes.area)
+/// Returns whether the side has got a heading.
+fn name_side(drawing: &mut Drawing<'_>, side: usize) -> bool {
+    let (run, sides) = (drawing.run, &drawing.places.sides);
+    // What follows for all sides alike is said once, on the largest.
+    let is_said_elsewhere = |own: &Verdict| {
+        let mut others = larger(sides, side).filter_map(|nodes| verdict(run, nodes));
+        !own.has_count(run) && others.any(|it| it.text(run) == own.text(run))
     };
-    let mut places = [1.0, 0.0, 0.6, 0.5, 0.7, 0.4].map(at).into_iter();
-    let button = places.find(|rect| {
-        drawing.places.blocks.iter().all(|it| it.gap_to(*rect) > -1.0)
-            && drawing.canvas.is_free(rect.grown(-4.0))
-    });
-    drawing.canvas.taken.extend(button);
-    drawing.canvas.picture.heal_button = button;
+    if let Some(verdict) = verdict(run, &sides[side]).filter(|it| !is_said_elsewhere(it)) {
+        write_verdict(drawing, Some(side), &verdict);
+        return true;
+    }
+    // It is the smaller sides that count as cut off. Figures and regions have words of their own.
+    let is_busy = drawing.places.plan.is_figure || !run.illustration.regions.is_empty();
+    if is_busy || larger(sides, side).next().is_none() {
+        return false;
+    }
+    let others = sides.iter().map(Vec::len).sum::<usize>() - sides[side].len();
+    let text = run.shared("picture-side", &[("count", others.into())]);
+    drawing.canvas.begin(Subject::Partition);
+    write_heading(drawing, Some(side), &text, Colour::Warning)
+}
+
+/// Writes what is counted on a side, or else among all nodes.
+fn write_verdict(drawing: &mut Drawing<'_>, side: Option<usize>, verdict: &Verdict) {
+    let (run, &Verdict { count, whole, colour, .. }) = (drawing.run, verdict);
+    let text = verdict.text(run);
+    let short = run.shared("picture-count", &[("count", count.into()), ("whole", whole.into())]);
+    let may_shorten = verdict.has_count(run) && !run.names_anywhere(&text);
+    drawing.canvas.begin(Subject::Figure);
+    if write_heading(drawing, side, &text, colour) {
+        return;
+    }
+    let places = &drawing.places;
+    let first = side.map_or(&places.present, |side| &places.sides[side]).first().copied();
+    match side {
+        // A single node shows by itself whether it counts.
+        Some(side) if places.count() >= MANY && whole == 1 && places.sides[side].len() == 1 => {}
+        Some(side) if places.count() >= MANY => write_outside(drawing, side, &text, colour),
+        _ if may_shorten && write_heading(drawing, side, &short, colour) => {}
+        _ => _ = first.and_then(|node| labels::beside_node(drawing, node, &text, colour)),
+    }
+}
+
+/// Writes a heading into free space of its side, as near to a corner as it can be.
+fn write_heading(
+    drawing: &mut Drawing<'_>,
+    side: Option<usize>,
+    text: &str,
+    colour: Colour,
+) -> bool {
+    let is_large = drawing.canvas.picture.size.x > 780.0 && !drawing.run.is_at_step();
+    let forms = [(19.0, 1.1), (15.0, 1.1), (14.0, 1.1), (14.0, 0.7), (12.0, 1.1), (12.0, 0.7)];
+    let mut best = Cheapest::below(f32::MAX);
+    for (index, (size, share)) in forms.into_iter().enumerate().skip(usize::from(!is_large)) {
+        let (font, cost) = (Font { size, is_bold: true }, 60.0 * float(index));
+        if cost < best.cost {
+            let lines = match text.split_once(": ") {
+                Some((count, rest)) if share < 1.0 => vec![[count, ":"].concat(), rest.to_owned()],
+                _ => font.wrap(text, font.width(text) * share),
+            };
+            let space = find_space(drawing, side, labels::measure(font, &lines), best.cost - cost);
+            if let Some(rect) = space.found {
+                best.offer(cost + space.cost, (rect, font, lines));
+            }
+        }
+    }
+    let Some((rect, font, lines)) = best.found else { return false };
+    let start = Point::new(rect.left, rect.centre().y);
+    drawing.canvas.paragraph(start, Align::Left, &lines, font, font.line_height(), colour);
+    drawing.canvas.taken.push(rect);
+    true
+}
+
+fn find_space(
+    drawing: &Drawing<'_>,
+    side: Option<usize>,
+    size: Point,
+    limit: f32,
+) -> Cheapest<Rect> {
+    let (places, canvas, stage) = (&drawing.places, &drawing.canvas, drawing.places.nodes.area);
+    let area = side.map_or(stage, |side| polygon::bounds(&places.walls.areas[side]));
+    let (free, mut best) = (area.size() - INSET * 2.0 - size, Cheapest::below(limit));
+    if free.x < 0.0 || free.y < 0.0 {
+        return best;
+    }
+    let shares = || (0..=STEPS).map(|step| f32::from(step) / f32::from(STEPS));
+    for (x, y) in shares().flat_map(|y| shares().map(move |x| (x, y))) {
+        let rect = Rect::at(area.corners()[0] + INSET + Point::new(x * free.x, y * free.y), size);
+        let across = (rect.left - stage.left).min(stage.right - rect.right + 1.0);
+        let down = (rect.top - area.top).min(stage.bottom - rect.bottom + 3.0 * HEADING);
+        let cost = 0.15 * across.min(rect.left - area.left + 80.0) + 0.3 * down;
+        let is_crossed = |wall: &[Point; 2]| rect.grown(6.0).is_crossed(wall[0], wall[1]);
+        if cost < best.cost
+            && canvas.is_free(rect.grown(-2.0))
+            && places.walls.side_at(rect.centre()) == side
+            && !places.walls.lines.iter().any(is_crossed)
+        {
+            // Rows may still appear beside a node, and a heading must not seem to be one of them.
+            let is_at_node = places.blocks.iter().any(|block| block.gap_to(rect) < 0.0);
+            let clashes = canvas.hidden(rect, &[]) + f32::from(u8::from(is_at_node));
+            best.offer(cost + 200.0 * clashes, rect);
+        }
+    }
+    best
+}
+
+/// A side amid many nodes has no space for a heading, so a line leads from it to a label.
+fn write_outside(drawing: &mut Drawing<'_>, side: usize, text: &str, colour: Colour) {
+    let (places, canvas) = (&drawing.places, &mut drawing.canvas);
+    let (area, stage) = (&places.walls.areas[side], places.nodes.area);
+    let (middle, mut best) = (polygon::bounds(area).centre(), Cheapest::below(f32::MAX));
+    for step in -12_i8..=12 {
+        for y in [stage.top, stage.bottom] {
+            let centre = Point::new(middle.x + 30.0 * f32::from(step), y);
+            let rect = Rect::around(centre, pill_size(text)).moved_into(stage.grown(-3.0));
+            if canvas.is_free(rect) {
+                best.offer((rect.centre() - middle).length(), rect);
+            }
+        }
+    }
+    let Some(rect) = best.found else { return canvas.picture.left_out.push(text.to_owned()) };
+    let end = area.iter().min_by_key(|point| (**point - rect.centre()).length() as u32);
+    // The line joins the walls, which are behind the nodes.
+    if let Some((&end, walls)) = end.zip(canvas.mark_mut(Subject::Partition)) {
+        walls.shapes.push(Shape::Path(vec![rect.nearest_to(end), end], Paint::line(colour, 1.2)));
+    }
+    canvas.pill(rect, text, Paint::outline(colour, 1.2));
+    canvas.taken.push(rect);
 }
 
 /// Whether the heading of a node's side says this count.
 pub(super) fn says(drawing: &Drawing<'_>, node: NodeId, count: usize, whole: usize) -> bool {
-    let side = drawing.places.sides.iter().find(|side| side.nodes.contains(&node));
-    let verdict = side.and_then(|side| verdict(drawing.run, &side.nodes));
+    let places = &drawing.places;
+    let side =
+        places.sides.iter().find(|side| side.contains(&node) && !places.walls.all.is_empty());
+    let verdict = verdict(drawing.run, side.unwrap_or(&places.present));
     verdict.is_some_and(|verdict| {
         (verdict.count, verdict.whole) == (count, whole) && verdict.has_count(drawing.run)
     })

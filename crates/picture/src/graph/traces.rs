@@ -47,9 +47,9 @@ pub(super) fn shown<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Trace, bool)> {
             continue;
         }
         let says_more = trace.tint == Tint::Warning || trace.words.is_some();
-        // Where nodes have moved to their sides, old lines would run across the whole stage.
-        let is_parted = drawing.places.sides.len() > 1 && run.scene.is_partitioned(from, to);
-        let stays = is_history(drawing, trace) && !(is_parted && drawing.places.count() >= MANY);
+        // Among many nodes, old lines through a wall would hide that nothing crosses it now.
+        let is_parted = drawing.places.count() >= MANY && run.scene.is_partitioned(from, to);
+        let stays = is_history(drawing, trace) && !is_parted;
         let holds = says_more || stays || !is_severed(run.scene, way);
         let has_scissors = is_cut(run.scene, way) && !run.scene.is_partitioned(from, to);
         let is_told = trace.words.is_some() && is_history(drawing, trace);

@@ -1,173 +1,207 @@
-//! The lines of a partition between nodes that keep their places. They are straight wherever a line
-//! parts the sides, else a fence around a side, and else they follow the nodes.
+//! The walls of a partition, between nodes that stay where they are. A wall is straight and takes
+//! the widest gap wherever a line separates whole sides. Elsewhere it follows the nodes.
 
-use super::arrangement::{Arrangement, NodeShape, OFF_STAGE};
+use super::contours;
 use crate::base::canvas::{Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
-use crate::base::geometry::{Point, Rect};
+use crate::base::floor_plan::{FloorPlan, Footprint};
+use crate::base::geometry::{Point, Rect, float};
+use crate::base::polygon;
+use crate::base::recent::Recent;
 use crate::base::shapes::{Colour, Paint, Subject};
-use crate::input::scene::Scene;
 use crate::input::shown_run::ShownRun;
 use crate::signs;
+use faultline_kernel::NodeId;
+use std::cell::RefCell;
 
-/// With more nodes than this there are no walls, and with more sides no straight ones.
-const NODES_MAX: usize = 200;
-const SIDES_MAX: usize = 8;
+/// With more sides than these, no straight walls are tried.
+const STRAIGHT_SIDES_MAX: usize = 9;
 /// How far the walls reach beyond their nodes, if other nodes are on no side.
 const REACH: f32 = 14.0;
 /// In how many directions a straight wall is tried.
-const DIRECTIONS: u8 = 60;
-/// The least gap in which a wall stands, and how far from its side a fence is at most.
-const GAP_MIN: f32 = 8.0;
-const FENCE_REACH: f32 = 24.0;
+const DIRECTIONS: u8 = 90;
+/// The least gap in which a straight wall stands.
+const GAP_MIN: f32 = 6.0;
+/// A gap that is upright or level counts as so many times as wide, so that no wall is just askew.
+const SQUARE_BONUS: f32 = 1.08;
+const SQUARE_BONUS_IN_FIGURE: f32 = 3.0;
+const CORNER_RADIUS: f32 = 8.0;
+/// On so many pieces of the walls a place for their name is sought.
+const NAMED_PIECES_MAX: usize = 40;
+/// A distance that leads out of every stage.
+const FAR: f32 = 6_000.0;
 
-pub(crate) type Wall = [Point; 2];
-/// The outline of a node, and its side.
-type Member = (Rect, usize);
-/// A corner of a part of the stage, and whether a wall begins there.
-type Corner = (Point, bool);
+thread_local! {
+    static KNOWN: RefCell<Recent<Task, Walls>> =
+        const { RefCell::new(Recent::new()) };
+}
 
-/// The lines between the sides of a partition, and the areas that they enclose.
-#[derive(Default)]
+/// A part of a node, and the index of its side.
+pub(super) type Member = (Footprint, usize);
+
+/// All that the walls depend on.
+#[derive(PartialEq)]
+struct Task {
+    area: Rect,
+    members: Vec<Member>,
+    /// That of upright and level walls.
+    bonus: f32,
+    /// For each side, whether it is in the first half.
+    halves: Vec<bool>,
+}
+
+/// The walls between the sides of a partition, and the areas that they enclose.
+#[derive(Clone, Default)]
 pub(crate) struct Walls {
-    pub(crate) lines: Vec<Wall>,
-    /// Each with the index of its side.
-    pub(crate) areas: Vec<(usize, Vec<Point>)>,
+    pub(crate) all: Vec<Wall>,
+    /// The same as a few straight pieces, at which messages end and which labels keep off.
+    pub(crate) lines: Vec<[Point; 2]>,
+    /// The polygon of each side. It may have holes, and several parts.
+    pub(crate) areas: Vec<Vec<Point>>,
 }
 
-/// The walls between those of the outlines that are on a side.
-pub(crate) fn between(scene: &Scene, nodes: &Arrangement, members: &[Member]) -> Walls {
-    let mut walls = Walls::default();
-    if (1..=NODES_MAX).contains(&members.len()) {
-        let mut area = nodes.area;
-        if members.len() < nodes.outlines.iter().filter(|it| it.centre() != OFF_STAGE).count() {
-            area = members.iter().fold(members[0].0, |all, it| all.joined(it.0)).grown(REACH);
-            area = area.within(nodes.area);
+/// A line between two sides.
+#[derive(Clone)]
+pub(crate) struct Wall {
+    /// Their indexes, the lower one first.
+    pub(crate) sides: [usize; 2],
+    pub(crate) line: Vec<Point>,
+}
+
+/// The walls between these sides.
+pub(crate) fn between(plan: &FloorPlan, sides: &[Vec<NodeId>]) -> Walls {
+    let side_of = index_of_sides(sides);
+    let member = |it: &Footprint| Some((*it, (*side_of.get(it.node?.index())?)?));
+    let members: Vec<Member> = plan.footprints.iter().filter_map(member).collect();
+    if is_one_side(&members) {
+        return Walls::default();
+    }
+    let mut area = plan.area;
+    if members.len() < plan.footprints.len() {
+        let whole = members.iter().fold(members[0].0.core, |all, it| all.joined(it.0.bounds()));
+        area = whole.grown(REACH).within(area);
+    }
+    let bonus = if plan.is_figure { SQUARE_BONUS_IN_FIGURE } else { SQUARE_BONUS };
+    let is_in_first =
+        |side: &Vec<NodeId>| side.first().is_some_and(|it| plan.first_half.contains(it));
+    let halves = sides.iter().map(is_in_first).collect();
+    let build = |task: &Task| {
+        let mut walls = Walls { areas: vec![Vec::new(); sides.len()], ..Walls::default() };
+        walls.divide(task, &task.members, &polygon::rounded(area, CORNER_RADIUS));
+        for wall in &walls.all {
+            let coarse = polygon::simplified(&wall.line, 2.5);
+            walls.lines.extend(coarse.windows(2).map(|piece| [piece[0], piece[1]]));
         }
-        let sides = if scene.sides.len() <= SIDES_MAX { scene.sides.len() } else { 0 };
-        part(&mut walls, nodes, members, sides, &area.corners().map(|it| (it, false)));
-    }
-    walls
-}
-
-/// Adds the walls between the nodes in a part of the stage.
-fn part(walls: &mut Walls, nodes: &Arrangement, all: &[Member], sides: usize, cell: &[Corner]) {
-    if all.iter().all(|it| it.1 == all[0].1) {
-        walls.areas.extend(all.first().map(|(_, side)| (*side, points_of(cell))));
-        return;
-    }
-    let only = |is_wanted: &dyn Fn(&Member) -> bool| -> Vec<Member> {
-        all.iter().copied().filter(is_wanted).collect()
+        walls
     };
-    if let Some((on_it, normal)) = straight(nodes, all, sides) {
-        take_walls(walls, &cut(cell, on_it, normal, true));
-        for normal in [normal, normal * -1.0] {
-            let half = only(&|it| (it.0.centre() - on_it).dot(normal) < 0.0);
-            part(walls, nodes, &half, sides, &cut(cell, on_it, normal, false));
-        }
-        return;
-    }
-    for side in 0..sides {
-        let (own, others) = (only(&|it| it.1 == side), only(&|it| it.1 != side));
-        let Some(whole) = own.iter().map(|it| it.0).reduce(Rect::joined) else { continue };
-        let gap = others.iter().map(|it| it.0.gap_to(whole)).fold(2.0 * FENCE_REACH, f32::min);
-        if gap >= GAP_MIN && own.len() <= others.len() {
-            let fence = whole.grown(gap / 2.0).within(nodes.area.grown(2.0));
-            take_walls(walls, &fence.corners().map(|it| (it, true)));
-            // What lies around a fence gets no tint, which would show through that of the fence.
-            let tinted = walls.areas.len();
-            part(walls, nodes, &others, sides, cell);
-            walls.areas.truncate(tinted);
-            return walls.areas.push((side, fence.corners().to_vec()));
-        }
-    }
-    // Each point belongs to its nearest node (Voronoi). Distances are counted in widths and heights
-    // of a node, so that the walls pass between flat boxes.
-    let size = all[0].0.size();
-    for (own, side) in all {
-        let mut cell = cell.to_vec();
-        for (other, beyond) in all.iter().filter(|it| it.0 != *own) {
-            let apart = other.centre() - own.centre();
-            let normal = Point::new(apart.x / (size.x * size.x), apart.y / (size.y * size.y));
-            cell = cut(&cell, own.centre() + apart * 0.5, normal, side < beyond);
-        }
-        take_walls(walls, &cell);
-        walls.areas.push((*side, points_of(&cell)));
-    }
+    KNOWN.with_borrow_mut(|known| known.get(Task { area, members, bonus, halves }, build))
 }
 
-/// A point and the normal of the line in the widest gap between whole sides. An upright or a level
-/// one is preferred.
-fn straight(nodes: &Arrangement, all: &[Member], sides: usize) -> Option<(Point, Point)> {
-    let (mut best, mut widest) = (None, 0.0);
-    for step in (0..DIRECTIONS).filter(|_| sides > 0) {
-        let normal = Point::at_turn(f32::from(step) / f32::from(2 * DIRECTIONS));
-        let mut spans = [[f32::MAX, f32::MIN]; SIDES_MAX];
-        for (outline, side) in all {
-            let (middle, half) = (outline.centre().dot(normal), outline.size() * 0.5);
-            let reach = match nodes.shape {
-                NodeShape::Disc(radius) => radius,
-                NodeShape::Box => half.x * normal.x.abs() + half.y * normal.y.abs(),
-            };
-            let [low, high] = &mut spans[*side];
-            (*low, *high) = (low.min(middle - reach), high.max(middle + reach));
+/// For each node up to the last one that is on a side, the index of that side.
+pub(crate) fn index_of_sides(sides: &[Vec<NodeId>]) -> Vec<Option<usize>> {
+    let mut side_of = Vec::new();
+    for (side, nodes) in sides.iter().enumerate() {
+        for node in nodes {
+            side_of.resize(side_of.len().max(node.index() + 1), None);
+            side_of[node.index()] = Some(side);
         }
-        for [_, end] in spans.iter().filter(|it| it[0] < it[1]) {
-            let next = spans.iter().filter(|it| it[1] > *end).fold(f32::MAX, |a, b| a.min(b[0]));
-            let worth = (next - end) * if step % (DIRECTIONS / 2) == 0 { 3.0 } else { 1.0 };
-            if next < f32::MAX && next - end >= GAP_MIN && worth > widest {
-                (best, widest) = (Some((normal * f32::midpoint(next, *end), normal)), worth);
+    }
+    side_of
+}
+
+fn is_one_side(members: &[Member]) -> bool {
+    members.iter().all(|(_, side)| *side == members[0].1)
+}
+
+impl Walls {
+    /// The side on which a point lies.
+    pub(super) fn side_at(&self, point: Point) -> Option<usize> {
+        self.areas.iter().position(|area| polygon::contains(area, point))
+    }
+
+    /// Divides a convex part of the stage among the sides that are in it.
+    fn divide(&mut self, task: &Task, members: &[Member], cell: &[Point]) {
+        if is_one_side(members) {
+            self.areas[members[0].1] = cell.to_vec();
+            return;
+        }
+        let by_half = members.iter().map(|(it, side)| (*it, usize::from(task.halves[*side])));
+        let line = widest_gap(&by_half.collect::<Vec<_>>(), 2, task.bonus)
+            .or_else(|| widest_gap(members, self.areas.len(), task.bonus));
+        let Some([from, to]) = line else {
+            return contours::add(self, members, cell);
+        };
+        for [from, to] in [[from, to], [to, from]] {
+            let mut half = members.to_vec();
+            half.retain(|(it, _)| (it.core.centre() - from).dot((to - from).turned()) > 0.0);
+            self.divide(task, &half, &polygon::clipped(cell, [from, to]));
+        }
+        if let Some(chord) = polygon::chord(cell, [from, to]) {
+            self.add_straight(chord);
+        }
+    }
+
+    /// Adds a line as one wall for each pair of sides that it separates.
+    fn add_straight(&mut self, [start, end]: [Point; 2]) {
+        let (first, steps) = (self.all.len(), ((end - start).length() / 4.0) as usize);
+        let at = |step: f32| start.towards(end, step / float(steps));
+        let aside = (end - start).unit().turned() * 0.5;
+        for step in (0..steps).map(float) {
+            let middle = at(step + 0.5);
+            let beside = self.side_at(middle + aside).zip(self.side_at(middle - aside));
+            let Some((one, other)) = beside else { continue };
+            let sides = [one.min(other), one.max(other)];
+            match self.all[first..].last_mut() {
+                Some(wall) if wall.sides == sides => wall.line[1] = at(step + 1.0),
+                _ => self.all.push(Wall { sides, line: vec![at(step), at(step + 1.0)] }),
             }
         }
     }
-    best
 }
 
-/// What is left of a part of the stage without all that lies beyond a line.
-fn cut(cell: &[Corner], on_it: Point, normal: Point, is_wall: bool) -> Vec<Corner> {
-    let mut kept = Vec::new();
-    for (place, &(start, was_wall)) in cell.iter().enumerate() {
-        let end = cell[(place + 1) % cell.len()].0;
-        let (first, second) = ((start - on_it).dot(normal), (end - on_it).dot(normal));
-        if first <= 0.0 {
-            kept.push((start, was_wall));
+/// A long line through the middle of the widest gap between whole sides.
+fn widest_gap(members: &[Member], sides: usize, bonus: f32) -> Option<[Point; 2]> {
+    if sides > STRAIGHT_SIDES_MAX {
+        return None;
+    }
+    let mut best = Cheapest::below(-GAP_MIN);
+    for step in 0..DIRECTIONS {
+        let normal = Point::at_turn(f32::from(step) / f32::from(2 * DIRECTIONS));
+        let mut spans = [[f32::MAX, f32::MIN]; STRAIGHT_SIDES_MAX];
+        for (Footprint { core, radius, .. }, side) in members {
+            let (middle, half) = (core.centre().dot(normal), core.size() * 0.5);
+            let reach = half.x * normal.x.abs() + half.y * normal.y.abs() + radius;
+            let [low, high] = &mut spans[*side];
+            (*low, *high) = (low.min(middle - reach), high.max(middle + reach));
         }
-        if (first <= 0.0) != (second <= 0.0) {
-            let crossing = start.towards(end, first / (first - second));
-            kept.push((crossing, if first <= 0.0 { is_wall } else { was_wall }));
+        let bonus = if step % (DIRECTIONS / 2) == 0 { bonus } else { 1.0 };
+        for [_, end] in spans.iter().filter(|it| it[0] < it[1]) {
+            let beyond = spans.iter().filter(|it| it[1] > *end);
+            if let Some(next) = beyond.map(|it| it[0]).reduce(f32::min) {
+                let (middle, along) = (normal * f32::midpoint(next, *end), normal.turned() * FAR);
+                best.offer((end - next) * bonus, [middle - along, middle + along]);
+            }
         }
     }
-    kept
+    best.found
 }
 
-fn points_of(cell: &[Corner]) -> Vec<Point> {
-    cell.iter().map(|(point, _)| *point).collect()
-}
-
-fn take_walls(walls: &mut Walls, cell: &[Corner]) {
-    for (place, (start, _)) in cell.iter().enumerate().filter(|it| it.1.1) {
-        walls.lines.push([*start, cell[(place + 1) % cell.len()].0]);
-    }
-}
-
-/// Draws the lines into a mark that has been begun.
-pub(crate) fn draw(canvas: &mut Canvas, walls: &[Wall]) {
+/// Draws the walls into a mark that has been begun.
+pub(crate) fn draw(canvas: &mut Canvas, walls: &Walls) {
     let first = canvas.lines.len();
-    for wall in walls {
-        canvas.path(*wall, signs::wall_paint());
-        canvas.keep_clear(wall);
-    }
+    walls.all.iter().for_each(|wall| canvas.path(wall.line.clone(), signs::wall_paint()));
+    walls.lines.iter().for_each(|piece| canvas.keep_clear(piece));
     canvas.walls = first..canvas.lines.len();
 }
 
 /// Says what the walls are, on the free place of them that is furthest out, to the right or up.
-pub(crate) fn name(canvas: &mut Canvas, run: &ShownRun<'_>, walls: &[Wall], area: Rect) {
+pub(crate) fn name(canvas: &mut Canvas, run: &ShownRun<'_>, walls: &[[Point; 2]], area: Rect) {
     if walls.is_empty() {
         return;
     }
     let word = run.plain("picture-partition");
     let mut best = Cheapest::below(f32::MAX);
-    for [start, end] in walls {
+    for [start, end] in walls.iter().take(NAMED_PIECES_MAX) {
         for step in 1..16_u8 {
             let point = start.towards(*end, f32::from(step) / 16.0);
             let rect = Rect::around(point, pill_size(&word)).moved_into(area);

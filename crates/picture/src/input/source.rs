@@ -23,8 +23,8 @@ pub trait Source {
     /// The name that the scenario gives to a node.
     fn given_name(&self, node: NodeId) -> Option<&str>;
 
-    /// A node of each group of the latest cut, in the order in which the cut names them.
-    fn order_of_sides(&self) -> Vec<NodeId>;
+    /// The groups of nodes that each cut so far has named, the latest cut first.
+    fn cuts(&self) -> Box<dyn Iterator<Item = Vec<Vec<NodeId>>> + '_>;
     /// The links that have a capacity, with their queues.
     fn link_loads(&self) -> Vec<faultline_sim::LinkLoad>;
     /// What a message in flight carries.

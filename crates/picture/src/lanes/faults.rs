@@ -9,6 +9,7 @@ use crate::base::canvas::{Canvas, pill_size};
 use crate::base::font::Font;
 use crate::base::geometry::Point;
 use crate::base::shapes::{Colour, Paint, Subject};
+use crate::graph::heal_buttons;
 use crate::input::shown_run::ShownRun;
 use crate::input::space_time::side_after;
 use crate::signs::{self, LanePartition};
@@ -140,6 +141,9 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
             canvas.pill(rect, &word, paint);
             canvas.taken.push(rect);
         }
+        if lasts {
+            reserve_heal_buttons(canvas, diagram, &walls);
+        }
         if is_healed {
             let word = diagram.run.plain("picture-healed");
             let size = note_size(&word, Font::SMALL_BOLD);
@@ -149,6 +153,19 @@ pub(super) fn write(canvas: &mut Canvas, diagram: &Diagram<'_>) {
                 canvas.begin(Subject::Partition);
                 draw_note(canvas, rect, &word, Font::SMALL_BOLD, Colour::Good);
             }
+        }
+    }
+}
+
+/// Keeps space for a button in line with each wall, as near to the end of the lanes as it can be.
+fn reserve_heal_buttons(canvas: &mut Canvas, diagram: &Diagram<'_>, walls: &[[Point; 2]]) {
+    let (rows, size) = (&diagram.rows, heal_buttons::SIZE);
+    for [start, _] in walls {
+        let pair = rows.nodes.windows(2).find(|pair| rows.y(pair[1]) > Some(start.y));
+        let end = Point::new(rows.area.right - size.x / 2.0, start.y);
+        let centres = [0.0, 0.2, 0.4, 0.6, 0.8, 1.0].map(|share| end.towards(*start, share));
+        if let Some((pair, space)) = pair.zip(diagram.place(canvas, size, centres)) {
+            heal_buttons::reserve(canvas, space, [pair[0], pair[1]]);
         }
     }
 }

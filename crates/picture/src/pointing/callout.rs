@@ -24,6 +24,8 @@ const AIMS_MAX: usize = 8;
 /// What it costs, in pixels of distance, if the line ends at a corner, or only near its target.
 const CORNER_COST: f32 = 16.0;
 const MISSING_COST: f32 = 90.0;
+/// What it costs to lie beyond a wall, where the words would seem to be about the other side.
+const WALL_COST: f32 = 110.0;
 
 /// How the words are set.
 #[derive(Clone, Copy)]
@@ -147,7 +149,10 @@ pub(super) fn draw(
                 form_cost + if too_far > 0.0 { too_far * 0.8 } else { 0.0 }
             };
             let wish = |rect: Rect| {
-                let (cost, line) = reach(rect, &aims);
+                let (mut cost, line) = reach(rect, &aims);
+                if line.is_some_and(|[_, end]| canvas.is_walled_off(rect, end)) {
+                    cost += WALL_COST;
+                }
                 (form_cost + cost + if has_banner && rect.top < 32.0 { 150.0 } else { 0.0 }, line)
             };
             obstacles.search(&mut best, size, form, &least, &wish);

@@ -7,13 +7,13 @@
 //! argument. On a tall stage, rows become columns if that makes the narrowest box wider.
 
 use crate::base::canvas::{Align, Canvas};
+use crate::base::floor_plan::{FloorPlan, Footprint};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::icons;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
-use crate::graph::arrangement::{Arrangement, NodeShape};
 use crate::graph::walls;
 use crate::input::scene::Condition;
 use crate::input::shown_run::ShownRun;
@@ -94,19 +94,19 @@ fn draw_partition(
     rects: &[Rect],
     area: Rect,
 ) {
-    let member = |(branch, rect): (&Branch, &Rect)| {
-        let (_, Argument::Value(Value::Node(node))) = branch.cell.text.args.first()? else {
-            return None;
+    let footprint = |(branch, rect): (&Branch, &Rect)| {
+        let node = match branch.cell.text.args.first() {
+            Some((_, Argument::Value(Value::Node(node)))) if !is_label(branch) => Some(*node),
+            _ => None,
         };
-        Some((*rect, run.scene.sides.iter().position(|side| side.contains(node))?))
+        Footprint { node, core: *rect, radius: 0.0 }
     };
-    let members: Vec<_> =
-        branches.iter().zip(rects).filter(|it| !is_label(it.0)).filter_map(member).collect();
-    let boxes = Arrangement { shape: NodeShape::Box, outlines: rects.to_vec(), area };
-    let lines = walls::between(run.scene, &boxes, &members).lines;
-    if !lines.is_empty() {
+    let footprints = branches.iter().zip(rects).map(footprint).collect();
+    let plan = FloorPlan { area, is_figure: true, footprints, first_half: Vec::new() };
+    let walls = walls::between(&plan, &run.scene.sides);
+    if !walls.all.is_empty() {
         canvas.begin(Subject::Partition);
-        walls::draw(canvas, &lines);
+        walls::draw(canvas, &walls);
     }
 }
 

@@ -91,12 +91,13 @@ fn gossip(nodes: u32, view: &str, fault: Option<serde_json::Value>) -> Picture {
 }
 
 #[test]
-fn the_nodes_of_gossip_move_to_their_sides_in_every_view() {
+fn interleaved_sides_of_gossip_move_apart_in_every_view() {
     for (nodes, view) in [(30, ""), (30, "spread"), (200, "spread"), (30, "rounds"), (30, "cost")] {
         let every_third = Vec::from_iter((1..=nodes).step_by(3).map(|node| format!("n{node}")));
         let cut = json!({ "at_us": 900_000, "do": "cut", "groups": [every_third] });
         let picture = gossip(nodes, view, Some(cut));
-        assert_eq!(picture.sides.len(), 2, "{nodes} in {view}");
+        let [(_, left), (_, right)] = picture.sides[..] else { panic!("{nodes} in {view}") };
+        assert!(left.gap_to(right) > -0.2 * left.joined(right).size().x, "{nodes} in {view}");
         for (node, outline, _) in outlines(&picture) {
             let side = picture.sides.iter().find(|(members, _)| members.contains(&node));
             assert!(side.is_some_and(|(_, area)| area.encloses(outline)), "{node} in {view}");
@@ -121,9 +122,9 @@ fn hundreds_of_nodes_have_grey_lines_for_who_told_whom() {
 }
 
 #[test]
-fn a_node_of_gossip_has_the_same_three_looks_in_every_view() {
+fn a_node_of_gossip_has_the_same_three_looks_in_every_view_of_one_way_of_spreading() {
     for view in ["", "spread", "rounds", "messages", "cost"] {
-        let picture = view_at("rumour", "push-and-pull", view, 300_000);
+        let picture = view_at("rumour", "push-near-end", view, 300_000);
         let legend = texts(&picture, |it| it == Subject::Legend);
         assert!(legend.starts_with(&["has not heard", "spreads it", "knows, stopped"]), "{view}");
     }

@@ -54,12 +54,18 @@ fn a_wall_is_one_straight_line_and_a_message_ends_in_a_cross_before_it() {
     let mut walls = lines_of(&picture, Subject::Partition);
     // The other outlines are those of the tinted sides.
     walls.retain(|(_, is_dashed)| *is_dashed);
-    let [([top, bottom], _)] = walls[..] else { panic!("there is one wall: {walls:?}") };
-    assert!((top.x - bottom.x).abs() < 0.1);
+    let [(&[start, end], _)] = walls[..] else { panic!("there is one wall: {walls:?}") };
+    let beyond =
+        |point: Point| (point - start).dot((end - start).turned()) / (end - start).length();
+    let sender = beyond(outlines(&picture)[0].1.centre()).signum();
     let link = to_n2(&picture);
-    assert!(lines_of(&picture, link).iter().flat_map(|it| it.0).all(|it| it.x < top.x));
+    assert!(
+        lines_of(&picture, link).iter().flat_map(|it| it.0).all(|it| beyond(*it) * sender > 0.0)
+    );
     assert!(shapes_of(&picture, link).any(|it| match it {
-        Shape::Box(cross, _, paint) => paint.fill == Some(Colour::Warning) && cross.right < top.x,
+        Shape::Box(cross, _, paint) =>
+            paint.fill == Some(Colour::Warning)
+                && beyond(cross.centre()) * sender > cross.size().x / 2.0,
         _ => false,
     }));
 }

@@ -33,19 +33,21 @@ pub(super) fn interpret(lab: &LabHandle, stroke: &[Point]) -> StrokeEffect {
         let (picture, outlines) = (&painter.picture, &painter.outlines);
         let centres = outlines.iter().take(scene.nodes.len()).map(|outline| outline.centre());
         let mut places: Vec<Point> = centres.collect();
+        places.resize(scene.nodes.len(), Point::default());
         // A lane is its node, all along: a stroke between two lanes parts them wherever it is.
         if let ([first, .., last], true) = (stroke, picture.has_lanes) {
             places.iter_mut().for_each(|place| place.x = f32::midpoint(first.x, last.x));
         }
         if scene.nodes.len() - absent.len() > LINKED_NODES_MAX {
-            places.resize(scene.nodes.len(), Point::default());
             return stroke_effect::divide(stroke, &places, &sides);
         }
-        stroke_effect::interpret(stroke, &places, &drawn_ways(picture, outlines), open)
+        stroke_effect::interpret(stroke, &places, &sides, &drawn_ways(picture, outlines), open)
     });
     let mut effect = effect.unwrap_or(StrokeEffect::Nothing);
     if let StrokeEffect::Partition(sides) = &mut effect {
         sides.retain(|side| is_present(side[0]));
+        // It is the smaller side that is cut off from the larger one.
+        sides.sort_by_key(Vec::len);
     }
     effect
 }
@@ -73,7 +75,9 @@ pub(super) fn describe_side(side: &[NodeId], names: &NodeNames) -> String {
 
 pub(super) fn carry_out(effect: StrokeEffect, stage: &Props) {
     match effect {
-        StrokeEffect::Nothing => {}
+        StrokeEffect::Nothing => {
+            stage.send.emit(UserAction::Say(words::plain("page-stroke-missed")))
+        }
         StrokeEffect::CutLinks(links) => {
             let cut = |(a, b)| Input::CutLink { from: id(a), to: id(b), both: true };
             stage.send.emit(UserAction::DoAll(links.into_iter().map(cut).collect()));
@@ -89,6 +93,6 @@ pub(super) fn id(index: usize) -> NodeId {
     NodeId(index as u32)
 }
 
-fn ids(indices: &[usize]) -> Vec<NodeId> {
+pub(super) fn ids(indices: &[usize]) -> Vec<NodeId> {
     indices.iter().copied().map(id).collect()
 }

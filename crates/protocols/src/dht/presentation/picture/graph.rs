@@ -15,7 +15,9 @@ use faultline_kernel::illustration::{
 pub(super) fn nodes(moment: &Moment<'_>, search: Option<&Search>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.members.iter().map(|member| card(moment, member.id, search)).collect();
-    picture.graph = Some(Graph::default());
+    let mut graph = Graph::default();
+    graph.keeps_places = true;
+    picture.graph = Some(graph);
     picture.has_much_traffic = true;
     picture
 }

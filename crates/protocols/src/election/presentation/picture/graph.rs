@@ -6,7 +6,8 @@ use super::{Moment, ring, settled_leader, tint};
 use crate::election::config::Algorithm;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, SideCount, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Structure,
+    Tint, Trace,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -26,6 +27,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let leads = |&me: &NodeId| moment.memory(me).is_some_and(|node| node.leader == Some(me));
     let mut graph = Graph::of_boxes(1);
     graph.count = SideCount::Nodes(servers.iter().map(leads).collect());
+    graph.keeps_places = true;
     graph.routine = Some(Phrase::new("checks"));
     picture.graph = Some(graph);
     picture
@@ -41,7 +43,10 @@ fn card(moment: &Moment<'_>, me: NodeId, deeds: &[Deed]) -> Card {
     (card.status, card.tint) = match node.leader {
         Some(leader) if leader == me => (says("leads"), Some(tint(config, me))),
         _ if node.takes_part && node.higher_answered => (says("steps-back"), None),
-        _ if node.takes_part => (says("is-candidate"), None),
+        _ if node.takes_part => {
+            card.participation = Participation::Candidate;
+            (says("is-candidate"), Some(tint(config, me)))
+        }
         Some(leader) if config.number(leader) < config.number(me) => {
             let status = Phrase::new("follows-lower").with("leader", config.number(leader));
             (Some(status), Some(Tint::Warning))

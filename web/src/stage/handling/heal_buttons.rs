@@ -1,0 +1,99 @@
+//! The button on each wall of a partition, which joins the two sides of that wall.
+
+use super::strokes::describe_side;
+use super::{HandlingProps, sides};
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Input, NodeId, Session};
+use crate::base::words;
+use crate::diagram::geometry::{Point, distance_to_rect};
+use crate::diagram::svg_element::move_html;
+use crate::state::lab_handle::LabHandle;
+use faultline_lab::picture::partition;
+use yew::prelude::*;
+
+/// The buttons that are in sight.
+#[derive(Default)]
+pub(super) struct HealButtons(Vec<Button>);
+
+struct Button {
+    /// A node from each side of its wall.
+    between: [NodeId; 2],
+    frame: NodeRef,
+    /// Where on the screen it was put.
+    centre: Option<Point>,
+}
+
+impl HealButtons {
+    /// Puts the buttons on the walls of the picture. Returns whether there are other buttons now.
+    pub(super) fn follow(&mut self, props: &HandlingProps) -> bool {
+        let (stage, viewport) = (&props.stage, props.viewport());
+        let wanted = stage.lab.with_painter(|it| partition::heal_buttons(&it.picture).to_vec());
+        let mut wanted = wanted.unwrap_or_default();
+        wanted.retain(|button| {
+            stage.editable && distance_to_rect(button.space.centre(), viewport.in_sight()) <= 0.0
+        });
+        let walls = wanted.iter().map(|button| button.between);
+        if walls.clone().ne(self.0.iter().map(|button| button.between)) {
+            let button = |between| Button { between, frame: NodeRef::default(), centre: None };
+            self.0 = walls.map(button).collect();
+            return true;
+        }
+        for (button, wanted) in self.0.iter_mut().zip(wanted) {
+            let centre = viewport.on_screen(wanted.space).centre();
+            if let Some(frame) = button.frame.cast()
+                && button.centre.replace(centre) != Some(centre)
+            {
+                move_html(&frame, centre);
+            }
+        }
+        false
+    }
+
+    pub(super) fn view(&self, props: &HandlingProps) -> Html {
+        let stage = &props.stage;
+        let sides = stage.lab.with_painter(|painter| sides::drawn(painter)).unwrap_or_default();
+        let button = |button: &Button| {
+            let (lab, between) = (stage.lab.clone(), button.between);
+            let label = if self.0.len() > 1 {
+                let [one, other] = between.map(|node| {
+                    let side = sides.iter().find(|side| side.contains(&node));
+                    describe_side(side.unwrap_or(&vec![node]), &lab.names())
+                });
+                words::say("page-heal-between", &[("one", one.into()), ("other", other.into())])
+            } else {
+                words::plain("page-heal-here")
+            };
+            let onclick = stage.send.reform(move |event: MouseEvent| {
+                sides::focus_nodes(&event);
+                join(&lab, between)
+            });
+            html! {
+                <div class="heal-here" ref={button.frame.clone()}>
+                    <button type="button" aria-label={label} {onclick}>
+                        { words::plain("page-tool-heal") }
+                    </button>
+                </div>
+            }
+        };
+        self.0.iter().map(button).collect()
+    }
+}
+
+/// Joins the sides of two nodes. Links that were cut within a side stay cut.
+fn join(lab: &LabHandle, between: [NodeId; 2]) -> UserAction {
+    let is_joined = |side: &Vec<NodeId>| between.iter().any(|node| side.contains(node));
+    let (joined, mut sides): (Vec<_>, Vec<_>) =
+        sides::current(lab).into_iter().partition(is_joined);
+    sides.push(joined.concat());
+    let input = sides::input(lab, sides);
+    let scene = lab.read(Session::scene);
+    let mut inputs = vec![input.clone()];
+    for link in scene.cut_links.iter().filter(|link| !scene.is_partitioned(link.from, link.to)) {
+        let (from, to) = if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) };
+        inputs.push(Input::CutLink { from, to, both: link.cut_forth && link.cut_back });
+    }
+    match input {
+        Input::Heal if inputs.len() > 1 => UserAction::DoAll(inputs),
+        _ => UserAction::Do(Command::Intervene(input)),
+    }
+}
