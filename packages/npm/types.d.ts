@@ -80,6 +80,39 @@ export interface Results {
   tasks: Task[];
 }
 
+/** A picture of a step, as the text of an SVG file. */
+export interface StepPicture {
+  width: number;
+  height: number;
+  light: string;
+  dark: string | null;
+}
+
+export interface Step {
+  /** `null` for the only picture of a run without a story. */
+  timeUs: number | null;
+  /** Such as "(a)". */
+  letter: string;
+  /** Such as "1 of 4". */
+  position: string;
+  /** The paragraphs of its text, question and task. */
+  caption: [style: "plain" | "em" | "code", text: string][][];
+  answers: string[];
+  /** The author's name for the button that goes on. */
+  button: string | null;
+  /** The first is for paper. */
+  pictures: StepPicture[];
+}
+
+/** A story as pictures, with the texts that a viewer needs in the same language. */
+export interface Steps {
+  title: string;
+  back: string;
+  next: string;
+  unavailable: string;
+  steps: Step[];
+}
+
 /** Where the reader stands in a course. */
 export interface Progress {
   course: string;
@@ -145,6 +178,8 @@ export declare class FaultLineElement extends HTMLElement {
   key(key: "PageDown" | "PageUp"): Promise<void>;
   /** Changes the colours until the host page changes its own. The attribute `theme` fixes them. */
   setTheme(theme: Theme): Promise<void>;
+  /** The pictures and captions of the story that is shown. */
+  getSteps(): Promise<Steps>;
   /** The answers and tasks of the story that is shown. */
   getResults(): Promise<Results>;
   /** From now on the host keeps the reader's progress, and the browser's storage does not. */

@@ -33,7 +33,8 @@ let offlineCopy;
 /** Files that are missing at the same time share one question. @type {Promise<void> | undefined} */
 let asking;
 let isUpdated = false;
-let serverMayCompress = true;
+/** The copy that `faultline figures` makes has no plain chunks for a server to compress. */
+let serverMayCompress = !find('meta[name="page-slim"]');
 const mayReload = history.state !== RELOADED;
 if (!mayReload) history.replaceState(null, "");
 

@@ -6,18 +6,20 @@
 //!  │─── key { key } ──────────────────►│   as if the key were pressed in the frame
 //!  │◄── key { key } ───────────────────│   the frame has no use for the key
 //!  │─── setTheme { theme } ───────────►│   changes the colours, and not the run
+//!  │─── getSteps ─────────────────────►│   answered with the pictures and captions of the story
+//!  │─── focus { button } ─────────────►│   focuses *Next* or *Back* of a figure
 //!  │─── "slide:stop", "slide:start" ──►│   as reveal.js sends them
 //! ```
 
 use crate::host_message::{self, APP, HostFieldReader, HostFieldValue, VERSION};
 use crate::host_message::{MessageToHost, OutgoingMessage};
-use crate::host_message_handler::field;
+use crate::host_message_handler::{field, write};
 use crate::view_options::THEMES;
-use js_sys::{JsString, Object, Reflect};
+use js_sys::{JSON, JsString, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The types of messages that a frame understands besides those of the class `Lab`.
-pub const FRAME_FEATURES: &[&str] = &["key", "setTheme"];
+pub const FRAME_FEATURES: &[&str] = &["key", "setTheme", "getSteps", "focus"];
 
 /// A request that only a frame takes.
 #[derive(Clone, PartialEq, Debug)]
@@ -41,6 +43,18 @@ pub enum FrameRequest {
         id: Option<f64>,
         /// The name of the theme, as in an address.
         theme: &'static str,
+    },
+    /// Draw the steps of the story.
+    GetSteps {
+        /// The id of the message.
+        id: Option<f64>,
+    },
+    /// Focus *Next* of a figure, or else *Back*.
+    Focus {
+        /// The id of the message.
+        id: Option<f64>,
+        /// Whether it is *Next*.
+        forward: bool,
     },
 }
 
@@ -68,8 +82,12 @@ fn read_object(look: HostFieldReader) -> Option<Result<FrameRequest, Box<Outgoin
         let theme = THEMES.into_iter().find(|theme| is("theme", theme));
         let request = theme.map(|theme| FrameRequest::SetTheme { id, theme });
         (request, "theme must be “auto”, “light”, “dark” or “contrast”")
+    } else if is("type", "focus") {
+        let forward = is("button", "next");
+        let is_known = forward || is("button", "back");
+        (is_known.then_some(FrameRequest::Focus { id, forward }), "button must be “next” or “back”")
     } else {
-        return None;
+        return is("type", "getSteps").then_some(Ok(FrameRequest::GetSteps { id }));
     };
     Some(request.ok_or_else(|| {
         let error = MessageToHost::Error { code: "message", message: rule.to_owned() };
@@ -89,6 +107,22 @@ pub fn passed_key(key: &str) -> JsValue {
 pub fn wanted_height(height: u32) -> [JsValue; 2] {
     let height = || ("height", height.into());
     [message("size", height()), object(&[("subject", "lti.frameResize".into()), height()])]
+}
+
+/// The answer to `getSteps`, from the JSON of the steps or the reason why there are none.
+#[must_use]
+pub fn steps(id: Option<f64>, json: Result<String, String>) -> JsValue {
+    match json {
+        Ok(json) => {
+            let answer = message("steps", ("story", JSON::parse(&json).unwrap_or_default()));
+            // A new object takes every field.
+            let _ = id.map(|id| Reflect::set(&answer, &"id".into(), &id.into()));
+            answer
+        }
+        Err(message) => {
+            write(&OutgoingMessage::new(MessageToHost::Error { code: "command", message }, id))
+        }
+    }
 }
 
 fn message(kind: &str, field: (&str, JsValue)) -> JsValue {

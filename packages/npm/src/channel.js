@@ -4,10 +4,12 @@ import { FaultLineError } from "./error.js";
 
 /** The conversation with one frame. */
 export class Channel {
-  /** @type {Map<number, { message: object, resolve(it: any): void, reject(it: Error): void }>} */
+  /** @type {Map<number, { message: any, resolve(it: any): void, reject(it: Error): void }>} */
   #waiting = new Map();
   #lastId = 0;
   #isOpen = false;
+  /** @type {{ isUsed: boolean } | null} */
+  #turn = null;
   #frame;
 
   /** @param {HTMLIFrameElement} frame */
@@ -31,6 +33,30 @@ export class Channel {
     });
   }
 
+  /** Whether a request of this type has not been answered yet. @param {string} type */
+  awaits(type) {
+    return [...this.#waiting.values()].some(({ message }) => message.type === type);
+  }
+
+  /** Sends a key, and gives whether the story had a use for it. @param {boolean} forward */
+  async turn(forward) {
+    const turn = this.#turn = { isUsed: true };
+    const key = forward ? "PageDown" : "PageUp";
+    await this.request("key", { key }).finally(() => { this.#turn = null; });
+    return turn.isUsed;
+  }
+
+  /** The frame hands a key back. Gives whether `turn` has sent it. */
+  takeKeyBack() {
+    if (this.#turn) this.#turn.isUsed = false;
+    return this.#turn !== null;
+  }
+
+  /** @param {boolean} isShown */
+  tellSlide(isShown) {
+    this.#post(isShown ? "slide:start" : "slide:stop");
+  }
+
   open() {
     this.#isOpen = true;
     for (const { message } of this.#waiting.values()) this.#post(message);
@@ -51,7 +77,7 @@ export class Channel {
     else request?.resolve(fields);
   }
 
-  /** @param {object} message */
+  /** @param {object | string} message */
   #post(message) {
     // A frame without `allow-same-origin` has no origin that could be named.
     this.#frame.contentWindow?.postMessage(message, "*");

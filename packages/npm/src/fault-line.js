@@ -10,6 +10,9 @@ import { watchFences } from "./fences.js";
 import { fetchText, openingRequests } from "./file.js";
 import { hostTheme, themeProbe } from "./host-theme.js";
 import { loadWhenNear } from "./nearness.js";
+import { handKeyToDeck, isOnLeftSlide, joinSlide, takeArrowKeys } from "./slides.js";
+import { StepViewer, stripOf } from "./steps.js";
+import { folderOfSteps, storedSteps } from "./stored-steps.js";
 import { FIRST_HEIGHT, setStyles } from "./styles.js";
 
 /**
@@ -19,14 +22,17 @@ import { FIRST_HEIGHT, setStyles } from "./styles.js";
  * @property {Channel} channel
  * @property {AbortController} listening
  * @property {URL} address
- * @property {boolean} isBehind whether the children are shown until the frame is ready
+ * @property {boolean} isBehind whether children or pictures are shown until the frame is ready
  * @property {string | null} theme the one that the frame has been given
+ * @property {StepViewer | null} viewer the pictures that `faultline figures` has drawn
  */
 
 const SANDBOX =
   "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
 /** So long after the frame has loaded the fallback is shown, until the frame answers after all. */
 const SILENCE_MS_MAX = 20_000;
+/** The strip for paper is drawn this long after a figure has started. */
+const STRIP_DELAY_MS = 500;
 
 /** Without a document the module can be imported, and does nothing. */
 const Base = globalThis.HTMLElement ?? class {};
@@ -94,6 +100,7 @@ export const FaultLineElement = class extends Base {
   async key(key) { await this.request("key", { key }); }
   /** @param {Types.Theme} theme */
   async setTheme(theme) { await this.request("setTheme", { theme }); }
+  async getSteps() { return (await this.request("getSteps")).story; }
   getResults() { return this.request("getResults"); }
   /** @param {{ record?: string, name?: string }} [saved] */
   async resume(saved) { await this.request("resume", saved); }
@@ -106,12 +113,15 @@ export const FaultLineElement = class extends Base {
     // The caller should not have to wait until the reader scrolls here.
     this.#shown.frame.loading = "eager";
     this.#attach();
-    return this.#shown.channel.request(type, fields);
+    const answer = await this.#shown.channel.request(type, fields);
+    if (type === "load") this.#renewStrip();
+    return answer;
   }
 
   /** @param {FocusOptions} [options] */
   focus(options) {
-    this.#shown?.frame.focus(options);
+    const next = this.#root.querySelector(".steps:not(.replaced) .next");
+    (next instanceof HTMLElement ? next : this.#shown?.frame)?.focus(options);
   }
 
   /** Attributes that change together load one frame. */
@@ -154,12 +164,17 @@ export const FaultLineElement = class extends Base {
   #open(address) {
     const frame = this.ownerDocument.createElement("iframe");
     const [isFigure, loading] = [isOn(address.searchParams.get("figure")), this.#loading()];
-    const isBehind = isFigure && (this.#hasStill || (this.#script !== null && loading === "lazy"));
     const [channel, listening] = [new Channel(frame), new AbortController()];
     const { signal } = listening;
-    this.#shown = { frame, channel, listening, address, isBehind, theme: null };
+    const hasScript = isFigure && this.#script !== null;
+    const viewer =
+      hasScript && folderOfSteps() ? new StepViewer(address.searchParams, signal) : null;
+    const isBehind =
+      viewer !== null || (isFigure && this.#hasStill) || (hasScript && loading === "lazy");
+    this.#shown = { frame, channel, listening, address, isBehind, theme: null, viewer };
     this.#root.append(this.#probe, ...(isBehind ? [this.ownerDocument.createElement("slot")] : []));
-    setStyles(this.#root, isBehind ? null : FIRST_HEIGHT);
+    const pictures = viewer && this.#showPictures(this.#shown, viewer);
+    this.#restyle();
     frame.part.add("frame");
     frame.classList.toggle("figure", isFigure);
     frame.inert = isBehind;
@@ -171,6 +186,21 @@ export const FaultLineElement = class extends Base {
     this.#describeFrame();
     // Until the file is open, or if the script is wrong, the frame shows another run.
     if (this.#src() || this.#script !== null) frame.style.opacity = "0";
+    this.#listen(this.#shown);
+    if (isFigure) {
+      const onShownOrLeft = () => channel.tellSlide(!isOnLeftSlide(this));
+      joinSlide(this, { turn: (forward) => this.#turn(forward), onShownOrLeft }, signal);
+    }
+    if (isBehind && loading !== "eager") {
+      void Promise.resolve(pictures).then(() => loadWhenNear(this, signal, () => this.getState()));
+      addEventListener("beforeprint", () => this.#shown?.viewer ?? this.#attach(), { signal });
+    } else {
+      this.#attach();
+    }
+  }
+
+  /** @param {Shown} shown */
+  #listen({ frame, channel, address, listening: { signal } }) {
     let hasAnswered = false;
     frame.addEventListener("load", () => setTimeout(() => {
       if (hasAnswered || signal.aborted) return;
@@ -184,14 +214,62 @@ export const FaultLineElement = class extends Base {
       if (typeof id === "number") channel.settle(id, type, fields);
       else if (type === "ready") void this.#begin(fields);
       else if (type === "size") this.#resize(fields.height);
+      else if (type === "key") this.#takeKey(channel, fields);
       else if (channel.isOpen || !["tick", "event"].includes(type)) this.#tell(type, fields);
     }, { signal });
-    if (isBehind && loading !== "eager") {
-      loadWhenNear(this, signal, () => this.getState());
-      addEventListener("beforeprint", () => this.#attach(), { signal });
+  }
+
+  /** @param {Shown} shown @param {StepViewer} viewer */
+  async #showPictures(shown, viewer) {
+    this.#root.append(viewer.element);
+    this.#followTheme();
+    const story = await storedSteps(this.#script ?? "", this.lang);
+    if (shown !== this.#shown) return;
+    if (story) {
+      viewer.show(story);
+      this.#root.append(stripOf(story));
     } else {
-      this.#attach();
+      viewer.element.remove();
+      shown.viewer = null;
+      if (this.#failure) this.#fail(this.#failure);
     }
+    this.#restyle();
+    this.#followTheme();
+  }
+
+  /** Asks the live figure for its strip. An author's own still picture is printed instead. */
+  #renewStrip() {
+    const shown = this.#shown;
+    if (this.#hasStill || !shown?.frame.classList.contains("figure")) return;
+    setTimeout(async () => {
+      // Without a story, the frame itself is printed.
+      const strip = await shown.channel.request("getSteps")
+        .then(({ story }) => stripOf(story)).catch(() => null);
+      if (shown !== this.#shown) return;
+      this.#root.querySelector(".strip")?.remove();
+      if (strip) this.#root.append(strip);
+      this.#restyle();
+    }, STRIP_DELAY_MS);
+  }
+
+  /** A film has no steps for a clicker. @param {boolean} forward */
+  async #turn(forward) {
+    if (!this.#shown || isOn(this.#shown.address.searchParams.get("loop"))) return false;
+    const { channel, viewer } = this.#shown;
+    return channel.isOpen ? channel.turn(forward) : Boolean(viewer?.turn(forward));
+  }
+
+  /** @param {Channel} channel @param {{ key: string }} fields */
+  #takeKey(channel, fields) {
+    if (channel.takeKeyBack()) return;
+    // Not every browser lets a frame give the keyboard back by itself.
+    if (this.#root.activeElement) this.#shown?.frame.blur();
+    this.#tell("key", fields);
+    if (!channel.awaits("key")) handKeyToDeck(this, fields.key);
+  }
+
+  #restyle() {
+    setStyles(this.#root, this.#failure || this.#shown?.isBehind ? null : this.#height);
   }
 
   #loading() {
@@ -219,9 +297,10 @@ export const FaultLineElement = class extends Base {
   }
 
   #followTheme() {
-    if (!this.#shown?.channel.isOpen || this.#isStale) return;
+    if (!this.#shown || this.#isStale) return;
     const theme = this.#wantedTheme();
-    if (theme === this.#shown.theme) return;
+    this.#shown.viewer?.setTheme(theme);
+    if (!this.#shown.channel.isOpen || theme === this.#shown.theme) return;
     this.#shown.theme = theme;
     // A site of an earlier release keeps its theme.
     this.#shown.channel.request("setTheme", { theme: theme ?? "auto" }).catch(() => {});
@@ -233,7 +312,7 @@ export const FaultLineElement = class extends Base {
     const shown = this.#shown;
     const { frame, channel, address, listening: { signal } } = shown;
     if (channel.isOpen) channel.close(new FaultLineError("closed", "The frame has reloaded."));
-    if (this.#failure) this.#showFrame();
+    if (this.#failure && !shown.viewer) this.#showFrame();
     const mistake = this.#script === null ? undefined : ready.scriptError;
     try {
       if (mistake && !ready.scriptPlays) throw new FaultLineError("scenario", mistake);
@@ -242,13 +321,18 @@ export const FaultLineElement = class extends Base {
       const text = src ? await fetchText(src, this.baseURI, signal) : unsent;
       const requests = text === null ? [] : openingRequests(text, address.searchParams);
       for (const [type, fields] of requests) await channel.request(type, fields, true);
+      if (shown.isBehind) await shown.viewer?.lead(channel);
     } catch (error) {
       if (!signal.aborted) this.#fail(/** @type {Types.FaultLineError} */ (error));
       return;
     }
-    if (shown.isBehind) this.#showFrame();
+    if (shown.isBehind || this.#failure) this.#showFrame();
     frame.style.opacity = "";
     channel.open();
+    if (shown.viewer) shown.viewer.giveWay(frame, channel);
+    else this.#renewStrip();
+    if (isOnLeftSlide(this)) channel.tellSlide(false);
+    takeArrowKeys(this, frame);
     shown.theme = address.searchParams.get("theme");
     this.#followTheme();
     this.#tell("ready", ready);
@@ -265,14 +349,14 @@ export const FaultLineElement = class extends Base {
     }
     this.#failure = null;
     this.#shown.isBehind = frame.hidden = frame.inert = false;
-    setStyles(this.#root, this.#height);
+    this.#restyle();
   }
 
   #removeFallback() {
     for (const fallback of this.#root.querySelectorAll("slot, pre, p")) fallback.remove();
   }
 
-  /** Shows the children and the cause in place of the frame. @param {Types.FaultLineError} error */
+  /** Shows the pictures, or the children and the cause. @param {Types.FaultLineError} error */
   #fail(error) {
     this.#failure = error;
     this.#shown?.channel.close(error);
@@ -285,10 +369,14 @@ export const FaultLineElement = class extends Base {
       element.textContent = text;
       return element;
     };
-    this.#root.append(this.ownerDocument.createElement("slot"));
-    if (this.#script && !this.querySelector("pre")) add("pre", "script", this.#script);
-    add("p", "error", error.message).classList.toggle("mistake", this.#script !== null);
-    setStyles(this.#root, null);
+    if (this.#shown?.viewer) {
+      this.#shown.viewer.stayForGood();
+    } else {
+      this.#root.append(this.ownerDocument.createElement("slot"));
+      if (this.#script && !this.querySelector("pre")) add("pre", "script", this.#script);
+      add("p", "error", error.message).classList.toggle("mistake", this.#script !== null);
+    }
+    this.#restyle();
     this.#tell("error", { code: error.code, message: error.message });
   }
 
@@ -296,7 +384,7 @@ export const FaultLineElement = class extends Base {
   #resize(height) {
     if (!Number.isFinite(height) || this.#failure) return;
     this.#height = `${height}px`;
-    if (!this.#shown?.isBehind) setStyles(this.#root, this.#height);
+    this.#restyle();
     // An element that was not displayed has missed the changes of its colours.
     this.#followTheme();
     this.#tell("size", { height });
@@ -313,8 +401,6 @@ export const FaultLineElement = class extends Base {
 
   /** @param {string} type @param {object} detail */
   #tell(type, detail) {
-    // Not every browser lets a frame give the keyboard back by itself.
-    if (type === "key" && this.#root.activeElement) this.#shown?.frame.blur();
     const options = { detail, bubbles: true, composed: true };
     this.dispatchEvent(new CustomEvent(`faultline-${type}`, options));
   }
@@ -322,5 +408,6 @@ export const FaultLineElement = class extends Base {
 
 if (globalThis.customElements && !customElements.get("fault-line")) {
   customElements.define("fault-line", FaultLineElement);
+  folderOfSteps();
   watchFences();
 }

@@ -9,10 +9,14 @@
 import { SCRIPT_TYPE } from "./children.js";
 
 /** The generators put the name on the code, on its `pre`, or on a wrapper around both. */
-const NAMED = ".language-faultline, .highlight-faultline, pre.faultline, code.faultline";
+const NAMED = `[class~=language-faultline i], .highlight-faultline,
+  :is(pre, marp-pre, code):is(.faultline, [data-language=faultline])`;
+const PRE = "pre, marp-pre";
+/** A line that makes a step. A script without one has no *Next* to wait for. */
+const STEP_LINE = /^[ \t]*(>|ask\b|task\b)/im;
 const FIGURE = "fault-line[data-fence]";
 const FENCE_STYLES = `${FIGURE} + * { display: none !important }
-  :where(${FIGURE}) { margin-block: 1em } :where(${FIGURE} > pre) { overflow-x: auto }`;
+  :where(${FIGURE}) { margin-block: min(1em, 20px) } :where(${FIGURE} > pre) { overflow-x: auto }`;
 /** The wrapper loses the looks of a code block. Whether it is displayed is left to the site. */
 const WRAPPER_STYLES = `:host { background: none !important; color: inherit !important;
     border: 0 !important; box-shadow: none !important; padding: 0 !important;
@@ -29,11 +33,15 @@ function styleSheet(rules) {
   return sheet;
 }
 
-/** The text of a block, whose lines may end with `<br>`. @param {Node} node @returns {string} */
+/**
+ * The text of a block, whose lines may end with `<br>` or be the rows of a table.
+ * @param {Node} node @returns {string}
+ */
 function textOfCode(node) {
   if (node instanceof Text) return node.data;
-  if (!(node instanceof Element) || node.matches("button, .linenos, .ln")) return "";
-  return node.localName === "br" ? "\n" : [...node.childNodes].map(textOfCode).join("");
+  if (!(node instanceof Element) || node.matches("button, .linenos, .lineno, .ln")) return "";
+  const endsLine = node.matches("br, .hljs-ln tr");
+  return [...node.childNodes].map(textOfCode).join("") + (endsLine ? "\n" : "");
 }
 
 /** Each block of the document with its script. */
@@ -42,7 +50,7 @@ function fencedBlocks() {
   const blocks = new Map();
   for (const named of document.querySelectorAll(NAMED)) {
     // Line numbers may have a `pre` of their own, before that of the code.
-    const pre = named.closest("pre") ?? [...named.querySelectorAll("pre")].at(-1);
+    const pre = named.closest(PRE) ?? [...named.querySelectorAll(PRE)].at(-1);
     if (!pre || named.parentElement?.closest(`${NAMED}, fault-line, [contenteditable]`)) continue;
     const block = named.contains(pre) ? named : pre;
     const wrapper = block.parentElement?.matches(".highlight") ? block.parentElement : block;
@@ -76,12 +84,14 @@ function figureOf(block) {
   if (block.matches("div.language-faultline")) {
     const root = block.shadowRoot ?? block.attachShadow({ mode: "open" });
     figure.part.add("figure");
-    figure.setAttribute("exportparts", "frame, error, script");
+    figure.setAttribute("exportparts", "frame, error, script, steps, strip");
     root.adoptedStyleSheets = [styleSheet(WRAPPER_STYLES)];
     root.replaceChildren(figure);
     shadowed.set(block, figure);
   } else {
     block.before(figure);
+    // Otherwise reveal.js tries all its languages on the hidden block, which takes seconds.
+    block.querySelector(".reveal code")?.classList.add("nohighlight");
   }
   return figure;
 }
@@ -103,9 +113,13 @@ function showFences() {
     const figure = figureOf(block);
     unused.delete(figure);
     const [script, fallback] = figure.children;
-    if (script.firstChild?.nodeValue === `\n${text}`) continue;
-    // The element takes the first line break for that of the tag.
-    script.replaceChildren(`\n${text}`);
+    // The element takes the first line break for that of the tag. And a deck may copy its slides as
+    // HTML, in which a caption must not end the script.
+    const inside = `\n${text.replace(/<([/!])/g, "<\\$1")}`;
+    if (script.firstChild?.nodeValue === inside) continue;
+    if (STEP_LINE.test(text)) figure.setAttribute("autoplay", "0");
+    else figure.removeAttribute("autoplay");
+    script.replaceChildren(inside);
     fallback.replaceChildren(Object.assign(document.createElement("code"), { textContent: text }));
   }
   unused.forEach(removeFigure);

@@ -1,6 +1,7 @@
 // The styles inside the element. Any rule of the host page for the element wins over these.
 
 import { PROBE_STYLE } from "./host-theme.js";
+import { STRIP_STYLES, VIEWER_STYLES } from "./step-styles.js";
 
 /** Until the frame has asked for another. */
 export const FIRST_HEIGHT = "min(600px, 90vh)";
@@ -28,8 +29,10 @@ export function setStyles(root, height) {
   const view = root.ownerDocument.defaultView;
   if (!view || !("adoptedStyleSheets" in Document.prototype)) return;
   const forState = height === null ? BEHIND_CHILDREN : root.querySelector("slot") && STILL_ON_PAPER;
+  const [hasViewer, hasStrip] = [".steps", ".strip"].map((part) => root.querySelector(part));
   const sheet = new view.CSSStyleSheet();
-  sheet.replaceSync(`:host { display: block; height: ${height ?? "auto"} }
-    ${ALWAYS} ${forState ?? ""}`);
+  sheet.replaceSync(`:host { display: block; max-height: var(--faultline-fit);
+      height: ${hasViewer ? "auto" : height ?? "auto"} }
+    ${ALWAYS} ${hasViewer ? VIEWER_STYLES : forState ?? ""} ${hasStrip ? STRIP_STYLES : ""}`);
   root.adoptedStyleSheets = [sheet];
 }

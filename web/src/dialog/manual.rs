@@ -42,9 +42,15 @@ pub(super) fn page_about(lab: &LabHandle, shows_run: bool) -> &'static str {
     }
 }
 
-/// The link opens another tab, so the run stays. The single file says where the manual is instead.
+/// Neither the single file nor the copy that `faultline figures` makes has the manual.
+pub(crate) fn is_there() -> bool {
+    let slim = gloo::utils::document().query_selector("meta[name=page-slim]");
+    !loader::is_single_file() && matches!(slim, Ok(None))
+}
+
+/// The link opens another tab, so the run stays. A copy without the manual says where it is.
 pub(super) fn link(href: &'static str) -> Html {
-    if loader::is_single_file() {
+    if !is_there() {
         return html! { <p class="secondary-text">{ words::plain("page-help-no-manual") }</p> };
     }
     html! {

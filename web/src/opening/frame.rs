@@ -4,7 +4,7 @@
 //! It is in the chunk of [`super::host_messages`].
 
 use super::host_page::send_to_page;
-use super::script_player;
+use super::{frame_sight, host_steps, script_player};
 use crate::actions::user_actions::UserAction;
 use crate::browser::clock::end_of_task;
 use crate::browser::page_url;
@@ -20,7 +20,7 @@ use std::cell::Cell;
 use std::sync::Once;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::Window;
+use web_sys::{HtmlElement, Window};
 
 /// A width that differs by less than this from the one that was answered last gets no new height,
 /// in pixels. So the scroll bar that a new height gives the host cannot lead to another one.
@@ -69,10 +69,14 @@ pub(super) fn send(message: &OutgoingMessage) {
     post(&written);
     if is_ready {
         static WATCHING: Once = Once::new();
-        WATCHING.call_once(|| EventListener::new(&window(), "resize", |_| send_height()).forget());
+        WATCHING.call_once(|| {
+            EventListener::new(&window(), "resize", |_| send_height()).forget();
+            frame_sight::watch();
+        });
         ANSWERED.take();
         send_height();
     } else if matches!(message.content, MessageToHost::Reply) {
+        frame_sight::after_request();
         // A story that was loaded has other captions, once the page has been rendered.
         spawn_local(async {
             end_of_task().await;
@@ -88,6 +92,8 @@ pub(super) fn is_ours(message: &JsValue) -> bool {
 
 /// Carries out a message if it is one that only a frame takes, and returns whether it was.
 pub(super) async fn carry_out(message: JsValue) -> bool {
+    let kind = Reflect::get(&message, &"type".into()).ok().and_then(|kind| kind.as_string());
+    frame_sight::before_request(&kind.unwrap_or_default());
     match frame_message::read(&message) {
         Some(Ok(FrameRequest::Key { id, forward })) => {
             send_to_page(UserAction::TurnPage(forward));
@@ -102,7 +108,20 @@ pub(super) async fn carry_out(message: JsValue) -> bool {
             end_of_task().await;
             send(&OutgoingMessage::new(MessageToHost::Reply, id));
         }
-        Some(Ok(FrameRequest::Slide { is_shown })) => send_to_page(UserAction::Slide(is_shown)),
+        Some(Ok(FrameRequest::Slide { is_shown })) => frame_sight::follow_slide(is_shown),
+        Some(Ok(FrameRequest::GetSteps { id })) => {
+            end_of_task().await;
+            post(&frame_message::steps(id, host_steps::as_json().await));
+        }
+        Some(Ok(FrameRequest::Focus { id, forward })) => {
+            end_of_task().await;
+            let selector = if forward { ".story-continue" } else { ".story-back" };
+            if let Ok(Some(button)) = document().query_selector(selector) {
+                // A browser may refuse, and then the frame as a whole has the focus.
+                let _ = button.unchecked_into::<HtmlElement>().focus();
+            }
+            send(&OutgoingMessage::new(MessageToHost::Reply, id));
+        }
         Some(Err(refusal)) => send(&refusal),
         Some(Ok(_)) | None => return super::host_results::answer(&message),
     }

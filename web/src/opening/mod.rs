@@ -2,9 +2,11 @@
 //! It loads what they need and hands them on; it never knows the page that shows them.
 
 pub(crate) mod frame;
+mod frame_sight;
 pub(crate) mod host_messages;
 pub(crate) mod host_page;
 pub(crate) mod host_results;
+mod host_steps;
 pub(crate) mod link_writing;
 pub(crate) mod local_files;
 mod scenario_files;

@@ -3,6 +3,10 @@
 export-step = Step { $step }.
 export-step-picture = Step { $step }: { $sentence }
 export-step-of = Step { $step } of { $steps }
+export-steps-back = Back
+export-steps-next = Next
+export-steps-position = { $step } of { $count }
+export-steps-unavailable = The simulator could not be loaded.
 export-your-turn = Your turn.
 export-interventions = { $count ->
     [one] You have one intervention.

@@ -5,6 +5,7 @@
 mod paint;
 pub(super) mod slide;
 mod space_time;
+mod steps;
 mod still;
 mod story;
 pub(super) mod swarm_picture;
@@ -23,6 +24,7 @@ use faultline_sim::EventKind;
 #[doc(hidden)]
 pub use paint::write_text;
 pub use paint::{DASHES, FAINT_OPACITY, Style, Theme, opacity_of, paint};
+pub use steps::{Medium, steps_as_json};
 pub use still::Still;
 pub use story::{StoryDrawing, StoryOptions, StoryViewKind};
 

@@ -37,6 +37,11 @@ impl Still {
         Self { captioned: Some(captioned), ..Self::new(bare, heading) }
     }
 
+    /// The picture without its caption.
+    pub(super) fn into_drawing(self) -> Picture {
+        self.drawing
+    }
+
     /// What [`draw`](super::draw) shows.
     ///
     /// # Errors

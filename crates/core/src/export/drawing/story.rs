@@ -88,6 +88,20 @@ impl StoryDrawing {
         }
     }
 
+    /// The panels of a strip, each as a picture of its own. A sequence diagram is one panel.
+    pub(super) fn panels(
+        scenario: &Scenario,
+        options: StoryOptions,
+    ) -> Result<Vec<Picture>, Error> {
+        let mut drawing = Self::begin(scenario, options)?;
+        while drawing.stages.len() + drawing.tables.len() < drawing.steps.len() {
+            if let Some(diagram) = drawing.work()? {
+                return Ok(vec![diagram.into_drawing()]);
+            }
+        }
+        Ok(drawing.take_panels())
+    }
+
     /// Begins a picture, for a program that must not wait long: [`Self::work`] goes on.
     ///
     /// # Errors
@@ -222,15 +236,19 @@ impl StoryDrawing {
         self.still(diagram.lay_out(&[], width), diagram.lay_out(&captions, width))
     }
 
+    fn take_panels(&mut self) -> Vec<Picture> {
+        let mut pictures = std::mem::take(&mut self.stages);
+        pictures.extend(lay_out_tables(std::mem::take(&mut self.tables), &self.scenario));
+        pictures
+    }
+
     fn strip(&mut self) -> Still {
         let mut captions: Vec<Caption> =
             self.steps.clone().map(|index| caption(index, &self.scenario.steps[index])).collect();
         if self.options.step.is_some() {
             captions[0].letter.clear();
         }
-        let mut pictures = std::mem::take(&mut self.stages);
-        pictures.extend(lay_out_tables(std::mem::take(&mut self.tables), &self.scenario));
-        let mut panels: Vec<_> = pictures.into_iter().zip(captions).collect();
+        let mut panels: Vec<_> = self.take_panels().into_iter().zip(captions).collect();
         let captioned = strip::lay_out(&panels, self.options.columns);
         panels.iter_mut().for_each(|(_, caption)| caption.text.clear());
         self.still(strip::lay_out(&panels, self.options.columns), captioned)
@@ -287,7 +305,7 @@ fn caption(index: usize, step: &Step) -> Caption {
 }
 
 /// From "a" to "z", and then "aa", "ab" and so on.
-fn letters(index: usize) -> String {
+pub(super) fn letters(index: usize) -> String {
     let before = (index / 26).checked_sub(1).map(letters).unwrap_or_default();
     before + &char::from(b'a' + (index % 26) as u8).to_string()
 }

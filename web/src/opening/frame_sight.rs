@@ -1,0 +1,82 @@
+//! Keeps a frame from playing unseen: while its slide is not shown, and while less than half of a
+//! figure is on the screen.
+
+use super::host_page::send_to_page;
+use crate::actions::user_actions::UserAction;
+use crate::browser::page_url;
+use js_sys::{Array, JSON};
+use std::cell::Cell;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, IntersectionObserverEntry};
+
+/// A figure may be more than twice as high as the window, so this many pixels of it are enough too.
+const ENOUGH_HEIGHT: f64 = 340.0;
+const THRESHOLDS: &str = r#"{"threshold":[0,0.1,0.2,0.3,0.4,0.5]}"#;
+
+thread_local! {
+    static IS_SLIDE_SHOWN: Cell<bool> = const { Cell::new(true) };
+    static IS_IN_SIGHT: Cell<bool> = const { Cell::new(true) };
+    /// Whether the host's last request opens a run, which may start to play.
+    static IS_LOADING: Cell<bool> = const { Cell::new(false) };
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = IntersectionObserver)]
+    type Observer;
+
+    #[wasm_bindgen(constructor, js_class = IntersectionObserver)]
+    fn new(callback: &JsValue, options: &JsValue) -> Observer;
+
+    #[wasm_bindgen(method)]
+    fn observe(this: &Observer, element: &Element);
+}
+
+/// Watches a figure from now on, unless its address says whether it plays.
+pub(super) fn watch() {
+    let options = page_url::view_options();
+    if !options.is_figure() || options.autoplay.is_some() || options.looped {
+        return;
+    }
+    let on_change = Closure::<dyn FnMut(Array)>::new(|entries: Array| {
+        let latest: IntersectionObserverEntry = entries.pop().unchecked_into();
+        let is_in_sight = latest.intersection_ratio() >= 0.5
+            || latest.intersection_rect().height() >= ENOUGH_HEIGHT;
+        if IS_IN_SIGHT.replace(is_in_sight) != is_in_sight {
+            tell_page();
+        }
+    });
+    let thresholds = JSON::parse(THRESHOLDS).unwrap_or_default();
+    Observer::new(&on_change.into_js_value(), &thresholds)
+        .observe(&gloo::utils::document_element());
+}
+
+/// The slide with this frame is shown, or was left.
+pub(super) fn follow_slide(is_shown: bool) {
+    IS_SLIDE_SHOWN.set(is_shown);
+    tell_page();
+}
+
+/// Called before a request of this type is carried out.
+pub(super) fn before_request(kind: &str) {
+    IS_LOADING.set(kind == "load");
+    if kind == "pause" && !is_seen() {
+        // Otherwise the run would go on when it is seen, although the host has paused it.
+        send_to_page(UserAction::Slide(true));
+    }
+}
+
+/// Called after a request has been carried out.
+pub(super) fn after_request() {
+    if IS_LOADING.take() && !is_seen() {
+        tell_page();
+    }
+}
+
+fn is_seen() -> bool {
+    IS_SLIDE_SHOWN.get() && IS_IN_SIGHT.get()
+}
+
+fn tell_page() {
+    send_to_page(UserAction::Slide(is_seen()));
+}
