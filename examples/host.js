@@ -1,4 +1,4 @@
-// Loads story.toml into the frame of host.html, and drives it. docs/embedding.md has all messages.
+// Loads story.toml into the frame of host.html, and drives it. See docs/host-messages.md.
 
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe"));
 const controls = /** @type {HTMLFieldSetElement} */ (document.querySelector("fieldset"));

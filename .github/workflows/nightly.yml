@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [protocols, consensus, interface, tests, guides, serve, trunk, fuzz]
+        part: [protocols, consensus, interface, tests, generators, guides, serve, trunk, fuzz]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -34,9 +34,11 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
-      - name: Install WebKit and the generators of sites, whose tests would be skipped
+      - name: Install WebKit, whose tests would be skipped
         if: matrix.part == 'tests'
-        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb hugo jekyll
+        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
+      - if: matrix.part == 'generators'
+        run: sudo apt-get update && sudo apt-get install --yes hugo jekyll
       - run: cargo xtask nightly ${{ matrix.part }}
 
   other-systems:

@@ -17,5 +17,3 @@ markdown_extensions:
         - name: faultline
           class: faultline
           format: !!python/name:pymdownx.superfences.fence_code_format
-extra_javascript:
-  - faultline/fault-line.classic.js

@@ -59,6 +59,15 @@ class Commands(unittest.TestCase):
         node.write_text("function again() { return again() + 1; }\nagain();\n", "utf-8")
         self.assertIn("fails", self.faultline("exercise", "echo", node, code=1))
 
+    def test_a_site_gets_its_figures_and_the_page(self) -> None:
+        page = self.folder / "week 1" / "index.html"
+        page.parent.mkdir()
+        page.write_text("<pre class=faultline>raft 3\n> Three servers.</pre>", "utf-8")
+        for _ in range(2):
+            self.faultline("figures", self.folder)
+        self.assertEqual(page.read_text("utf-8").count('"../faultline/fault-line.classic.js"'), 1)
+        self.assertTrue((self.folder / "faultline" / "fault-line.classic.js").is_file())
+
     def test_a_sweep_continues_its_file(self) -> None:
         sweep = ["sweep", "raft", "--seeds=1..6", "--metrics=messages", "--until=500ms"]
         whole = self.faultline(*sweep).encode()

@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fenced } from "./built-site.mjs";
 import { temporaryFolder } from "./engines/programs.mjs";
 import { DIST, launch, openMonitoredPage, serveFolders } from "./harness.mjs";
 import { read } from "./manual-pages.mjs";
@@ -11,7 +12,7 @@ import { read } from "./manual-pages.mjs";
 const RUNS = 5;
 const SETTLING_MS = 5_000;
 const PATIENCE_MS = 600_000;
-const SCRIPTS = [
+export const SCRIPTS = [
   "raft/two-leaders", "paxos/chosen-survives", "raft/split-vote", "gossip/pull", "raft/figure-8",
   "paxos/crossing-prepares", "raft/no-majority", "paxos/duelling-proposers",
 ].map((name) => read(`examples/scripts/${name}.txt`));
@@ -28,11 +29,16 @@ const FORMS = {
   stills: () => STILL,
   figures: (script) =>
     `<fault-line><script type="text/faultline">\n${script}</script>${STILL}</fault-line>`,
-  fences: (script) =>
-    `<pre><code class="language-faultline">${script.replaceAll("<", "&lt;")}</code></pre>`,
+  fences: fenced,
 };
 
 /** @typedef {{ after(cleanUp: () => unknown): void }} Context */
+
+/** @param {string[]} figures */
+export const coursePage = (figures, tag = "") => `<!doctype html><html lang="en">
+  <meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">${tag}
+  <body style="max-width: 700px; margin: auto; font: 16px/1.5 sans-serif"><h1>A course</h1>
+  ${figures.map((figure) => `${PROSE}</p>${figure}`).join("")}`;
 
 /** Serves a page for each form, and returns the address of the server. @param {Context} t */
 async function serveCourse(t) {
@@ -40,10 +46,7 @@ async function serveCourse(t) {
   await writeFile(join(folder, "still.svg"), DRAWING);
   for (const [name, form] of Object.entries(FORMS)) {
     const tag = name === "stills" ? "" : '<script defer src="lab/fault-line.classic.js"></script>';
-    await writeFile(join(folder, `${name}.html`), `<!doctype html><html lang="en">
-      <title>A course</title><link rel="icon" href="data:,">${tag}
-      <body style="max-width: 700px; margin: auto; font: 16px/1.5 sans-serif"><h1>A course</h1>
-      ${SCRIPTS.map((script) => `${PROSE}</p>${form(script)}`).join("")}`);
+    await writeFile(join(folder, `${name}.html`), coursePage(SCRIPTS.map(form), tag));
   }
   return serveFolders(t, { "/lab/": DIST, "/": folder }, {});
 }
@@ -75,7 +78,7 @@ async function memory(site, form) {
 }
 
 /**
- * The milliseconds until the first figure is shown and its *Next* has led to the second caption,
+ * The milliseconds until the first figure is shown and its *Next* has set the run in motion,
  * and the files that were requested until then.
  * @param {import("playwright-core").Browser} browser @param {Context} t @param {string} site
  * @param {any} link the conditions of the network
@@ -92,12 +95,13 @@ async function untilNextWorks(browser, t, site, link) {
   // The page presses the button itself, so that no polling is measured.
   await page.addInitScript(() => addEventListener("faultline-ready", (event) => {
     const frame = /** @type {any} */ (event.target).shadowRoot.querySelector("iframe");
-    const steps = frame.contentDocument.querySelector(".figure-steps");
+    const steps = frame.contentDocument.querySelector(".story-turns");
     const onFrame = () => {
-      if (steps.textContent.includes("1 of")) requestAnimationFrame(onFrame);
+      const isMoving = steps.querySelector("[data-state=moving]");
+      if (!isMoving && steps.textContent.includes("1 of")) requestAnimationFrame(onFrame);
       else Object.assign(globalThis, { worksAt: performance.now() });
     };
-    steps.querySelector(".next").click();
+    steps.querySelector(".story-continue").click();
     onFrame();
   }, { once: true }));
   await page.goto(`${site}fences.html`, { waitUntil: "commit" });

@@ -1,21 +1,22 @@
 // Scripts in a course page: inside the element, and in the fenced blocks of Markdown sites.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { temporaryFolder } from "./engines/programs.mjs";
 import {
-  DIST, axeViolations, openMonitoredPage, serveFolders, serveHost, slowTest,
+  addFigures, button, captionsOf, fenced, folderWith, liveFrame, printedCaptions, step,
+} from "./built-site.mjs";
+import {
+  DIST, NIGHTLY, axeViolations, openMonitoredPage, serveFolders, serveHost,
 } from "./harness.mjs";
-import { ROOT, blocks, read } from "./manual-pages.mjs";
-import { shell } from "./packages/installing.mjs";
+import { blocks, read } from "./manual-pages.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
-const LECTURES =
-  { hugo: "hugo/content/_index.md", mkdocs: "mkdocs/docs/index.md", jekyll: "jekyll/index.md" };
+const LECTURES = {
+  hugo: "hugo/content/_index.md", mkdocs: "mkdocs/docs/index.md", jekyll: "jekyll/index.md",
+  vitepress: "vitepress/index.md",
+};
 const [RAFT, PAXOS] = blocks(`examples/${LECTURES.mkdocs}`, "faultline").map((it) => it.trim());
 const STILL = `<img alt="A still" width="300" height="200"
   src="data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>">`;
@@ -24,8 +25,6 @@ const GAP = '<p style="height: 4000px"></p>';
 const escaped = (text) => text.replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 const inside = (script) =>
   `<script type="text/faultline">\n${script.replace(/^/gm, "\t  ")}\n\t</script>`;
-const button = (scope, name) => scope.getByRole("button", { name, exact: true });
-const step = (frame, text) => frame.locator("[aria-current=step]", { hasText: text });
 const theme = (frame, name) => frame.locator(`html[data-theme=${name}]`).waitFor();
 
 /** Opens a page whose script tag names another origin, whose server sends no headers. */
@@ -55,6 +54,8 @@ test("the markup of every generator gives the script, also when the page changes
       `${lines((line) => `<span class="token-line">${line}<br></span>`)}</code></pre></div></div>`,
     pandocAndMaterial: `<pre class="faultline"><code>${text}</code></pre>`,
     reveal: `<pre><code class="faultline">${text}\n</code></pre>`,
+    marp: `<marp-pre><code class="language-faultline">${text}</code></marp-pre>`,
+    quartz: `<pre data-language="faultline"><code data-language="faultline">${text}</code></pre>`,
     sphinx: `<div class="highlight-faultline"><div class="highlight"><pre><span></span>` +
       `${lines((line) => `<span class="linenos">7</span>${line}\n`)}</pre></div></div>`,
   };
@@ -67,6 +68,11 @@ test("the markup of every generator gives the script, also when the page changes
   const figures = Object.keys(markups).map(() => ["fault-line", script]);
   assert.deepEqual(await shown(), [...figures, ["code", "inline"], ["pre", "other"]]);
   assert.equal(await page.locator("iframe").count(), 0, "the reader is far away");
+
+  const folder = await folderWith(t, { "index.html": Object.values(markups).join("") + others });
+  const { stderr } = await addFigures(folder, "--site", "/lab/");
+  assert.match(stderr, new RegExp(`drew ${figures.length} figures`));
+  assert.equal(readdirSync(`${folder}/faultline/figures`).length, 1, "the command reads the same");
 
   await page.locator("main").evaluate((main, html) => { main.innerHTML = html; }, markups.reveal);
   assert.deepEqual(await shown(), [["fault-line", script]]);
@@ -102,7 +108,8 @@ test("a figure has its captions, Back and Next, and follows the page's colours",
   await frame.locator(".figure-caption").evaluate((caption) => {
     globalThis.texts = new Set();
     const note = () => globalThis.texts.add(caption.textContent);
-    new MutationObserver(note).observe(caption, { subtree: true, characterData: true });
+    const changes = { subtree: true, characterData: true, childList: true };
+    new MutationObserver(note).observe(caption, changes);
   });
   const scene = await frame.locator(".scene").boundingBox();
   await button(frame, "Next").click();
@@ -113,7 +120,7 @@ test("a figure has its captions, Back and Next, and follows the page's colours",
   assert.ok(await button(frame, "Next").isDisabled());
   assert.equal(await frame.locator(".inboxes").count(), 0);
   assert.equal((await frame.locator(".scene").boundingBox()).height, scene.height);
-  assert.ok(scene.height > 0.8 * (await lab.boundingBox()).height);
+  assert.ok((await lab.boundingBox()).height - scene.height < 112, "two lines and the controls");
 
   const { timeUs } = await lab.evaluate((it) => it.getState());
   await page.evaluate(() => document.body.classList.add("night"));
@@ -157,6 +164,8 @@ test("a still picture stands in until the reader comes near, and is what prints"
   assert.equal(await frame.count(), 0);
   await lab.scrollIntoViewIfNeeded();
   await still.waitFor({ state: "hidden" });
+  // The figure is higher than its still, and starts when most of it is visible.
+  await lab.evaluate((it) => it.scrollIntoView());
   await page.frameLocator("iframe").getByText("B leads five servers.", { exact: true }).waitFor();
   await page.emulateMedia({ media: "print" });
   assert.deepEqual([await still.isVisible(), await frame.isVisible()], [true, false]);
@@ -218,59 +227,29 @@ test("the examples for Markdown sites have the same lecture", () => {
   assert.equal(new Set(texts).size, 1);
 });
 
-for (const name of Object.keys(LECTURES)) {
-  slowTest(`${name} builds the lecture, and a reader steps through its figures`, async (t) => {
-    // The commands of MkDocs install it.
-    if (name !== "mkdocs" && spawnSync(name, ["--help"]).error) return t.skip(`${name} is missing`);
-    const folder = await temporaryFolder({ push: (cleanUp) => t.after(cleanUp) });
-    const examples = join(folder, "examples");
-    await cp(`${ROOT}examples/${name}`, join(examples, name), { recursive: true });
-    await symlink(DIST, join(folder, "dist"));
-    const commands = blocks("examples/README.md", "sh");
-    await shell(examples, commands.find((it) => it.startsWith(`cd ${name}`)));
-    const site = await serveFolders(t, { "/notes/": join(examples, name, "site") }, {});
-    const options = { colorScheme: "dark", reducedMotion: "reduce" };
-    const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
-    page.setDefaultTimeout(60_000);
-    await page.goto(`${site}notes/`);
-    for (const [index, caption] of ["only A can store it", "C reports foo"].entries()) {
-      const figure = page.locator("fault-line").nth(index);
-      await figure.scrollIntoViewIfNeeded();
-      const frame = figure.frameLocator("iframe");
-      await button(frame, "Next").click();
-      await step(frame, caption).waitFor();
-      await theme(frame, "dark");
-    }
-    if (name === "mkdocs") {
-      await page.getByTitle("Switch to light mode").click();
-      await theme(page.frameLocator("iframe").last(), "light");
-    }
-    assert.deepEqual(pageErrors, []);
-  });
-}
+test("with only the tag, a block waits at its first step and prints its strip", async (t) => {
+  const { page, lab, pageErrors } = await open(t, fenced(RAFT));
+  await step(liveFrame(lab), captionsOf(RAFT)[0]).waitFor();
+  await lab.locator(".strip").waitFor({ state: "attached" });
+  assert.equal((await lab.evaluate((it) => it.getState())).playing, false);
+  assert.deepEqual([await printedCaptions(page), pageErrors], [captionsOf(RAFT), []]);
+});
 
-slowTest("VitePress keeps its whole text, though it hydrates after the tag has run", async (t) => {
-  const folder = await temporaryFolder({ push: (cleanUp) => t.after(cleanUp) });
-  const fences = [RAFT, PAXOS].map((script) => `\`\`\`faultline\n${script}\n\`\`\`\n\n`).join("");
-  const head = [["script", { defer: "", src: "/lab/fault-line.classic.js" }]];
-  await mkdir(join(folder, ".vitepress"));
-  for (const [name, text] of Object.entries({
-    "package.json": "{}",
-    ".vitepress/config.mjs": `export default ${JSON.stringify({ head })}`,
-    "index.md": `# Lecture\n\n${fences}[Next week](next.md)\n\n## Homework\n\nDue on Friday.\n`,
-    "next.md": "```faultline\nraft A B C\n> Nobody leads.\n```\n",
-  })) await writeFile(join(folder, name), text);
-  await shell(folder, "npm install --ignore-scripts vitepress@1.6.4\nnpx vitepress build");
-  const site = await serveFolders(t, { "/lab/": DIST, "/": join(folder, ".vitepress/dist") }, {});
-  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
-  page.setDefaultTimeout(60_000);
-  await page.goto(site);
-  await page.waitForFunction(() => document.querySelector("#app").__vue_app__);
-  assert.match(await page.locator("main").innerText(), /Next week\s+Homework[^]*Due on Friday\./);
-  assert.equal(await page.locator("fault-line").count(), 2);
-  const frame = page.locator("fault-line").first().frameLocator("iframe");
-  await step(frame, "B leads five servers.").waitFor();
-  await page.getByRole("link", { name: "Next week" }).click();
-  await step(frame, "Nobody leads.").waitFor();
-  assert.deepEqual(pageErrors, []);
+test("a figure plays only while most of it is visible, unless it has autoplay", async (t) => {
+  const { page, lab } =
+    await open(t, `<div style="height: 750px"></div><fault-line>${inside(RAFT)}</fault-line>`);
+  const waitUntil = (plays) => lab.evaluate(async (it, plays) => {
+    const end = performance.now() + 30_000;
+    while ((await it.getState()).playing !== plays && performance.now() < end);
+    return (await it.getState()).playing;
+  }, plays).then((playing) => assert.equal(playing, plays));
+  await waitUntil(false);
+  await liveFrame(lab).getByText("1 of 4", { exact: true }).waitFor();
+  await page.evaluate(() => scrollTo(0, 400));
+  await waitUntil(true);
+  await page.evaluate(() => scrollTo(0, 0));
+  await waitUntil(false);
+  if (!NIGHTLY) return;
+  await lab.evaluate((it) => it.setAttribute("autoplay", ""));
+  await step(liveFrame(lab), captionsOf(RAFT)[1]).waitFor();
 });

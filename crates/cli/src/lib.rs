@@ -20,6 +20,7 @@ mod exam;
 mod exercise;
 mod explore;
 mod explainer;
+mod figures;
 mod file_ending;
 mod file_kind;
 mod grade;
@@ -78,6 +79,8 @@ faultline linearize --model register|kv FILE
                                          check whether a history is linearizable
 faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
                                          draw a moment, or the steps of a story, or a GIF
+faultline figures FOLDER [--check]       check the scripts in a built site, and turn them into
+                                         figures
 faultline link encode SCENARIO           turn a scenario into a link
 faultline link decode LINK               turn a link into a scenario file
 faultline serve [--port N]               serve the page on this machine
@@ -108,7 +111,7 @@ Exit code: 0 success; 1 a property broke, a history is not linearizable, or a te
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 21] = [
+const COMMANDS: [&str; 22] = [
     "list",
     "run",
     "story",
@@ -118,6 +121,7 @@ const COMMANDS: [&str; 21] = [
     "sweep",
     "linearize",
     "draw",
+    "figures",
     "link",
     "serve",
     "open",
@@ -178,6 +182,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("explore") => explore::main(parser, out),
         Some("sweep") => sweep::main(parser, out),
         Some("draw") => draw::main(parser, out),
+        Some("figures") => figures::main(parser, out),
         Some("linearize") => linearize::main(parser, out),
         Some("link") => link::main(parser, out),
         Some("serve") => serve::main(parser, out),

@@ -16,7 +16,7 @@ type Benchmark = (&'static str, fn() -> Result<()>);
 /// The package with the benchmarks.
 const BENCH_PACKAGE: &str = "faultline-bench";
 
-const BENCHMARKS: [Benchmark; 10] = [
+const BENCHMARKS: [Benchmark; 11] = [
     ("native", native),
     ("growth", growth),
     ("checkers", checkers),
@@ -24,6 +24,7 @@ const BENCHMARKS: [Benchmark; 10] = [
     ("grading", grading),
     ("real-time", real_time),
     ("traces", traces),
+    ("figures", figures),
     ("node", node),
     ("chromium", chromium),
     ("page", page),
@@ -70,20 +71,33 @@ fn checkers() -> Result<()> {
     run_or_fail("the benchmark checkers", cargo.args(["--example", "checkers"]))
 }
 
-/// How long `faultline grade` takes for a class. `FAULTLINE_PROGRAM` names a program to use instead
-/// of a new release build, and `FAULTLINE_RECEIPTS` another size for the class.
-fn grading() -> Result<()> {
-    let given = env::var_os("FAULTLINE_PROGRAM").map(PathBuf::from);
-    if given.is_none() {
-        let mut cargo = shell::command("cargo");
-        cargo.args(["build", "--quiet", "--release", "--package", "faultline-cli"]);
-        run_or_fail("building the program", &mut cargo)?;
+/// The program that `FAULTLINE_PROGRAM` names, or else a new release build.
+fn program() -> Result<PathBuf> {
+    if let Some(given) = env::var_os("FAULTLINE_PROGRAM") {
+        return Ok(given.into());
     }
+    let mut cargo = shell::command("cargo");
+    cargo.args(["build", "--quiet", "--release", "--package", "faultline-cli"]);
+    run_or_fail("building the program", &mut cargo)?;
+    Ok(paths::target().join("release/faultline"))
+}
+
+/// What ten times the blocks cost `faultline figures`, and how soon its figures work.
+fn figures() -> Result<()> {
+    build::ensure_built(false)?;
+    let mut node = shell::command("node");
+    node.arg(paths::page_tests().join("bench.mjs")).arg("site");
+    node.env("FAULTLINE_PROGRAM", program()?).env("CHROMIUM", browser::find_or_install()?);
+    run_or_fail("the benchmark figures", &mut node)
+}
+
+/// How long `faultline grade` takes for a class. `FAULTLINE_RECEIPTS` sets the size of the class.
+fn grading() -> Result<()> {
     let (name, target) = ("grade_a_class", paths::target());
     let mut cargo = test::cargo_as_for_tests("build");
     run_or_fail("building the benchmark", cargo.args(["--quiet", "--example", name]))?;
     let mut benchmark = std::process::Command::new(target.join("debug/examples").join(name));
-    benchmark.arg(given.unwrap_or_else(|| target.join("release/faultline")));
+    benchmark.arg(program()?);
     benchmark.arg(target.join("grading")).args(env::var_os("FAULTLINE_RECEIPTS"));
     run_or_fail("the benchmark grading", &mut benchmark)
 }

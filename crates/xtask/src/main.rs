@@ -74,6 +74,7 @@ cargo xtask <command>
   nightly trunk          the same for `trunk serve`
   nightly guides         check the steps of the guides
   nightly interface      compare the Rust interface of every library with the latest release
+  nightly generators     build the example sites with the wheel and the real generators
   nightly fuzz           fuzz each parser for a minute
   nightly packages       the same as `check-packages`. `nightly` alone runs all of its parts
   package [name…] [--profile NAME]
@@ -88,9 +89,10 @@ cargo xtask <command>
   setup [page]           install what is missing, or only what building the page needs
 
 Stages of test: tidy format unit full release lint no-std protocol wasm page browser.
-Benchmarks: native growth checkers explore grading real-time traces node chromium page.
+Benchmarks: native growth checkers explore grading real-time traces figures node chromium page.
 Packages: site html npm program wheel.
-Parts of check-packages: workflow site html program wheel npm examples notebook dask engine install.
+Parts of check-packages: workflow site html program wheel npm examples generators notebook dask \
+engine install.
 ";
 
 fn main() -> ExitCode {

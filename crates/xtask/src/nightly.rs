@@ -26,6 +26,8 @@ const PARTS: [Part; 7] = [
 pub(crate) fn run(arguments: &[String]) -> Result<ExitCode> {
     let mut passed = match PARTS.iter().find(|(name, _)| arguments == [*name]) {
         Some((_, part)) => part()?,
+        // A whole night runs these among the packages.
+        None if arguments == ["generators"] => package::check::run(arguments)?.failed == 0,
         None => random_runs(arguments)?,
     };
     if arguments.is_empty() {

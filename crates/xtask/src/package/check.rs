@@ -13,7 +13,7 @@ use std::time::Instant;
 type Part = (&'static str, &'static [&'static str]);
 
 /// The quickest come first.
-const PARTS: [Part; 11] = [
+const PARTS: [Part; 12] = [
     ("workflow", &[]),
     ("site", &["site"]),
     ("html", &["html"]),
@@ -21,6 +21,7 @@ const PARTS: [Part; 11] = [
     ("wheel", &["wheel"]),
     ("npm", &["npm"]),
     ("examples", &["npm"]),
+    ("generators", &["wheel"]),
     ("notebook", &["wheel", "html"]),
     ("dask", &["wheel"]),
     ("engine", &[]),

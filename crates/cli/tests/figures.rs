@@ -1,0 +1,191 @@
+//! `faultline figures` reports every fault, and loses nothing that is in a site.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const SCRIPT: &str = "raft A B C\nB times out\n> Zoë leads.";
+
+fn page(script: &str) -> String {
+    format!("<!doctype html><title>é</title>\n<pre class=faultline>\n{script}</pre>")
+}
+
+/// A folder with a built site in `site/`, and a tiny stand-in for the page in `page/`.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(name: &str) -> Self {
+        let folder = Self(Path::new(env!("CARGO_TARGET_TMPDIR")).join("figures").join(name));
+        let _ = fs::remove_dir_all(&folder.0);
+        for name in ["index.html", "a.wasm", "a.wasm.gz", "faultline.html", "manual/index.html"] {
+            folder.write(&format!("page/{name}"), "<meta content='en,English|'><title></title>");
+        }
+        folder.write("site/index.html", page(SCRIPT));
+        folder
+    }
+
+    fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
+        let path = self.0.join(name);
+        fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it is writable");
+        fs::write(path, contents).expect("it is writable");
+    }
+
+    fn files(&self, inside: &str) -> BTreeMap<String, Vec<u8>> {
+        let mut files = BTreeMap::new();
+        for entry in fs::read_dir(self.0.join(inside)).expect("it is there").flatten() {
+            let name = format!("{inside}/{}", entry.file_name().display());
+            match fs::read(entry.path()) {
+                Ok(bytes) => drop(files.insert(name, bytes)),
+                Err(_) => files.extend(self.files(&name)),
+            }
+        }
+        files
+    }
+
+    /// Runs the command, which has to exit with this code, and returns what it says.
+    fn run(&self, arguments: &str, code: i32) -> String {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_faultline"));
+        program.arg("figures").args(arguments.split(' ')).current_dir(&self.0);
+        let ended = program.env("FAULTLINE_SITE", "page").output().expect("it starts");
+        let said = String::from_utf8_lossy(&ended.stderr).replace('\\', "/");
+        assert_eq!(ended.status.code(), Some(code), "{said}");
+        said
+    }
+}
+
+#[test]
+fn every_fault_is_reported_with_its_line_and_nothing_is_written() {
+    let folder = Folder::new("faults");
+    folder.write("site/a.html", page("raft A B C\n\nexpect B is leader"));
+    folder.run("site", 1);
+    let element = "<fault-line><script type=text/faultline>\n  raft 3\n  crash Z\n</script>";
+    folder.write("site/b.html", element);
+    folder.write("site/c.html", "<section data-markdown='my%20talk.md'></section>");
+    folder.write("site/my talk.md", "# Talk\n```faultline [1]\nraft 3\ncrash Y\n```");
+    let before = folder.files("site");
+    let said = folder.run("site", 2);
+    for part in ["site/a.html:5: a check fails", "b.html:3: error", "talk.md:4: ", "    crash Z"] {
+        assert!(said.contains(part), "{part}: {said}");
+    }
+    assert_eq!(folder.files("site"), before);
+}
+
+#[test]
+fn markdown_is_checked_in_lists_notes_and_elements_but_not_in_examples() {
+    let folder = Folder::new("markdown");
+    let text = "- ~~~{.faultline}\n  raft 3\n  crash X\n  ~~~\n\n\
+        !!! note\n\n    ```faultline\n    raft 3\n    crash Y\n    ```\n\n\
+        <fault-line><script type=text/faultline>\nraft 3\n\n    \ncrash Z\n</script></fault-line>\n\
+        \n````md\n```faultline\nwrong\n```\n<pre class=faultline>wrong</pre>\n````\n";
+    folder.write("notes/a.md", format!("\u{feff}{}", text.replace('\n', "\r\n")));
+    let said = folder.run("--check notes site/index.html", 2);
+    let lines = said.lines().filter_map(|it| it.strip_prefix("notes/a.md:")?.split(':').next());
+    assert_eq!(Vec::from_iter(lines), ["3", "10", "17"], "{said}");
+    assert!(folder.run("notes", 2).contains("the source of a site"));
+}
+
+#[test]
+fn a_block_that_has_lost_its_name_is_pointed_out() {
+    let folder = Folder::new("unnamed");
+    folder.write("site/index.html", page(SCRIPT).replace("faultline", "fallback"));
+    let said = folder.run("site", 2);
+    assert!(said.contains("index.html:2: warning") && said.contains("render hook"), "{said}");
+}
+
+#[test]
+fn a_page_in_any_encoding_gains_only_the_tag_and_a_second_run_changes_nothing() {
+    let folder = Folder::new("encodings");
+    let encode = |name: &str, text: &str| -> Vec<u8> {
+        let marked = || [0xfeff].into_iter().chain(text.encode_utf16());
+        match name {
+            "latin" => text.chars().map(|letter| letter as u8).collect(),
+            "little" => marked().flat_map(u16::to_le_bytes).collect(),
+            "big" => marked().flat_map(u16::to_be_bytes).collect(),
+            _ => format!("\u{feff}{}", text.replace('\n', "\r\n")).into(),
+        }
+    };
+    let names = ["latin", "little", "big", "windows"];
+    for name in names {
+        folder.write(&format!("site/a/{name}.html"), encode(name, &page(SCRIPT)));
+    }
+    folder.write("site/proof.html", "site-verification: 1");
+    folder.run("site/", 0);
+    fs::remove_dir_all(folder.0.join("page")).expect("it is there");
+    assert!(folder.run("site", 2).contains("--site URL"));
+    folder.run("./site --site https://example.org/lab", 0);
+    let files = folder.files("site");
+    let tag = "</title><script defer charset=\"utf-8\" \
+        src=\"https://example.org/lab/fault-line.classic.js\" \
+        data-faultline-figures=\"../faultline/figures/\"></script>";
+    for name in names {
+        let tagged = encode(name, &page(SCRIPT).replace("</title>", tag));
+        assert_eq!(files[&format!("site/a/{name}.html")], tagged, "{name}");
+    }
+    assert_eq!(files["site/proof.html"], b"site-verification: 1");
+    assert_eq!(folder.files("site/faultline").len(), 2, "the list, and one script's pictures");
+    folder.run("site --site https://example.org/lab/", 0);
+    assert_eq!(folder.files("site"), files);
+}
+
+#[test]
+fn only_its_own_files_are_replaced_or_removed() {
+    let folder = Folder::new("own");
+    folder.write("site/faultline/notes.txt", "mine");
+    folder.run("site", 0);
+    let earlier = folder.files("site/faultline/figures");
+    folder.write("site/index.html", page("raft 3"));
+    folder.run("site", 0);
+    let files = folder.files("site/faultline");
+    assert!(earlier.keys().all(|name| !files.contains_key(name)));
+    let names = files.keys().filter_map(|name| name.strip_prefix("site/faultline/"));
+    let names = Vec::from_iter(names.filter(|name| !name.starts_with("figures/")));
+    assert_eq!(names, ["a.wasm.gz", "index.html", "notes.txt", "written-files.txt"]);
+
+    folder.write("site/faultline/index.html", "mine too");
+    let before = folder.files("site");
+    assert!(folder.run("site", 2).contains("faultline/index.html: this file is in the way"));
+    assert_eq!(folder.files("site"), before);
+    folder.run("site --into lab", 0);
+    folder.run("site --site /lab/", 0);
+    assert_eq!(folder.files("site")["site/faultline/index.html"], b"mine too");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_run_that_is_killed_inside_a_file_loses_nothing_and_the_next_one_completes_it() {
+    for large in ["page/b.wasm", "site/long.html"] {
+        let [whole, killed] = ["whole", "killed"].map(Folder::new);
+        let long = page(SCRIPT) + &" ".repeat(300_000);
+        whole.write(large, &long);
+        killed.write(large, &long);
+        whole.run("site", 0);
+        let (before, after) = (killed.files("site"), whole.files("site"));
+        // The system kills a process that writes a larger file than this.
+        let mut shell = Command::new("sh");
+        shell.args(["-c", "ulimit -c 0; ulimit -f 200; exec \"$0\" figures site"]);
+        shell.arg(env!("CARGO_BIN_EXE_faultline")).env("FAULTLINE_SITE", "page");
+        assert!(!shell.current_dir(&killed.0).output().expect("it starts").status.success());
+        for (name, bytes) in killed.files("site") {
+            let is_whole = [&before, &after].iter().any(|files| files.get(&name) == Some(&bytes));
+            assert!(is_whole || name.ends_with("unfinished"), "{name}");
+        }
+        killed.run("site", 0);
+        assert!(killed.files("site") == after);
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn nothing_is_written_through_a_symbolic_link() {
+    let folder = Folder::new("links");
+    folder.write("outside/a.html", page(SCRIPT));
+    let before = folder.files("outside");
+    for (target, name) in [("", "faultline"), ("", "more"), ("a.html", "a.html")] {
+        let link = folder.0.join("site").join(name);
+        std::os::unix::fs::symlink(format!("../outside/{target}"), link).expect("it is writable");
+    }
+    assert!(folder.run("site", 2).contains("site/faultline: this symbolic link is in the way"));
+    assert!(folder.run("site --into lab", 0).contains("site/a.html: warning"));
+    assert_eq!(folder.files("outside"), before);
+}
