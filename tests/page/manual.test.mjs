@@ -39,7 +39,7 @@ test("the example's host page loads a story into a frame with play only, and dri
   });
 
 test("the manual's script drives the manual's frame", async (t) => {
-  const [html, [script]] = [manualFrame(), blocks(PAGE, "js")];
+  const [html, [script]] = [manualFrame(), blocks("docs/host-messages.md", "js")];
   const { page, host, pageErrors } = await openHost(t, `${html}<script>${script}</script>`);
   const logged = page.waitForEvent("console", (it) => /leader of term 2/.test(it.text()));
   await page.goto(host);
