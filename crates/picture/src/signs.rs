@@ -6,7 +6,7 @@ use crate::base::geometry::{Point, Rect};
 use crate::base::icons;
 use crate::base::shapes::{Colour, Paint, Role};
 use crate::input::scene::Condition;
-use faultline_kernel::illustration::Sign;
+use faultline_kernel::illustration::{Participation, Sign};
 
 /// The radius of a sign on the lane of a node.
 pub(crate) const RADIUS: f32 = 9.5;
@@ -25,6 +25,16 @@ pub(crate) fn fault_sign(condition: Condition) -> Option<&'static str> {
         Condition::Up => None,
         Condition::Down => Some(icondata_lu::LuZap.data),
         Condition::Paused => Some(icondata_lu::LuPause.data),
+    }
+}
+
+/// The sign of a node that is no ordinary member: a megaphone for a candidate.
+pub(crate) fn participation_sign(participation: Participation) -> Option<&'static str> {
+    match participation {
+        Participation::Candidate => Some(icondata_lu::LuMegaphone.data),
+        Participation::Learner => Some(icondata_lu::LuBookOpen.data),
+        Participation::Outside => Some(icondata_lu::LuCircleMinus.data),
+        _ => None,
     }
 }
 

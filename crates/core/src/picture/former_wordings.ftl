@@ -162,3 +162,60 @@ bittorrent-knob-swarm-premise = { $value ->
    *[other] peers pass on the pieces that they have
 }
 clocks-knob-sync_ms-premise = clocks are set by that of n1 every { $value }
+picture-needs = { $count }, needs { $needed }
+raft-picture-own-list = its list
+raft-picture-list-of = list of { $server }
+raft-picture-majority-of-list = { $name }: it takes { $count } of { $whole }
+raft-picture-new-majority = new voters: it takes { $count } of { $whole }
+raft-picture-session = session { $client }: has no. { $number }
+raft-picture-numbered = no. { $number }
+raft-picture-skipped = no. { $number }: skipped
+raft-picture-applied-again = no. { $number }: applied again
+raft-picture-replies = replies
+raft-picture-entries = entries
+raft-picture-under-way = under way
+raft-picture-promise = elects no other
+raft-picture-promise-cut-short = its “{ $promised }” took { $duration }
+raft-picture-must-wait = timeout: must wait
+raft-picture-after-timeout = after { $duration }
+raft-picture-last-write = last write
+raft-picture-rounds = round
+raft-picture-round-limit = Logs. A round of catching up must take less than { $duration }
+raft-picture-asks-first = asks first
+multipaxos-picture-accepted = accepted
+multipaxos-picture-last-applied = last of c{ $client }
+multipaxos-picture-serial = no. { $serial }
+multipaxos-picture-request = c{ $client }, no. { $serial }
+multipaxos-picture-retry = c{ $client }, no. { $serial } again
+multipaxos-picture-granted = granted
+multipaxos-picture-is-bound = bound to { $leader }
+multipaxos-picture-was-bound = bound for { $length }
+multipaxos-picture-was-short = its “{ $length }” took { $lasted }
+multipaxos-picture-running-out = still bound, but running out
+multipaxos-picture-ignores-prepare = bound: ignores Prepare
+multipaxos-picture-too-few-free = free: { $count } of { $servers }, too few
+multipaxos-picture-enough-free = free: { $count } of { $servers }, enough
+multipaxos-picture-too-few-bound = bound to { $leader }: { $count } of { $servers }, too few
+multipaxos-picture-enough-bound = bound to { $leader }: { $count } of { $servers }, enough
+paxos-picture-value-in = { $value } in { $ballot }
+paxos-picture-holds = has { $value }
+paxos-picture-knows = knows: { $value }
+rpc-picture-paid = paid
+rumour-picture-weak-trace-in-messages = asked for news
+raft-knob-window-premise = Up to { $value } under way
+raft-knob-check_quorum-premise = { $value ->
+    [0] No CheckQuorum
+   *[other] CheckQuorum: lead only with a majority
+}
+raft-knob-pre_vote-premise = { $value ->
+    [0] No PreVote
+   *[other] PreVote: ask before an election
+}
+multipaxos-message-heartbeat-short = { $chosen-slots ->
+    [0] heartbeat
+   *[other] heartbeat: { $chosen-slots } chosen
+}
+multipaxos-picture-last-applied-short = last of c{ $client }
+multipaxos-picture-accepted-short = accepted
+raft-picture-under-way-short = under way
+raft-picture-own-list-short = its list

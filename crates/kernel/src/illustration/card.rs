@@ -20,6 +20,8 @@ pub struct Card {
     pub tint: Option<Tint>,
     /// Whether its heading is filled with that colour: for the one state that must be seen first.
     pub is_filled: bool,
+    /// How it takes part in its group.
+    pub participation: Participation,
     /// Whether it plays no part in this picture, and is only a pale name. That never changes.
     pub is_idle: bool,
     /// Whether it is a spare node that has not joined, or one that has left. It is not drawn.
@@ -36,6 +38,21 @@ impl Card {
     pub fn new(sign: Sign, name: Option<Phrase>) -> Self {
         Self { sign: Some(sign), name, ..Self::default() }
     }
+}
+
+/// How a node takes part in its group. Each kind looks the same in every protocol.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Participation {
+    /// It is a full member, such as a follower or the leader.
+    #[default]
+    Member,
+    /// It is trying to become the leader.
+    Candidate,
+    /// It receives the group's data, but does not count as a member yet.
+    Learner,
+    /// It has been removed, or has not been added.
+    Outside,
 }
 
 /// A line of a card.

@@ -15,7 +15,7 @@ mod phrase;
 mod tree;
 mod view_subject;
 
-pub use card::{Card, Content, Row};
+pub use card::{Card, Content, Participation, Row};
 pub use chart::{Bars, Chart, Histogram, Series};
 pub use graph::{Graph, SideCount};
 pub use grid::{Column, Grid};

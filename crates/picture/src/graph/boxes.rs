@@ -9,6 +9,7 @@ use crate::base::icons;
 use crate::base::shapes::{Colour, Paint, colour_or_soft};
 use crate::input::scene::Condition;
 use crate::signs;
+use faultline_kernel::illustration::Participation;
 
 pub(crate) const CORNER_RADIUS: f32 = 9.0;
 const NAME_SIZE_MIN: f32 = 13.5;
@@ -30,17 +31,7 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, font: f32) {
         return drawing.canvas.text(outline.centre(), Align::Middle, &name, plain, Colour::Soft);
     }
     let ink = node::ink(run, node);
-    let (border, ground) = match node.condition {
-        Condition::Up if card.is_filled => {
-            (Paint::outline(ink, if run.is_at_step() { 3.0 } else { 2.0 }), Some(ink))
-        }
-        // A step stands still, so the colours of states can be compared.
-        Condition::Up if run.is_at_step() && ink != Colour::Soft => {
-            (Paint::outline(ink, 1.3), Some(ink))
-        }
-        Condition::Up => (Paint::outline(Colour::Quiet, 1.3), None),
-        _ => (Paint::outline(ink, 1.6).dashed_if(true), Some(Colour::Soft)),
-    };
+    let (border, ground) = look(drawing, ink);
     drawing.canvas.boxed(outline, radius, border);
     if let Some(colour) = ground {
         drawing.canvas.boxed(outline, radius, Paint::faint(colour));
@@ -86,6 +77,29 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, font: f32) {
     }
 }
 
+/// The border of a box, and the colour of its ground.
+fn look(drawing: &NodeDrawing<'_>, ink: Colour) -> (Paint, Option<Colour>) {
+    let NodeDrawing { run, node, card, .. } = *drawing;
+    let is_apart = matches!(card.participation, Participation::Learner | Participation::Outside);
+    match node.condition {
+        Condition::Up if is_apart => {
+            (Paint::outline(ink, 1.6).dashed_if(true), card.is_filled.then_some(ink))
+        }
+        Condition::Up if card.is_filled => {
+            (Paint::outline(ink, if run.is_at_step() { 3.0 } else { 2.0 }), Some(ink))
+        }
+        Condition::Up if card.participation == Participation::Candidate => {
+            (Paint::outline(ink, 1.8), Some(ink))
+        }
+        // A step stands still, so the colours of states can be compared.
+        Condition::Up if run.is_at_step() && ink != Colour::Soft => {
+            (Paint::outline(ink, 1.3), Some(ink))
+        }
+        Condition::Up => (Paint::outline(Colour::Quiet, 1.3), None),
+        _ => (Paint::outline(ink, 1.6).dashed_if(true), Some(Colour::Soft)),
+    }
+}
+
 /// Writes the status below the name, or behind it if the rows need all lines. Returns what is left
 /// of the name's line.
 fn write_status(
@@ -125,7 +139,8 @@ fn write_name(drawing: &mut NodeDrawing<'_>, mut line: Rect, font: Font, colour:
         name = super::given_names::shortened(run, node.id, font, line.size().x)
             .unwrap_or_else(|| shortened(run.source.short_name(node.id), font, line.size().x));
     }
-    let sign = signs::fault_sign(node.condition).or(card.sign.map(icons::elements));
+    let own = signs::participation_sign(card.participation).or(card.sign.map(icons::elements));
+    let sign = signs::fault_sign(node.condition).or(own);
     if let Some(sign) = sign.filter(|_| font.width(&name) + font.size + 6.0 <= line.size().x) {
         let centre = Point::new(line.left + font.size / 2.0, line.top);
         drawing.canvas.sign(centre, font.size + 1.0, sign, colour);

@@ -130,7 +130,7 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) 
     };
     let outline = drawing.outline(client.node);
     let anchor = outline.grown((size - 11.0) * 12.0);
-    let (area, canvas) = (drawing.places.area_of(client.node).grown(-2.0), &mut drawing.canvas);
+    let (area, canvas) = (drawing.places.nodes.area.grown(-2.0), &mut drawing.canvas);
     // A figure that fills the stage matters more than a client for which it has no space nearby.
     let is_aside = run.illustration.figure_place == FigurePlace::Alone
         && run.lanes().is_none()
@@ -150,11 +150,8 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) 
     let at = |down: f32| rect.corners()[0] + first + Point::new(0.0, down);
     canvas.begin(Subject::Client(client.id));
     let line = Paint::line(colour, 1.5).dashed_if(!run.is_at_step());
-    // The line may end at the words of the node, if those lie between.
     let block = drawing.places.blocks.get(client.node.index()).copied().unwrap_or(outline);
-    if !labels::join(canvas, rect.grown(1.0), outline.grown(2.0), line) && block.encloses(outline) {
-        labels::join(canvas, rect.grown(1.0), block, line);
-    }
+    labels::join_to_node(canvas, rect.grown(1.0), outline.grown(2.0), block, line);
     if run.is_at_step() {
         canvas.boxed(rect.grown(2.0), 8.0, Paint::outline(colour, 1.2));
         canvas.taken.push(rect);

@@ -95,7 +95,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         canvas.disc(sample.centre(), 4.0, Paint::area(Colour::Quiet));
     }
-    for (name, paint, is_arrow) in lines(run) {
+    for (name, paint, is_arrow) in lines(run, graph) {
         let Some(sample) = entry(canvas, &name) else { continue };
         let ends =
             [sample.left - 3.0, sample.right + 2.0].map(|x| Point::new(x, sample.centre().y));
@@ -128,10 +128,11 @@ fn has_rings(run: &ShownRun<'_>) -> bool {
 
 /// What the lines without a label are, their paint, and whether they are arrows. Among many nodes,
 /// messages have no labels either.
-fn lines(run: &ShownRun<'_>) -> Vec<(String, Paint, bool)> {
+fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
     let count = run.present_count();
+    let is_unexplained = |it: &&Trace| graph.arrow_key.iter().all(|(_, tint)| *tint != it.tint);
     let line = |(id, fits): &TraceKind| {
-        let mut traces = run.illustration.traces.iter().flatten();
+        let mut traces = run.illustration.traces.iter().flatten().filter(is_unexplained);
         let trace = traces.find(|it| fits(it) && (it.tint != Tint::Warning || it.is_weak))?;
         let in_view = run.say_if_known(&[run.protocol.id, id, "in", run.direction.view], &[]);
         let name = in_view.or_else(|| run.say_if_known(&[run.protocol.id, id], &[]))?;
@@ -139,6 +140,9 @@ fn lines(run: &ShownRun<'_>) -> Vec<(String, Paint, bool)> {
     };
     let kinds = TRACE_KINDS.iter().filter(|_| count <= traces::NODES_MAX);
     let mut lines: Vec<_> = kinds.filter_map(line).collect();
+    for (meaning, tint) in &graph.arrow_key {
+        lines.push((run.say(meaning), Paint::line(colour_or_soft(*tint), 1.7), true));
+    }
     if count >= MANY && !run.is_at_step() {
         lines.push((run.plain("picture-message"), Paint::line(Colour::Ink, 1.5), true));
     }

@@ -1,6 +1,6 @@
 //! Draws a node: in the graph, at the head of a lane, on a key ring, or below a figure.
 
-use super::{boxes, discs, rows};
+use super::{boxes, disc_lines, discs};
 use crate::base::canvas::{Canvas, DrawnNode};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
@@ -25,16 +25,22 @@ pub(crate) enum Frame {
 /// The lines beside a disc: its status, and then its rows.
 #[derive(Clone, Copy)]
 pub(crate) struct DiscLines {
-    /// The middle of the first line.
+    /// The middle of the first line, or at the head of a lane the middle of all lines.
     pub(crate) first: Point,
-    /// From one line to the next, which is negative above the disc.
+    /// From one line to the next, which is negative above the disc and zero at the head of a lane.
     pub(crate) step: f32,
     pub(crate) count: usize,
     pub(crate) width: f32,
+    /// How much wider a block of rows may be, if its texts need that.
+    pub(crate) spare: f32,
     pub(crate) font: f32,
 }
 
 impl DiscLines {
+    pub(super) fn is_lane_head(self) -> bool {
+        self.step == 0.0
+    }
+
     /// The distance between two lines in a font of this size.
     pub(crate) fn pitch(font: f32) -> f32 {
         1.5 * font + 2.0
@@ -64,17 +70,10 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, fr
         Frame::Seat(_) => discs::draw(&mut drawing, true),
         Frame::Disc(_, lines) => {
             discs::draw(&mut drawing, false);
-            lines.into_iter().for_each(|lines| discs::write_lines(&mut drawing, lines));
+            lines.into_iter().for_each(|lines| disc_lines::write(&mut drawing, lines));
         }
     }
     drawing.canvas.nodes.push(drawing.drawn);
-}
-
-/// How many of so many lines beside its disc a node fills at this moment.
-pub(crate) fn filled_lines(run: &ShownRun<'_>, node: &SceneNode, lines: usize) -> usize {
-    let card = run.card(node.id);
-    let shown = rows::in_lines(run, node, lines.saturating_sub(1)).into_iter();
-    lines.min(1 + shown.filter(|index| !discs::is_ring(&card.rows[*index])).count())
 }
 
 /// The size of a box that has only the name of a node.

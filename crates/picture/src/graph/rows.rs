@@ -1,7 +1,7 @@
 //! The rows of a node, in its box or beside its disc: a label, and what the node holds.
 
 use super::node::NodeDrawing;
-use super::rings;
+use super::{rings, short_rows};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -54,6 +54,11 @@ fn is_lost(row: &Row, node: &SceneNode) -> bool {
     node.condition == Condition::Down && row.stored_in != StoredIn::Disk
 }
 
+/// Whether the value of a row has survived a crash.
+fn is_kept(row: &Row, node: &SceneNode) -> bool {
+    node.condition == Condition::Down && row.stored_in == StoredIn::Disk
+}
+
 /// Whether a row has anything to say. A crashed node has only its disk.
 pub(super) fn has_content(row: &Row, node: &SceneNode) -> bool {
     match row.content {
@@ -101,7 +106,7 @@ pub(super) fn value(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> (String,
             Some(Colour::Quiet) => (run.say(words), Colour::Soft),
             colour => (run.say(words), colour.unwrap_or(Colour::Ink)),
         },
-        Content::Votes(votes) => count_of_votes(run, node.id, votes, true),
+        Content::Votes(votes) => count_of_votes(run, node.id, votes, |_| true),
         Content::Meter(part, whole, _) => {
             let arguments = [("count", (*part).into()), ("whole", (*whole).into())];
             (run.shared("picture-count", &arguments), Colour::Ink)
@@ -123,13 +128,13 @@ pub(super) fn value(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> (String,
     }
 }
 
-/// “2 of 5”, and until they are enough, how many are needed if that is wanted. A step can point at
-/// either wording by both labels.
+/// “2 of 5”, and until they are enough, how many are needed if that fits. A step can point at
+/// any wording by both labels.
 fn count_of_votes(
     run: &ShownRun<'_>,
     node: NodeId,
     votes: &VoteCount,
-    with_need: bool,
+    fits: impl Fn(&str) -> bool,
 ) -> (String, Colour) {
     let is_enough = votes.yes.len() >= votes.enough as usize;
     let arguments = [
@@ -138,14 +143,13 @@ fn count_of_votes(
         ("needed", u64::from(votes.enough).into()),
     ];
     let count = run.shared("picture-count", &arguments);
-    let text = match with_need && !is_enough {
-        // A step that is about the node has time for all three numbers.
-        true if run.is_at_step() && run.targets().any(|it| it.part == Part::Node(node)) => {
-            run.shared("picture-needs", &[("count", count.into()), arguments[2].clone()])
-        }
-        true => run.shared("picture-needs", &arguments),
-        false => count,
-    };
+    // A step that is about the node has time for all three numbers.
+    let all = [("count", count.clone().into()), arguments[2].clone()];
+    let is_subject = run.targets().any(|it| it.part == Part::Node(node));
+    let numbers = if is_subject { &all[..] } else { &arguments[..] };
+    let wordings: &[&str] = if is_enough { &[] } else { &["picture-needs", "picture-needs-short"] };
+    let text =
+        wordings.iter().map(|id| run.shared(id, numbers)).find(|it| fits(it)).unwrap_or(count);
     run.note("needs", &arguments, &text);
     run.note("count", &arguments, &text);
     (text, if is_enough { Colour::Good } else { Colour::Ink })
@@ -189,7 +193,8 @@ pub(super) fn width(run: &ShownRun<'_>, node: &SceneNode, row: &Row, font: f32) 
     let text = || Font { size: font, is_bold: colour != Colour::Soft }.width(&value);
     let value = picture_widths(run, node, row).map_or_else(text, |[least, best]| least.max(best));
     let gap = if label.is_empty() { 0.0 } else { GAP + 2.0 };
-    Font { size: font, is_bold: false }.width(&label) + gap + value + 0.1
+    let sign = if is_kept(row, node) { DISK_SIGN_WIDTH } else { 0.0 };
+    sign + Font { size: font, is_bold: false }.width(&label) + gap + value + 0.1
 }
 
 /// Draws the row with this index, and returns its space. The value matters more than its label,
@@ -202,13 +207,16 @@ pub(super) fn draw(
 ) -> Option<Rect> {
     let NodeDrawing { run, node, card, .. } = *drawing;
     let (row, first, canvas) = (&card.rows[index], lines.next, &mut *drawing.canvas);
+    let is_long = width(run, node, row, lines.font) - 2.0 > first.size().x;
+    let short = is_long.then(|| short_rows::shorten(run, row));
+    let row = short.as_ref().unwrap_or(row);
     let [plain, bold] = [false, true].map(|is_bold| Font { size: lines.font, is_bold });
     let (label, (mut value, colour)) = (run.say(&row.label), value(run, node, row));
     let beside_label = first.size().x - plain.width(&label) - GAP;
     if let Content::Votes(votes) = &row.content
         && bold.width(&value) > beside_label
     {
-        value = count_of_votes(run, node.id, votes, false).0;
+        value = count_of_votes(run, node.id, votes, |text| plain.width(text) <= beside_label).0;
     }
     // Thin letters are narrower, and may keep the label.
     let loses_label = plain.width(&value) <= beside_label && bold.width(&value) > beside_label;
@@ -230,12 +238,8 @@ pub(super) fn draw(
     let mut rest = lines.take();
     let taken = if has_spare_line || needed == 0.0 { 0.0 } else { needed + GAP };
     if !label.is_empty() && canvas.fits(&label, plain, first.size().x - taken) {
-        // The sign says why a crashed node still has this row.
-        let is_kept = node.condition == Condition::Down && row.stored_in == StoredIn::Disk;
-        if is_kept && needed + DISK_SIGN_WIDTH <= beside_label {
-            let sign = Rect::of(Point::new(rest.left + 6.0, rest.top)).grown(6.0);
-            canvas.sign(sign.centre(), 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
-            canvas.part(CardPart::Disk, sign.grown(4.0));
+        if is_kept(row, node) && needed + DISK_SIGN_WIDTH <= beside_label {
+            draw_disk_sign(canvas, Point::new(rest.left + 6.0, rest.top));
             rest.left += DISK_SIGN_WIDTH;
         }
         canvas.text(rest.corners()[0], Align::Left, &label, plain, Colour::Soft);
@@ -263,6 +267,12 @@ pub(super) fn draw(
     }
     drawing.drawn.rows.push(index);
     Some(whole)
+}
+
+/// The sign that says why a crashed node still has a row.
+fn draw_disk_sign(canvas: &mut Canvas, centre: Point) {
+    canvas.sign(centre, 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
+    canvas.part(CardPart::Disk, Rect::of(centre).grown(10.0));
 }
 
 /// Draws a value that is no text along a line, within the `whole` row. Returns whether it was one.

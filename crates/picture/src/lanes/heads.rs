@@ -3,7 +3,7 @@
 use super::Rows;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
-use crate::base::geometry::{Point, Rect, float};
+use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::graph::node::{self, DiscLines, Frame};
 use crate::input::shown_run::ShownRun;
@@ -75,13 +75,11 @@ fn frames(run: &ShownRun<'_>, rows: &Rows, space: Point) -> (f32, Vec<Frame>) {
         let step = DiscLines::pitch(font);
         let count = usize::from(graph.disc_lines.max(1)).min(((space.y + GAP) / step) as usize);
         // The disc stands at the start of its lane, and its lines before it.
-        let width = space.x + if space.x > WIDTHS[2].1 { 0.0 } else { 8.0 } - diameter - 7.0;
+        let width = space.x + if space.x > WIDTHS[2].1 { 18.0 } else { 8.0 } - diameter - 7.0;
         let frame = |node: &NodeId| {
-            let filled = node::filled_lines(run, &run.scene.nodes[node.index()], count);
-            let first =
-                Point::new(left + width / 2.0, middle(node) - float(filled - 1) * step / 2.0);
+            let first = Point::new(left + 1.0 + width / 2.0, middle(node));
             let centre = Point::new(left + width + 7.0 + diameter / 2.0, middle(node));
-            let lines = DiscLines { first, step, count, width, font };
+            let lines = DiscLines { first, step: 0.0, count, width, spare: 0.0, font };
             Frame::Disc(Rect::of(centre).grown(diameter / 2.0), Some(lines))
         };
         return (width + 7.0 + diameter, rows.nodes.iter().map(frame).collect());

@@ -223,7 +223,8 @@ paxos-picture-learner = Learner { $number }
 paxos-picture-has-quorum = { $count } of { $whole } acceptors: enough
 paxos-picture-lacks-quorum = { $count } of { $whole } acceptors: too few
 paxos-picture-nothing = nothing
-paxos-picture-value-in = { $value } in { $ballot }
+paxos-picture-value-in = { $value }, ballot { $ballot }
+    .short = { $value } in { $ballot }
     .unnumbered = { $value }
 paxos-picture-preparing = prepares
 paxos-picture-proposing = proposes
@@ -235,7 +236,7 @@ paxos-picture-promises = promises
 paxos-picture-accepted = accepted
 paxos-picture-wants = wants
 paxos-picture-learned = learned
-paxos-picture-knows = knows: { $value }
+paxos-picture-knows = learned: { $value }
 paxos-picture-reports = reports
 paxos-picture-refused = refused
 paxos-picture-prepare = Prepare { $ballot }
@@ -281,7 +282,7 @@ paxos-picture-own-ballots = ballots { $first }, { $second }, { $third } …
 paxos-picture-as-proposer = proposer
 paxos-picture-as-acceptor = acceptor
 paxos-picture-as-learner = learner
-paxos-picture-holds = has { $value }
+paxos-picture-holds = accepted: { $value }
 paxos-picture-unaware = { $count ->
     [one] this one knows nothing of { $value }
    *[other] these { $count } know nothing of { $value }

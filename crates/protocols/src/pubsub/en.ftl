@@ -170,6 +170,16 @@ pubsub-picture-client = Client { $client }
 pubsub-picture-published = sent event { $event }
 pubsub-picture-sends-once = has no queues
 pubsub-picture-passes-on = passes events
+pubsub-picture-has-mailed = { $count ->
+    [0] sent no email
+    [one] sent 1 email
+   *[other] sent { $count } emails
+}
+pubsub-picture-keeps-events = { $count ->
+    [0] now empty
+    [one] now holds 1 event
+   *[other] now holds { $count } events
+}
 pubsub-picture-retained = retained
 pubsub-picture-works = does event { $event }
 pubsub-picture-needs = { $subscriber }: { $work } of work

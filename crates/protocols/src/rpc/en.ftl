@@ -132,7 +132,8 @@ rpc-picture-queued = { $repeats ->
    *[other] { $repeats } of { $count } are repeats
     }
 rpc-picture-attempt = attempt { $attempt }
-rpc-picture-paid = paid
+rpc-picture-paid = paid orders
+    .short = paid
 rpc-picture-keys = keys
 rpc-picture-call = Pay order { $order }
 rpc-picture-call-with-key = Pay, key { $key }

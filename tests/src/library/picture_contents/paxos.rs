@@ -120,13 +120,16 @@ fn a_proposer_adopts_what_the_unheard_acceptor_may_have_chosen() {
     let picture = picture_at("paxos", "adopted-value", 179_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
     assert!(
-        ["wants", "red", "proposes", "blue in 2"].iter().all(|it| card.contains(it)),
+        ["wants", "red", "proposes", "blue, ballot 2"].iter().all(|it| card.contains(it)),
         "{card:?}"
     );
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(3))).contains(&"not heard in time"));
     assert_eq!(areas(&picture), [[3, 4]]);
     let witness = texts(&picture, |it| it == Subject::Node(NodeId(2)));
-    assert!(["blue in 1", "reported blue"].iter().all(|it| witness.contains(it)), "{witness:?}");
+    assert!(
+        ["blue, ballot 1", "reported blue"].iter().all(|it| witness.contains(it)),
+        "{witness:?}"
+    );
 }
 
 #[test]
@@ -176,7 +179,7 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
         go_to(&mut session, Time(millis * 1_000));
         let picture = session.picture(LAPTOP);
         let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
-        let saved = on_cards.iter().filter(|text| **text == "blue in 1").count();
+        let saved = on_cards.iter().filter(|text| **text == "blue, ballot 1").count();
         let is_chosen = counts(&picture, ["chose blue in ballot 1"]) == [1];
         assert!(saved >= 2 || !is_chosen, "at {millis} ms");
         seen[usize::from(is_chosen)] = true;
@@ -231,7 +234,7 @@ fn a_read_from_memory_says_if_a_newer_value_is_chosen() {
 #[test]
 fn a_leader_counts_only_the_servers_that_it_still_reaches() {
     let picture = picture_at("multipaxos", "lost-lease", 290_000);
-    let words = ["reached by n1: 2 of 5, too few", "still bound, but running out"];
+    let words = ["reached by n1: 2 of 5, too few", "their leases are running out"];
     assert_eq!(counts(&picture, words), [1, 1]);
 }
 
@@ -339,7 +342,7 @@ fn a_log_says_what_became_of_a_repeated_request() {
 fn a_server_shows_its_values_beside_the_last_request_that_it_has_applied() {
     let picture = picture_at("multipaxos", "asked-twice", 402_000);
     let card = texts(&picture, |it| it == Subject::Node(NodeId(1)));
-    assert!(["x=2", "last of c1"].iter().all(|it| card.contains(it)), "{card:?}");
+    assert!(["x=2", "request 1"].iter().all(|it| card.contains(it)), "{card:?}");
 }
 
 #[test]
@@ -355,10 +358,10 @@ fn a_late_accept_names_its_ballot_and_nothing_is_drawn_to_its_crashed_sender() {
 #[test]
 fn a_lease_outlasts_its_grant_only_if_a_clock_is_too_fast() {
     let fast = picture_at("multipaxos", "lease-fast-clocks", 310_000);
-    assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "its “800 ms” took 70 ms")[0][1]);
+    assert!(bars(&fast, 1, "lease")[0][1] > bars(&fast, 2, "800 ms ran out in 70 ms")[0][1]);
     assert_eq!(counts(&fast, ["two leases"]), [1]);
     let safe = picture_at("multipaxos", "lease", 320_000);
-    let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "bound to n1"));
+    let (held, granted) = (bars(&safe, 1, "lease"), bars(&safe, 2, "lease to n1"));
     assert!(!held.is_empty() && held.iter().all(|bar| bar[1] < granted[0][1]));
 }
 
@@ -403,6 +406,8 @@ fn an_acceptor_says_what_it_has_promised_and_accepted_unless_a_table_does() {
         let picture = focused_at("paxos", "two-phases", focus, 100_000);
         let card = texts(&picture, |it| it == Subject::Node(NodeId(2)));
         assert!(card.contains(&"ballot 1"), "{focus}: {card:?}");
-        assert_eq!(card.contains(&"blue in 1"), focus != "ballots", "{focus}: {card:?}");
+        // The head of a lane may have space only for the short form.
+        let has_vote = card.contains(&"blue, ballot 1") || card.contains(&"blue in 1");
+        assert_eq!(has_vote, focus != "ballots", "{focus}: {card:?}");
     }
 }

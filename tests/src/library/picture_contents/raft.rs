@@ -96,7 +96,7 @@ fn a_deleted_entry_leaves_a_trace() {
 #[test]
 fn entries_wait_behind_a_full_window() {
     let picture = picture_at("raft", "flow-control", 340_500);
-    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["under way", "2 of 2"]));
+    assert!(has(&texts(&picture, |it| it == Subject::Node(NodeId(0))), &["unanswered", "2 of 2"]));
     assert!(in_row(&picture, 0).contains(&"waiting: 6"));
 }
 
@@ -118,7 +118,7 @@ fn each_of_two_leaders_has_its_own_count() {
 #[test]
 fn a_candidacy_says_how_long_its_timeout_was() {
     let picture = picture_at("raft", "split-vote", 370_000);
-    assert!(has(&in_row(&picture, 0), &["after 207 ms", "for n1"]));
+    assert!(has(&in_row(&picture, 0), &["waited 207 ms", "for n1"]));
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn a_card_says_when_its_leader_will_step_down() {
 #[test]
 fn a_repeated_write_is_marked_as_skipped_or_as_applied_again() {
     for (story, mark) in
-        [("duplicate-request", "no. 1: skipped"), ("duplicate-applied", "no. 1: applied again")]
+        [("duplicate-request", "#1 is skipped"), ("duplicate-applied", "#1 applied again")]
     {
         let picture = picture_at("raft", story, 430_000);
         assert!(has(&in_row(&picture, 1), &[mark, "x=1"]), "{story}");
@@ -307,7 +307,7 @@ fn a_lease_ends_before_the_promises_unless_a_clock_is_wrong() {
         [("lease-read", 520_000), ("lease-slow-clock", 460_000), ("lease-fast-clocks", 367_000)];
     for (story, time_us) in stories {
         let picture = picture_at("raft", story, time_us);
-        let ends = [(0, "leader with a lease"), (1, "elects no other")];
+        let ends = [(0, "leader with a lease"), (1, "promised not to vote")];
         let [lease, promise] = ends.map(|(node, words)| bar(&picture, node, words).right);
         assert_eq!(lease < promise, story == "lease-read", "{story}");
     }
@@ -354,13 +354,13 @@ fn a_new_leader_shows_its_votes_beside_the_logs() {
 #[test]
 fn the_list_of_the_subject_is_an_area() {
     let picture = picture_at("raft", "newcomer", 240_000);
-    assert!(in_figure(&picture).contains(&"list of n2: it takes 2 of 2"));
+    assert!(in_figure(&picture).contains(&"n2’s list: majority is 2 of 2"));
 }
 
 #[test]
 fn a_server_on_a_rival_list_has_its_area_and_is_not_called_removed() {
     let picture = picture_at("raft", "two-changes-at-once", 275_000);
-    assert!(in_figure(&picture).contains(&"list of n1: it takes 3 of 5"));
+    assert!(in_figure(&picture).contains(&"n1’s list: majority is 3 of 5"));
     assert!(!on_card(&picture, 4).iter().any(|it| it.starts_with("removed, unaware")));
 }
 
@@ -388,5 +388,5 @@ fn many_lanes_show_their_terms() {
 #[test]
 fn the_copies_of_a_write_are_not_headed_as_an_election() {
     let picture = picture_at("raft", "partial-partition", 430_000);
-    assert!(in_figure(&picture).contains(&"voters: it takes 3 of 5"));
+    assert!(in_figure(&picture).contains(&"voters: majority is 3 of 5"));
 }

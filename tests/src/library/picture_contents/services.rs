@@ -192,7 +192,7 @@ fn a_server_with_deadlines_shows_the_orders_that_it_skips() {
 #[test]
 fn remote_calls_show_a_second_payment_and_the_load_of_retries() {
     let picture = picture_at("rpc", "reply-lost", 400_000);
-    assert_has(&card(&picture, 2), "paid|1|2|2");
+    assert_has(&card(&picture, 2), "paid orders|1|2|2");
     assert!(figure(&picture).contains(&"pays it again"));
     let picture = picture_at("rpc", "retry-storm", 3_050_000);
     let rate = |name: &str| {

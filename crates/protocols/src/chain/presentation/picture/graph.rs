@@ -9,7 +9,7 @@ use crate::shared::replication::replica_group::View;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trace,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -33,8 +33,8 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 fn card(moment: &Moment<'_>, me: NodeId, view: &View) -> Card {
     let (disk, server) = (&moment.storages[me.index()].disk, server(moment, me));
     let is_dropped = disk.view.number < view.number && view.servers().all(|id| id != me);
-    let (status, tint) = match node_view(moment.memory(me), disk, &moment.members[me.index()]).role
-    {
+    let role = node_view(moment.memory(me), disk, &moment.members[me.index()]).role;
+    let (status, tint) = match role {
         role::OUTSIDE => ("is-outside", Tint::Plain),
         role::JOINING => ("is-joining", Tint::Plain),
         role::TAIL | role::ALONE if is_dropped => ("is-old-tail", Tint::Warning),
@@ -50,6 +50,11 @@ fn card(moment: &Moment<'_>, me: NodeId, view: &View) -> Card {
     card.status = Some(Phrase::new(status));
     card.tint = Some(tint);
     card.is_filled = tint != Tint::Plain;
+    card.participation = match role {
+        role::JOINING => Participation::Learner,
+        _ if is_dropped || role == role::OUTSIDE => Participation::Outside,
+        _ => Participation::Member,
+    };
     // The updates that the tail has not acknowledged get a row of their own.
     if let Some(Row { content: Content::Cells(cells, earlier), .. }) = card.rows.first_mut() {
         let updates = cells.split_off(cells.partition_point(|cell| cell.filled));

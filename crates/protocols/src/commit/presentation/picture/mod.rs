@@ -9,6 +9,8 @@ mod phases;
 mod states;
 
 use crate::commit::Commit;
+use crate::commit::config::COORDINATOR;
+use crate::shared::presentation::box_lines::{keep_first_rows, set_box_lines};
 use crate::shared::presentation::picture_parts::show;
 use faultline_kernel::Choice;
 use faultline_kernel::illustration::{
@@ -75,6 +77,9 @@ fn add_states(picture: &mut Illustration, moment: &Moment<'_>) {
 }
 
 fn show_lanes(picture: &mut Illustration, lanes: Lanes) {
+    // The arrows show the votes, so the coordinator does not count them.
+    keep_first_rows(&mut picture.cards[COORDINATOR.index()], 1);
+    set_box_lines(picture, 2);
     picture.regions.clear();
     picture.has_quiet_clients = lanes.clients_above == 0;
     picture.density = Some(Density::Dense);

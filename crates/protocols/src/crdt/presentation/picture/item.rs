@@ -5,7 +5,7 @@ use super::contents::{tag, tint};
 use super::{Moment, history, kind_of, show_lanes, with_lanes};
 use crate::crdt::protocol_info::note;
 use crate::crdt::{Data, Message, Replica};
-use crate::shared::presentation::box_lines::set_box_lines;
+use crate::shared::presentation::box_lines::{replace_status, set_box_lines};
 use crate::shared::presentation::lane_bars::switch;
 use crate::shared::presentation::lane_order::move_to_middle;
 use faultline_kernel::illustration::{
@@ -41,9 +41,13 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, replicas: &[&
         None => lanes.events = history::lanes(moment, replicas).events,
     }
     picture.tally = None;
-    // The bars have the tombstones, where they count.
-    picture.cards.iter_mut().for_each(|card| card.rows.truncate(1));
-    set_box_lines(picture, 2);
+    // The bars have the tombstones, and the count of updates includes those of other items.
+    for card in &mut picture.cards {
+        card.rows.truncate(1);
+        replace_status(card, None);
+        card.tint = None;
+    }
+    set_box_lines(picture, 1);
     show_lanes(picture, lanes);
     picture.density = picture.density.and(Some(Density::Sparse));
 }

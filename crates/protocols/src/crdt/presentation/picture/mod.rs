@@ -11,6 +11,7 @@ mod parts;
 
 use crate::crdt::protocol_info::{INFO, note};
 use crate::crdt::{Crdt, Replica};
+use crate::shared::presentation::box_lines::{keep_first_rows, set_box_lines};
 use crate::shared::presentation::lane_order::set_others_aside;
 use crate::shared::presentation::picture_parts::show;
 use alloc::vec::Vec;
@@ -58,15 +59,28 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         View::Parts => show_grid(&mut picture, moment, parts::of_all(moment, &replicas)),
         View::Merge => merge::add(&mut picture, moment, &replicas),
-        View::History => show_lanes(&mut picture, history::lanes(moment, &replicas)),
+        View::History => {
+            keep_contents(&mut picture);
+            show_lanes(&mut picture, history::lanes(moment, &replicas));
+        }
         View::Item => item::add(&mut picture, moment, &replicas),
         View::Boxes => boxes::add(&mut picture, moment, &replicas),
     }
     picture
 }
 
+/// Leaves each box its status and what the copy holds.
+fn keep_contents(picture: &mut Illustration) {
+    picture.cards.iter_mut().for_each(|card| keep_first_rows(card, 1));
+    set_box_lines(picture, 2);
+}
+
 /// Puts a table beside the replicas.
 fn show_grid(picture: &mut Illustration, moment: &Moment<'_>, grid: Grid) {
+    // The table has the tombstones, but not the updates that are held back.
+    if !moment.config.by_operation {
+        keep_contents(picture);
+    }
     picture.density = (moment.members.len() <= MAGNIFIED_MAX).then_some(Density::Medium);
     show(picture, Figure::Grid(grid), FigurePlace::Right(48));
 }

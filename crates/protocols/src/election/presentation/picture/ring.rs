@@ -5,7 +5,9 @@ use crate::election::protocol_info::note;
 use crate::election::{Message, RingMessage};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Card, Illustration, Noted, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{
+    Card, Illustration, Noted, Participation, Phrase, Tint, Trace,
+};
 
 /// What a server has done with a number.
 #[derive(Clone, Copy)]
@@ -94,4 +96,8 @@ pub(super) fn add_status(card: &mut Card, moment: &Moment<'_>, deeds: &[Deed], s
     let own = moment.config.number(server);
     card.status = Some(Phrase::new(id).with("number", deed.number).with("own", own));
     card.tint = Some(tint);
+    // A server that passes another number on is no longer in the race.
+    if ![note::STARTS, note::STOPS, note::REPLACES].contains(&deed.kind) {
+        card.participation = Participation::Member;
+    }
 }

@@ -4,15 +4,15 @@
 use super::super::show;
 use super::{Moment, cards, logs};
 use crate::multipaxos::Disk;
-use crate::multipaxos::node_state::Node;
+use crate::multipaxos::node_state::{Node, Role};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_picture::ballot_phrase;
 use crate::shared::presentation::picture_parts::labelled;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Column, Content, Figure, FigurePlace, Graph, Grid, Illustration, Phrase, Row, Sign,
-    Tint, Trace,
+    Card, Cell, Column, Content, Figure, FigurePlace, Graph, Grid, Illustration, Participation,
+    Phrase, Row, Sign, Tint, Trace,
 };
 
 /// How many of the last slots a strip or the table has.
@@ -69,6 +69,9 @@ fn card(moment: &Moment<'_>, me: NodeId, node: Option<&Node>, disk: &Disk) -> Ca
     let is_leader = node.and_then(Node::leading).is_some();
     let mut card = Card::new(if is_leader { Sign::CROWN } else { Sign::SERVER }, None);
     card.is_filled = is_leader;
+    if node.is_some_and(|node| matches!(node.role, Role::Candidate(_))) {
+        card.participation = Participation::Candidate;
+    }
     let promised = node.map_or(disk.promised, |node| node.promised);
     if promised != Ballot::NONE {
         card.tint = Some(Tint::Hue(promised.0));

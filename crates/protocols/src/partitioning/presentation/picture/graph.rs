@@ -10,7 +10,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trace,
 };
 
 pub(super) fn picture(cluster: &Cluster<'_>) -> Illustration {
@@ -66,6 +66,9 @@ fn server_card(cluster: &Cluster<'_>, server: NodeId, asked: Option<u64>) -> Car
     let name = Phrase::new("server").with("letter", letter(cluster, server));
     let colour = if is_listed || count > 0 { tint(server) } else { Tint::Quiet };
     let mut card = named(Sign::SERVER, name, status, Some(colour));
+    if !is_listed && count == 0 {
+        card.participation = Participation::Outside;
+    }
     card.rows.extend(keys(cluster, server, asked));
     card
 }

@@ -9,7 +9,7 @@ use crate::shared::replication::replica_group::View;
 use alloc::vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Graph, Illustration, Phrase, Sign, Structure, Tint, Trace,
+    Card, Graph, Illustration, Participation, Phrase, Sign, Structure, Tint, Trace,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -46,6 +46,11 @@ fn card(moment: &Moment<'_>, me: NodeId, view: &View) -> Card {
         card.is_filled = true;
     }
     let role = node_view(moment.memory(me), disk, &moment.members[me.index()]).role;
+    card.participation = match role {
+        role::OUTSIDE => Participation::Outside,
+        role::BEHIND => Participation::Learner,
+        _ => Participation::Member,
+    };
     card.status = Some(match (role, awaited(server)) {
         (role::LEADER, _) if is_ignored(moment, me, view) => Phrase::new("thinks-it-leads"),
         (role::LEADER, Some(backups)) => Phrase::new("awaits").with("backups", backups),

@@ -6,12 +6,14 @@ mod timeline;
 
 use crate::pubsub::config::{BROKER, PUBLISHER};
 use crate::pubsub::{BrokerRecord, Event, Filter, Node, PubSub, Session, Subscriber, Topic};
-use crate::shared::presentation::service_cards::cells;
+use crate::shared::presentation::box_lines::replace_status;
+use crate::shared::presentation::service_cards::{cells, counted};
 use crate::shared::presentation::service_graph::{fill_stage, keep_rows_of, set_rows};
+use alloc::collections::BTreeSet;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Content, Density, Figure, Illustrated, Illustration, Phrase, Row, Tint,
+    Cell, Content, Density, Figure, Illustrated, Illustration, Lanes, Phrase, Row, Tint,
 };
 use faultline_kernel::{Choice, NodeId, Value};
 
@@ -47,8 +49,8 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Graph => {}
         View::Overview => add_queues(&mut picture, moment),
         View::Topics => add_topics(&mut picture, moment),
-        View::Deliveries => fill_stage(&mut picture, Figure::Lanes(timeline::of_several(moment))),
-        View::Subscriber => fill_stage(&mut picture, Figure::Lanes(timeline::of_one(moment))),
+        View::Deliveries => show_lanes(&mut picture, moment, timeline::of_several(moment)),
+        View::Subscriber => show_lanes(&mut picture, moment, timeline::of_one(moment)),
         View::Queues => fill_stage(&mut picture, Figure::Tree(queues::board(moment))),
     }
     picture
@@ -108,12 +110,28 @@ fn kept(events: &[Event]) -> Content {
     cells(events.iter().map(|event| event_cell(*event, events, false)), events.len())
 }
 
+/// The lanes show what each node did last, so the boxes say what has come of it: how many events
+/// the broker still keeps, and how many emails have been sent.
+fn show_lanes(picture: &mut Illustration, moment: &Moment<'_>, lanes: Lanes) {
+    let queued = record(moment).sessions.iter().flat_map(|session| &session.queue);
+    let events: BTreeSet<&Event> = queued.chain(&record(moment).retained).collect();
+    replace_status(&mut picture.cards[BROKER.index()], Some(counted("keeps-events", events.len())));
+    for node in subscribers(moment) {
+        if moment.config.filter_of(node) == Filter::NewOrders && !moment.past.is_named(node) {
+            let status = counted("has-mailed", processed(moment, node).len());
+            replace_status(&mut picture.cards[node.index()], Some(status));
+        }
+    }
+    fill_stage(picture, Figure::Lanes(lanes));
+}
+
 /// The broker has a row for each queue, so the links do not count them.
 fn add_queues(picture: &mut Illustration, moment: &Moment<'_>) {
     if moment.config.level.acknowledges() {
         let queue = |node| Row::new(Phrase::of(node), kept(queue_for(moment, node))).on_disk();
         let queues = moment.subject.choose(&subscribers(moment), QUEUES_MAX).into_iter().map(queue);
-        let retained = Row::disk("retained", kept(&record(moment).retained));
+        let mut retained = Row::disk("retained", kept(&record(moment).retained));
+        retained.is_detail = record(moment).retained.is_empty();
         set_rows(picture, BROKER, queues.chain([retained]).collect());
         picture.traces.iter_mut().flatten().for_each(|link| link.words = None);
     }

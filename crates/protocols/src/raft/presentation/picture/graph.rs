@@ -1,13 +1,14 @@
 //! The graph: each server with its role, its term and its election timer. All views start from it.
 
 use super::servers::{self, running};
-use super::{Moment, log_grid, recent_entries};
+use super::{Moment, cards, log_grid, recent_entries};
 use crate::raft::presentation::{show, spare};
 use crate::raft::quorum::{ServerSet, majority};
+use crate::raft::{Node, Role};
 use alloc::vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, SideCount, Sign, Tint, Trace,
+    Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Tint, Trace,
 };
 
 /// The servers with their logs.
@@ -44,12 +45,26 @@ fn card(moment: &Moment<'_>, me: NodeId) -> Card {
     let tint = if term == 0 { Tint::Quiet } else { Tint::Hue(term.into()) };
     (card.tint, card.is_filled) = (Some(tint), is_leader);
     card.chip = Some((log_grid::term(term), tint));
+    card.participation = node.map(|node| participation(moment, me, node)).unwrap_or_default();
     card.is_absent = spare::is_absent(moment, me);
     card.rows = vec![votes(moment, me).unwrap_or_else(|| voted_for(moment, me).detail())];
     if !is_leader {
         card.rows.push(Row::memory("timeout", Content::Timer));
     }
     card
+}
+
+/// A server is outside as soon as it has been removed, whether it knows that or not.
+fn participation(moment: &Moment<'_>, me: NodeId, node: &Node) -> Participation {
+    let has_rival_list = cards::has_rival_list(moment, node);
+    let list = if has_rival_list { node.configuration() } else { servers::in_force(moment) };
+    match node.role {
+        Role::Leader(_) => Participation::Member,
+        _ if !list.members().contains(me) => Participation::Outside,
+        Role::Candidate(_) => Participation::Candidate,
+        Role::Follower if list.all_voters().contains(me) => Participation::Member,
+        Role::Follower => Participation::Learner,
+    }
 }
 
 /// The votes that a candidate has.

@@ -8,6 +8,7 @@ mod timeline;
 
 use crate::rpc::{Config, Key, Node, QueuedCall, RemoteCalls};
 use crate::shared::declare::role_groups::nodes;
+use crate::shared::presentation::box_lines::keep_first_rows;
 use crate::shared::presentation::picture_parts::show;
 use crate::shared::presentation::service_cards::lettered;
 use crate::shared::presentation::service_graph::keep_rows_of;
@@ -60,7 +61,12 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Orders => (orders::grid(moment), Alone),
     };
     if let Figure::Lanes(_) = figure {
-        keep_rows_of(&mut picture, &[moment.config.server()]);
+        let server = moment.config.server();
+        // The second row has the keys, or else a queue that the lanes show.
+        if !moment.config.keys {
+            keep_first_rows(&mut picture.cards[server.index()], 1);
+        }
+        keep_rows_of(&mut picture, &[server]);
     } else {
         load::add_queues(&mut picture, moment);
         picture.has_much_traffic = true;

@@ -1,6 +1,7 @@
 //! What pulling costs: the questions of sites, beside how many are left after each round.
 
 use super::past::{self, Change, Heard};
+use super::spread::PULLED;
 use super::{Moment, TRACED_MAX, with_figure};
 use crate::rumour::{Message, State};
 use crate::shared::presentation::service_cards::counted;
@@ -48,7 +49,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             arrows.extend(tries(&own, if unaware.len() == 1 { TRIES_MAX } else { 1 }, &changes));
         } else if let Some(last) = own.last().filter(|it| past::is_of_last_round(moment, it.time)) {
             // A partner that has heard the rumour since would seem to have kept it back.
-            let arrow = Trace::arrow(site, last.partner, Tint::Plain).weak();
+            let arrow = Trace::arrow(site, last.partner, PULLED).weak();
             arrows.extend((!was_early(last, &changes)).then_some(arrow));
         }
     }
@@ -81,7 +82,7 @@ fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
         };
         let alike = latest.iter().filter(|(_, other)| other.partner == question.partner);
         let numbers = Phrase::list(alike.map(|(number, _)| Phrase::of(*number)));
-        let arrow = Trace::arrow(question.asker, question.partner, Tint::Plain).weak();
+        let arrow = Trace::arrow(question.asker, question.partner, PULLED).weak();
         arrows.insert(0, arrow.saying(Phrase::new(id).with_phrase("numbers", numbers)));
     }
     arrows

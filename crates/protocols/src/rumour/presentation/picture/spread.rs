@@ -3,6 +3,7 @@
 use super::past::{self, Heard};
 use super::{Moment, TRACED_MAX, with_figure};
 use crate::rumour::{Message, State};
+use crate::shared::presentation::picture_parts::labelled;
 use crate::shared::presentation::service_cards::counted;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -17,9 +18,9 @@ const ROUNDS_MAX: u64 = 12;
 /// most it stops growing, and moves on.
 const ROUNDS_SHOWN_MIN: u64 = 7;
 const ROUNDS_SHOWN_MAX: u64 = 400;
-/// The colours of what was pushed, and of what was pulled where sites do both.
+/// The colours of what was pushed, and of what was pulled.
 const PUSHED: Tint = Tint::Good;
-const PULLED: Tint = Tint::Hue(2);
+pub(super) const PULLED: Tint = Tint::Hue(2);
 
 pub(super) fn overview(moment: &Moment<'_>) -> Illustration {
     let mut picture = who_told_whom(moment, &past::heard(moment));
@@ -58,7 +59,7 @@ fn who_told_whom(moment: &Moment<'_>, heard: &[Heard]) -> Illustration {
 /// The colour of the way in which a site has heard the rumour.
 fn way(moment: &Moment<'_>, heard: &Heard) -> Tint {
     if !(moment.config.push && moment.config.pull) {
-        return PUSHED;
+        return if moment.config.push { PUSHED } else { PULLED };
     }
     let arrivals = moment.past.arrivals(heard.site);
     let is_push = arrivals.iter().any(|it| it.time == heard.time && it.kind == Message::Push as u8);
@@ -70,7 +71,23 @@ pub(super) fn colour_arrows(picture: &mut Illustration, moment: &Moment<'_>, hea
     let arrow = |heard: &Heard| Some(Trace::arrow(heard.teller?, heard.site, way(moment, heard)));
     if past::sites(moment).len() <= TRACED_MAX {
         picture.traces = Some(heard.iter().filter_map(arrow).collect());
+        if moment.config.push && moment.config.pull {
+            tell_ways_apart(picture, moment, heard);
+        }
     }
+}
+
+/// While a site spreads the rumour, it has the colour of its arrow. The legend names both colours.
+fn tell_ways_apart(picture: &mut Illustration, moment: &Moment<'_>, heard: &[Heard]) {
+    for heard in heard.iter().filter(|heard| heard.teller.is_some()) {
+        if moment.memory(heard.site).is_some_and(|node| node.is_infective()) {
+            picture.cards[heard.site.index()].tint = Some(way(moment, heard));
+        }
+    }
+    let Some(graph) = &mut picture.graph else { return };
+    graph.key.retain(|look| look.tint != PUSHED);
+    graph.key.extend([labelled("was-given", PUSHED, true), labelled("has-pulled", PULLED, true)]);
+    graph.arrow_key = vec![(Phrase::new("push"), PUSHED), (Phrase::new("pull"), PULLED)];
 }
 
 /// The sites that have not heard the rumour, once no site spreads it.

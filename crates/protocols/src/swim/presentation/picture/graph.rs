@@ -7,7 +7,9 @@ use crate::swim::protocol_info::note;
 use crate::swim::{Node, State};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Card, Cell, Content, Graph, Illustration, Phrase, Row, Tint};
+use faultline_kernel::illustration::{
+    Card, Cell, Content, Graph, Illustration, Participation, Phrase, Row, Tint,
+};
 
 /// The parts of a list, the most urgent first.
 const PARTS: [(State, &str, Tint); 4] = [
@@ -100,7 +102,9 @@ fn followed(moment: &Moment<'_>) -> NodeId {
 fn card(moment: &Moment<'_>, id: NodeId) -> Card {
     let Some(node) = moment.memory(id) else { return Card::default() };
     if !node.is_member(id) {
-        return disc(Phrase::new("outsider"), Tint::Quiet, false);
+        let mut card = disc(Phrase::new("outsider"), Tint::Quiet, false);
+        card.participation = Participation::Outside;
+        return card;
     }
     let (mut card, own) = (Card::default(), node.opinion(id));
     if own.incarnation() > 0 {
