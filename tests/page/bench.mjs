@@ -1,11 +1,13 @@
 // Measures how fast the page loads and runs. Prints one JSON object per line.
-// Arguments choose among the groups at the end of this file; without any, all are measured.
+// Arguments choose among the groups at the end of this file; without any, all but `site` run.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { measureAnswers } from "./bench-ask.mjs";
 import { measureCourse } from "./bench-course.mjs";
+import { measureGestures } from "./bench-gestures.mjs";
 import { measureScript } from "./bench-script.mjs";
+import { measureSite } from "./bench-site.mjs";
 import { firstLoad, total } from "./first-load.mjs";
 import { DIST, launch, servePage, openMonitoredPage } from "./harness.mjs";
 
@@ -285,8 +287,23 @@ try {
     async course() {
       for await (const measure of measureCourse(browser, t, SLOW_LINK, summary)) print(measure);
     },
+    async site() {
+      for await (const measure of measureSite(browser, t, SLOW_LINK, summary)) print(measure);
+    },
     async script() {
       (await measureScript(browser, site, t, summary)).forEach(print);
+    },
+    async gestures() {
+      for (const [run, fragment, ms] of [
+        ["Raft's playground", "p=raft&scene=sandbox", LEADER_MS],
+        ["200 gossiping nodes", "p=rumour&scene=sandbox&n=200", SPREADING_MS],
+      ]) {
+        const { page, close } = await openAt(browser, site, t, fragment, ms);
+        for (const { gesture, frames } of await measureGestures(page)) {
+          print({ measure: "page.gesture_frames", run, gesture, ...summary(frames) });
+        }
+        await close();
+      }
     },
     async jumps() {
       await jumps(browser, site, t, 5, 60);
@@ -294,7 +311,9 @@ try {
       await jumps(browser, site, t, 100, 126);
     },
   };
-  for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(groups)) {
+  // That group needs the terminal's program, which `cargo xtask bench figures` builds.
+  const usual = Object.keys(groups).filter((name) => name !== "site");
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : usual) {
     if (!groups[name]) throw new Error(`${name} is none of ${Object.keys(groups).join(", ")}`);
     await groups[name]();
   }

@@ -11,7 +11,8 @@ test("damage is checked, told in the journal, named by a violation, and undone",
   const user = await PageUser.open(t, browser, await servePage(t), options);
   const dialog = user.page.getByRole("dialog", { name: "Damage the state of n2" });
   const value = dialog.getByLabel("New value");
-  await user.actOnNode("n2", "Damage state…");
+  await user.node("n2").press("Enter");
+  for (const name of ["More", "Damage state…"]) await user.button(name).press("Enter");
   await value.fill("7");
   await dialog.getByText("Enter a whole number from 0 to 1.").waitFor();
   assert.ok(await user.button("Damage").isDisabled());
@@ -19,9 +20,9 @@ test("damage is checked, told in the journal, named by a violation, and undone",
   await value.fill("0");
   await value.press("Enter");
   await user.button("You damaged n2: “last log index” is set to 0.").waitFor();
-  assert.equal(await user.page.locator(":focus").innerText(), "Damage state…");
+  assert.equal(await user.page.locator(":focus").getAttribute("data-node"), "n2");
 
-  await user.page.keyboard.press("Enter");
+  await user.actOnNode("n2", "Damage state…");
   await dialog.getByLabel("What to change").selectOption("voted for");
   assert.equal(await value.inputValue(), "n1");
   await value.selectOption({ label: "none" });

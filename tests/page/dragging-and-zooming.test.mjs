@@ -184,7 +184,6 @@ slowTest("links that are not drawn are cut by a stroke, and offered by their nod
   await user.scope.getByRole("group", { name: "n1 – n5" }).waitFor();
   await user.page.keyboard.press("Escape");
   await user.press("Partition");
-  // The hint may have taken space from the picture.
   const centre = (await user.nodePositions()).n1;
   const { mouse } = user.page;
   await mouse.move(centre.x - 25, centre.y - 20);

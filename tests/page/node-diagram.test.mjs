@@ -26,7 +26,7 @@ function readDiagram(user) {
         name: node.dataset.of,
         role,
         term,
-        votes: texts.find((text) => text.includes("needs")),
+        votes: texts.find((text) => text.includes("needed")),
         isCrowned: !node.firstChild.hasAttribute("stroke") && all(":scope > g", node).length > 0,
         isDashed: node.firstChild.hasAttribute("stroke-dasharray"),
         entries: cells.length,
@@ -78,7 +78,7 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
 
   await user.stepUntil(EVENTS.becameCandidate("n4"));
   assert.equal((await statuses())[3], "candidate, term 1");
-  await picture.getByText("votes: 1, needs 3").waitFor();
+  await picture.locator(".node", { hasText: /votes: 1\s?\(3\sneeded\)/ }).waitFor();
   const rings = await lengths(".node:not([data-of=n4]) > polyline");
   assert.deepEqual(rings.map((ring) => ring < 0.6 * fullRing), Array(4).fill(true));
   const requests = ".message[data-of=n4]:not(:has(text)) > polyline[stroke]";
@@ -111,7 +111,7 @@ slowTest("beside a table of logs, an election has votes, a crown and terms", asy
   const election = await readDiagram(user);
   const [candidate, ...others] = withRole(election, "candidate");
   assert.deepEqual(others, []);
-  assert.deepEqual([candidate.term, candidate.votes], ["term 1", "1, needs 3"]);
+  assert.deepEqual([candidate.term, candidate.votes], ["term 1", "1 (3\u00a0needed)"]);
   // The label of a message is a mark of its own.
   const arrows = ({ messages }) => messages.filter(({ text }) => !text);
   assert.equal(arrows(election).length, 4);
@@ -141,12 +141,12 @@ slowTest("beside a table of logs, an election has votes, a crown and terms", asy
     .map(({ name, role }) => [name, role]);
   assert.deepEqual(down, [[candidate.name, "crashed"]]);
   assert.deepEqual(crashed.nodes.filter(({ isCrowned }) => isCrowned), []);
-  // What it knew to be committed was in its memory; the entry is on its disk.
+  // Its entries stay as it last knew them.
   const [{ entries, committed }] = withRole(crashed, "crashed");
-  assert.deepEqual([entries, committed], [1, 0]);
+  assert.deepEqual([entries, committed], [1, 1]);
 });
 
-slowTest("a wall separates the sides in a view, and a click on it heals the network",
+slowTest("a wall separates the sides in a view, and its button heals the network",
   async (t) => {
     const user = await open(t);
     await user.showServersAndLogs();
@@ -155,7 +155,7 @@ slowTest("a wall separates the sides in a view, and a click on it heals the netw
     assert.deepEqual([pairs(before.links).size, cutLinks(before)], [10, []]);
     const side = ["n1", "n3"];
     await user.partition(side);
-    const { nodes, links, messages, walls } = await readDiagram(user);
+    const { nodes, links, walls } = await readDiagram(user);
     const joinsSides = ({ ends }) => side.includes(ends[0]) !== side.includes(ends[1]);
     assert.deepEqual(links.filter((link) => joinsSides(link) && !link.hasHead), []);
     for (const one of nodes) {
@@ -165,11 +165,7 @@ slowTest("a wall separates the sides in a view, and a click on it heals the netw
         assert.equal(crossed % 2 === 1, separated, `${one.name} and ${other.name}`);
       }
     }
-    // The middle of the wall that is furthest from all messages.
-    const space = ([x, y]) =>
-      Math.min(...messages.map(({ at }) => Math.hypot(at[0] - x, at[1] - y)));
-    const middles = walls.map(([[x, y], [u, v]]) => [(x + u) / 2, (y + v) / 2]);
-    await user.page.mouse.click(...middles.sort((a, b) => space(b) - space(a))[0]);
+    await user.press("Heal the partition");
     await user.waitForRedraw();
     assert.match((await user.events()).at(-1), EVENTS.healed);
     assert.equal((await readDiagram(user)).walls.length, 0);
@@ -183,8 +179,8 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
     const [candidate] = await user.nodesInRole("candidate");
     const actions = user.scope.getByRole("group", { name: new RegExp(`^${VOTE_REQUEST}, `) });
     const actOnMessage = async (action) => {
-      await actions.getByRole("button", { name: action, exact: true }).click();
-      await user.waitForRedraw();
+      await actions.waitFor();
+      await user.act(action);
       return (await user.events()).at(-1);
     };
     // One message is selected in the diagram, the others in the list of the node.
@@ -215,9 +211,7 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
       .filter((name) => name !== candidate);
     await user.node(one).click();
     await user.button(`${one} – ${other}`).click();
-    const link = user.scope.getByRole("group", { name: `${one} – ${other}` });
-    await link.getByRole("button", { name: `Cut ${one} → ${other}` }).click();
-    await user.waitForRedraw();
+    await user.act(`Cut ${one} → ${other}`);
     // The arrow shows the direction that is cut.
     assert.deepEqual(cutLinks(await readDiagram(user)),
       [{ ends: [one, other], kind: "one-way", hasHead: true }]);
@@ -264,7 +258,7 @@ slowTest("with a thousand nodes only some links are drawn, and the page still wo
   await user.page.keyboard.press("Enter");
   await user.button("n500 – n2").click();
   await user.scope.getByRole("group", { name: "n500 – n2" })
-    .getByRole("button", { name: "Cut both directions" }).click();
+    .getByRole("button", { name: "Cut the link" }).click();
   await tools.getByRole("button", { name: "Heal" }).waitFor();
   assert.ok(cutLinks(await readDiagram(user)).some(({ kind }) => kind === "cut"));
   assert.deepEqual(user.pageErrors, []);

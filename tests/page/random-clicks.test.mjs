@@ -4,25 +4,15 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { atNight, servePage } from "./harness.mjs";
+import { NIGHTLY, atNight, servePage } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { generator } from "./random.mjs";
 import { browser } from "./shared-browser.mjs";
 
-const SECONDS = Number(process.env.RANDOM_CLICKS_SECONDS ?? 12);
+const SECONDS = Number(process.env.RANDOM_CLICKS_SECONDS ?? (NIGHTLY ? 12 : 4));
 const SEED = Number(process.env.RANDOM_CLICKS_SEED ?? 1);
 const KEYS = ["Space", "ArrowLeft", "ArrowRight", "Escape", "w", "n", "Shift+L", "Home", "End"];
 const WIDTHS = [[1280, 800], ...atNight([390, 844])];
-
-/** Numbers from 0 to 1 that depend on the seed alone (mulberry32). */
-function generator(seed) {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}
 
 /** Presses, changes or drags something, and returns what it was. */
 async function actAtRandom(page, random) {

@@ -95,6 +95,7 @@ test("an action in the picture adds a line, which can be undone", async (t) => {
   const before = await text();
   assert.ok(before.startsWith(`${start}expect A is leader\n${added}`), before);
   await node("B").click();
+  await page.locator(".actions").getByRole("button", { name: "More" }).click();
   await page.locator(".actions").getByRole("button", { name: /clock/i }).first().click();
   await status.getByText("A script has no line for this action.").waitFor();
   assert.equal(await text(), before);

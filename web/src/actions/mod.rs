@@ -1,6 +1,7 @@
 //! What the user can ask for, as data, and the keys that ask for it.
 //! It never carries out an action: the pages do.
 
+pub(crate) mod allowed;
 pub(crate) mod concepts_page;
 pub(crate) mod course_place;
 pub(crate) mod early_keys;

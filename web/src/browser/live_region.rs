@@ -7,7 +7,7 @@ use yew::prelude::*;
 const COOLDOWN_MS: u32 = 1_000;
 
 /// A text for screen readers.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Default)]
 pub(crate) struct Announcement {
     /// The number of its event or slice. The same announcement is not repeated.
     pub(crate) number: u64,

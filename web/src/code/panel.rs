@@ -50,8 +50,6 @@ pub(super) struct CodePanel {
     goal: Option<Visit>,
     /// The line to which the user was led, and the position of the run at which it is marked.
     pub(super) led_to: Option<(u32, Option<u32>)>,
-    /// The node that a finding has selected. Its menu stays closed, to leave the evidence in sight.
-    pub(super) shown_node: Option<Selection>,
     /// Rises when the cursor is to go there.
     pub(super) visits: u32,
     /// Whether the editor is shown where there is no space for it beside the picture.
@@ -137,9 +135,6 @@ impl Component for CodePanel {
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         if ctx.props().selection != before.selection && self.goal.is_none() {
             self.led_to.take_if(|(_, event)| event.is_none());
-        }
-        if ctx.props().selection != before.selection {
-            self.shown_node.take_if(|shown| Some(*shown) != ctx.props().selection);
         }
         self.follow_run(ctx);
         true
@@ -381,8 +376,7 @@ impl CodePanel {
         self.led_to = line.map(|line| (line, Some(visit.moment.events)));
         send.emit(UserAction::Do(Command::Seek(visit.moment)));
         if let Some(node) = visit.node {
-            self.shown_node = Some(Selection::Node(node));
-            send.emit(UserAction::Select(self.shown_node));
+            send.emit(UserAction::Inspect(Selection::Node(node)));
         }
         if visit.explains {
             send.emit(UserAction::Explain(Some(visit.event)));

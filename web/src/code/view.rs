@@ -23,7 +23,6 @@ impl CodePanel {
         let class = classes!(
             "code-panel",
             self.is_expanded.then_some("expanded"),
-            self.shown_node.map(|_| "shows-evidence"),
             self.has_changes().then_some("has-changes"),
         );
         let files = self.shows_files.then(|| files::view(link, self.deleting.as_deref()));

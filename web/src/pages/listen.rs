@@ -55,9 +55,3 @@ pub(crate) fn drop_file(send: &Callback<UserAction>) -> Callback<DragEvent> {
         }
     })
 }
-
-/// Moves the focus to the first action for the selection.
-pub(super) fn focus_actions() {
-    let first = gloo::utils::document().query_selector(".actions button:not([hidden])");
-    keyboard_shortcuts::focus(first.ok().flatten());
-}

@@ -40,7 +40,7 @@ pub(crate) struct ScriptEditorChunk {
     /// The first tools above the picture.
     pub(crate) tools: fn(&LabHandle, Option<Tool>, &Callback<UserAction>) -> Html,
     /// Carries out an action in the place of the page, and returns whether it did.
-    pub(crate) takes: fn(&UserAction, Option<Tool>) -> bool,
+    pub(crate) takes: fn(&UserAction) -> bool,
     /// The fragment that leads back to the text.
     pub(crate) fragment: fn() -> Option<String>,
 }

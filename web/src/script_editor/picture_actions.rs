@@ -1,7 +1,7 @@
 //! The tools above the picture, and the line that an action in it adds to the script.
 
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::{Condition, Input, NodeId, Session};
+use crate::base::lab::{Input, NodeId, Session};
 use crate::base::words;
 use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
@@ -30,21 +30,13 @@ pub(super) fn tools(lab: &LabHandle, active: Option<Tool>, send: &Callback<UserA
     }
 }
 
-/// The line for a click on a node with a tool, or the id of the text that says why there is none.
-pub(super) fn line_of_click(
+/// The line that makes a node time out, or the id of the text that says why there is none.
+pub(super) fn line_of_timeout(
     session: &Session,
     text: &str,
-    tool: Tool,
     node: NodeId,
 ) -> Result<String, &'static str> {
-    let condition = session.scene().nodes.get(node.index()).map(|node| node.condition);
-    let input = match tool {
-        Tool::Crash if condition == Some(Condition::Down) => Input::Restart { node },
-        Tool::Crash => Input::Crash { node },
-        Tool::Request => Input::request(node, None),
-        Tool::Timeout => timeout(session, text, node).ok_or("page-script-no-timer")?,
-        Tool::Cut => return Err(CANNOT_SAY),
-    };
+    let input = timeout(session, text, node).ok_or("page-script-no-timer")?;
     line_of_input(session, text, &input)
 }
 

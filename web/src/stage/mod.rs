@@ -5,8 +5,11 @@ pub(crate) mod handling;
 mod node_buttons;
 pub(crate) mod tools;
 
+use crate::actions::allowed::{Allowed, Offer};
 use crate::actions::user_actions::{Selection, Tool, UserAction};
+use crate::base::lab::NodeId;
 use crate::base::words;
+use crate::browser::live_region::Announcement;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::{add_element, set};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -28,11 +31,18 @@ pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) view_version: ViewVersion,
     pub(crate) selection: Option<Selection>,
+    /// The subject of the open menu.
+    pub(crate) menu: Option<Selection>,
+    pub(crate) allowed: Allowed,
+    /// What the protocol adds to the menu of a node.
+    pub(crate) node_offers: Option<Callback<NodeId, Vec<Offer>>>,
+    /// Why the last action had no effect.
+    pub(crate) answer: Announcement,
     pub(crate) tool: Option<Tool>,
     pub(crate) playing: bool,
     /// Whether the diagram is the main part of the page.
     pub(crate) is_main: bool,
-    /// Whether the user can change the run.
+    /// Whether it has a toolbar.
     pub(crate) editable: bool,
     /// Whether the chunk is loaded.
     pub(crate) has_handling: bool,
@@ -61,14 +71,14 @@ pub(crate) struct Stage {
     svg: Node,
     buttons: NodeRef,
     slots: Slots,
-    early_events: Rc<RefCell<Vec<PointerEvent>>>,
+    early_events: Rc<RefCell<Vec<Event>>>,
     observer: Option<(ResizeObserver, Closure<dyn FnMut()>)>,
 }
 
 /// What happens to the stage.
 pub(crate) enum Msg {
     /// The pointer does something before the chunk is there.
-    Early(PointerEvent),
+    Early(Event),
     Resized,
 }
 
@@ -92,7 +102,7 @@ impl Component for Stage {
         match msg {
             Msg::Early(event) => {
                 let is_first = self.early_events.borrow().is_empty();
-                let asks = is_first || event.type_() == "pointerdown";
+                let asks = is_first || matches!(event.type_().as_str(), "pointerdown" | "click");
                 self.early_events.borrow_mut().truncate(EARLY_EVENTS_MAX);
                 self.early_events.borrow_mut().push(event);
                 if asks {
@@ -143,15 +153,18 @@ impl Component for Stage {
         };
         let handling = stage_handling::loaded().map(|chunk| {
             let (scene, early_events) = (self.scene.clone(), self.early_events.clone());
-            let slots = self.slots.clone();
-            (chunk.view)(HandlingProps { stage: props.clone(), scene, slots, early_events })
+            let (stage, slots) = (props.clone(), self.slots.clone());
+            let send_unfiltered = props.send.clone();
+            (chunk.view)(HandlingProps { stage, send_unfiltered, scene, slots, early_events })
         });
-        let early = handling.is_none().then(|| ctx.link().callback(Msg::Early));
+        let link = handling.is_none().then(|| ctx.link());
+        let early = link.map(|link| link.callback(|event: PointerEvent| Msg::Early(event.into())));
+        let onclick = link.map(|link| link.callback(|event: MouseEvent| Msg::Early(event.into())));
         html! {
             <div {class} role={if props.is_main { "main" } else { "region" }}
                 aria-label={words::plain("page-stage")} onpointerdown={early.clone()}
                 onpointermove={early.clone()} onpointerup={early.clone()} onpointercancel={early}>
-                <div class="scene" ref={self.scene.clone()}>
+                <div class="scene" ref={self.scene.clone()} {onclick}>
                     { Html::VRef(self.svg.clone()) }
                     <NodeButtons stage={props.clone()} list={self.buttons.clone()} />
                     { handling.unwrap_or_default() }

@@ -85,12 +85,11 @@ impl Component for NodeButtons {
             if absent.contains(&id) {
                 return html! { <li key={index} hidden=true></li> };
             }
-            let onclick = stage.send.reform(move |_: MouseEvent| UserAction::ClickNode(id));
             let onfocus = ctx.link().callback(move |_| index);
             let selected = stage.selection == Some(Selection::Node(id));
             html! {
                 <li key={index}>
-                    <button type="button" class="node-button" {onclick} {onfocus}
+                    <button type="button" class="node-button" {onfocus}
                         tabindex={if index == current { "0" } else { "-1" }}
                         aria-pressed={selected.to_string()} data-node={id.to_string()}
                         aria-label={describe(protocol, node, &names)}></button>

@@ -6,9 +6,8 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::link::library_link;
-use crate::base::lab::{Command, Condition, Input, NodeId, Session, TaskState};
+use crate::base::lab::{Command, Session};
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::captions;
 use faultline_lab::playground::start_scene;
 
 /// The request for another place of the open tour.
@@ -27,7 +26,12 @@ pub(super) fn beyond(place: TourPlace, forward: bool) -> Option<ScenarioRequest>
 /// See [`super::TourChunk::meaning`].
 pub(super) fn meaning(action: UserAction, place: TourPlace, lab: &LabHandle) -> UserAction {
     match action {
-        UserAction::ClickNode(node) => lab.read(|session| click(session, node)),
+        // The stage sends only what the task allows.
+        UserAction::Do(Command::Intervene(_)) | UserAction::DoAll(_) | UserAction::Select(_)
+            if lab.read(Session::sets_exercise) =>
+        {
+            action
+        }
         // The question is about the playground, and the browser's back button returns to the tour.
         UserAction::Ask(Some(question)) => {
             let playground = library_link(place.protocol, start_scene(place.protocol));
@@ -56,22 +60,5 @@ pub(super) fn meaning(action: UserAction, place: TourPlace, lab: &LabHandle) -> 
         | UserAction::ShowView(_)
         | UserAction::OpenTab(_) => UserAction::Redraw,
         other => other,
-    }
-}
-
-/// In a task, a click crashes a node. Elsewhere it presses the button that is about this node.
-fn click(session: &Session, node: NodeId) -> UserAction {
-    let is_up =
-        session.scene().nodes.iter().any(|it| it.id == node && it.condition == Condition::Up);
-    match session.task() {
-        Some(task)
-            if task.state != TaskState::Done && task.interventions_left != Some(0) && is_up =>
-        {
-            UserAction::Do(Command::Intervene(Input::Crash { node }))
-        }
-        None if captions::button(session).is_some() && captions::acts_next_on(session, node) => {
-            UserAction::TurnPage(true)
-        }
-        _ => UserAction::Redraw,
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn LogView(props: &LowerViewProps) -> Html {
         let sign = view_sign(&scene.nodes[node.index()]);
         let selected = props.selection == Some(Selection::Node(node));
         let onclick =
-            props.send.reform(move |_: MouseEvent| UserAction::Select(Some(Selection::Node(node))));
+            props.send.reform(move |_: MouseEvent| UserAction::Inspect(Selection::Node(node)));
         html! {
             <tr class={classes!(selected.then_some("selected"))}>
                 <th scope="row">

@@ -1,7 +1,6 @@
 //! What the page does while the run goes on: it draws frames, and follows notices and the end.
 
 use super::{Msg, RunPage};
-use crate::actions::user_actions::Selection;
 use crate::base::commands_at_end::commands_at_end;
 use crate::base::lab::{Command, Time};
 use crate::base::words::join_sentences;
@@ -100,14 +99,5 @@ impl RunPage {
             join_sentences([other.filter(|text| !text.is_empty()), notice.clone()]);
         self.last_notice = notice;
         true
-    }
-
-    /// Deselects a message that has arrived or was lost.
-    pub(super) fn deselect_arrived_message(&mut self) {
-        if let Some(Selection::Message(name)) = self.selection
-            && self.lab.read(|session| session.sending_of(&name).is_none())
-        {
-            self.selection = None;
-        }
     }
 }

@@ -1,6 +1,7 @@
 //! The page of a run: it holds the session and redraws the parts.
 
 mod acting;
+mod allowed;
 mod asking;
 mod overlays;
 mod page_chunks;
@@ -23,6 +24,7 @@ use crate::actions::{early_keys, handover};
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::browser_storage::shortcuts_enabled;
+use crate::browser::live_region::Announcement;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
 use crate::glossary;
@@ -44,7 +46,12 @@ pub(crate) struct RunPage {
     common: CommonState,
     lab: LabHandle,
     view_version: ViewVersion,
-    selection: Option<Selection>,
+    /// The subject of the open menu.
+    menu: Option<Selection>,
+    /// What the open panels show while there is no menu.
+    inspected: Option<Selection>,
+    /// Why the last action had no effect. Its text is empty if it had one.
+    answer: Announcement,
     tool: Option<Tool>,
     /// What the panel *Why?* is about, if it is open.
     why: Option<crate::why::Question>,
@@ -119,7 +126,9 @@ impl Component for RunPage {
             common,
             lab: lab.clone(),
             view_version: lab.view_version(0),
-            selection: None,
+            menu: None,
+            inspected: None,
+            answer: Announcement::default(),
             tool: None,
             why: None,
             details: view_options.details,
@@ -151,6 +160,9 @@ impl Component for RunPage {
             Msg::UserAction(action) => Msg::UserAction(self.meaning(action)),
             other => other,
         };
+        if let Msg::UserAction(action) = &msg {
+            self.make_way_for(action);
+        }
         match msg {
             Msg::Frame(now) => return self.on_frame(ctx, now),
             Msg::AddressDue => return self.update_address(),
@@ -180,6 +192,7 @@ impl Component for RunPage {
             Msg::HostMessage(message) => self.handle_message(message, &ctx.props().view_options),
         }
         early_keys::follow(self.common.dialog.get(), self.is_dialog_loaded());
+        self.drop_hidden_selection(&ctx.props().view_options);
         self.lab.select(self.selected_node());
         // Otherwise the parts of the page follow in the frame in which the run has caught up.
         if !self.lab.read(Session::is_catching_up) {

@@ -134,11 +134,11 @@ impl RunPage {
             Ok(session) => {
                 self.lab.play_instead(session);
                 self.command(Command::Tempo(tempo));
-                let selection = self.selection;
+                let selection = self.inspected;
                 self.reset_for_scenario();
                 let nodes = self.lab.read(|session| session.scene().nodes.len());
                 let exists = |node: NodeId| node.index() < nodes;
-                self.selection = selection.filter(|selection| match selection {
+                self.inspected = selection.filter(|selection| match selection {
                     Selection::Node(node) => exists(*node),
                     Selection::Link(a, b) => exists(*a) && exists(*b),
                     Selection::Message(_) => false,
@@ -171,7 +171,8 @@ impl RunPage {
     /// Clears what belonged to the scenario before.
     pub(super) fn reset_for_scenario(&mut self) {
         self.view_version.epoch += 1;
-        self.selection = None;
+        (self.menu, self.inspected) = (None, None);
+        self.answer.text.clear();
         self.why = self.why.map(|_| Default::default());
         self.common.dialog = Default::default();
         self.common.banner = None;

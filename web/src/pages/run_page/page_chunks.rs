@@ -48,7 +48,8 @@ impl PageChunk {
             UserAction::Explain(Some(_)) | UserAction::ExplainCurrent => Some(Self::Why),
             UserAction::UseStage
             | UserAction::Select(Some(_))
-            | UserAction::ClickNode(_)
+            | UserAction::Say(_)
+            | UserAction::Do(Command::Undo | Command::Redo)
             | UserAction::Do(Command::Intervene(_))
             | UserAction::DoAll(_)
             | UserAction::PickTool(Some(_)) => Some(Self::StageHandling),
@@ -188,7 +189,7 @@ impl RunPage {
         (part.view)(code::Props {
             lab: self.lab.clone(),
             view_version: self.view_version,
-            selection: self.selection,
+            selection: self.selection(),
             editable: view_options.has_tools(),
             details: view_options.panels.has_column().then_some(self.details),
             story,
@@ -214,7 +215,7 @@ impl RunPage {
             (part.view)(side_panels::Props {
                 lab: self.lab.clone(),
                 view_version: self.view_version,
-                selection: self.selection,
+                selection: self.selection(),
                 open_tab: self.common.open_tab.filter(|tab| !tab.is_settings() || has_settings),
                 editable,
                 lower_view: self.lower_view,
@@ -235,7 +236,7 @@ impl RunPage {
             lab: self.lab.clone(),
             view_version: self.view_version,
             playing,
-            selection: self.selection,
+            selection: self.selection(),
             send: self.common.send.clone(),
         };
         (part.view)(view, props)

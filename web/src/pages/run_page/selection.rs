@@ -1,64 +1,103 @@
-//! What a click selects, and what Escape closes.
+//! How long a menu, a selection and an answer last, and what Escape closes.
 
 use super::RunPage;
-use super::screen::Layout;
-use crate::actions::user_actions::{Selection, Tab, Tool};
-use crate::base::lab::{Command, Condition, Input, NodeId};
+use crate::actions::user_actions::{Selection, Tab, UserAction};
+use crate::base::lab::{Command, NodeId};
 use crate::browser::page_url::ViewOptions;
-use crate::concepts;
 use crate::pages::page_turn::pass_to_host;
 
 /// Up to this width, in pixels, the style sheets lay an open panel over the picture.
 const NARROW_WIDTH_MAX: i32 = 700;
 
 impl RunPage {
+    /// The subject of the open menu, or else what a panel is showing.
+    pub(super) fn selection(&self) -> Option<Selection> {
+        self.menu.or(self.inspected)
+    }
+
+    pub(super) fn selected_node(&self) -> Option<NodeId> {
+        if let Some(Selection::Node(node)) = self.selection() { Some(node) } else { None }
+    }
+
     pub(super) fn select(&mut self, selection: Option<Selection>) {
-        self.selection = selection;
+        self.menu = selection;
+        if matches!(selection, None | Some(Selection::Node(_))) {
+            self.inspected = selection;
+        }
         // An author keeps clicking on the picture, so the editor closes only where it covers that.
         let keeps_editor = self.common.open_tab == Some(Tab::Story)
             && gloo::utils::body().client_width() > NARROW_WIDTH_MAX;
         if selection.is_none() && !keeps_editor {
             self.common.open_tab = None;
         }
-        // The user could not press a button beside a message that keeps moving.
-        if matches!(selection, Some(Selection::Message(_))) {
+    }
+
+    /// Shows something in the panels, without its menu.
+    pub(super) fn inspect(&mut self, selection: Selection) {
+        self.inspected = Some(selection);
+        // It would arrive before it is read.
+        if matches!(selection, Selection::Message(_)) {
             self.command(Command::Pause);
         }
     }
 
-    pub(super) fn selected_node(&self) -> Option<NodeId> {
-        if let Some(Selection::Node(node)) = self.selection { Some(node) } else { None }
+    /// Answers an action that had no effect.
+    pub(super) fn say(&mut self, text: String) {
+        self.answer.number += 1;
+        self.answer.text = text;
     }
 
-    pub(super) fn click_node(&mut self, node: NodeId, options: &ViewOptions) {
-        // A figure has no toolbar, except during a task.
-        let crashes = self.layout(options) == Layout::Figure
-            && options.has_tools()
-            && self.lab.read(|session| session.task().is_none() && !session.is_recording());
-        let condition = self
-            .lab
-            .read(|session| session.scene().nodes.get(node.index()).map(|node| node.condition));
-        let input = match self.tool.or(crashes.then_some(Tool::Crash)) {
-            Some(Tool::Crash) if condition == Some(Condition::Down) => Input::Restart { node },
-            Some(Tool::Crash) => Input::Crash { node },
-            Some(Tool::Request) if concepts::send_request(node) => return,
-            Some(Tool::Request) => Input::request(node, None),
-            Some(Tool::Cut | Tool::Timeout) | None => {
-                let clicked = Some(Selection::Node(node));
-                return self.select(if self.selection == clicked { None } else { clicked });
+    /// Closes the menu and removes the last answer, if this action puts an end to them.
+    pub(super) fn make_way_for(&mut self, action: &UserAction) {
+        use UserAction::{Do, Escape, OpenTab, Select, ShowDetails, TurnPage};
+        if action.intervenes() || matches!(action, Escape | Select(_) | TurnPage(_)) {
+            self.answer.text.clear();
+        }
+        match action {
+            // The reader has not asked for the first ones, and the others need the menu's subject.
+            UserAction::Redraw
+            | UserAction::UseStage
+            | UserAction::ShowOpening(_)
+            | Do(Command::Pause)
+            | UserAction::ExplainCurrent
+            | Escape => {}
+            OpenTab(Some(_)) | ShowDetails(true) => {
+                if let Some(subject) = self.menu.take() {
+                    self.inspect(subject);
+                }
             }
-        };
-        self.command(Command::Intervene(input));
+            _ => self.menu = None,
+        }
     }
 
-    /// Closes one thing: the active tool, the answer to *Why?*, the open panel or the selection.
-    /// If nothing is open, the page that embeds this one gets the key.
+    /// Nothing stays selected unless a panel shows it.
+    pub(super) fn drop_hidden_selection(&mut self, options: &ViewOptions) {
+        let has_inspector = self.shows_panels() && options.panels.has_column();
+        if !has_inspector && self.lower_view.is_none() && !self.lab.has_program() {
+            self.inspected = None;
+        }
+    }
+
+    /// Deselects a message that has arrived or was lost.
+    pub(super) fn deselect_arrived_message(&mut self) {
+        for selection in [&mut self.menu, &mut self.inspected] {
+            if let Some(Selection::Message(name)) = *selection
+                && self.lab.read(|session| session.sending_of(&name).is_none())
+            {
+                *selection = None;
+            }
+        }
+    }
+
+    /// Closes one thing: the menu, the active tool, the answer to *Why?*, the open panel or the
+    /// selection. If nothing is open, the page that embeds this one gets the key.
     pub(super) fn escape(&mut self) {
         self.escape_count += 1;
-        let closed = self.tool.take().is_some()
+        let closed = self.menu.take().is_some()
+            || self.tool.take().is_some()
             || self.why.take().is_some()
             || self.common.open_tab.take().is_some();
-        if !closed && self.selection.take().is_none() {
+        if !closed && self.inspected.take().is_none() {
             pass_to_host("Escape");
         }
     }

@@ -10,12 +10,13 @@ impl RunPage {
     /// Opens the panel on an event, or else on the selection, or else on what is going on.
     pub(super) fn ask_why(&mut self, event: Option<u32>) {
         let event = event.or_else(|| {
-            self.lab.read(|session| match self.selection? {
+            self.lab.read(|session| match self.selection()? {
                 Selection::Node(node) => session.last_event_at(node),
                 Selection::Message(name) => session.sending_of(&name),
                 Selection::Link(..) => None,
             })
         });
+        self.menu = None;
         // The panel follows the run, and would leave the event at once.
         if event.is_some() && self.lab.read(Session::playing) {
             self.command(Command::Pause);

@@ -17,7 +17,7 @@ impl RunPage {
 
     /// Whether the editor carries out this action. An intervention becomes a line of its text.
     pub(super) fn is_for_script(&self, action: &UserAction) -> bool {
-        self.script_editor().is_some_and(|editor| (editor.takes)(action, self.tool))
+        self.script_editor().is_some_and(|editor| (editor.takes)(action))
     }
 
     /// The editor, if it is open.

@@ -1,16 +1,17 @@
 //! What a pointer does between being pressed and released: it clicks, draws a stroke, drags a node,
 //! pans, or pinches with a second one.
 
-use super::{Handling, HandlingProps, closest, inboxes, lit_names, sides, strokes};
-use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{Command, Input, NodeId, RequestState, Session};
-use crate::diagram::geometry::{Point, distance_to_rect};
+use super::{Handling, HandlingProps, closest, lit_names, sides, strokes};
+use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::lab::{Command, NodeId};
+use crate::base::words;
+use crate::diagram::geometry::Point;
 use crate::diagram::hit_test::mark_at;
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::stroke_effect::{CLICK_MAX_PX, TAP_MAX_PX};
 use crate::diagram::svg_element::toggle;
 use faultline_lab::picture::Subject;
-use web_sys::PointerEvent;
+use web_sys::{Event, PointerEvent};
 
 /// How far from a mark a mouse and a finger still hit it, in pixels of the screen.
 const MOUSE_REACH: f32 = 9.0;
@@ -29,6 +30,8 @@ pub(super) struct Press {
     has_moved: bool,
     /// Whether it began on the button of a node, which takes its own clicks.
     is_on_node: bool,
+    /// What it was pressed on. A message may have moved on when it is released.
+    mark: Option<Subject>,
     purpose: Purpose,
 }
 
@@ -46,28 +49,31 @@ enum Purpose {
 #[derive(Clone, Copy)]
 pub(super) struct Drag {
     pub(super) node: NodeId,
-    /// Its centre at the start, and the place that was stored for it then.
+    /// Its centre at the start.
     origin: Point,
-    stored: Option<[u16; 2]>,
-    /// Where it is held while that is outside its side of a partition.
-    pub(super) outside: Option<Point>,
+    /// Where it is held while it is on a side of a partition.
+    pub(super) ghost: Option<Point>,
 }
 
 impl Drag {
-    /// Within its side the node follows. Outside it only a ghost does, and no place is stored.
+    /// In a partition only a ghost follows the pointer, because a wall would give way to the node.
     fn move_to(&mut self, props: &HandlingProps, centre: Point) {
-        let lab = &props.stage.lab;
-        if lab.with_painter(|it| sides::is_outside_own(it, self.node, centre)) != Some(true) {
-            self.outside = None;
+        let sides = props.stage.lab.with_painter(|painter| sides::drawn(painter));
+        if sides.iter().flatten().any(|side| side.contains(&self.node)) {
+            self.ghost = Some(centre);
+        } else {
+            self.ghost = None;
             props.place_node(self.node, centre);
-        } else if self.outside.replace(centre).is_none() {
-            lab.place_node(self.node, self.stored);
-            props.stage.send.emit(UserAction::Redraw);
         }
     }
 }
 
 impl Press {
+    /// The mark that is clicked if the pointer is released now.
+    pub(super) fn clicked(&self) -> Option<Subject> {
+        if self.has_moved { None } else { self.mark }
+    }
+
     /// The drag that is under way.
     pub(super) fn drag(&self) -> Option<Drag> {
         match self.purpose {
@@ -95,13 +101,16 @@ impl Handling {
                 || matches!(press.purpose, Purpose::Pinch(other, _) if other == event.pointer_id())
         };
         match (event.type_().as_str(), self.press.as_ref().map(is_own)) {
-            ("pointerdown", Some(false)) => self.second_pointer(event, place),
+            ("pointerdown", Some(false)) => self.second_pointer(props, event, place),
             ("pointerdown", _) => self.begin_press(props, event, place),
             ("pointermove", None) => self.hover(props, event, place),
             // A mouse that was released outside the stage has not told it.
             ("pointermove", Some(true)) if event.buttons() == 0 => return self.end_press(props),
             ("pointermove", Some(true)) => return self.pointer_moved(props, event, place),
             ("pointerup", Some(true)) => return self.pointer_up(props, event),
+            ("pointerleave", None) if event.target() == event.current_target() => {
+                self.hover(props, event, place);
+            }
             ("pointercancel", Some(true)) => return self.end_press(props),
             _ => {}
         }
@@ -109,21 +118,19 @@ impl Handling {
     }
 
     fn begin_press(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
-        self.ignores_click = false;
+        (self.ignores_click, self.menu.follows_keys) = (false, false);
         if event.button() != 0 || closest(event, CONTROLS).is_some() {
             return;
         }
         let (viewport, node) = (props.viewport(), lit_names::node_of(event));
         let has_cut_tool = props.stage.tool == Some(Tool::Cut);
-        let mouse_cuts = event.pointer_type() == "mouse" && viewport.zoom <= 1.0 && node.is_none();
+        let draws = event.pointer_type() == "mouse" || props.finger_draws();
+        let cuts = has_cut_tool || draws && viewport.zoom <= 1.0 && node.is_none();
         let purpose = match node.and_then(|node| Some((node, props.outline(node)?))) {
             _ if is_picking(event) => Purpose::Pan,
-            _ if props.stage.editable && (has_cut_tool || mouse_cuts) => {
-                Purpose::Stroke(vec![viewport.in_picture(place)])
-            }
+            _ if cuts && props.can_cut() => Purpose::Stroke(vec![viewport.in_picture(place)]),
             Some((node, outline)) => {
-                let stored = props.stage.lab.read(|session| session.node_place(node));
-                Purpose::Drag(Drag { node, origin: outline.centre(), stored, outside: None })
+                Purpose::Drag(Drag { node, origin: outline.centre(), ghost: None })
             }
             None => Purpose::Pan,
         };
@@ -134,16 +141,18 @@ impl Handling {
             last: place,
             has_moved: false,
             is_on_node,
+            mark: if is_on_node { None } else { props.subject_at(place, event) },
             purpose,
         });
     }
 
     /// A second finger begins a pinch. It does not disturb a stroke or a drag that is under way.
-    fn second_pointer(&mut self, event: &PointerEvent, place: Point) {
+    fn second_pointer(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
         let may_pinch = |press: &&mut Press| match press.purpose {
             Purpose::Pan => true,
             Purpose::Drag(..) => !press.has_moved,
-            Purpose::Stroke(_) | Purpose::Pinch(..) => false,
+            Purpose::Stroke(_) => !press.has_moved && props.stage.tool != Some(Tool::Cut),
+            Purpose::Pinch(..) => false,
         };
         if let Some(press) = self.press.as_mut().filter(may_pinch) {
             (press.purpose, press.has_moved) = (Purpose::Pinch(event.pointer_id(), place), true);
@@ -152,14 +161,17 @@ impl Handling {
 
     fn pointer_moved(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) -> bool {
         let (Some(press), Some(scene)) = (&mut self.press, props.scene()) else { return false };
-        let is_precise =
-            event.pointer_type() == "mouse" || matches!(press.purpose, Purpose::Stroke(_));
+        let is_precise = event.pointer_type() == "mouse" || props.stage.tool == Some(Tool::Cut);
         if !press.has_moved {
             if (place - press.start).length() <= if is_precise { CLICK_MAX_PX } else { TAP_MAX_PX }
             {
                 return false;
             }
             press.has_moved = true;
+            self.aim.forget_pointer();
+            if props.stage.menu.is_some() {
+                props.stage.send.emit(UserAction::CloseMenu);
+            }
             // Fails only if the pointer is already gone.
             let _ = scene.set_pointer_capture(press.pointer);
             let is_stroke = matches!(press.purpose, Purpose::Stroke(_));
@@ -171,8 +183,11 @@ impl Handling {
             Purpose::Stroke(points) => {
                 points.push(viewport.in_picture(place));
                 press.last = place;
-                self.stroke_effect = Some(strokes::interpret(&props.stage.lab, points));
-                return true;
+                let effect = Some(strokes::interpret(&props.stage.lab, points));
+                let has_changed = effect != self.stroke_effect;
+                self.stroke_effect = effect;
+                self.draw_rings(props);
+                return has_changed;
             }
             Purpose::Drag(drag) => {
                 drag.move_to(props, drag.origin + (place - press.start) * (1.0 / viewport.scale()));
@@ -199,33 +214,19 @@ impl Handling {
 
     fn pointer_up(&mut self, props: &HandlingProps, event: &PointerEvent) -> bool {
         let Some(press) = &self.press else { return false };
-        self.ignores_click = press.has_moved;
+        self.ignores_click = press.has_moved || !press.is_on_node;
         if let Some(effect) = self.stroke_effect.take() {
             strokes::carry_out(effect, &props.stage);
-        } else if let Some(Drag { node, outside: Some(centre), .. }) = press.drag() {
-            self.drop_node(props, node, centre);
-        } else if !press.has_moved && !press.is_on_node && !is_picking(event) {
-            match props.subject_at(press.start, event) {
-                Some(Subject::Node(node) | Subject::InFigure(node)) if self.pick(props, node) => {}
-                subject => click(props, subject, event),
+        } else if let Some(Drag { node, ghost: Some(centre), .. }) = press.drag() {
+            props.drop_node(node, centre);
+        } else if !press.is_on_node && !is_picking(event) {
+            if !press.has_moved {
+                self.click(props, press.mark, event.shift_key());
+            } else if matches!(press.purpose, Purpose::Pan) && props.viewport().zoom <= 1.0 {
+                props.answer_swipe();
             }
         }
         self.end_press(props)
-    }
-
-    /// Moves a node to the side on which it was dropped.
-    fn drop_node(&self, props: &HandlingProps, node: NodeId, centre: Point) {
-        let stage = &props.stage;
-        let targets =
-            stage.lab.with_painter(|it| sides::drop_targets(it, node)).unwrap_or_default();
-        let target = targets.into_iter().find(|(_, area)| distance_to_rect(centre, *area) <= 0.0);
-        if let Some((companion, _)) = target
-            && stage.editable
-        {
-            self.motion.borrow_mut().glide.drop_at(node, centre);
-            let input = sides::move_to(sides::current(&stage.lab), node, companion);
-            stage.send.emit(UserAction::Do(Command::Intervene(input)));
-        }
     }
 
     pub(super) fn end_press(&mut self, props: &HandlingProps) -> bool {
@@ -237,39 +238,63 @@ impl Handling {
         }
         true
     }
-
-    /// Changes the mouse pointer where a click has an effect, and lights a node's row or lane.
-    fn hover(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
-        if closest(event, ".picture").is_none() || event.pointer_type() != "mouse" {
-            return;
-        }
-        let subject = props.subject_at(place, event);
-        props.scene().iter().for_each(|scene| toggle(scene, "clickable", subject.is_some()));
-        let node = match subject {
-            Some(Subject::Node(node) | Subject::InFigure(node)) => Some(node),
-            _ => None,
-        };
-        self.light(props, node);
-    }
 }
 
 impl HandlingProps {
+    fn can_cut(&self) -> bool {
+        ["cut", "cut-link"].iter().any(|kind| self.stage.allowed.has(kind, None))
+    }
+
+    /// Whether a finger draws without the tool. In a story or a text, a swipe is meant to scroll.
+    pub(super) fn finger_draws(&self) -> bool {
+        self.stage.actions.is_some() && self.is_alone()
+    }
+
+    /// Answers a stroke that was neither drawn nor had anything to pan.
+    fn answer_swipe(&self) {
+        let stage = &self.stage;
+        let has_tool = self.can_cut() && (stage.allowed.permits.is_none() || self.is_alone());
+        let use_tool = || UserAction::Say(words::plain("page-answer-swipe"));
+        stage.send.emit(if has_tool { use_tool() } else { stage.allowed.refusal() });
+    }
+
     /// How far from a mark this pointer still hits it, in pixels of the picture.
     pub(super) fn reach(&self, event: &PointerEvent) -> f32 {
         let reach = if event.pointer_type() == "mouse" { MOUSE_REACH } else { FINGER_REACH };
         reach / self.viewport().scale()
     }
 
-    fn subject_at(&self, place: Point, event: &PointerEvent) -> Option<Subject> {
+    /// What a pointer means at a place. A finger cannot slow a message down by coming near, so it
+    /// catches one from further away.
+    pub(super) fn subject_at(&self, place: Point, event: &PointerEvent) -> Option<Subject> {
+        match self.drawn_at(place, event) {
+            mark @ (None | Some(Subject::Link(..))) if event.pointer_type() != "mouse" => {
+                self.message_near(place).map(Subject::Message).or(mark)
+            }
+            mark => mark,
+        }
+    }
+
+    fn drawn_at(&self, place: Point, event: &PointerEvent) -> Option<Subject> {
         let (point, reach) = (self.viewport().in_picture(place), self.reach(event));
         self.stage.lab.with_painter(|painter| {
             let mark = mark_at(&painter.picture, point, reach).map(|mark| mark.subject);
-            // A click on the heading of a side must not heal the network.
-            let mut areas = painter.picture.sides.iter().map(|(_, area)| area.grown(-MOUSE_REACH));
-            let is_in_side = areas.any(|area| distance_to_rect(point, area) <= 0.0);
-            let mark = mark.filter(|subject| *subject != Subject::Partition || !is_in_side);
             mark.or_else(|| super::rings::offered_link_at(&self.stage, painter, point, reach))
         })?
+    }
+
+    /// Puts a node where it was dropped, and on the side that is there.
+    fn drop_node(&self, node: NodeId, centre: Point) {
+        let (stage, lab) = (&self.stage, &self.stage.lab);
+        let target = lab.with_painter(|it| sides::drop_target(it, node, centre)).flatten();
+        if target.is_some() && !stage.allowed.has("cut", None) {
+            return stage.send.emit(stage.allowed.refusal());
+        }
+        self.place_node(node, centre);
+        if let Some((companion, _)) = target {
+            let input = sides::move_to(lab, sides::current(lab), node, companion);
+            stage.send.emit(UserAction::Do(Command::Intervene(input)));
+        }
     }
 
     /// Puts the centre of a node at a point of the picture.
@@ -290,49 +315,6 @@ impl HandlingProps {
 }
 
 /// Whether the author of a story is choosing what a step points at. The editor takes that click.
-fn is_picking(event: &PointerEvent) -> bool {
+pub(super) fn is_picking(event: &Event) -> bool {
     closest(event, ".page:has(.pointing.picking)").is_some()
-}
-
-fn click(props: &HandlingProps, subject: Option<Subject>, event: &PointerEvent) {
-    if let Some(Subject::Message(id)) = subject
-        && props.stage.editable
-        && !event.shift_key()
-        && let Some(input) = props.stage.lab.read(|session| inboxes::delivery(session, id))
-    {
-        return props.stage.send.emit(UserAction::Do(Command::Intervene(input)));
-    }
-    let action = props.stage.lab.read(|session| match subject {
-        Some(Subject::Node(node) | Subject::InFigure(node)) => UserAction::ClickNode(node),
-        Some(Subject::Message(name)) if session.message_panel(&name).is_some() => {
-            UserAction::Select(Some(Selection::Message(name)))
-        }
-        // Of a message that has arrived or was lost, only its way is left.
-        Some(Subject::Message(name)) => select_link(name.from, name.to),
-        Some(Subject::Link(from, to)) => select_link(from, to),
-        Some(Subject::Partition) if props.stage.editable => {
-            UserAction::Do(Command::Intervene(Input::Heal))
-        }
-        Some(subject @ (Subject::Violation | Subject::Client(_))) => {
-            UserAction::Explain(event_of(session, subject))
-        }
-        _ => UserAction::Select(None),
-    });
-    props.stage.send.emit(action);
-}
-
-fn select_link(one: NodeId, other: NodeId) -> UserAction {
-    match one == other {
-        true => UserAction::ClickNode(one),
-        false => UserAction::Select(Some(Selection::Link(one.min(other), one.max(other)))),
-    }
-}
-
-/// The last event of a client, or that of the last violation.
-fn event_of(session: &Session, subject: Subject) -> Option<u32> {
-    let Subject::Client(id) = subject else {
-        return session.properties().into_iter().filter_map(|it| Some(it.broken?.event)).max();
-    };
-    let client = session.clients().into_iter().find(|client| client.id == id)?;
-    Some(if let RequestState::Answered(answer) = client.state { answer } else { client.request })
 }

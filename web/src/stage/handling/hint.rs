@@ -1,10 +1,11 @@
-//! The line below the toolbar that says how to use the active tool.
+//! The line that says how to use the active tool, below the toolbar or in its place.
 
 use super::{Handling, HandlingProps, sides, strokes};
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
 use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::stage::{Props, tools};
+use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
 impl Handling {
@@ -23,8 +24,16 @@ impl Handling {
 
     pub(super) fn view_hint(&self, stage: &Props) -> Html {
         let Some(tool) = stage.tool else { return Html::default() };
+        let done = html! {
+            <button type="button" class="icon-button tool-done"
+                aria-label={words::plain("page-tool-done")}
+                onclick={stage.send.reform(|_| UserAction::PickTool(None))}>
+                { icon(Icon::Close) }
+            </button>
+        };
         if tool != Tool::Cut {
-            return html! { <p class="tool-hint">{ words::plain(tools::hint(tool)) }</p> };
+            let hint = words::plain(tools::hint(tool));
+            return html! { <p class="tool-hint"><span>{ hint }</span>{ done }</p> };
         }
         let (props, picked) = (stage.clone(), self.picked.clone());
         let count = picked.len();
@@ -52,6 +61,7 @@ impl Handling {
                 <button type="button" class="text-button" onclick={list}>
                     { words::plain("page-choose-sides") }
                 </button>
+                { done }
                 <span class="visually-hidden" aria-live="polite">
                     { (count > 0).then(|| words::say("page-picked", &[("nodes", names.into())])) }
                 </span>

@@ -1,7 +1,7 @@
-//! The keys that zoom, pan, and move the node that has the focus.
+//! The keys of the menu, and those that zoom, pan, and move the node that has the focus.
 
 use super::zoom::ZOOM_STEP;
-use super::{HandlingProps, closest, lit_names};
+use super::{Handling, HandlingProps, closest, lit_names};
 use crate::actions::keyboard_shortcuts::is_for_run;
 use crate::actions::user_actions::UserAction;
 use crate::browser::browser_storage::shortcuts_enabled;
@@ -12,11 +12,36 @@ use web_sys::KeyboardEvent;
 const MOVE_PX: f32 = 16.0;
 const PAN_PX: f32 = 60.0;
 
-/// Carries a key out. The view follows when the picture is drawn.
-pub(super) fn handle(props: &HandlingProps, event: &KeyboardEvent) -> bool {
-    if event.ctrl_key() || event.meta_key() || !is_for_run(event) {
-        return false;
+impl Handling {
+    /// Carries a key out. Returns whether the view has changed.
+    pub(super) fn key(&mut self, props: &HandlingProps, event: &KeyboardEvent) -> bool {
+        self.menu.follows_keys = true;
+        if event.ctrl_key() || event.meta_key() || !is_for_run(event) {
+            return false;
+        }
+        let asks_for_menu = match (event.key().as_str(), event.shift_key()) {
+            ("ContextMenu", _) | ("F10", true) => true,
+            ("m" | "M", false) => shortcuts_enabled(),
+            _ => false,
+        };
+        if asks_for_menu {
+            if !self.open_menu_at(props, event) && props.stage.selection.is_some() {
+                event.prevent_default();
+                props.stage.send.emit(UserAction::Select(props.stage.selection));
+            }
+            self.menu.focus_first();
+        } else if self.menu.move_focus(event) {
+            event.prevent_default();
+            event.stop_propagation();
+        } else if move_or_zoom(props, event) {
+            event.prevent_default();
+        }
+        false
     }
+}
+
+/// Returns whether the key was used. The view follows when the picture is drawn.
+fn move_or_zoom(props: &HandlingProps, event: &KeyboardEvent) -> bool {
     let (key, node) = (event.key(), lit_names::node_of(event));
     let direction = match (key.as_str(), event.shift_key()) {
         ("ArrowLeft", true) => Some(Point::new(-1.0, 0.0)),
@@ -44,6 +69,5 @@ pub(super) fn handle(props: &HandlingProps, event: &KeyboardEvent) -> bool {
         ("0", ..) if shortcuts_enabled() => _ = props.zoom_by(0.0),
         _ => return false,
     }
-    event.prevent_default();
-    false
+    true
 }

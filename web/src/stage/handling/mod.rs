@@ -1,25 +1,33 @@
-//! Handling the stage: what pointers, the wheel and keys do there, the actions for the selection,
-//! the menu *View*, the inboxes, the tooltip, motion, and the picture as text.
+//! Handling the stage: what pointers, the wheel and keys do there, the menus, the answers,
+//! the inboxes, the tooltip, motion, and the picture as text.
 //!
 //! The first picture needs none of it, so it is a chunk. That is loaded soon after the page is
 //! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
 
-mod actions;
+mod aim;
+mod answer;
+mod clicks;
 mod gestures;
+mod heal_buttons;
 mod hint;
 mod inboxes;
 mod keys;
 mod lit_names;
 pub(crate) mod mark_meanings;
+mod menu;
 mod motion;
+mod offers;
 mod picture_text;
+mod placement;
 mod rings;
+mod same_arrangement;
 mod sides;
 mod strokes;
 mod tooltip;
 mod view_menu;
 mod zoom;
 
+use crate::actions::user_actions::UserAction;
 use crate::base::lab::{NodeId, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
@@ -28,19 +36,20 @@ use crate::browser::mount_page;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::highlights::Highlights;
 use crate::diagram::stroke_effect::StrokeEffect;
-use crate::diagram::svg_element::{move_html, toggle};
+use crate::diagram::svg_element::toggle;
 use crate::diagram::viewport::Viewport;
 use gestures::Press;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::render::AnimationFrame;
 use inboxes::Inboxes;
+use menu::{Choice, Menu};
 use motion::Motion;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Once;
 use tooltip::Tooltip;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, HtmlElement, UiEvent};
+use web_sys::{Element, EventTarget};
 use yew::prelude::*;
 
 /// What a pointer did longer ago than this is not carried out any more, in milliseconds.
@@ -52,8 +61,12 @@ pub(crate) struct HandlingChunk {
 }
 
 static HANDLING: HandlingChunk = HandlingChunk {
-    view: |props| {
+    view: |mut props| {
         add_styles_and_texts();
+        if props.stage.allowed.permits.is_some() {
+            let allowed = props.stage.allowed.clone();
+            props.stage.send = props.stage.send.reform(move |action| allowed.filter(action));
+        }
         html! { <Handling ..props /> }
     },
 };
@@ -66,6 +79,7 @@ fn add_styles_and_texts() {
         // Without its styles all is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("handling.css"));
         let _ = mount_page::add_styles(include_str!("controls.css"));
+        let _ = mount_page::add_styles(include_str!("menu.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/handling.txt")));
     });
 }
@@ -73,12 +87,14 @@ fn add_styles_and_texts() {
 /// What it is given.
 #[derive(Properties, PartialEq)]
 pub(super) struct HandlingProps {
+    /// Its `send` answers a change that the screen does not allow with the screen's hint.
     pub(super) stage: super::Props,
+    pub(super) send_unfiltered: Callback<UserAction>,
     /// The element around the diagram.
     pub(super) scene: NodeRef,
     pub(super) slots: super::Slots,
     /// What the pointer did before the chunk was loaded.
-    pub(super) early_events: Rc<RefCell<Vec<PointerEvent>>>,
+    pub(super) early_events: Rc<RefCell<Vec<Event>>>,
 }
 
 #[derive(Default)]
@@ -86,22 +102,20 @@ struct Handling {
     press: Option<Press>,
     /// What the stroke that is being drawn would do.
     stroke_effect: Option<StrokeEffect>,
-    /// Whether a click on a node would be the end of a drag.
+    /// Whether the next click is only the end of a gesture that has been carried out.
     ignores_click: bool,
     /// The node that the reader points at, on the stage or in a text.
     lit: Option<NodeId>,
     highlights: Option<Highlights>,
     tooltip: Tooltip,
-    actions: NodeRef,
-    /// Where the selection was when its actions were put beside it.
-    actions_beside: Option<Rect>,
+    menu: Menu,
+    aim: aim::Aim,
     /// The zoom that the buttons were drawn for.
     zoom: f32,
     /// The nodes that were clicked with the tool *Partition*, in order of their ids.
     picked: Vec<NodeId>,
-    /// The button on the partition, and its centre while it is shown.
-    heal_button: NodeRef,
-    heal_position: Option<Point>,
+    heal_buttons: heal_buttons::HealButtons,
+    arrangement: same_arrangement::SameArrangement,
     /// How many inboxes fit side by side.
     inbox_capacity: usize,
     motion: Rc<RefCell<Motion>>,
@@ -111,6 +125,11 @@ struct Handling {
 
 enum Msg {
     Event(Event),
+    /// A click has reached its target.
+    Clicked(Event),
+    /// A button of the menu is pressed.
+    Choose(Choice),
+    Rendered,
     /// The painter has drawn a picture.
     Drawn,
     /// A glide needs its next picture.
@@ -132,7 +151,27 @@ impl Component for Handling {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Event(event) => self.handle(ctx, &event),
-            Msg::Drawn => self.follow_picture(ctx),
+            Msg::Clicked(event) => {
+                self.menu.end_click(&ctx.props().stage, &event);
+                false
+            }
+            Msg::Choose(choice) => {
+                match choice {
+                    Choice::Send(actions) => ctx.props().carry_out(actions),
+                    Choice::Catch(node) => self.await_message(ctx.props(), node),
+                    Choice::More => self.menu.is_expanded ^= true,
+                }
+                true
+            }
+            Msg::Rendered => {
+                self.menu.place(ctx.props(), false);
+                self.follow_picture(ctx)
+            }
+            Msg::Drawn => {
+                self.menu.place(ctx.props(), true);
+                self.catch_awaited(ctx.props());
+                self.follow_picture(ctx)
+            }
             Msg::Frame => {
                 self.frame = None;
                 let lab = &ctx.props().stage.lab;
@@ -142,6 +181,7 @@ impl Component for Handling {
                 }
                 false
             }
+            Msg::Rested(_) if ctx.props().stage.menu.is_some() => false,
             Msg::Rested(place) => self.tooltip.show(ctx.props(), place),
             Msg::Zoom(factor) => ctx.props().zoom_by(factor),
         }
@@ -153,6 +193,10 @@ impl Component for Handling {
             != (old.escape_count, old.view_version.epoch)
         {
             self.end_press(ctx.props());
+            self.aim.awaited = None;
+        }
+        if let Some(subject) = old.menu.filter(|subject| stage.menu != Some(*subject)) {
+            self.menu.close(ctx.props(), subject);
         }
         if (stage.tool, stage.view_version.epoch) != (old.tool, old.view_version.epoch) {
             self.picked.clear();
@@ -167,14 +211,15 @@ impl Component for Handling {
         }
         if let Some(scene) = ctx.props().scene() {
             toggle(&scene, "zoomed", self.zoom > 1.0);
+            toggle(&scene, "finger-draws", ctx.props().finger_draws());
             toggle(&scene, "alone", ctx.props().is_alone());
         }
-        self.actions_beside = None;
-        ctx.link().send_message(Msg::Drawn);
+        ctx.link().send_message(Msg::Rendered);
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
         ctx.props().stage.lab.call_after_drawing(None);
+        ctx.props().stage.lab.set_pace(1.0);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -189,7 +234,7 @@ impl Component for Handling {
             let inboxes = html! {
                 <Inboxes lab={stage.lab.clone()} view_version={stage.view_version}
                     selection={stage.selection} capacity={self.inbox_capacity}
-                    send={stage.send.clone()} />
+                    send={ctx.props().send_unfiltered.clone()} />
             };
             controls = html! {
                 <>
@@ -199,13 +244,14 @@ impl Component for Handling {
                 </>
             };
         }
-        let can_heal = self.heal_position.is_some();
         html! {
             <>
-                { actions::view(stage, self.actions.clone()) }
-                { ctx.props().view_heal_button(self.heal_button.clone(), can_heal) }
+                { self.menu.view(ctx) }
+                <answer::Answer lab={stage.lab.clone()} answer={stage.answer.clone()} />
+                { self.heal_buttons.view(ctx.props()) }
                 { controls }
                 <p class="stroke-effect" hidden={effect.is_none()}>{ effect }</p>
+                <p class="key-hint" aria-hidden="true">{ words::plain("page-node-keys") }</p>
                 { self.tooltip.view() }
                 <picture_text::PictureText lab={stage.lab.clone()}
                     shown={(!stage.playing).then_some(stage.view_version)} />
@@ -228,12 +274,12 @@ impl Handling {
             "pointercancel",
             "pointerleave",
             "wheel",
-            "focusin",
+            "contextmenu",
         ];
         let window = gloo::utils::window();
         let targets: [(&EventTarget, &[&'static str]); 2] =
-            [(&stage, &on_stage), (&window, &["pointerover", "keydown", "click"])];
-        // Before the listeners of Yew, which must not see the click at the end of a drag.
+            [(&stage, &on_stage), (&window, &["pointerover", "keydown", "click", "focusin"])];
+        // Before the listeners of Yew, which must not see the click at the end of a gesture.
         let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
         for (target, names) in targets {
             for name in names {
@@ -243,9 +289,12 @@ impl Handling {
                     .push(EventListener::new_with_options(target, *name, options, forward));
             }
         }
+        let clicked = ctx.link().callback(Msg::Clicked);
+        let forward = move |event: &Event| clicked.emit(event.clone());
+        self.listeners.push(EventListener::new(&window, "click", forward));
         for event in props.early_events.take() {
             if now_ms() - event.time_stamp() < EARLY_EVENT_MS_MAX {
-                ctx.link().send_message(Msg::Event(event.unchecked_into()));
+                ctx.link().send_message(Msg::Event(event));
             }
         }
     }
@@ -255,22 +304,18 @@ impl Handling {
         let props = ctx.props();
         match event.type_().as_str() {
             "wheel" => props.wheel(event.unchecked_ref()) | self.tooltip.hide(),
-            "keydown" => event.dyn_ref().is_some_and(|event| keys::handle(props, event)),
-            "click" => {
-                // A key that presses a button is no click of a pointer.
-                let is_of_pointer = event.dyn_ref::<UiEvent>().is_some_and(|it| it.detail() > 0);
-                let ends_drag = std::mem::take(&mut self.ignores_click) && is_of_pointer;
-                let node = closest(event, ".node-button").and_then(|_| lit_names::node_of(event));
-                let is_taken = node.is_some_and(|node| ends_drag || self.pick(props, node));
-                if is_taken {
-                    event.stop_propagation();
-                }
-                is_taken
-            }
+            "keydown" => event.dyn_ref().is_some_and(|event| self.key(props, event)),
+            "click" => self.native_click(props, event),
+            // A finger that is held down asks for the tooltip instead.
+            "contextmenu" => self.press.is_none() && self.open_menu_at(props, event),
+            // On the stage, `hover` knows whether the node can be touched.
+            "pointerover" if closest(event, ".node-button").is_some() => false,
             "pointerover" => self.light(props, lit_names::node_of(event)),
             "focusin" => {
+                menu::hand_to_panel(&props.stage, event);
                 let is_by_key = closest(event, ":focus-visible").is_some();
                 let node = lit_names::node_of(event).filter(|_| is_by_key);
+                props.scene().inspect(|scene| toggle(scene, "by-keys", is_by_key));
                 node.into_iter().for_each(|node| props.bring_in_sight(node));
                 self.light(props, node)
             }
@@ -293,22 +338,15 @@ impl Handling {
     /// Rings and buttons go where the marks are now.
     fn follow_picture(&mut self, ctx: &Context<Self>) -> bool {
         let props = ctx.props();
+        self.arrangement.follow(props);
+        self.set_pace(props);
         self.draw_rings(props);
-        if let Some(frame) = self.actions.cast::<HtmlElement>() {
-            actions::move_beside_selection(&props.stage, &frame, &mut self.actions_beside);
-        }
         self.continue_glide(ctx);
-        let heal_position = props.heal_position();
-        if let Some((position, button)) = heal_position.zip(self.heal_button.cast())
-            && heal_position != self.heal_position
-        {
-            move_html(&button, position);
-        }
-        let shown = |it: &Self| (it.zoom.to_bits(), it.heal_position.is_some(), it.inbox_capacity);
+        let shown = |it: &Self| (it.zoom.to_bits(), it.inbox_capacity);
         let (before, viewport) = (shown(self), props.viewport());
-        (self.zoom, self.heal_position) = (viewport.zoom, heal_position);
+        self.zoom = viewport.zoom;
         self.inbox_capacity = (viewport.size.x / inboxes::COLUMN_WIDTH) as usize;
-        shown(self) != before
+        self.heal_buttons.follow(props) || shown(self) != before
     }
 }
 

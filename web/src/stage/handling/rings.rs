@@ -1,11 +1,11 @@
 //! The rings around what is selected or lit, and the preview of a stroke or a drag.
 
 use super::gestures::{Drag, Press};
-use super::strokes::id;
+use super::strokes::{id, ids};
 use super::{Handling, HandlingProps, sides};
 use crate::actions::user_actions::Selection;
 use crate::base::lab::{NodeId, Session};
-use crate::diagram::geometry::{Point, Rect, distance_to_line, distance_to_rect};
+use crate::diagram::geometry::{Point, Rect, distance_to_line};
 use crate::diagram::highlights::{line, ring};
 use crate::diagram::hit_test::{drawn_ways, extent, straight_way, way};
 use crate::diagram::link_state::is_linked;
@@ -13,7 +13,7 @@ use crate::diagram::painter::Painter;
 use crate::diagram::stroke_effect::StrokeEffect;
 use crate::diagram::svg_element::Description;
 use crate::stage::Props;
-use faultline_lab::picture::Subject;
+use faultline_lab::picture::{Subject, partition};
 
 /// With more nodes than these, a selected node offers its links only in the inspector.
 const OFFERED_NODES_MAX: usize = 40;
@@ -26,19 +26,20 @@ impl Handling {
             let (picture, outlines) = (&painter.picture, &painter.outlines);
             let offered = offered_links(&props.stage, painter).into_iter();
             let mut wanted: Vec<_> = offered.map(|(_, way)| line("offered-link", &way)).collect();
-            wanted.extend(props.stage.selection.and_then(|selection| match selection {
-                Selection::Link(a, b) => Some(line("selected", &way(picture, outlines, a, b))),
-                _ => Some(ring("selected", extent(picture, outlines, selection)?)),
-            }));
+            for (class, subject) in [("selected", props.stage.selection), ("lit", self.aim.subject)]
+            {
+                wanted.extend(subject.and_then(|subject| match subject {
+                    Selection::Link(a, b) => Some(line(class, &way(picture, outlines, a, b))),
+                    _ => Some(ring(class, extent(picture, outlines, subject)?)),
+                }));
+            }
             wanted
                 .extend(self.lit.and_then(|node| Some(ring("lit", *outlines.get(node.index())?))));
             wanted.extend(self.stroke_effect.iter().flat_map(|effect| preview(painter, effect)));
             wanted.extend(self.press.as_ref().and_then(Press::stroke).map(|it| line("stroke", it)));
             let picked = self.picked.iter().filter_map(|node| outlines.get(node.index()));
             wanted.extend(picked.map(|outline| ring("side side-1", *outline)));
-            if let Some(drag) = self.press.as_ref().and_then(Press::drag)
-                && props.stage.editable
-            {
+            if let Some(drag) = self.press.as_ref().and_then(Press::drag) {
                 wanted.extend(drag_preview(painter, drag));
             }
             wanted
@@ -49,15 +50,14 @@ impl Handling {
     }
 }
 
-/// The sides on which a node can be dropped, and its ghost once it has left its own.
+/// The ghost of a node that is dragged in a partition, and the side that it would join.
 fn drag_preview(painter: &Painter, drag: Drag) -> Vec<Description> {
-    let target = |(_, area): (NodeId, Rect)| {
-        let is_reached = drag.outside.is_some_and(|centre| distance_to_rect(centre, area) <= 0.0);
-        ring(if is_reached { "drop-target reached" } else { "drop-target" }, area.grown(-8.0))
+    let Some((centre, outline)) = drag.ghost.zip(painter.outlines.get(drag.node.index())) else {
+        return Vec::new();
     };
-    let held = drag.outside.zip(painter.outlines.get(drag.node.index()));
-    let ghost = held.map(|(centre, outline)| ring("ghost", Rect::around(centre, outline.size())));
-    sides::drop_targets(painter, drag.node).into_iter().map(target).chain(ghost).collect()
+    let target = sides::drop_target(painter, drag.node, centre);
+    let target = target.map(|(_, area)| line("drop-target", &area));
+    target.into_iter().chain([ring("ghost", Rect::around(centre, outline.size()))]).collect()
 }
 
 fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
@@ -72,7 +72,14 @@ fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
             links.iter().take(PREVIEWED_LINKS_MAX).map(cut).collect()
         }
         StrokeEffect::Partition(sides) => {
-            let sides = sides.iter().zip(SIDES.iter().cycle());
+            let nodes: Vec<_> = sides.iter().map(|side| ids(side)).collect();
+            let areas = partition::areas(picture, &nodes);
+            if !areas.is_empty() {
+                let areas = areas.iter().rev().zip(SIDES.iter().cycle());
+                return areas.map(|(area, class)| line(class, area)).collect();
+            }
+            // Lanes have no areas, so their nodes get rings.
+            let sides = sides.iter().rev().zip(SIDES.iter().cycle());
             let members = sides.flat_map(|(side, class)| side.iter().map(move |it| (*it, class)));
             members.filter_map(|(node, class)| Some(ring(class, *outlines.get(node)?))).collect()
         }
@@ -82,7 +89,7 @@ fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
 /// The links of the selected node that the picture leaves out, so that they can be selected too.
 fn offered_links(stage: &Props, painter: &Painter) -> Vec<(Subject, Vec<Point>)> {
     let (picture, outlines) = (&painter.picture, &painter.outlines);
-    let Some(Selection::Node(node)) = stage.selection else { return Vec::new() };
+    let Some(Selection::Node(node)) = stage.menu else { return Vec::new() };
     if !stage.editable || outlines.len() > OFFERED_NODES_MAX || picture.has_lanes {
         return Vec::new();
     }

@@ -8,4 +8,4 @@ pub use super::lost_inputs::{
 pub use super::presentation::{Presentation, adopt_shown_view, premise_choices, preview};
 pub use super::targets::{TargetDescription, Targets, point_at};
 pub use crate::scenario::story::pointer::{TARGETS_MAX, WORDS_CHARS_MAX};
-pub use crate::scenario::story::task_rules::{INPUT_KINDS, TaskRules};
+pub use crate::scenario::story::task_rules::{INPUT_KINDS, TaskRules, input_kind};

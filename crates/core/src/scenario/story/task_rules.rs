@@ -41,7 +41,7 @@ pub struct TaskRules {
 impl TaskRules {
     /// Whether the reader may intervene like this.
     pub(crate) fn allows<R>(&self, input: &Input<R>) -> bool {
-        let Some(kind) = kind_of(input) else { return false };
+        let Some(kind) = input_kind(input) else { return false };
         self.using.is_empty() || self.using.iter().any(|allowed| allowed == kind)
     }
 
@@ -82,7 +82,8 @@ impl TaskRules {
 }
 
 /// The kind by which a task allows an input; `None` if no task does.
-fn kind_of<R>(input: &Input<R>) -> Option<&'static str> {
+#[must_use]
+pub fn input_kind<R>(input: &Input<R>) -> Option<&'static str> {
     Some(match input.decode() {
         Intervention::Crash { .. } => "crash",
         Intervention::CrashSome { .. } => "crash-some",

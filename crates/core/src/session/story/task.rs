@@ -32,6 +32,8 @@ pub struct TaskView {
     pub text: String,
     /// How many interventions are left, if there is a limit.
     pub interventions_left: Option<usize>,
+    /// The kinds of input that the reader may use; all if it is empty.
+    pub using: Vec<String>,
     /// The earlier moment at which it starts, if it has one.
     pub start: Option<Time>,
     /// How it stands.
@@ -118,6 +120,7 @@ impl Session {
             step: task.step,
             text: shown(&task.exercise.text),
             interventions_left,
+            using: task.rules.using.clone(),
             start: task.rules.start_us,
             state,
             explanation,

@@ -1,0 +1,142 @@
+//! What the reader is aiming at. It is lit, and time slows down or stops so that a message can be
+//! caught.
+
+use super::gestures::Press;
+use super::{Handling, HandlingProps, clicks, closest, lit_names};
+use crate::actions::user_actions::{Selection, UserAction};
+use crate::base::lab::{MessageId, MessageState, NodeId, Session};
+use crate::base::words;
+use crate::browser::clock::now_ms;
+use crate::browser::page_url;
+use crate::diagram::geometry::Point;
+use crate::diagram::hit_test::distance;
+use crate::diagram::svg_element::toggle;
+use crate::stage::Props;
+use faultline_lab::picture::Subject;
+use web_sys::PointerEvent;
+
+/// Within this distance of a message, in pixels, a mouse slows it down and a finger catches it.
+const NEAR_PX: f32 = 32.0;
+/// The speed of the run then, as a share of the usual one.
+const SLOW_PACE: f64 = 0.1;
+/// A mouse that has not moved for this long is resting, and aims at no message.
+const AIMING_MS: f64 = 1_200.0;
+/// A message is caught after this share of its trip, when it is clear of its sender.
+const CAUGHT_AT: f32 = 0.35;
+
+#[derive(Default)]
+pub(super) struct Aim {
+    /// Where the mouse is in the scene, and when it got there.
+    pointer: Option<(Point, f64)>,
+    /// The link or the message that a click would hit.
+    pub(super) subject: Option<Selection>,
+    /// The node whose next message is to be caught.
+    pub(super) awaited: Option<NodeId>,
+}
+
+impl Aim {
+    pub(super) fn forget_pointer(&mut self) {
+        (self.pointer, self.subject) = (None, None);
+    }
+}
+
+impl Handling {
+    /// Lights what a click would hit, and changes the mouse pointer there.
+    pub(super) fn hover(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
+        if event.pointer_type() != "mouse" {
+            return;
+        }
+        let is_on_picture = closest(event, ".picture").is_some();
+        let node = lit_names::node_of(event);
+        let mark =
+            if is_on_picture { props.subject_at(place, event) } else { node.map(Subject::Node) };
+        let mark = mark.filter(|mark| clicks::is_touchable(&props.stage, *mark));
+        props.scene().iter().for_each(|scene| toggle(scene, "clickable", mark.is_some()));
+        let (node, subject) = match mark.and_then(|mark| clicks::subject_of(&props.stage, mark)) {
+            Some(Selection::Node(node)) => (Some(node), None),
+            subject => (None, subject),
+        };
+        // Some browsers also report a move when the picture changes under a resting mouse.
+        if self.aim.pointer.is_none_or(|(before, _)| before != place) {
+            self.aim.pointer = is_on_picture.then(|| (place, now_ms()));
+        }
+        if std::mem::replace(&mut self.aim.subject, subject) != subject {
+            self.draw_rings(props);
+        }
+        self.light(props, node);
+    }
+
+    /// Sets how fast the run goes in the next frame.
+    pub(super) fn set_pace(&mut self, props: &HandlingProps) {
+        let stage = &props.stage;
+        let aiming = self.aim.pointer.filter(|(_, since)| now_ms() - since < AIMING_MS);
+        let near = aiming.and_then(|(place, _)| props.message_near(place));
+        if stage.playing {
+            self.aim
+                .subject
+                .take_if(|it| matches!(it, Selection::Message(id) if near != Some(*id)));
+        }
+        let is_held = matches!(stage.menu, Some(Selection::Message(_)))
+            || matches!(self.press.as_ref().and_then(Press::clicked), Some(Subject::Message(_)));
+        stage.lab.set_pace(match near {
+            _ if is_held => 0.0,
+            Some(_) => SLOW_PACE,
+            None => 1.0,
+        });
+    }
+
+    /// Catches a message for a reader who cannot point at it: now, or as soon as there is one.
+    pub(super) fn await_message(&mut self, props: &HandlingProps, node: NodeId) {
+        self.aim.awaited = Some(node);
+        let name = [("node", props.stage.lab.names().of(node).into())];
+        props.stage.send.emit(UserAction::Say(words::say("page-answer-catching", &name)));
+    }
+
+    pub(super) fn catch_awaited(&mut self, props: &HandlingProps) {
+        let stage = &props.stage;
+        let Some(node) = self.aim.awaited.filter(|_| stage.menu.is_none()) else { return };
+        let (scene, playing) = stage.lab.read(|session| (session.scene(), session.playing()));
+        let glides = playing && !page_url::view_options().reduced_motion;
+        let caught = scene.messages.iter().find(|message| {
+            let is_ready = match message.fate {
+                MessageState::Flying => !glides || message.progress >= CAUGHT_AT,
+                MessageState::Held => true,
+                MessageState::Lost { .. } => false,
+            };
+            is_ready && message.name.to == node
+        });
+        if let Some(message) = caught {
+            self.aim.awaited = None;
+            stage.send.emit(UserAction::Select(Some(Selection::Message(message.name))));
+        }
+    }
+}
+
+impl HandlingProps {
+    /// The nearest moving message that the reader could act on, if it is near this place.
+    pub(super) fn message_near(&self, place: Point) -> Option<MessageId> {
+        let (stage, viewport) = (&self.stage, self.viewport());
+        if !can_catch(stage) || stage.tool.is_some() || stage.menu.is_some() {
+            return None;
+        }
+        let (point, mut reach) = (viewport.in_picture(place), NEAR_PX / viewport.scale());
+        let is_moving =
+            |session: &Session, id| session.playing() && session.sending_of(&id).is_some();
+        stage.lab.with_painter(|painter| {
+            let mut nearest = None;
+            for mark in &painter.picture.marks {
+                let Subject::Message(id) = mark.subject else { continue };
+                let gap = mark.shapes.iter().map(|it| distance(it, point)).fold(f32::MAX, f32::min);
+                if gap <= reach && stage.lab.read(|session| is_moving(session, id)) {
+                    (nearest, reach) = (Some(id), gap);
+                }
+            }
+            nearest
+        })?
+    }
+}
+
+/// Whether the screen allows anything that one would catch a message for.
+pub(super) fn can_catch(stage: &Props) -> bool {
+    ["drop", "delay", "deliver", "duplicate"].iter().any(|kind| stage.allowed.has(kind, None))
+}

@@ -1,0 +1,176 @@
+//! What a click, a tap or Enter means, on every screen. If its subject has one allowed action, it
+//! does that. If there are more it opens the menu, and if there is none a sentence says why.
+
+use super::{Handling, HandlingProps, closest, gestures, inboxes, lit_names, offers};
+use crate::actions::allowed::{Inspection, Offer};
+use crate::actions::user_actions::{Selection, Tool, UserAction};
+use crate::base::lab::{Command, Condition, Input, NodeId, RequestState, Session};
+use crate::base::words;
+use crate::concepts;
+use crate::stage::Props;
+use faultline_lab::picture::Subject;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, UiEvent};
+
+impl Handling {
+    /// The button of a node gets its clicks from the browser, because keys and screen readers press
+    /// it too. Clicks on other marks are found in `gestures`.
+    pub(super) fn native_click(&mut self, props: &HandlingProps, event: &Event) -> bool {
+        let is_of_pointer = event.dyn_ref::<UiEvent>().is_some_and(|it| it.detail() > 0);
+        self.menu.follows_keys = !is_of_pointer;
+        if std::mem::take(&mut self.ignores_click) && is_of_pointer {
+            // A menu may have opened under the finger.
+            closest(event, ".node-button, .actions").inspect(|_| event.stop_propagation());
+            return false;
+        }
+        self.menu.begin_click(&props.stage, event);
+        let node = clicked_node(event);
+        if node.is_some() {
+            self.click(props, node, false);
+        }
+        node.is_some()
+    }
+
+    /// Opens the menu of the node at an event, even where a click would act at once.
+    pub(super) fn open_menu_at(&mut self, props: &HandlingProps, event: &Event) -> bool {
+        let node = clicked_node(event);
+        let opens = node.is_some() && can_inspect(&props.stage);
+        if opens {
+            event.prevent_default();
+            self.click(props, node, true);
+        }
+        opens
+    }
+
+    /// Carries out a click on a mark, or on the background.
+    pub(super) fn click(&mut self, props: &HandlingProps, mark: Option<Subject>, wants_menu: bool) {
+        let stage = &props.stage;
+        self.aim.forget_pointer();
+        let actions = match (mark.and_then(|mark| subject_of(stage, mark)), stage.tool) {
+            (Some(subject), _) if wants_menu && can_inspect(stage) => {
+                vec![UserAction::Select(Some(subject))]
+            }
+            (Some(Selection::Node(node)), _) if self.pick(props, node) => Vec::new(),
+            (Some(Selection::Node(node)), Some(tool)) => with_tool(stage, tool, node),
+            (Some(subject), _) => on_subject(stage, subject),
+            (None, _) => vec![elsewhere(stage, mark)],
+        };
+        props.carry_out(actions);
+    }
+}
+
+impl HandlingProps {
+    /// Sends actions that the screen has allowed.
+    pub(super) fn carry_out(&self, actions: Vec<UserAction>) {
+        for action in actions {
+            match action {
+                // The page of a concept lets the reader choose what a request asks for.
+                UserAction::Do(Command::Intervene(Input::Request {
+                    node, request: None, ..
+                })) if concepts::send_request(node) => {}
+                action => self.send_unfiltered.emit(action),
+            }
+        }
+    }
+}
+
+/// The node on whose button an event happens, unless the editor of stories takes that event.
+fn clicked_node(event: &Event) -> Option<Subject> {
+    if gestures::is_picking(event) {
+        return None;
+    }
+    closest(event, ".node-button").and(lit_names::node_of(event)).map(Subject::Node)
+}
+
+/// The node, link or message that a mark belongs to.
+pub(super) fn subject_of(stage: &Props, mark: Subject) -> Option<Selection> {
+    let link = |a: NodeId, b: NodeId| {
+        if a == b { Selection::Node(a) } else { Selection::Link(a.min(b), a.max(b)) }
+    };
+    Some(match mark {
+        Subject::Node(node) | Subject::InFigure(node) => Selection::Node(node),
+        Subject::Message(id) if stage.lab.read(|session| session.sending_of(&id)).is_some() => {
+            Selection::Message(id)
+        }
+        // Of a message that has arrived or was lost, only its link is left.
+        Subject::Message(id) => link(id.from, id.to),
+        Subject::Link(from, to) => link(from, to),
+        _ => return None,
+    })
+}
+
+/// Whether a click on a mark gets more than a hint.
+pub(super) fn is_touchable(stage: &Props, mark: Subject) -> bool {
+    if can_inspect(stage) {
+        return mark != Subject::Partition;
+    }
+    let offers = subject_of(stage, mark).and_then(|subject| offers::of(stage, subject));
+    offers.is_some_and(|offers| !offers.usual.is_empty() || !offers.others.is_empty())
+}
+
+fn can_inspect(stage: &Props) -> bool {
+    stage.allowed.inspection > Inspection::Nothing
+}
+
+fn on_subject(stage: &Props, subject: Selection) -> Vec<UserAction> {
+    let allowed = &stage.allowed;
+    if stage.menu == Some(subject) {
+        return vec![UserAction::CloseMenu];
+    }
+    if let Selection::Message(id) = subject
+        && let Some(input) = stage.lab.read(|session| inboxes::delivery(session, id))
+        && let Some(delivery) = allowed.admit(Offer::new(String::new(), input), None)
+    {
+        return delivery.actions;
+    }
+    let menu = vec![UserAction::Select(Some(subject))];
+    if allowed.permits.is_none() || allowed.inspection == Inspection::Open {
+        return menu;
+    }
+    let offers = offers::of(stage, subject).unwrap_or_default();
+    let mut choices = offers.usual.into_iter().chain(offers.others).map(|offer| offer.actions);
+    match choices.next() {
+        Some(first) if choices.all(|other| other == first) => first,
+        None if !can_inspect(stage) => vec![allowed.refusal()],
+        // A menu without changes has the hint in their place.
+        _ => menu,
+    }
+}
+
+fn with_tool(stage: &Props, tool: Tool, node: NodeId) -> Vec<UserAction> {
+    let condition = stage.lab.read(|it| Some(it.scene().nodes.get(node.index())?.condition));
+    let input = match tool {
+        Tool::Crash if condition == Some(Condition::Down) => Input::Restart { node },
+        Tool::Crash => Input::Crash { node },
+        Tool::Request => Input::request(node, None),
+        Tool::Timeout => return vec![UserAction::TimeOut(node)],
+        Tool::Cut => return Vec::new(),
+    };
+    let offer = stage.allowed.admit(Offer::new(String::new(), input), Some(node));
+    offer.map_or_else(|| vec![stage.allowed.refusal()], |offer| offer.actions)
+}
+
+/// A click on anything that has no menu.
+fn elsewhere(stage: &Props, mark: Option<Subject>) -> UserAction {
+    match mark {
+        _ if stage.menu.is_some() => UserAction::CloseMenu,
+        _ if !can_inspect(stage) => stage.allowed.refusal(),
+        Some(Subject::Partition) if stage.allowed.has("heal", None) => {
+            UserAction::Say(words::plain("page-answer-wall"))
+        }
+        Some(Subject::Partition) => stage.allowed.refusal(),
+        Some(mark @ (Subject::Violation | Subject::Client(_))) => {
+            UserAction::Explain(stage.lab.read(|session| event_of(session, mark)))
+        }
+        _ => UserAction::Select(None),
+    }
+}
+
+/// The last event of a client, or that of the last violation.
+fn event_of(session: &Session, subject: Subject) -> Option<u32> {
+    let Subject::Client(id) = subject else {
+        return session.properties().into_iter().filter_map(|it| Some(it.broken?.event)).max();
+    };
+    let client = session.clients().into_iter().find(|client| client.id == id)?;
+    Some(if let RequestState::Answered(answer) = client.state { answer } else { client.request })
+}

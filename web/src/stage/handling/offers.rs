@@ -1,0 +1,123 @@
+//! The changes that a node, a link or a message offers.
+
+use super::sides;
+use crate::actions::allowed::Offer;
+use crate::actions::user_actions::Selection;
+use crate::base::lab::{Action, Input, MessageId, NodeId, Session};
+use crate::base::node_names::NodeNames;
+use crate::base::words;
+use crate::diagram::link_state::{LinkState, link_state};
+use crate::stage::Props;
+
+/// What the screen allows for one subject.
+#[derive(Default)]
+pub(super) struct Offers {
+    pub(super) title: String,
+    /// The changes that most readers want, and the rest.
+    pub(super) usual: Vec<Offer>,
+    pub(super) others: Vec<Offer>,
+    /// The event that *Why?* explains.
+    pub(super) event: Option<u32>,
+}
+
+/// `None` if the subject is not in the run at this moment.
+pub(super) fn of(stage: &Props, subject: Selection) -> Option<Offers> {
+    let (mut offers, node) = match subject {
+        Selection::Node(node) => (of_node(stage, node)?, Some(node)),
+        Selection::Message(id) => (stage.lab.read(|session| of_message(session, id))?, None),
+        Selection::Link(a, b) => (stage.lab.read(|session| of_link(session, a, b)), None),
+    };
+    for list in [&mut offers.usual, &mut offers.others] {
+        *list = list.drain(..).filter_map(|offer| stage.allowed.admit(offer, node)).collect();
+    }
+    Some(offers)
+}
+
+fn from_action(action: Action) -> Offer {
+    Offer::new(action.label, action.input)
+}
+
+fn of_node(stage: &Props, node: NodeId) -> Option<Offers> {
+    if stage.lab.read(Session::absent_nodes).contains(&node) {
+        return None;
+    }
+    let panel = stage.lab.read(|session| session.node_panel(node))?;
+    let mut offers = Offers { title: panel.title, event: panel.last_event, ..Offers::default() };
+    let mut is_running = true;
+    for offer in panel.actions.into_iter().map(from_action) {
+        match (&offer.input, &stage.node_offers) {
+            (Input::Restart { .. } | Input::Resume { .. }, _) => {
+                is_running = false;
+                offers.usual.insert(0, offer);
+            }
+            (Input::Request { .. }, Some(of_protocol)) => {
+                let mut requests = of_protocol.emit(node).into_iter();
+                offers.usual.extend(requests.next());
+                offers.others.extend(requests.chain([offer]));
+            }
+            (Input::Crash { .. } | Input::Request { .. }, _) => offers.usual.push(offer),
+            _ => offers.others.push(offer),
+        }
+    }
+    let mut moves = side_changes(stage, node).into_iter();
+    if is_running {
+        offers.usual.extend(moves.next());
+    }
+    offers.others.extend(moves);
+    Some(offers)
+}
+
+/// Cuts the node off unless it is alone already, or moves it to another side.
+fn side_changes(stage: &Props, node: NodeId) -> Vec<Offer> {
+    let mut offers: Vec<_> =
+        sides::actions(&stage.lab, node).into_iter().map(from_action).collect();
+    let mut groups = sides::current(&stage.lab);
+    if let Some(own) = groups.iter_mut().find(|side| side.len() > 1 && side.contains(&node)) {
+        own.retain(|member| *member != node);
+        groups.insert(0, vec![node]);
+        offers.insert(
+            0,
+            Offer::new(words::plain("page-node-cut-off"), sides::input(&stage.lab, groups)),
+        );
+    } else if let [only] = offers.as_mut_slice() {
+        only.label = words::plain("page-node-reconnect");
+    }
+    offers
+}
+
+fn of_message(session: &Session, id: MessageId) -> Option<Offers> {
+    let panel = session.message_panel(&id)?;
+    let is_usual = |offer: &Offer| matches!(offer.input, Input::Drop { .. } | Input::Delay { .. });
+    let (usual, others) = panel.actions.into_iter().map(from_action).partition(is_usual);
+    let mut offers = Offers { title: panel.title, usual, others, event: panel.sent_by };
+    // A click that was meant for a busy link often hits a message.
+    if id.from != id.to {
+        offers.others.append(&mut of_link(session, id.from, id.to).usual);
+    }
+    Some(offers)
+}
+
+fn of_link(session: &Session, a: NodeId, b: NodeId) -> Offers {
+    let names = NodeNames::of_run(session);
+    let label = |id: &str, from: NodeId, to: NodeId| {
+        words::say(id, &[("from", names.of(from).into()), ("to", names.of(to).into())])
+    };
+    let cut = |from: NodeId, to: NodeId, both: bool| {
+        let id = if both { "page-link-cut" } else { "page-link-cut-one" };
+        Offer::new(label(id, from, to), Input::CutLink { from, to, both })
+    };
+    let heal = |from: NodeId, to: NodeId, both: bool| {
+        let id = if both { "page-link-heal" } else { "page-link-heal-one" };
+        Offer::new(label(id, from, to), Input::HealLink { from, to, both })
+    };
+    let (usual, others) = match link_state(&session.scene(), a.index(), b.index()) {
+        LinkState::Open => (cut(a, b, true), vec![cut(a, b, false), cut(b, a, false)]),
+        LinkState::Cut => (heal(a, b, true), vec![heal(a, b, false), heal(b, a, false)]),
+        LinkState::ForwardOnly | LinkState::BackwardOnly => {
+            (heal(a, b, true), vec![cut(a, b, true)])
+        }
+        LinkState::Partitioned => (Offer::new(words::plain("page-hint-heal"), Input::Heal), vec![]),
+    };
+    let ends = [("one", names.of(a).into()), ("other", names.of(b).into())];
+    Offers { title: words::say("page-link", &ends), usual: vec![usual], others, event: None }
+}
