@@ -129,6 +129,53 @@ fn a_page_in_any_encoding_gains_only_the_tag_and_a_second_run_changes_nothing() 
 }
 
 #[test]
+fn the_tag_finds_its_place_in_any_head_and_a_page_stays_read_only() {
+    let folder = Folder::new("heads");
+    let heads = [
+        "|",
+        "<?xml version='1.0'?><!-- <head> --><!DOCTYPE html>|<p>",
+        "<HTML><HEAD><script>'</head>'</script>|</HEAD><BODY>",
+        "<head><noscript><style></style></noscript>|</head>",
+        "<title></title>|<base href=/other/><link>",
+        "<title></title>|<script defer src=//example.org/fault-line.classic.js></script>",
+    ];
+    let text = |head: &str, tag| format!("{}<pre class=faultline>raft 3", head.replace('|', tag));
+    for (index, head) in heads.iter().enumerate() {
+        folder.write(&format!("site/{index}.html"), text(head, ""));
+    }
+    let first = folder.0.join("site/0.html");
+    let permissions = || fs::metadata(&first).expect("it is there").permissions();
+    let mut wanted = permissions();
+    // Windows refuses to replace such a file.
+    wanted.set_readonly(cfg!(unix));
+    fs::set_permissions(&first, wanted.clone()).expect("it is ours");
+    folder.run("site", 0);
+    folder.run("site --site /lab", 0);
+    let tag = "<script defer charset=\"utf-8\" src=\"/lab/fault-line.classic.js\" \
+        data-faultline-figures=\"faultline/figures/\"></script>";
+    let files = folder.files("site");
+    for (index, head) in heads.iter().enumerate() {
+        assert_eq!(String::from_utf8_lossy(&files[&format!("site/{index}.html")]), text(head, tag));
+    }
+    assert_eq!(permissions(), wanted);
+}
+
+#[test]
+fn templates_and_a_hosted_manual_are_left_alone_and_missing_slides_are_pointed_out() {
+    let folder = Folder::new("others");
+    folder.write("hugo.toml", "");
+    folder.write("layouts/index.html", "<html>{{ .Content }}");
+    folder.write("site/lab/fault-line.classic.js", "");
+    folder.write("site/lab/manual/scripts.html", page("raft 3"));
+    folder.write("site/talk.html", "<section data-markdown=talk.md></section>");
+    let others = || ["layouts", "site/lab"].map(|name| folder.files(name));
+    let before = others();
+    assert!(folder.run(".", 2).contains("hugo.toml: this looks like the source of a site"));
+    assert!(folder.run("site --site /lab/", 0).contains("talk.html: warning: its slides, talk.md"));
+    assert_eq!(others(), before);
+}
+
+#[test]
 fn only_its_own_files_are_replaced_or_removed() {
     let folder = Folder::new("own");
     folder.write("site/faultline/notes.txt", "mine");

@@ -3,7 +3,7 @@
 use super::block::Block;
 use super::html::{self, Context, Found};
 use super::markdown;
-use super::tag::Head;
+use super::tag::{Head, SCRIPT};
 use crate::out::{CliError, print_to_stderr};
 use crate::po_files::flaw;
 use crate::progress::Progress;
@@ -17,6 +17,9 @@ use std::path::{Path, PathBuf};
 const PAGE_BYTES_MAX: usize = 256 << 20;
 const HTML: [&str; 2] = ["html", "htm"];
 const MARKDOWN: [&str; 6] = ["md", "markdown", "mdx", "mkd", "qmd", "rmd"];
+/// What only the source of a site has at its top. Its templates must not get the tag.
+const OF_SOURCES: &str = "_book _layouts _site .vitepress archetypes book.toml \
+    docusaurus.config.js docusaurus.config.ts hugo.toml hugo.yaml mkdocs.yml";
 
 const NOT_NAMED: &str = "a block has to begin with ```faultline, and the generator has to keep \
     that name. MkDocs needs an entry in custom_fences, and Hugo with guessSyntax a render hook: \
@@ -33,6 +36,9 @@ pub(super) struct Page {
 
 /// The pages of a built site, and the Markdown that its slides fetch.
 pub(super) fn read_site(root: &Path) -> Result<Vec<Page>, CliError> {
+    if let Some(sign) = OF_SOURCES.split(' ').map(|name| root.join(name)).find(|it| it.exists()) {
+        return Err(flaw(&sign, NOT_BUILT));
+    }
     let (html, markdown): (Vec<_>, Vec<_>) =
         list(root)?.into_iter().partition(|path| has_ending(path, &HTML));
     let pages = read_all(html, Some(root))?;
@@ -68,9 +74,13 @@ fn read_all(paths: Vec<PathBuf>, site: Option<&Path>) -> Result<Vec<Page>, CliEr
             format!("{}:{line}: warning: {cause}", path.display())
         }));
         for (url, language) in slides {
-            if let Some(path) = site.and_then(|root| linked_file(root, &path, &url)) {
+            let Some(root) = site else { break };
+            if let Some(path) = linked_file(root, &path, &url) {
                 let blocks = search(&path, language)?.0.blocks;
                 pages.push(Page { path, blocks, takes_tag: false });
+            } else {
+                let cause = format!("its slides, {url}, are not in the folder and are not checked");
+                warnings.push(format!("{}: warning: {cause}", path.display()));
             }
         }
         pages.push(Page { path, blocks, takes_tag });
@@ -134,7 +144,9 @@ fn list(root: &Path) -> Result<Vec<PathBuf>, CliError> {
             let entry = entry.map_err(unreadable)?;
             let (path, kind) = (entry.path(), entry.file_type().map_err(unreadable)?);
             let name = entry.file_name();
-            if name.as_encoded_bytes().starts_with(b".") || name == "node_modules" {
+            // The site may host a whole Faultline.
+            let is_manual = name == "manual" && folder.join(SCRIPT).exists();
+            if name.as_encoded_bytes().starts_with(b".") || name == "node_modules" || is_manual {
                 continue;
             }
             let is_page = has_ending(&path, &HTML) || has_ending(&path, &MARKDOWN);

@@ -13,7 +13,7 @@ use std::path::Path;
 
 /// The attribute that marks the tag as ours, and names the folder of the pictures.
 const MARK: &str = "data-faultline-figures";
-const SCRIPT: &str = "fault-line.classic.js";
+pub(super) const SCRIPT: &str = "fault-line.classic.js";
 /// What must not be in a URL inside an attribute.
 const ESCAPED: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>').add(b'&');
 
@@ -34,7 +34,7 @@ impl Head {
         let start = start.unwrap_or_default();
         let (units, unit_bytes) = narrowed(&page[start..], marked);
         let (mut is_whole_page, mut is_faultline, mut declared) = (false, false, None);
-        let (mut end, mut base, mut earlier) = (0, None, None);
+        let (mut end, mut before, mut earlier) = (0, None, None);
         let mut tokens = tokens(&units);
         while let Some(token) = tokens.next() {
             let tag = match token {
@@ -58,8 +58,10 @@ impl Head {
             };
             match &tag.name[..] {
                 // After it, the tag's URL would no longer be relative to the page.
-                b"base" => base = base.or(Some(tag.span.start)),
+                b"base" => before = before.or(Some(tag.span.start)),
                 b"script" if attribute(&tag, MARK).is_some() => earlier = Some(tag.span.start..end),
+                // The first tag defines the element, and the author's may name another host.
+                b"script" if loads_element(&tag) => before = before.or(Some(tag.span.start)),
                 b"meta" => {
                     declared = declared.or_else(|| declared_encoding(&tag));
                     let content = attribute(&tag, "content").unwrap_or_default();
@@ -68,7 +70,7 @@ impl Head {
                 _ => {}
             }
         }
-        let position = earlier.unwrap_or(base.unwrap_or(end)..base.unwrap_or(end));
+        let position = earlier.unwrap_or(before.unwrap_or(end)..before.unwrap_or(end));
         let guessed = || if str::from_utf8(page).is_ok() { UTF_8 } else { WINDOWS_1252 };
         Self {
             encoding: marked.or(declared).unwrap_or_else(guessed),
@@ -87,6 +89,10 @@ fn narrowed<'a>(page: &'a [u8], encoding: Option<&Encoding>) -> (Cow<'a, [u8]>, 
         _ => return (page.into(), 1),
     };
     (page.as_chunks().0.iter().map(|unit| u8::try_from(read(*unit)).unwrap_or(b'?')).collect(), 2)
+}
+
+fn loads_element(script: &StartTag<usize>) -> bool {
+    attribute(script, "src").is_some_and(|url| url.contains("fault-line."))
 }
 
 fn declared_encoding(meta: &StartTag<usize>) -> Option<&'static Encoding> {
