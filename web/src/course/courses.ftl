@@ -157,7 +157,7 @@ page-course-file-scorm = SCORM package
 page-course-file-scorm-about =
     A zip file for a learning platform that takes SCORM 1.2. The platform gets each student’s score.
 page-course-no-scorm =
-    The package could not be made: faultline.html did not arrive from this site. You may be offline.
+    The package could not be made: faultline.html did not arrive from this site. You may be offline, or the site does not include it.
 page-course-no-handout =
     The handout could not be made, because a story of the course could not be loaded.
 page-course-homework = As homework
