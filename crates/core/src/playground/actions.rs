@@ -2,11 +2,12 @@
 
 use super::circumstances::{INPUTS_READ_MAX, RunAt};
 use super::journal::JournalIcon;
-use super::wording::message;
+use super::wording::{list_text, message};
 use crate::base::panels_and_rows::{MarkLevel, TimelineMark};
 use crate::catalogue::words::{self, word};
 use crate::run::event_text::EventFormatter;
 use crate::run::input_sentences::{damage_text, percent};
+use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::internal::{Intervention, MessageAction, Setting};
@@ -130,7 +131,7 @@ impl RunAt<'_> {
             }
             Intervention::Restart { node } => (Repair, at("restarted", node)),
             Intervention::Resume { node } => (Repair, at("resumed", node)),
-            Intervention::Cut { groups } => (Cut, cut(groups)),
+            Intervention::Cut { groups } => (Cut, cut(self.play, groups)),
             Intervention::CutLink { .. } => (Cut, None),
             Intervention::Heal => (Repair, Some(Phrase::new("healed"))),
             Intervention::HealLink { .. } => (Repair, None),
@@ -167,6 +168,7 @@ impl RunAt<'_> {
         };
         let phrase = match (input, scheduled.after) {
             (_, Some(_)) => phrase,
+            (Intervention::Cut { groups }, None) if groups.len() > 2 => phrase,
             (Intervention::Cut { .. }, None) => phrase.map(|mut phrase| {
                 phrase.id = Some("see-cut");
                 phrase
@@ -177,14 +179,17 @@ impl RunAt<'_> {
     }
 }
 
-/// A partition of nodes into two sides, with the smaller side first.
-fn cut(groups: &[Vec<Party>]) -> Option<Phrase> {
+/// A partition of nodes. Of two sides, the smaller one comes first.
+fn cut(play: &ScenarioRun, groups: &[Vec<Party>]) -> Option<Phrase> {
     let list = |group: &[Party]| {
-        let names = group.iter().map(|party| match party {
-            Party::Node(node) => Some(Phrase::of(*node)),
+        let nodes = group.iter().map(|party| match party {
+            Party::Node(node) => Some(*node),
             Party::Client(_) => None,
         });
-        names.collect::<Option<Vec<_>>>().map(Phrase::list)
+        let mut nodes = nodes.collect::<Option<Vec<_>>>()?;
+        // A drawn partition may store its nodes out of order.
+        nodes.sort_unstable();
+        Some(Phrase::list(nodes.into_iter().map(Phrase::of)))
     };
     let (phrase, nodes) = match groups {
         [only] => (Phrase::new("cut-off"), only),
@@ -192,7 +197,12 @@ fn cut(groups: &[Vec<Party>]) -> Option<Phrase> {
             let (nodes, others) = if other.len() < one.len() { (other, one) } else { (one, other) };
             (Phrase::new("separated").with_phrase("others", list(others)?), nodes)
         }
-        _ => return None,
+        _ => {
+            let sides = groups.iter().map(|group| Some(list_text(play, list(group)?)));
+            let sides = Phrase::text(sides.collect::<Option<Vec<_>>>()?.join("; "));
+            let phrase = Phrase::new("see-parts").with("count", groups.len() as u64);
+            return Some(phrase.with_phrase("sides", sides));
+        }
     };
     Some(phrase.with_phrase("nodes", list(nodes)?))
 }

@@ -43,6 +43,7 @@ you-damaged = You damaged { $node }: { $change }.
 you-cut-off = You cut { $nodes } off from the others.
 # A partition that is part of the scenario.
 you-see-cut = The network splits, and cuts { $nodes } off.
+you-see-parts = The network now has { $count } parts: { $sides }.
 you-separated = You cut { $nodes } off from { $others }.
 you-healed = You healed the network.
 you-set-loss = You set the message loss to { $percent } %.

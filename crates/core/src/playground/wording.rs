@@ -35,6 +35,11 @@ pub(super) fn message(play: &ScenarioRun, id: &str, phrase: &Phrase) -> Option<S
         .or_else(|| words::say_from(&COMMON, id, &arguments))
 }
 
+/// A list as a sentence has it, so a long one is shortened or counted.
+pub(super) fn list_text(play: &ScenarioRun, list: Phrase) -> String {
+    argument(play, &Argument::Phrase(list)).shown().to_owned()
+}
+
 fn argument(play: &ScenarioRun, given: &Argument) -> TextArgument {
     let protocol = play.protocol.about.id;
     match given {

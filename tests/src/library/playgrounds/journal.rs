@@ -318,6 +318,14 @@ fn a_journal_speaks_of_the_people_in_the_picture() {
 }
 
 #[test]
+fn large_sides_are_counted_and_small_ones_are_named_in_order() {
+    let [middle, large] = [2..12, 12..30].map(|ids| ids.map(NodeId).collect());
+    let mut reader = Reader::of("rumour");
+    reader.wait(50).act(Input::cut(&[vec![NodeId(1), N1], middle, large])).wait(10);
+    reader.line("3 parts: n1 and n2; 10 nodes; 18 nodes.");
+}
+
+#[test]
 fn the_client_of_a_replaced_leader_is_not_left_waiting_without_a_word() {
     for (protocol, id) in
         [("multipaxos", "client-is-forgotten"), ("primarybackup", "write-is-in-doubt")]
