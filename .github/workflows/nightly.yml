@@ -38,7 +38,7 @@ jobs:
         if: matrix.part == 'tests'
         run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - if: matrix.part == 'generators'
-        run: sudo apt-get update && sudo apt-get install --yes hugo jekyll
+        run: sudo apt-get update && sudo apt-get install --yes hugo jekyll poppler-utils
       - run: cargo xtask nightly ${{ matrix.part }}
 
   other-systems:

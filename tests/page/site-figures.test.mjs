@@ -93,6 +93,20 @@ test("a figure fits its slide, and gets the clicker's keys before the deck", asy
   await step(page, captionsOf(MARKUP)[0]).waitFor();
 });
 
+slowTest("on a phone, a slide of Quarto shows all of its figure, and no box of code", async (t) => {
+  const { page, figures: [figure] } = await open(t, `<div class="reveal"><div class="slides">
+    <div class="scroll-page" style="--slide-scale: 0.3; --slide-height: 700px">
+    <section class="present" style="position: fixed; inset: 50%; width: 1050px;
+      height: var(--slide-height); transform: translate(-50%, -50%) scale(0.3)">
+    <div class="code-copy-outer-scaffold"><div class="sourceCode">${fenced(PAXOS)}</div>
+    <button>Copy</button></div></section></div></div></div>`,
+  { viewport: { width: 390, height: 700 } });
+  await page.locator("fault-line[style*=zoom]").waitFor();
+  const { y, height } = await button(figure, "Next").boundingBox();
+  assert.ok(height > 30 && y + height < 700, `${y} ${height}`);
+  assert.equal(await button(page, "Copy").count(), 0);
+});
+
 slowTest("a question waits for the live figure, in the language of its page", async (t) => {
   const script = "raft A B C\n> Uno.\nA times out\nask ¿Quién?\n  - Ana if A is leader\n  - Nadie" +
     "\nwrite x=1 at A\n> Fin.";

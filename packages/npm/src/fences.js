@@ -12,6 +12,8 @@ import { SCRIPT_TYPE } from "./children.js";
 const NAMED = `[class~=language-faultline i], .highlight-faultline,
   :is(pre, marp-pre, code):is(.faultline, [data-language=faultline])`;
 const PRE = "pre, marp-pre";
+/** The boxes that highlighters, Pandoc and Quarto put around one block. */
+const BOX = ".highlight, .sourceCode, .code-copy-outer-scaffold";
 /** A line that makes a step. A script without one has no *Next* to wait for. */
 const STEP_LINE = /^[ \t]*(>|ask\b|task\b)/im;
 const FIGURE = "fault-line[data-fence]";
@@ -52,9 +54,9 @@ function fencedBlocks() {
     // Line numbers may have a `pre` of their own, before that of the code.
     const pre = named.closest(PRE) ?? [...named.querySelectorAll(PRE)].at(-1);
     if (!pre || named.parentElement?.closest(`${NAMED}, fault-line, [contenteditable]`)) continue;
-    const block = named.contains(pre) ? named : pre;
-    const wrapper = block.parentElement?.matches(".highlight") ? block.parentElement : block;
-    blocks.set(wrapper, textOfCode(pre.querySelector("code") ?? pre).trimEnd());
+    let block = named.contains(pre) ? named : pre;
+    while (block.parentElement?.matches(BOX)) block = block.parentElement;
+    blocks.set(block, textOfCode(pre.querySelector("code") ?? pre).trimEnd());
   }
   return blocks;
 }

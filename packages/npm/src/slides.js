@@ -37,6 +37,8 @@ function fitToSlide(element) {
   const scale = Number(style.getPropertyValue("--slide-scale"));
   const isShrunk = slide.closest(".scroll-page") && scale < 0.5 && innerHeight > innerWidth;
   element.style.zoom = isShrunk ? String(1 / scale) : "";
+  // A slide of a fixed height would begin in the middle of the screen.
+  slide.style.setProperty("--slide-height", isShrunk ? "auto" : "");
   if (isShrunk) return element.style.setProperty("--faultline-fit", "70svh");
   const declared = Number(style.getPropertyValue("--slide-height").replace("px", ""));
   const whole = declared || (deck ?? slide).clientHeight;
@@ -139,6 +141,8 @@ export function joinSlide(element, figure, signal) {
     if (element.closest(".reveal.ready")) dispatchEvent(new Event("resize"));
   }));
   for (const part of [element, slide]) sizes.observe(part);
+  // Marp reports no sizes for slides that have not been shown.
+  addEventListener("beforeprint", () => fitToSlide(element), { signal });
   const classes = new MutationObserver(figure.onShownOrLeft);
   for (const part of [slide, slide.parentElement?.closest("section, svg")]) {
     if (part) classes.observe(part, { attributeFilter: ["class"] });

@@ -41,7 +41,10 @@ export const VIEWER_STYLES = `:host { position: relative }
     .controls { gap: 6px; padding: 4px 10px 8px calc(18px + max(40px, var(--control))) }
     .controls button { padding: 0 } button span { display: none } }`;
 
-/** On paper the strip takes the place of everything else. On a slide it has to fit one page. */
+/**
+ * On paper the strip takes the place of everything else. On a slide its size is contained, or the
+ * browser would move rows to a next page that the deck cuts off.
+ */
 export const STRIP_STYLES = `.strip { display: none }
   .answer { padding: 0 0.5em; border: 1px dashed #7a88b2; border-radius: 6px; font-size: 0.875em }
   @media print {
@@ -53,7 +56,9 @@ export const STRIP_STYLES = `.strip { display: none }
     figure img { display: block; box-sizing: border-box; width: 100%; height: auto;
       max-height: 9cm; border: 1px solid #dde1ee; border-radius: 8px; object-fit: contain }
     figcaption { display: flex; gap: 0.4em; padding: 4px } b { flex: none }
-    :host([data-on-slide]) .strip { max-height: var(--faultline-fitted);
+    :host([data-on-slide]) .strip { contain: size; height: var(--faultline-fitted, 420px);
+      box-sizing: border-box; padding: 8px; border-radius: 12px;
+      font-size: max(8pt, 14pt - var(--slide-columns) * 1pt);
       grid-auto-rows: minmax(0, 1fr); grid-template-columns: repeat(var(--slide-columns), 1fr) }
-    :host([data-on-slide]) figure { display: flex; flex-direction: column }
+    :host([data-on-slide]) figure { display: flex; flex-direction: column; justify-content: center }
     :host([data-on-slide]) img { flex: 0 1 auto; min-height: 0; max-height: none } }`;

@@ -32,8 +32,8 @@ async function openNotes(t, folder) {
   return visit(t, `${await servePlainly(t, folder)}notes/`, options);
 }
 
-async function readLecture({ page, pageErrors }) {
-  await page.locator(".steps ~ .strip").nth(1).waitFor({ state: "attached" });
+async function readLecture(t, { page, pageErrors }) {
+  await assertPrintsLecture(t, page);
   assert.deepEqual(await printedCaptions(page), LECTURE.flatMap(captionsOf));
   for (const [index, script] of LECTURE.entries()) {
     const figure = page.locator("fault-line").nth(index);
@@ -61,20 +61,29 @@ async function present(page, shown, scripts) {
   }
 }
 
+/** Only a real PDF shows what the end of a page cuts off. */
+async function assertPrintsLecture(t, page) {
+  await page.locator(".steps ~ .strip").nth(1).waitFor({ state: "attached" });
+  const folder = emptyFolder(t);
+  await page.pdf({ path: join(folder, "all.pdf"), preferCSSPageSize: true });
+  const text = run(folder, "pdftotext", ["-raw", "all.pdf", "-"]).replace(/\s+/g, " ");
+  assert.deepEqual(LECTURE.flatMap(captionsOf).filter((caption) => !text.includes(caption)), []);
+}
+
 for (const name of ["hugo", "jekyll"]) {
   test(`${name} gives a lecture that is printed and read`, async (t) =>
-    readLecture(await openExample(t, name)));
+    readLecture(t, await openExample(t, name)));
 }
 
 test("Hugo with guessSyntax works with the manual's render hook", async (t) => {
   const [, file, hook] = read("docs/embedding.md").match(/`(layouts\/.*?)`.*?`(.*?)`/);
   const settings = "[markup.highlight]\nlineNos = true\nguessSyntax = true\n";
-  await readLecture(await openExample(t, "hugo", { "hugo.toml": settings, [file]: hook }));
+  await readLecture(t, await openExample(t, "hugo", { "hugo.toml": settings, [file]: hook }));
 });
 
 test("MkDocs Material gives a lecture that follows its switch for the theme", async (t) => {
   const { page, pageErrors } = await openExample(t, "mkdocs");
-  await readLecture({ page, pageErrors });
+  await readLecture(t, { page, pageErrors });
   await page.getByTitle("Switch to light mode").click();
   await liveFrame(page.locator("fault-line").last()).locator("html[data-theme=light]").waitFor();
 });
@@ -84,7 +93,7 @@ test("VitePress keeps its text, changes pages in place, and shows one tab", asyn
   const { page, pageErrors } = await openExample(t, "vitepress",
     { "index.md": "\n[Next week](week/2.md)\n", "week/2.md": `::: code-group\n\n${tabs}:::\n` });
   await page.waitForFunction(() => document.querySelector("#app").__vue_app__);
-  await readLecture({ page, pageErrors });
+  await readLecture(t, { page, pageErrors });
   await page.getByRole("link", { name: "Next week" }).click();
   for (const name of ["One", "Two"]) {
     await page.locator("label", { hasText: name }).click();
@@ -109,6 +118,11 @@ test("in reveal.js a clicker goes through figures and slides, with line numbers 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.waitForFunction(() => document.querySelector(".scroll-page fault-line")?.shadowRoot
     .querySelector(".next")?.getBoundingClientRect().height > 30);
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(new URL("?print-pdf", page.url()).href);
+  await page.locator(".pdf-page").first().waitFor();
+  await assertPrintsLecture(t, page);
 });
 
 test("in Marp a clicker goes through figures and slides", async (t) => {
@@ -117,5 +131,7 @@ test("in Marp a clicker goes through figures and slides", async (t) => {
   writeFileSync(join(folder, "talk.md"), `# A talk\n\n${slides.join("")}`);
   run(folder, "sh", ["-ec", `npm install --prefix . --ignore-scripts @marp-team/marp-cli@4.1.2
     npx marp --no-stdin talk.md -o notes/index.html && faultline figures notes`], venv);
-  await present((await openNotes(t, folder)).page, ".bespoke-marp-active", LECTURE);
+  const { page } = await openNotes(t, folder);
+  await assertPrintsLecture(t, page);
+  await present(page, ".bespoke-marp-active", LECTURE);
 });
