@@ -80,7 +80,8 @@ for (const viewport of [WIDE, ...atNight(PHONE)]) {
 
 slowTest("all buttons on a phone are large enough for a finger", async (t) => {
   const user = await open(t, { viewport: SMALL, hasTouch: true });
-  await user.actOnNode(await user.leader(), "Pause");
+  await user.node(await user.leader()).tap();
+  await user.page.locator(".actions").getByRole("button", { name: "More" }).tap();
   const sizes = (buttons) => buttons.map((button) => {
     const { width, height } = button.getBoundingClientRect();
     return [button.getAttribute("aria-label") ?? button.textContent, width, height];

@@ -4,7 +4,7 @@
 // RANDOM_CLICKS_SEED makes other gestures, and RANDOM_CLICKS_ROUNDS more of them.
 
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
+import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { NIGHTLY, atNight, servePage } from "./harness.mjs";
@@ -201,15 +201,15 @@ async function check(hand, gesture) {
 }
 
 /** The scene that the tab *Playground* opens, for each protocol. */
-async function playgrounds() {
-  const paths = await readdir(new URL("../../crates/protocols/src/", import.meta.url),
-    { recursive: true });
+function playgrounds() {
+  const paths = readdirSync(new URL("../../crates/protocols/src/", import.meta.url),
+    { recursive: true, encoding: "utf8" });
   return new Map(["playground", "sandbox", "blank"].flatMap((scene) => paths
     .filter((path) => path.endsWith(`/presentation/${scene}.toml`))
     .map((path) => [path.split("/")[0], scene])));
 }
 
-for (const [protocol, scene] of await playgrounds()) {
+for (const [protocol, scene] of playgrounds()) {
   for (const profile of FEATURED.includes(protocol) ? [{}, ...atNight(PHONE)] : atNight({})) {
     const isPhone = profile === PHONE;
     const where = `${protocol}${isPhone ? " on a phone" : ""}, seed ${SEED}`;
