@@ -18,7 +18,7 @@ export const TOPICS = {
   "limits.html": "how many nodes, maximum size",
   "limits.html#security": "privacy, personal data, student data",
   "page.html#time": "go back in time, pause a run, slow down",
-  "page.html#tools": "crash a node, partition the network, drop a message",
+  "page.html#changing-a-run": "crash a node, partition the network, drop a message",
   "page.html#panels": "change the settings, number of servers, number of nodes",
   "python.html#sweeps": "run many seeds, plot results",
   "scenarios.html#network": "message loss, network latency, message delay",
