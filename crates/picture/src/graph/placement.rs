@@ -268,7 +268,8 @@ impl Placement {
                 let distance = f32::midpoint(diameter, font) + 6.5;
                 let first = outline.centre() + Point::new(0.0, distance * outwards);
                 let (step, count) = (DiscLines::pitch(font) * outwards, lines.into());
-                let spare = self.free_width(node).clamp(0.0, 3.0 * font);
+                // `clamp` would bring the formatting of floats into the first load of the page.
+                let spare = self.free_width(node).max(0.0).min(3.0 * font);
                 Frame::Disc(outline, Some(DiscLines { first, step, count, width, spare, font }))
             }
         }
