@@ -142,6 +142,28 @@ slowTest("the size of gossip leads from a newcomer to a swarm", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
+slowTest("a swarm has the sliders of the graph in their places, Tell, and rounds", async (t) => {
+  const { user, page, slider, shows, slide, explanation } = await open(t, "rumour");
+  const names = ["Nodes", "Fan-out", "Patience (k)", "Loss"];
+  const places = () => Promise.all(names.map((name) => slider(name).boundingBox()));
+  const before = await places();
+  await slider("Nodes").fill("12");
+  await page.locator(".swarm-rounds").waitFor();
+  assert.deepEqual(await places(), before);
+  await slide("Fan-out", "3");
+  await explanation.getByText("3 random partners").waitFor();
+  await user.press("Undo");
+  await shows("fanout", "1");
+  await user.button("Tell").waitFor();
+  await user.press("All settings");
+  await page.locator("[data-control=nodes] input").fill("3");
+  await user.node("n30").waitFor();
+  await page.getByRole("switch", { name: "never lose interest" }).click();
+  await page.locator(".playground .caution").waitFor();
+  assert.deepEqual(await page.locator("[data-control=nodes] input").boundingBox(), before[0]);
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("Play ends going step by step, but a proposal does not", async (t) => {
   const { user, page } = await open(t, "paxos");
   await user.press("Step by step");

@@ -6,3 +6,4 @@ mod spread;
 mod swarm_equals_world;
 mod swarm_session;
 mod partitions;
+mod playground;

@@ -114,3 +114,12 @@ fn exactly_the_published_ranges_are_accepted() {
         }
     }
 }
+
+#[test]
+fn the_round_of_the_last_node_is_the_median_of_all_runs() {
+    let finding = answer(gossip(250, 1, 0, Direction::Push));
+    let mut lasts: Vec<_> = finding.curves.iter().map(|curve| curve.len() - 1).collect();
+    lasts.sort_unstable();
+    let median = format!("by round {}.", lasts[lasts.len() / 2]);
+    assert!(finding.details.concat().ends_with(&median), "{:?}", finding.details);
+}

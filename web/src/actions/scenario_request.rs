@@ -118,6 +118,11 @@ impl ScenarioRequest {
     pub(crate) fn is_file(&self) -> bool {
         matches!(self.source, Source::File(_))
     }
+
+    /// Whether a control of the playground has asked for it, so that the settings stay open.
+    pub(crate) fn continues_playground(&self) -> bool {
+        !self.undo_links.is_empty()
+    }
 }
 
 /// The part of a clean fragment that names the run, and what follows `ask=`.

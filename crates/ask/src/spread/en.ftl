@@ -11,7 +11,7 @@ ask-spread-cost = { $count ->
     [one] That costs 1 message.
    *[other] That costs { $count } messages, or { $each } per node.
     }
-ask-spread-last = The last node hears it in round { $round }.
+ask-spread-last = In most runs, every node has heard it by round { $round }.
 ask-spread-range = This is the median of { $runs } runs, which needed { $min } to { $max } rounds to reach 99 %.
 ask-spread-equal = { $runs ->
     [one] Only 1 run has ended so far.

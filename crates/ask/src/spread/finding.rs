@@ -90,6 +90,9 @@ impl Finding {
             Some(rounds) => text!("ask-spread-predicted", rounds = rounds),
             None => text!("ask-spread-predicted-more", rounds = GOSSIP_ROUNDS_MAX),
         });
+        if let Some(last) = median_until_all(trials).filter(|last| Some(*last) > finding.rounds) {
+            finding.details.push(text!("ask-spread-last", round = last));
+        }
         finding
     }
 
@@ -109,10 +112,16 @@ impl Finding {
         );
         let each = with_decimal_mark(rounded(messages as f64 / nodes));
         self.details.push(text!("ask-spread-cost", count = group_digits(messages), each = each));
-        if let Some(last) = rounds_until(&median.shares, 1.0).filter(|last| *last > rounds) {
-            self.details.push(text!("ask-spread-last", round = last));
-        }
     }
+}
+
+/// The median of the rounds until all sites know. The last site is a matter of luck, so the run
+/// that is the median for 99 % can be far from it.
+fn median_until_all(trials: &[Trial]) -> Option<usize> {
+    let lasts: Vec<_> = trials.iter().filter_map(|it| rounds_until(&it.shares, 1.0)).collect();
+    let is_enough =
+        |round: &usize| lasts.iter().filter(|it| *it <= round).count() > trials.len() / 2;
+    lasts.iter().copied().filter(is_enough).min()
 }
 
 fn range_of(trials: &[Trial]) -> String {

@@ -192,16 +192,23 @@ pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
     Some(control)
 }
 
-/// The playground's other controls that set a knob, with the values of this scenario. They serve a
-/// swarm, which has no session to ask.
+/// The playground's other controls, for knobs and the network, with the values of this scenario.
+/// They serve a swarm, which has no session to ask.
 #[must_use]
 pub fn knob_controls(scenario: &Scenario) -> Vec<ControlRow> {
     let Ok(session) = start_of(scenario).and_then(Session::open) else { return Vec::new() };
     let mut controls = session.controls();
-    controls.retain(|it| !it.is_size() && it.row.setting == Setting::Knob(it.id));
-    for control in &mut controls {
-        control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
-    }
+    controls.retain_mut(|control| {
+        let value = match control.row.setting {
+            Setting::Knob(id) if !control.is_size() => {
+                scenario.config.get(id).copied().unwrap_or(control.row.default)
+            }
+            Setting::Network(scope, setting) => scenario.network.value(scope, setting),
+            _ => return false,
+        };
+        control.show(value);
+        true
+    });
     controls
 }
 
@@ -227,7 +234,7 @@ pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
         (start.time, start.slice_us) = (Some(TimeModel::EventDriven), Some(SWARM_SLICE));
         start.config.remove(SPARES);
         start.inputs.retain(|input| check_inputs(std::slice::from_ref(input)).is_ok());
-        // A swarm has no buttons, so it cannot wait for the reader's first request.
+        // In a figure a swarm has no buttons, so it cannot wait for the reader's first request.
         if !start.inputs.iter().any(|it| matches!(it.input, Input::Request { .. })) {
             let input = Input::request(NodeId(0), None);
             start.inputs.insert(0, ScheduledInput { at: Time::ZERO, after: None, input });

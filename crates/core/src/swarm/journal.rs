@@ -10,6 +10,8 @@ use serde_json::Value;
 
 /// How many of the latest inputs the journal has.
 const LINES_MAX: usize = 50;
+/// The shape of the role in which a node passes the news on.
+pub(super) const ACTIVE: RoleShape = RoleShape::Filled;
 
 /// An input as a line of the journal.
 #[derive(Clone, PartialEq, Debug)]
@@ -40,10 +42,7 @@ impl SwarmSession {
     /// What the counts of these [`SwarmSession::sides`] mean: a headline, and the reason.
     #[must_use]
     pub fn explanation(&self, sides: &[SwarmSide]) -> [String; 2] {
-        let roles = self.role_counts();
-        let waiting = roles[0].count;
-        let active = roles.iter().filter(|role| role.shape == Some(RoleShape::Filled));
-        let active: u32 = active.map(|role| role.count).sum();
+        let [waiting, active] = self.waiting_and_active();
         let cut_off: u32 = sides.iter().filter(|it| it.reached == 0).map(|it| it.count).sum();
         let id = match () {
             () if cut_off == self.count() => "unreached",
@@ -56,8 +55,29 @@ impl SwarmSession {
         };
         let arguments = [("waiting", waiting), ("all", self.count()), ("cut-off", cut_off)]
             .map(|(name, number)| (name, group_digits(number.into()).into()));
-        ["", "-reason"]
-            .map(|part| say(&[self.protocol(), "-swarm-", id, part].concat(), &arguments))
+        let [headline, reason] = ["", "-reason"]
+            .map(|part| say(&[self.protocol(), "-swarm-", id, part].concat(), &arguments));
+        let last = self.slice_of_last_news().filter(|_| self.has_spread());
+        let Some(round) = last.and_then(|slice| self.round_at(slice)) else {
+            return [headline, reason];
+        };
+        let rounds =
+            say(&[self.protocol(), "-swarm-last-news"].concat(), &[("round", round.into())]);
+        [headline, [rounds, reason].join(" ")]
+    }
+
+    /// Whether the news has begun to spread, and will reach no further node.
+    pub(super) fn has_spread(&self) -> bool {
+        let [waiting, active] = self.waiting_and_active();
+        let running: u32 = self.counts().roles.iter().sum();
+        waiting < running && (waiting == 0 || active == 0)
+    }
+
+    /// How many running nodes lack the news, and how many pass it on.
+    fn waiting_and_active(&self) -> [u32; 2] {
+        let roles = self.role_counts();
+        let active = roles.iter().filter(|role| role.shape == Some(ACTIVE));
+        [roles[0].count, active.map(|role| role.count).sum()]
     }
 
     /// The inputs up to the slice that is shown.

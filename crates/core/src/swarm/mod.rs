@@ -18,6 +18,8 @@ mod run;
 mod journal;
 mod metrics;
 mod past_node_roles;
+mod request_button;
+mod rounds;
 mod session;
 mod settings;
 mod sides;

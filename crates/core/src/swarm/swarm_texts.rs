@@ -130,10 +130,16 @@ impl SwarmSession {
 
     /// An input as a sentence. A partition has too many nodes to list them.
     pub(super) fn input_sentence(&self, input: &Input) -> String {
-        match input {
-            Input::Cut { .. } => plain("swarm-cut"),
-            _ => input_text(self.run.about(), &NodeNames::default(), input),
-        }
+        let about = self.run.about();
+        let own = match (input, about.requests) {
+            (Input::Cut { .. }, _) => Some(plain("swarm-cut")),
+            (Input::Request { node, .. }, [kind]) => {
+                let node = [("node", node.to_string().into())];
+                say_if_known(&[about.id, "journal-request", kind.id], &node)
+            }
+            _ => None,
+        };
+        own.unwrap_or_else(|| input_text(about, &NodeNames::default(), input))
     }
 
     /// The slices in which an input acts.

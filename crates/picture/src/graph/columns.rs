@@ -50,6 +50,14 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
         for paint in [Paint::line(Colour::Paper, 4.0), paint] {
             canvas.path(curve.iter().map(place).collect::<Vec<_>>(), paint);
         }
+        // The axis goes on to the end of a curve that is longer than the columns.
+        if let Some((end, (name, ..))) = curve.iter().zip(&earlier.bars).next_back() {
+            let (name, x) = (run.say(name), place(end).x);
+            if x - middle(chart.bars.len().saturating_sub(1)) > Font::SMALL.width(&name) + 2.0 {
+                let at = Point::new(x, base + 11.0);
+                canvas.text(at, Align::Middle, &name, Font::SMALL, Colour::Soft);
+            }
+        }
         let key = |x| Point::new(plot.left + x, base + 30.0);
         canvas.path([key(0.0), key(18.0)], paint);
         let label = Font::SMALL.wrap(&run.say(&earlier.title), size.x - 24.0);

@@ -100,7 +100,7 @@ rumour-knob-pull = pull: nodes ask a partner for the rumour
 rumour-knob-blind = blind: lose interest whether or not the partner knew the rumour
     .premise = { $value ->
         [0] partners answer
-       *[other] no answers
+       *[other] senders get no reply
     }
 rumour-knob-coin = lose interest by tossing a coin instead of by counting
     .premise = { $value ->
@@ -135,15 +135,16 @@ rumour-swarm-unreached = No running node knows the rumour.
 rumour-swarm-growing = The rumour is spreading.
     .reason = Most nodes have not heard it yet, and each node that hears it starts to pass it on.
 rumour-swarm-slowing = The rumour has yet to reach { $waiting } of the { $all } nodes.
-    .reason = More and more messages bring no news, and the senders gradually lose interest.
+    .reason = More and more contacts are between nodes that already know it.
 rumour-swarm-split = The rumour cannot cross the partition.
     .reason = Every side has heard it, but nodes still choose partners on other sides, and those messages are lost.
 rumour-swarm-cut-off = The rumour cannot reach { $cut-off } of the { $all } nodes.
     .reason = No node on their side has heard it. They will hear it only if the network heals while the rumour is still spreading.
 rumour-swarm-inactive = The rumour has missed { $waiting } of the { $all } nodes.
-    .reason = Every node that knows it has stopped spreading it.
+    .reason = Every node that knows it has stopped spreading it. With more patience (k), nodes go on for longer.
 rumour-swarm-all-reached = Every running node knows the rumour.
-    .reason = No node can tell that it has reached everyone, so each keeps spreading it until it loses interest.
+    .reason = No single node can tell that it has reached everyone.
+rumour-swarm-last-news = The last node to hear it did so around round { $round }.
 
 ## The picture
 

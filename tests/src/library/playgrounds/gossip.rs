@@ -1,10 +1,11 @@
 //! In the playground of gossip, the reader says when and where a rumour starts.
 
-use crate::library::pictures::go_to;
+use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::course::Progress;
-use faultline_lab::playground::{buttons_at, fresh_start, start_scene, with_size};
+use faultline_lab::picture::{Point, Subject};
+use faultline_lab::playground::{Follower, buttons_at, fresh_start, start_scene, with_size};
 use faultline_lab::{Command, Condition, Input, Scenario, Session, library_scenario};
 
 const SOURCE: NodeId = NodeId(7);
@@ -62,4 +63,19 @@ fn a_swarm_does_not_wait_for_a_button_that_it_lacks() {
         let inputs = with_size(&scenario, 10_000).expect("it is allowed").inputs;
         assert!(matches!(&inputs[..], [only] if matches!(only.input, Input::Request { .. })));
     }
+}
+
+#[test]
+fn the_axis_of_the_chart_goes_on_to_the_end_of_the_earlier_curve() {
+    let numbers = |session: &Session| -> Vec<u32> {
+        let picture = session.picture(Point::new(900.0, 520.0));
+        let all = texts(&picture, |it| it == Subject::Figure);
+        all.iter().filter_map(|text| text.parse().ok()).collect()
+    };
+    let (mut earlier, mut next, mut follower) = (told(), told(), Follower::default());
+    go_to(&mut earlier, Time(2_000_000));
+    follower.keep_chart(&earlier, "Before".to_owned());
+    follower.follow(&mut next);
+    // The last column is labelled first, with its count and then its round.
+    assert!(numbers(&next).contains(&numbers(&earlier)[1]));
 }

@@ -10,11 +10,13 @@ use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::widgets::playback_controls;
+use faultline_lab::playground::change_to_undo;
 
 impl RunPage {
     pub(super) fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
         match action {
             UserAction::Do(Command::Undo) if !self.lab.can_undo() => self.undo_opening(),
+            UserAction::Do(Command::Undo) => self.undo(),
             UserAction::Do(Command::Redo) if !self.lab.can_redo() => {
                 self.say(words::plain("page-nothing-to-redo"));
             }
@@ -59,7 +61,7 @@ impl RunPage {
             }
             UserAction::OpenPlayground => self.open_playground(view_options),
             UserAction::Request(request) => {
-                self.common.open_tab = None;
+                self.common.open_tab.take_if(|_| !request.continues_playground());
                 self.request(request);
             }
             UserAction::Open(request, scenario) => {
@@ -83,6 +85,16 @@ impl RunPage {
             UserAction::CloseMenu => self.menu = None,
             UserAction::TimeOut(_) | UserAction::UseStage | UserAction::Redraw => {}
         }
+    }
+
+    /// Takes the last change back, and says which one that was.
+    fn undo(&mut self) {
+        let change = self.lab.read(change_to_undo);
+        self.command(Command::Undo);
+        self.say(match change {
+            Some(change) => words::say("page-undone-change", &[("change", change.into())]),
+            None => words::plain("page-undone"),
+        });
     }
 
     /// Goes back to the run that this one has replaced, if there is one.

@@ -1,7 +1,8 @@
-//! The column beside a swarm without a story: what was done to it, what its counts mean, its size.
+//! The column beside a swarm without a story: its journal, its explanation and its sliders.
 
-use super::size_slider::SizeSlider;
+use super::slider::Slider;
 use super::{Msg, SwarmPage};
+use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Input};
 use crate::base::words;
@@ -11,7 +12,8 @@ use crate::playground::column::Column;
 use crate::playground::controls::open_resized;
 use crate::playground::journal::move_focus;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::{ControlRow, size_control, with_size};
+use crate::widgets::shared_widgets::open_playground;
+use faultline_lab::playground::{ControlRow, knob_controls, size_control, with_size};
 use faultline_lab::swarm::SwarmJournalLine;
 use yew::prelude::*;
 
@@ -28,27 +30,44 @@ impl SwarmPage {
             <Column {explanation} way_back={Html::default()} footer={self.view_footer(options)}>
                 { self.view_journal() }
                 if options.has_tools() {
-                    { self.view_size_slider() }
+                    <div class="playground-controls">
+                        <div>{ for self.controls().map(|it| self.view_control(it)) }</div>
+                    </div>
                 }
             </Column>
         }
     }
 
-    pub(super) fn view_size_slider(&self) -> Html {
-        let Some(control) = self.size_control().cloned() else { return Html::default() };
-        html! { <SizeSlider {control} resize={self.link.callback(Msg::Resize)} /> }
+    pub(super) fn view_control(&self, control: &ControlRow) -> Html {
+        let id = control.id;
+        let change = self.link.callback(move |value| Msg::Slide(id, value));
+        html! { <Slider control={control.clone()} {change} /> }
     }
 
-    pub(super) fn size_control(&self) -> Option<&ControlRow> {
+    /// The controls that the playground has beside a graph.
+    pub(super) fn controls(&self) -> impl Iterator<Item = &ControlRow> {
+        let others = self.knob_controls.get_or_init(|| knob_controls(&self.swarm.scenario()));
+        self.size_control().into_iter().chain(others)
+    }
+
+    fn size_control(&self) -> Option<&ControlRow> {
         self.size_control.get_or_init(|| size_control(&self.swarm.scenario())).as_ref()
     }
 
-    /// Opens the playground with this many nodes, from its start.
-    pub(super) fn resize(&mut self, nodes: u64) {
-        let Some(control) = self.size_control() else { return };
-        match with_size(&self.swarm.scenario(), nodes) {
-            Ok(scenario) => {
-                self.common.send.emit(open_resized(control, &self.swarm.scenario_here(), &scenario))
+    /// Opens the playground with another value for a control, from its start.
+    pub(super) fn slide(&mut self, id: &str, value: u64, options: &ViewOptions) {
+        let Some(control) = self.controls().find(|it| it.id == id).cloned() else { return };
+        let changed = if self.size_control() == Some(&control) {
+            with_size(&self.swarm.scenario(), value)
+        } else if options.is_figure() {
+            // A figure has no *Undo*, and plays the change at once.
+            return self.change_setting(&control.row, value, options);
+        } else {
+            self.swarm.with_setting(&control.row, value)
+        };
+        match changed {
+            Ok(to) => {
+                self.common.send.emit(open_resized(&control, &self.swarm.scenario_here(), &to))
             }
             Err(reason) => self.warn(reason.to_string()),
         }
@@ -82,6 +101,9 @@ impl SwarmPage {
 
     fn view_footer(&self, options: &ViewOptions) -> Html {
         let (send, details) = (self.common.send.clone(), self.details);
+        let protocol = self.swarm.protocol();
+        let reset = send.reform(move |_: MouseEvent| open_playground(protocol));
+        let search = send.reform(|_: MouseEvent| UserAction::ask_if_it_breaks());
         let toggle_details = move |_: MouseEvent| {
             send.emit(UserAction::ShowDetails(!details));
             send.emit(UserAction::OpenTab((!details).then_some(Tab::Inspector)));
@@ -92,10 +114,20 @@ impl SwarmPage {
                     aria-expanded={details.to_string()} onclick={toggle_details}>
                     { words::plain("page-playground-details") }
                 </button>
-                <button type="button" hidden={!options.has_tools()}
-                    onclick={self.link.callback(|_| Msg::StartAgain)}>
-                    { words::plain("page-playground-again") }
-                </button>
+                if options.has_tools() {
+                    <span class="to-start">
+                        <button type="button" onclick={self.link.callback(|_| Msg::StartAgain)}>
+                            { words::plain("page-playground-again") }
+                        </button>
+                        <button type="button" onclick={reset}
+                            title={words::plain("page-playground-reset-settings")}>
+                            { words::plain("page-playground-reset") }
+                        </button>
+                    </span>
+                    <button type="button" hidden={!offers_solver()} onclick={search}>
+                        { words::plain("page-playground-search") }
+                    </button>
+                }
             </>
         }
     }
@@ -111,7 +143,7 @@ impl SwarmPage {
 /// An input has the icon of its tool.
 fn icon_of(input: &Input) -> Icon {
     match input {
-        Input::Request { .. } => Icon::Request,
+        Input::Request { .. } => Icon::Pencil,
         Input::Cut { .. } | Input::CutLink { .. } => Icon::Cut,
         Input::Crash { .. } | Input::CrashSome { .. } => Icon::Crash,
         Input::Heal | Input::HealLink { .. } | Input::Restart { .. } => Icon::Heal,

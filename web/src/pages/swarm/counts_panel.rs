@@ -18,7 +18,7 @@ impl SwarmPage {
                 <tr>
                     <th scope="row">
                         <i class={classes!("swatch", role_classes(index, &role_count))}></i>
-                        { &role_count.word }
+                        { self.swarm.legend_word(&role_count) }
                     </th>
                     <td>{ group_digits(role_count.count.into()) }</td>
                     <td>{ percent(role_count.count, nodes) }</td>

@@ -1,11 +1,10 @@
 //! The figure of a swarm.
 
 use super::SwarmPage;
-use super::size_slider::SizeSlider;
 use crate::base::lab::{StoryPhase, link};
 use crate::figure::footer::{self, Parts};
 use faultline_lab::captions::Telling;
-use faultline_lab::playground::{ControlRow, knob_controls};
+use faultline_lab::playground::ControlRow;
 use yew::prelude::*;
 
 impl SwarmPage {
@@ -41,19 +40,11 @@ impl SwarmPage {
 
     /// Each slider with its id and its name.
     fn figure_sliders(&self) -> Vec<(&'static str, String, Html)> {
-        let knobs = self.knob_controls.get_or_init(|| knob_controls(&self.swarm.scenario()));
-        let size = self.size_control().map(|control| (control, self.view_size_slider()));
-        let knobs = knobs.iter().map(|control| (control, self.view_knob(control.clone())));
-        let sliders = size.into_iter().chain(knobs);
-        sliders.map(|(control, slider)| (control.id, control.row.name.clone(), slider)).collect()
-    }
-
-    fn view_knob(&self, mut control: ControlRow) -> Html {
-        let row = control.row.clone();
-        if control.steps.is_empty() {
-            control.steps = (row.min..=row.max).collect();
-        }
-        let resize = self.change_setting.reform(move |value| (row.clone(), value));
-        html! { <SizeSlider {control} {resize} /> }
+        let named = |control: &ControlRow| {
+            let slider =
+                html! { <div class="playground-controls">{ self.view_control(control) }</div> };
+            (control.id, control.row.name.clone(), slider)
+        };
+        self.controls().map(named).collect()
     }
 }

@@ -16,10 +16,10 @@ mod painter;
 mod playback_controls;
 mod open_scenario;
 mod share_dialog;
-mod size_slider;
+mod slider;
 mod view;
 
-use crate::actions::user_actions::{Dialog, UserAction};
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario, Time};
 use crate::base::words::{self, join_sentences};
@@ -76,7 +76,7 @@ pub(crate) struct SwarmPage {
     painter: CellPainter,
     /// The slider for the size, which is looked up once for each scenario.
     size_control: OnceCell<Option<ControlRow>>,
-    /// The other sliders that a figure can have.
+    /// The other sliders.
     knob_controls: OnceCell<Vec<ControlRow>>,
     /// Rises with every scenario that is opened.
     epoch: u32,
@@ -120,8 +120,10 @@ pub(crate) enum Msg {
     ChangeSetting(SettingRow, u64),
     /// The user splits the swarm. The input names half of the nodes, so it is made only then.
     Split,
-    /// The user asks for this many nodes.
-    Resize(u64),
+    /// The user presses the protocol's button.
+    Request,
+    /// The user moves the slider with this id.
+    Slide(&'static str, u64),
     /// The user wants the swarm as it was opened.
     StartAgain,
 }
@@ -236,8 +238,8 @@ impl Component for SwarmPage {
             Msg::ChangeSetting(row, value) => {
                 self.change_setting(&row, value, &ctx.props().view_options);
             }
-            Msg::Resize(nodes) if nodes == u64::from(self.swarm.count()) => {}
-            Msg::Resize(nodes) => self.resize(nodes),
+            Msg::Request => self.make_request(),
+            Msg::Slide(id, value) => self.slide(id, value, &ctx.props().view_options),
             Msg::StartAgain => self.start_again(),
             Msg::Split => {
                 let split = UserAction::Do(Command::Intervene(self.swarm.split_in_half()));
@@ -330,11 +332,16 @@ impl SwarmPage {
             }
             UserAction::Escape if self.common.open_tab.is_none() => pass_to_host("Escape"),
             UserAction::Escape => self.common.open_tab = None,
-            UserAction::OpenTab(tab) => self.common.open_tab = tab,
+            UserAction::OpenTab(tab) => {
+                // One panel has both the counts and the settings.
+                self.details |= tab == Some(Tab::Settings);
+                self.common.open_tab = tab.and(Some(Tab::Inspector));
+            }
             UserAction::ShowDetails(shown) => self.details = shown,
             UserAction::Request(request) => self.request(request),
             UserAction::Open(request, scenario) => {
-                self.arrive(&request, *scenario, None, view_options);
+                let tab = self.common.open_tab.filter(|_| request.continues_playground());
+                self.arrive(&request, *scenario, tab.and(Some(Tab::Settings)), view_options);
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Ask(question) => self.ask(&question.unwrap_or_default()),

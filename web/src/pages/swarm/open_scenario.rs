@@ -2,9 +2,9 @@
 //! run of events puts its own page in the place of this one.
 
 use super::{SwarmPage, open_swarm};
-use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::Dialog;
+use crate::actions::user_actions::{Dialog, UserAction};
+use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario, link};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
@@ -98,6 +98,19 @@ impl SwarmPage {
                 }
             }
             Err(reason) => self.refused = Some((row.setting, reason.to_string())),
+        }
+    }
+
+    /// Gives the news to one more node, or starts afresh once it has stopped spreading.
+    pub(super) fn make_request(&self) {
+        let (swarm, send) = (&self.swarm, &self.common.send);
+        if let Some(fresh) = swarm.fresh_start() {
+            let here = link::encode(&swarm.scenario_here());
+            return send.emit(handover::open_undoably(here, link::encode(&fresh)));
+        }
+        send.emit(UserAction::Do(Command::Intervene(swarm.next_request())));
+        if swarm.ended() {
+            send.emit(UserAction::Do(Command::Play));
         }
     }
 

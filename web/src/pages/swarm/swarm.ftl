@@ -5,13 +5,13 @@ page-swarm-curve = Number of nodes in each role over time
 page-swarm-counts-only =
     With this many nodes, single events are not recorded. There are counts for each slice of time
     instead.
+page-swarm-round = round { $number }
 page-swarm-speed = { $number } slices/s
 page-swarm-step-on = One slice forward
 page-swarm-step-back = One slice back
 page-swarm-tool-crash = Crash a quarter
 page-swarm-hint-crash = Crash a quarter of the nodes at once, chosen at random.
 page-swarm-tool-request = Request
-page-swarm-hint-request = Send a client request to the first node.
 page-swarm-tool-partition = Partition
 page-swarm-hint-partition = Split the network into two halves that cannot reach each other.
 page-swarm-tool-heal = Heal

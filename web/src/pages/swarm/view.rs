@@ -3,7 +3,7 @@
 use super::{Msg, SwarmPage, chart};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::lab::RoleShape;
-use crate::base::lab::{Command, Input, NodeId};
+use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
@@ -132,6 +132,10 @@ impl SwarmPage {
                     { for role_counts.map(entry) }
                 </ul>
                 { chart::view(&self.swarm) }
+                // A story counts in the cycles or seconds of the clock.
+                if !self.swarm.has_story() {
+                    { chart::view_rounds(&self.swarm) }
+                }
             </main>
         }
     }
@@ -150,6 +154,8 @@ impl SwarmPage {
         let intervene = |input: Input| {
             self.common.send.reform(move |_| UserAction::Do(Command::Intervene(input.clone())))
         };
+        let request = self.swarm.request_label();
+        let request = request.unwrap_or_else(|| words::plain("page-swarm-tool-request"));
         // One button does both, so that it keeps the focus.
         let partition = if is_split {
             tool(Icon::Heal, "heal", intervene(Input::Heal))
@@ -159,7 +165,10 @@ impl SwarmPage {
         html! {
             <div class="tools-area" hidden={!editable}>
                 <div class="tools" role="group" aria-label={words::plain("page-tools")}>
-                    { tool(Icon::Request, "request", intervene(Input::request(NodeId(0), None))) }
+                    <button type="button" class="tool action"
+                        onclick={self.link.callback(|_| Msg::Request)}>
+                        { icon(Icon::Pencil) }<span>{ request }</span>
+                    </button>
                     { tool(Icon::Crash, "crash", intervene(CRASH_A_QUARTER)) }
                     { partition }
                 </div>

@@ -20,7 +20,7 @@ pub(super) fn controls(now: &Now<'_>) -> Vec<Control> {
     vec![
         size(now),
         Control::slider("fanout", 1..=4),
-        Control::slider("k", 1..=6),
+        Control::slider("k", 1..=12),
         Control::of(Controlled::Loss, 0..=80).without_replay(),
     ]
 }

@@ -1,9 +1,10 @@
-//! The slider for the number of nodes. At its lower end it leads back to the graph.
-//! A figure uses it for other knobs too.
+//! A slider of the playground beside a swarm. A new value replays the swarm.
 
+use crate::panel::side_effects::value_text;
 use crate::playground::controls::{KEY_REST_MS, replay_warning, restore_focus};
 use crate::playground::last_change;
 use faultline_lab::playground::ControlRow;
+use faultline_lab::settings::SettingUnit;
 use faultline_lab::swarm::group_digits;
 use gloo::timers::callback::Timeout;
 use web_sys::HtmlInputElement;
@@ -12,54 +13,60 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) control: ControlRow,
-    /// Called with the size at which the slider has come to rest.
-    pub(super) resize: Callback<u64>,
+    /// Called with the value at which the slider has come to rest.
+    pub(super) change: Callback<u64>,
 }
 
 #[component]
-pub(super) fn SizeSlider(props: &Props) -> Html {
+pub(super) fn Slider(props: &Props) -> Html {
     let ControlRow { id, row, steps, .. } = &props.control;
+    let steps: Vec<u64> =
+        if steps.is_empty() { (row.min..=row.max).collect() } else { steps.clone() };
     let moved_to = use_state_eq(|| None::<u64>);
     let rest = use_mut_ref(|| None::<Timeout>);
     use_effect_with((), |()| restore_focus());
     let reset = moved_to.setter();
     use_effect_with(row.value, move |_| reset.set(None));
 
-    let size_at = {
+    let value_at = {
         let steps = steps.clone();
         move |slider: HtmlInputElement| steps.get(slider.value_as_number() as usize).copied()
     };
     let oninput = {
-        let (moved_to, size_at) = (moved_to.setter(), size_at.clone());
-        move |event: InputEvent| moved_to.set(size_at(event.target_unchecked_into()))
+        let (moved_to, value_at) = (moved_to.setter(), value_at.clone());
+        move |event: InputEvent| moved_to.set(value_at(event.target_unchecked_into()))
     };
-    let (control, resize) = (props.control.clone(), props.resize.clone());
-    let resize = Callback::from(move |size| {
-        if size != control.row.value {
+    let (control, change) = (props.control.clone(), props.change.clone());
+    let change = Callback::from(move |value| {
+        if value != control.row.value {
             last_change::note(&control, false);
+            change.emit(value);
         }
-        resize.emit(size);
     });
     let onchange = move |event: Event| {
-        let resize = resize.clone();
-        let size = size_at(event.target_unchecked_into());
-        rest.replace(size.map(|size| Timeout::new(KEY_REST_MS, move || resize.emit(size))));
+        let change = change.clone();
+        let value = value_at(event.target_unchecked_into());
+        rest.replace(value.map(|value| Timeout::new(KEY_REST_MS, move || change.emit(value))));
     };
-    let size = moved_to.unwrap_or(row.value);
-    let position = steps.partition_point(|step| *step < size);
+    let value = moved_to.unwrap_or(row.value);
+    let position = steps.partition_point(|step| *step < value);
+    let text = match row.unit {
+        SettingUnit::Count => group_digits(value),
+        _ => value_text(row, None, value),
+    };
     let note = format!("{id}-note");
     html! {
-        <div class="playground-controls">
+        <>
             <div class="playground-control" data-control={*id}>
                 <label class="slider">
                     <span>{ &row.name }</span>
                     <input type="range" min="0" max={(steps.len() - 1).to_string()}
-                        value={position.to_string()} aria-valuetext={group_digits(size)}
+                        value={position.to_string()} aria-valuetext={text.clone()}
                         aria-describedby={note.clone()} {oninput} {onchange} />
-                    <b aria-hidden="true">{ group_digits(size) }</b>
+                    <b aria-hidden="true">{ text }</b>
                 </label>
             </div>
             <p class="control-note" id={note}>{ replay_warning(&props.control) }</p>
-        </div>
+        </>
     }
 }
