@@ -22,7 +22,10 @@ impl Session {
         // An infinity or NaN would stay in `carry` for ever.
         let elapsed_ms = if elapsed_ms.is_finite() { elapsed_ms } else { 0.0 };
         let elapsed = (elapsed_ms / 1_000.0).clamp(0.0, 0.25);
-        let hurry = if self.is_slowed_for_reading() { 1.0 } else { self.story.hurry(elapsed_ms) };
+        // A reader who has left the story waits for no step, only for the verdict of a task.
+        let hurries =
+            (self.follows_story() || self.sets_exercise()) && !self.is_slowed_for_reading();
+        let hurry = if hurries { self.story.hurry(elapsed_ms) } else { 1.0 };
         self.carry += self.playback_clock.advance(elapsed * hurry, around) * 1e6;
         let whole = self.carry.floor();
         self.carry -= whole;
