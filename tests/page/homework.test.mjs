@@ -23,10 +23,13 @@ async function setHomework(page) {
   await button(page, "New course").click();
   await page.getByLabel("Title", { exact: true }).fill("Week 5");
   await page.getByLabel(/^Graded homework/).check();
+  await page.getByRole("searchbox").fill("consensus");
+  await button(page, /^Add: .*Raft · Problem/).first().waitFor();
   await page.getByRole("searchbox").fill("paxos problem propose");
   const problem = button(page, /^Add: .*Paxos · Problem/).first();
   await problem.click();
   await problem.click();
+  await problem.getByText("2 added").waitFor();
   const story = deflateRawSync(JSON.stringify(OWN_STORY)).toString("base64url");
   await page.getByLabel("Link to a story or a run").fill(`#s1=${story}`);
   await button(page, "Add the link").click();
@@ -105,6 +108,11 @@ test("graded homework hides its key until the second link, and a copy is caught"
   await heading(teacher.page, "Week 5").waitFor();
   await drop(teacher.page, { "week-5.toml": file }, ".course-page");
   await link(teacher.page, "Grade receipts").click();
+  const pasted = teacher.page.getByLabel("Or paste a receipt here");
+  await pasted.fill(receipt);
+  for (const key of ["a", "x", "v"]) await pasted.press(`ControlOrMeta+${key}`);
+  await teacher.page.getByRole("rowheader", { name: /Ann Østby.*Pasted text 1/ }).waitFor();
+  await button(teacher.page, "Clear the table").click();
   const folder = mkdtempSync(join(tmpdir(), "faultline-homework-"));
   t.after(() => rmSync(folder, { recursive: true }));
   for (const student of ["Ann Ostby_11", "Eve Miller_13"]) {

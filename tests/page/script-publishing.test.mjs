@@ -17,7 +17,7 @@ test("the picture of a step has the author's caption or question", async (t) => 
   const pictureAt = async (text, hasCaption = true) => {
     await line(text).click();
     await button(page, "Picture").click();
-    await page.getByRole("checkbox", { name: "Caption", exact: true }).setChecked(hasCaption);
+    await page.getByRole("checkbox", { name: "Title and caption" }).setChecked(hasCaption);
     const { buffer } = await download(page, "Picture (SVG)");
     await page.keyboard.press("Escape");
     return String(buffer);

@@ -20,6 +20,7 @@ fn the_outline_has_the_kind_and_the_keywords_of_each_line() {
             (10, LineKind::Statement, vec![0, 1]),
         ]
     );
+    assert_eq!(script::outline("raft A B\nA crashes")[1].keywords, [1]);
     assert_eq!(script::title(text).as_deref(), Some("Two words"));
     assert_eq!(script::first_line(text).as_deref(), Some("raft A B button"));
 }

@@ -101,7 +101,7 @@ page-course-share = Share
 page-course-grade = Grade receipts
 
 page-course-editor = Put a course together
-page-course-kept = This browser keeps every change.
+page-course-kept = Changes are saved in this browser as you make them.
 page-course-at-risk =
     This browser may delete the course, for example after a week without a visit. Save a copy with Share.
 page-course-unsaved =
@@ -134,6 +134,7 @@ page-course-exercise = Exercise in JavaScript
 page-course-exercise-about = Students write the code of a node, and grading checks it again.
 page-course-add-item = Add:
 page-course-added = Added:
+page-course-added-times = { $title } (✓ { $count } added)
 page-course-add-own = Add your own story
 page-course-own-about = To write one, open a run, and then Details and Story. Its draft appears here.
 page-course-draft = Your draft
@@ -168,6 +169,8 @@ page-course-homework-about =
 page-grades = Grades
 page-grades-drop = Drop your students’ receipts here, all at once if you like.
 page-grades-choose = Choose receipts…
+page-grades-paste = Or paste a receipt here
+page-grades-pasted = Pasted text { $number }
 page-grades-clear = Clear the table
 page-grades-save = Save as CSV
 page-grades-count = { $count ->

@@ -15,6 +15,7 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
+use faultline_lab::internal::library::aliases;
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -301,8 +302,11 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let rows = story_summaries::loaded().map_or_else(titles, |list| list());
     let [title, summary] = ["page-playground", "page-playground-about"].map(words::plain);
     let playgrounds = rows.chunk_by(|a, b| a.0.protocol == b.0.protocol).map(|rows| {
-        let action = open_playground(rows[0].0.protocol);
-        PaletteEntry::in_group(&protocol_title(rows[0].0.protocol), &title, &summary, action)
+        let protocol = rows[0].0.protocol;
+        let (name, action) = (protocol_title(protocol), open_playground(protocol));
+        // The other names of a protocol, such as “two-phase-commit”, find it too.
+        let words = Searchable::new(&name, &title, &aliases(protocol).join(" "), &summary);
+        PaletteEntry { words, ..PaletteEntry::in_group(&name, &title, &summary, action) }
     });
     let playgrounds: Vec<_> = playgrounds.collect();
     let scenarios = rows.into_iter().map(|(row, text)| {

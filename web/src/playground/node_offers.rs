@@ -8,7 +8,10 @@ use faultline_lab::playground::{ButtonRow, buttons_at};
 
 /// See [`super::PlaygroundChunk::node_offers`].
 pub(super) fn offers(lab: &LabHandle, node: NodeId) -> Vec<Offer> {
-    lab.read(|session| buttons_at(session, node)).into_iter().map(|it| offer(lab, it)).collect()
+    let mut buttons = lab.read(|session| buttons_at(session, node));
+    // A new run would leave no way back to the story.
+    buttons.retain(|button| !(button.starts_afresh && lab.has_story()));
+    buttons.into_iter().map(|it| offer(lab, it)).collect()
 }
 
 fn offer(lab: &LabHandle, button: ButtonRow) -> Offer {

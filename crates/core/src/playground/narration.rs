@@ -10,6 +10,7 @@ use crate::base::scene::Moment;
 use crate::picture::Explanation;
 use crate::run::event_text::EventFormatter;
 use crate::{EventRow, HeadlessRun, Input, Session};
+use faultline_kernel::illustration::Argument;
 use faultline_kernel::playground::{Action, Button, Claim, Control, Playground, Sentence, Tone};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Bandwidth, EventKind, ExtraInput};
@@ -90,6 +91,8 @@ pub struct ButtonRow {
     pub input: Input,
     /// Whether it does that in a new run, which [`super::fresh_start`] makes.
     pub starts_afresh: bool,
+    /// Whether it gives the system the work that [`Narration::needs_request`] asks for.
+    pub is_work: bool,
 }
 
 impl Narration {
@@ -160,14 +163,16 @@ impl Session {
     }
 }
 
-/// The protocol's requests and timeouts that can be aimed at this node, for its menu.
+/// The protocol's requests and timeouts that can be aimed at this node or name it, for its menu.
 #[must_use]
 pub fn buttons_at(session: &Session, node: NodeId) -> Vec<ButtonRow> {
     if !session.branch_run().play.run.is_seek_done() {
         return Vec::new();
     }
+    let named = Argument::Value(node.into());
     let is_aimed = |button: &Button| {
-        button.node == node && matches!(button.action, Action::Request(_) | Action::Fire(_))
+        (button.node == node || button.label.args.iter().any(|(_, it)| *it == named))
+            && matches!(button.action, Action::Request(_) | Action::Fire(_))
     };
     session.run_at().buttons(Some(node), &is_aimed)
 }
@@ -355,7 +360,7 @@ impl RunAt<'_> {
     }
 
     fn button_row(self, button: Button) -> Option<ButtonRow> {
-        let Button { label, node, action, starts_afresh, .. } = button;
+        let Button { label, node, action, starts_afresh, is_work, .. } = button;
         let input = match action {
             Action::Request(request) => {
                 self.play.protocol.encode_input(&faultline_sim::Input::request(node, Some(request)))
@@ -373,6 +378,6 @@ impl RunAt<'_> {
         };
         let short = message(self.play, &["button", label.id?, "short"].join("-"), &label);
         let (id, label) = (label.id?, say(self.play, "button", &label));
-        Some(ButtonRow { id, label, short, input, starts_afresh })
+        Some(ButtonRow { id, label, short, input, starts_afresh, is_work })
     }
 }

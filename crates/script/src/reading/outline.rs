@@ -10,10 +10,10 @@ use crate::base::lab::Lab;
 use std::cell::LazyCell;
 
 /// The keywords that stand out at the beginning of a line, and those that stand out within one.
-const FIRST_KEYWORDS: &str = "crash|restart|pause|resume|partition|isolate|cut|heal|deliver|\
-    wait until|wait|expect|set|seed|view|show|hide|goal|using|within|round|request";
-const INNER_KEYWORDS: &str =
-    "times out|time out|only to|is lost|are lost|is late|are late|picks|loses its disk";
+const FIRST_KEYWORDS: &str = "crash|restart|pause|resume|partition|isolate|cut off|cut|heal|\
+    deliver|wait until|wait|expect|set|seed|view|show|hide|goal|using|within|round|request";
+const INNER_KEYWORDS: &str = "times out|time out|only to|is lost|are lost|is late|are late|picks|\
+    loses its disk|crashes|restarts|pauses|resumes";
 
 /// A line that is neither empty nor a comment.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -9,7 +9,7 @@ use faultline_concepts::search::{Query, Searchable};
 use faultline_lab::code::Exercise;
 use faultline_lab::course::Item;
 use faultline_lab::is_listed;
-use faultline_lab::problem::kinds;
+use faultline_lab::problem::{Kind, kinds};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -20,6 +20,8 @@ const RESULTS_MAX: usize = 8;
 pub(super) struct Props {
     /// The keys of the items that the course has.
     pub(super) keys: Vec<String>,
+    /// The id of the kind of each of its problems.
+    pub(super) problems: Vec<&'static str>,
     pub(super) add: Callback<Item>,
 }
 
@@ -61,15 +63,35 @@ fn candidates() -> (Vec<Candidate>, Vec<Searchable>) {
     });
     let problems = kinds().map(|kind| {
         let (item, title, summary) = (Item::problem(kind, 0), kind.title(), kind.summary());
-        let words = Searchable::new(&item_details(&item), &title, &summary, "");
+        let words = Searchable::new(&item_details(&item), &title, &summary, &topics(kind));
         (Candidate { item, title, summary }, words)
     });
     concepts.chain(stories).chain(exercises).chain(goals).chain(problems).unzip()
 }
 
+/// The titles of the concepts that a problem practises, and of those to which they belong.
+fn topics(kind: &Kind) -> String {
+    let is_practised = |id: &String| kind.concepts.contains(&id.as_str());
+    let concepts = glossary::map().into_iter().flat_map(|map| &map.concepts);
+    let topics = concepts.filter(|it| is_practised(&it.id) || it.parts.iter().any(is_practised));
+    topics.map(|it| it.title.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+/// The title, and for a problem how many of its kind the course has: it can be added again.
+fn counted_title(Candidate { item, title, .. }: &Candidate, problems: &[&str]) -> String {
+    let kind = item.problem_kind().map(|kind| kind.id);
+    match problems.iter().filter(|id| Some(**id) == kind).count() {
+        0 => title.clone(),
+        count => {
+            let arguments = [("title", title.as_str().into()), ("count", count.into())];
+            words::say("page-course-added-times", &arguments)
+        }
+    }
+}
+
 /// A text field and what matches its text. Enter adds the first that the course lacks.
 #[component]
-pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
+pub(super) fn Adding(Props { keys, problems, add }: &Props) -> Html {
     let (query, has_summaries) = (use_state(String::new), use_state_eq(|| false));
     let loaded = has_summaries.setter();
     // Without the summaries the titles are searched.
@@ -90,15 +112,18 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
         }
     };
     let row = |candidate: &Candidate| {
-        let Candidate { item, title, summary } = candidate;
+        let Candidate { item, summary, .. } = candidate;
         let details = [&item_details(item), ". ", summary].concat();
-        let item = item.clone();
-        view_choice(title, &details, is_in(candidate), add.reform(move |()| item.clone()))
+        let (item, title) = (item.clone(), counted_title(candidate, problems));
+        view_choice(&title, &details, is_in(candidate), add.reform(move |()| item.clone()))
     };
-    let problems = candidates.iter().filter(|it| it.item.problem_kind().is_some());
-    let problem_row = |Candidate { item, title, summary }: &Candidate| {
-        let item = item.clone();
-        view_choice(title, summary, false, add.reform(move |()| item.clone()))
+    let matching = (0..candidates.len()).filter(|place| !is_asked || found.contains(place));
+    let offered = matching.map(|place| &candidates[place]);
+    let offered: Vec<_> = offered.filter(|it| it.item.problem_kind().is_some()).collect();
+    let has_none = offered.is_empty();
+    let problem_row = |candidate: &Candidate| {
+        let (item, title) = (candidate.item.clone(), counted_title(candidate, problems));
+        view_choice(&title, &candidate.summary, false, add.reform(move |()| item.clone()))
     };
     let set_query = query.setter();
     let content = html! {
@@ -114,10 +139,10 @@ pub(super) fn Adding(Props { keys, add }: &Props) -> Html {
                 { words::plain("page-course-nothing-found") }
             </p>
             { words::and_more(found.len().saturating_sub(RESULTS_MAX)) }
-            <details class="course-problem-kinds">
+            <details class="course-problem-kinds" hidden={has_none}>
                 <summary>{ words::plain("page-course-problem-kinds") }</summary>
                 <p class="secondary-text">{ words::plain("page-course-problem-about") }</p>
-                <ul class="course-choices">{ for problems.map(problem_row) }</ul>
+                <ul class="course-choices">{ for offered.into_iter().map(problem_row) }</ul>
             </details>
         </>
     };

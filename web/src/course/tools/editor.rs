@@ -125,6 +125,8 @@ impl Component for Editor {
         }
         let (link, Draft { id, entry, items, .. }) = (ctx.link(), &self.draft);
         let keys: Vec<String> = items.iter().map(|item| item.key().to_owned()).collect();
+        let problems: Vec<&'static str> =
+            items.iter().filter_map(|item| Some(item.problem_kind()?.id)).collect();
         let (class, kept) = match (Shelf::Own.is_unsaved(id), self.is_copy) {
             (true, _) => ("warning", "page-course-unsaved"),
             (false, true) => ("warning", "page-course-is-copy"),
@@ -170,7 +172,7 @@ impl Component for Editor {
                         { self.view_items(ctx) }
                     </div>
                     <div class="course-cards">
-                        <Adding {keys} add={self.add.clone()} />
+                        <Adding {keys} {problems} add={self.add.clone()} />
                         <OwnStories add={self.add.clone()} />
                         { self.view_new_assignment(ctx) }
                     </div>

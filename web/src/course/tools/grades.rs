@@ -5,7 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::clock::{end_of_task, now_ms};
 use crate::course::files::{NamedFile, named};
-use crate::course::parts::{button, file_button, folder_button, item_title, save};
+use crate::course::parts::{button, file_button, folder_button, item_title, save, typed};
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
 use faultline_lab::course::{
@@ -229,6 +229,7 @@ impl Component for Grades {
                         { folder_button("page-grades-choose-folder", link.callback(Msg::Add)) }
                         <>{ for (!is_empty).then_some(clear) }</>
                     </div>
+                    { view_paste_field(link) }
                 </div>
                 <>{ for view_roster(ctx, &grades) }</>
                 <p role="status">{ status }</p>
@@ -254,6 +255,24 @@ fn add_with_roster(ctx: &Context<Grades>, mut files: Vec<NamedFile>) {
         ctx.link().send_message(Msg::ChooseRoster(Some(files.remove(index))));
     }
     add(files);
+}
+
+/// A receipt that was handed in as text is graded as soon as it is pasted.
+fn view_paste_field(link: &Scope<Grades>) -> Html {
+    let oninput = link.batch_callback(|event: InputEvent| {
+        let field = event.target().filter(|_| event.input_type() == "insertFromPaste")?;
+        let number = with_grading(|it| it.graded.len() + it.waiting.len() + 1)?;
+        let name = words::say("page-grades-pasted", &[("number", number.into())]);
+        let file = NamedFile::new(name, typed(&event).as_bytes())?;
+        js_sys::Reflect::set(&field, &"value".into(), &"".into()).ok()?;
+        Some(Msg::Add(vec![file]))
+    });
+    let label = words::plain("page-grades-paste");
+    html! {
+        <div class="course-field">
+            <textarea rows="1" aria-label={label.clone()} placeholder={label} {oninput} />
+        </div>
+    }
 }
 
 fn view_roster(ctx: &Context<Grades>, grades: &[Grade]) -> Option<Html> {

@@ -2,7 +2,8 @@
 
 use super::{Msg, RunPage, screen::Screen};
 use crate::actions::allowed::Offer;
-use crate::base::lab::NodeId;
+use crate::base::lab::{NodeId, Session};
+use crate::concepts;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
 use crate::widgets::shared_widgets::open_playground;
@@ -16,6 +17,8 @@ use yew::prelude::*;
 pub(super) struct OwnRun {
     /// How much of the playground the run needs, whether or not that is loaded yet.
     pub(super) extent: Option<Extent>,
+    /// Whether the run is the example of a concept, which the reader is invited to try.
+    is_example: bool,
     /// The number of the last run for which it was requested.
     requested_for: u32,
     /// The same for which it could not be loaded. That run has the panels instead.
@@ -32,12 +35,15 @@ impl RunPage {
             !matches!(self.screen, Screen::First | Screen::Script(_) | Screen::Tour(_))
         });
         self.own_run.extent = extent.filter(|_| self.own_run.failed_for != run);
+        self.own_run.is_example = self.screen.place().is_some_and(concepts::has_run)
+            && playground::offered(&self.lab, &ctx.props().view_options).is_some();
         if let Some((chunk, _)) = self.playground() {
             (chunk.follow)(&self.lab, self.view_version.epoch);
             if let Some(answer) = (chunk.take_answer)() {
                 self.say(answer);
             }
-        } else if extent.is_some() && self.own_run.requested_for != run {
+        } else if (extent.is_some() || self.own_run.is_example) && self.own_run.requested_for != run
+        {
             self.own_run.requested_for = run;
             let (lab, link) = (self.lab.clone(), ctx.link().clone());
             spawn_local(async move {
@@ -67,11 +73,12 @@ impl RunPage {
         (extent == Extent::Whole).then(|| (chunk.buttons)(&self.lab, &self.common.send))
     }
 
-    /// What the protocol adds to the menu of a node, if the whole playground is shown.
+    /// What the protocol adds to the menu of a node, in the playground and in an example.
     pub(super) fn node_offers(&self) -> Option<Callback<NodeId, Vec<Offer>>> {
-        let ((chunk, extent), lab) = (self.playground()?, self.lab.clone());
+        let (chunk, lab) = (playground::loaded(&self.lab)?, self.lab.clone());
+        let is_free = self.own_run.is_example && !lab.read(Session::sets_exercise);
         let offers = move |node| (chunk.node_offers)(&lab, node);
-        (extent == Extent::Whole).then(|| offers.into())
+        (is_free || self.own_run.extent == Some(Extent::Whole)).then(|| offers.into())
     }
 
     pub(super) fn view_playground(&self, options: &ViewOptions) -> Html {

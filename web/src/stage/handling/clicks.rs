@@ -7,10 +7,12 @@ use crate::actions::user_actions::{Selection, Tool, UserAction};
 use crate::base::lab::{Command, Condition, Input, NodeId, RequestState, Session};
 use crate::base::words;
 use crate::concepts;
+use crate::diagram::hit_test::distance;
+use crate::diagram::pointer_place::pointer_place;
 use crate::stage::Props;
-use faultline_lab::picture::Subject;
+use faultline_lab::picture::{Shape, Subject};
 use wasm_bindgen::JsCast;
-use web_sys::{Event, UiEvent};
+use web_sys::{Event, PointerEvent, UiEvent};
 
 impl Handling {
     /// The button of a node gets its clicks from the browser, because keys and screen readers press
@@ -52,6 +54,9 @@ impl Handling {
             }
             (Some(Selection::Node(node)), _) if self.pick(props, node) => Vec::new(),
             (Some(Selection::Node(node)), Some(tool)) => with_tool(stage, tool, node),
+            (Some(subject), _) if is_reading(stage, mark) && stage.menu != Some(subject) => {
+                vec![UserAction::Select(Some(subject))]
+            }
             (Some(subject), _) => on_subject(stage, subject),
             (None, _) => vec![elsewhere(stage, mark)],
         };
@@ -60,6 +65,22 @@ impl Handling {
 }
 
 impl HandlingProps {
+    /// Whether a click is on the words of a message that has arrived or was lost. Such a message is
+    /// drawn because it led to what is being told, so *Why?* has more about it.
+    pub(super) fn is_on_past_message(&self, mark: Option<Subject>, event: &PointerEvent) -> bool {
+        let (stage, Some(scene)) = (&self.stage, self.scene()) else { return false };
+        let is_free = can_inspect(stage) && stage.allowed.permits.is_none() && stage.menu.is_none();
+        let is_on_words = stage.lab.with_painter(|painter| {
+            let point = painter.viewport.in_picture(pointer_place(event, &scene));
+            let marks = painter.picture.marks.iter().filter(|it| Some(it.subject) == mark);
+            let mut near = marks.flat_map(|it| &it.shapes).filter(|it| distance(it, point) < 6.0);
+            // The words of the link itself have no outline.
+            near.clone().any(|it| matches!(it, Shape::Box(.., paint) if paint.stroke.is_some()))
+                && near.any(|it| matches!(it, Shape::Text(..)))
+        });
+        is_free && matches!(mark, Some(Subject::Link(..))) && is_on_words == Some(true)
+    }
+
     /// Sends actions that the screen has allowed.
     pub(super) fn carry_out(&self, actions: Vec<UserAction>) {
         for action in actions {
@@ -110,6 +131,11 @@ pub(super) fn is_touchable(stage: &Props, mark: Subject) -> bool {
 
 fn can_inspect(stage: &Props) -> bool {
     stage.allowed.inspection > Inspection::Nothing
+}
+
+/// Whoever clicks an event on a lane or a cell of a table wants to read it, not to act on its node.
+fn is_reading(stage: &Props, mark: Option<Subject>) -> bool {
+    matches!(mark, Some(Subject::InFigure(_))) && stage.allowed.inspection >= Inspection::State
 }
 
 fn on_subject(stage: &Props, subject: Selection) -> Vec<UserAction> {

@@ -66,15 +66,16 @@ fn buttons(now: &Now<'_>) -> Vec<Button> {
     let mut buttons =
         vec![button(Phrase::new("read").with("key", key), Request::Read { read: key })];
     let list = &disk(now, ROUTER).list;
-    let unused = those(&now.node_ids(), &|node| node != ROUTER && !list.contains(node));
-    if !unused.is_empty() {
-        let add = now.around.target_among(&unused);
-        buttons.push(button(Phrase::new("add").with("server", add), Request::Add { add }));
-    }
     if list.servers.len() > 1 {
         let remove = now.around.target_among(&list.servers);
         buttons
             .push(button(Phrase::new("remove").with("server", remove), Request::Remove { remove }));
+    }
+    // It goes once all servers are in use, and no other button must slide under the pointer.
+    let unused = those(&now.node_ids(), &|node| node != ROUTER && !list.contains(node));
+    if !unused.is_empty() {
+        let add = now.around.target_among(&unused);
+        buttons.push(button(Phrase::new("add").with("server", add), Request::Add { add }));
     }
     buttons
 }
