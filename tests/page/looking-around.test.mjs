@@ -8,8 +8,8 @@ import { browser } from "./shared-browser.mjs";
 
 /** Opens a story with lanes at its task. */
 async function open(t) {
-  const fragment = `${scenarioFragment("two-plans", "clocks")}&t=414`;
-  return PageUser.open(t, browser, await servePage(t), { fragment, story: true, query: "" });
+  const fragment = scenarioFragment("two-plans", "clocks");
+  return PageUser.open(t, browser, await servePage(t), { fragment, story: true, query: "t=414" });
 }
 
 test("a click on an event of a lane spends no intervention of a task", async (t) => {

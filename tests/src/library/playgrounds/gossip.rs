@@ -74,6 +74,7 @@ fn the_axis_of_the_chart_goes_on_to_the_end_of_the_earlier_curve() {
     };
     let (mut earlier, mut next, mut follower) = (told(), told(), Follower::default());
     go_to(&mut earlier, Time(2_000_000));
+    follower.follow(&mut earlier);
     follower.keep_chart(&earlier, "Before".to_owned());
     follower.follow(&mut next);
     // The last column is labelled first, with its count and then its round.
