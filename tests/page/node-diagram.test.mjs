@@ -34,7 +34,7 @@ function readDiagram(user) {
         at: centre(node.firstChild),
       };
     });
-    const links = all(".link").map((link) => {
+    const links = all(".link:has(polyline)").map((link) => {
       const isCut = link.querySelector("g") !== null;
       const hasHead = link.querySelector("polyline[fill]") !== null;
       const kind = isCut ? ["cut", "one-way"][Number(hasHead)] : "open";
@@ -47,7 +47,7 @@ function readDiagram(user) {
       isLost: message.querySelector("rect[fill='var(--warn)']") !== null,
     }));
     const { x, y } = document.querySelector(".picture").getBoundingClientRect();
-    const walls = all(".partition polyline[stroke]").map((wall) =>
+    const walls = all(".partition polyline[stroke-dasharray]").map((wall) =>
       wall.getAttribute("points").split(" ").map((point) => point.split(",").map(Number))
         .map(([across, down]) => [x + across, y + down]));
     return { nodes, links, messages, walls };

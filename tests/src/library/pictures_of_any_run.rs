@@ -7,7 +7,7 @@ use crate::support::iterations::{in_turn, iterations};
 use faultline_kernel::Time;
 use faultline_lab::chaos::ExtremeRun;
 use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{Scenario, Session, protocols};
+use faultline_lab::{Input, Scenario, Session, protocols};
 use std::collections::BTreeSet;
 
 const STAGES: [Point; 2] = [Point::new(900.0, 520.0), Point::new(280.0, 200.0)];
@@ -49,7 +49,12 @@ fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
     let mut earlier = Vec::from_iter(sizes.iter().map(|size| session.picture(*size)));
     let mut absent = session.absent_nodes();
     let first_subject = session.subject();
+    let mut cuts = session.scenario().inputs;
+    cuts.retain(|it| matches!(it.input, Input::Cut { .. }));
     for time in times_ms {
+        // Interleaved sides keep their new places even if they have healed by now.
+        let period = session.moment().time..=Time(time * 1_000);
+        let was_cut = cuts.iter().any(|cut| period.contains(&cut.at));
         go_to(session, Time(time * 1_000));
         assert!(!session.has_story() || session.subject() == first_subject, "{id}");
         let absent_before = std::mem::replace(&mut absent, session.absent_nodes());
@@ -60,7 +65,7 @@ fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
             let places = outlines(&picture);
             assert_eq!(places.len() + absent.len(), names.len(), "{id}: a node is missing");
             let stays = places.iter().zip(first).all(|(now, first)| now.1 == first.1);
-            let is_regrouped = picture.sides != earlier.sides || absent != absent_before;
+            let is_regrouped = was_cut || picture.sides != earlier.sides || absent != absent_before;
             assert!(stays || is_regrouped || !session.has_story(), "{id}: a node moves");
             earlier.clone_from(&picture);
             let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);

@@ -6,7 +6,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint};
+use crate::base::shapes::{Colour, Paint, Subject};
 use faultline_kernel::NodeId;
 
 /// The distances from its anchor at which a label is tried.
@@ -36,6 +36,8 @@ const WALL_COST: f32 = 150.0;
 const GRID: f32 = 10.0;
 /// A label that is further from its anchor gets a line to it.
 const NEAR: f32 = 12.0;
+/// Words that are further from a sign would seem to belong to something else.
+const SIGN_GAP_MAX: f32 = 30.0;
 const PADDING: Point = Point::new(12.0, 6.0);
 
 /// The size of ordinary text.
@@ -215,6 +217,22 @@ pub(super) fn beside_node(
     let area = drawing.places.nodes.area.joined(drawn);
     let place = [drawn.grown(4.0), area];
     write(drawing, place, text, font(drawing, false), colour)
+}
+
+/// Writes the first of these texts that has space right beside the sign of a fault.
+pub(super) fn name_fault(drawing: &mut Drawing<'_>, owner: Subject, sign: Rect, texts: &[String]) {
+    let (font, area) = (font(drawing, false), drawing.places.nodes.area);
+    let (canvas, pitch) = (&mut drawing.canvas, font.line_height());
+    for (text, share) in texts.iter().flat_map(|text| [(text, 1.1), (text, 0.7)]) {
+        let lines = font.wrap(text, font.width(text) * share);
+        let place = around(canvas, sign, measure(font, &lines), area);
+        if let Some(rect) = place.found.filter(|rect| rect.gap_to(sign) < SIGN_GAP_MAX) {
+            canvas.begin(owner);
+            clear_ground(canvas, rect);
+            canvas.paragraph(rect.centre(), Align::Middle, &lines, font, pitch, Colour::Warning);
+            return;
+        }
+    }
 }
 
 /// Takes the space of a text, and hides the links and messages that would run through it.

@@ -103,7 +103,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     }
     let has_loss = run.scene.messages.iter().any(|it| matches!(it.fate, MessageState::Lost { .. }));
     // Routine messages are lost so often that the entry would flicker.
-    if (run.scene.sides.len() > 1 || has_crash(run))
+    if (run.scene.sides.len() > 1 || !run.scene.cut_links.is_empty() || has_crash(run))
         && (has_loss || graph.routine.is_some())
         && !run.is_at_step()
         && let Some(sample) = entry(canvas, &run.plain("picture-lost-message"))
@@ -132,7 +132,7 @@ fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
     let count = run.present_count();
     let is_unexplained = |it: &&Trace| graph.arrow_key.iter().all(|(_, tint)| *tint != it.tint);
     let line = |(id, fits): &TraceKind| {
-        let mut traces = run.illustration.traces.iter().flatten().filter(is_unexplained);
+        let mut traces = traces::relevant(run).filter(is_unexplained);
         let trace = traces.find(|it| fits(it) && (it.tint != Tint::Warning || it.is_weak))?;
         let in_view = run.say_if_known(&[run.protocol.id, id, "in", run.direction.view], &[]);
         let name = in_view.or_else(|| run.say_if_known(&[run.protocol.id, id], &[]))?;

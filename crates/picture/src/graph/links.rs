@@ -4,7 +4,8 @@ use super::network::is_cut;
 use super::placement::MANY;
 use super::routes::Route;
 use super::traffic::{Flight, has_arrow_between};
-use super::{Drawing, patterns, traces};
+use super::{Drawing, labels, patterns, traces};
+use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::scene::{CutLink, LinkKind};
 use crate::input::target::Part;
@@ -15,8 +16,16 @@ use faultline_kernel::NodeId;
 const LINKS_MAX: usize = 12;
 /// Amid much traffic, a step shows more cut links than these only where it points at them.
 const CUTS_ASIDE_MAX: usize = 3;
+/// More cut links than these get no labels.
+const NAMED_CUTS_MAX: usize = 3;
 
-pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
+/// The sign on a cut link.
+pub(super) struct Scissors {
+    link: Subject,
+    space: Rect,
+}
+
+pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissors> {
     let (run, scene) = (drawing.run, drawing.run.scene);
     let traces = traces::shown(drawing);
     let is_traced =
@@ -43,8 +52,16 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
             drawing.canvas.keep_clear(&route.0);
         }
     }
-    for link in &scene.cut_links {
-        draw_cut(drawing, link, flights);
+    scene.cut_links.iter().filter_map(|link| draw_cut(drawing, link, flights)).collect()
+}
+
+/// Says what the scissors mean. A story leaves that to its captions.
+pub(super) fn name_cuts(drawing: &mut Drawing<'_>, cuts: &[Scissors]) {
+    let run = drawing.run;
+    if run.direction.position.is_none() && cuts.len() <= NAMED_CUTS_MAX {
+        for cut in cuts {
+            labels::name_fault(drawing, cut.link, cut.space, &[run.plain("picture-link-cut")]);
+        }
     }
 }
 
@@ -84,11 +101,11 @@ fn quiet_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
 }
 
 /// A dashed line with scissors. If only one direction is cut, it is an arrow.
-fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink, flights: &[Flight]) {
+fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink, flights: &[Flight]) -> Option<Scissors> {
     let (run, scene) = (drawing.run, drawing.run.scene);
     let way @ (from, to) = if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) };
     if !(drawing.is_present(from) && drawing.is_present(to)) || scene.is_partitioned(from, to) {
-        return;
+        return None;
     }
     let is_pointed = run.is_at_message(way, Some("")) || run.is_at_message((to, from), Some(""));
     let is_aside = run.illustration.has_much_traffic
@@ -96,18 +113,23 @@ fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink, flights: &[Flight]) {
     // At a step, the cross of a message that runs into the cut says it.
     let is_said = flights.iter().any(|it| it.joins(way) && it.is_blocked);
     if run.is_at_step() && (is_said || (is_aside && !is_pointed)) {
-        return;
+        return None;
     }
     let (route, canvas) = (Route::between(&drawing.places.nodes, way), &mut drawing.canvas);
     let sign = drawing.places.nodes.area.grown(-signs::SCISSORS_RADIUS).nearest_to(route.at(0.5));
     let paint = signs::cut_paint();
     canvas.begin(Subject::Link(from, to));
+    if run.direction.position.is_none() {
+        canvas.keep_clear(&route.0);
+    }
     if link.cut_forth == link.cut_back {
         canvas.path(route.0, paint);
     } else {
         canvas.arrow(&route.0, paint);
     }
     signs::scissors(canvas, sign);
+    let space = Rect::of(sign).grown(signs::SCISSORS_RADIUS);
+    Some(Scissors { link: Subject::Link(from, to), space })
 }
 
 fn working_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {

@@ -32,8 +32,8 @@ mod rings;
 pub(crate) mod routes;
 mod rows;
 mod rubber_band;
-mod short_rows;
 pub(crate) mod seats;
+mod short_rows;
 mod sides;
 pub(crate) mod table;
 mod traces;
@@ -63,6 +63,7 @@ pub(crate) struct Drawing<'a> {
 #[derive(Default)]
 pub(crate) struct Ground {
     regions: Vec<Area>,
+    cuts: Vec<links::Scissors>,
     obstacle: Option<Obstacle>,
 }
 
@@ -92,14 +93,14 @@ impl Drawing<'_> {
 pub(crate) fn paint(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Ground {
     sides::draw(drawing);
     let regions = regions::draw(&mut drawing.canvas, drawing.run, &drawing.places.with_lines());
-    links::draw(drawing, flights);
+    let cuts = links::draw(drawing, flights);
     traces::draw(drawing, flights);
     let obstacle = Obstacle::of(drawing);
     if let Some(obstacle) = &obstacle {
         obstacle.draw(drawing);
     }
     traffic::draw(drawing, flights);
-    Ground { regions, obstacle }
+    Ground { regions, cuts, obstacle }
 }
 
 /// Draws the nodes at their places.
@@ -142,6 +143,7 @@ pub(crate) fn name_lines(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[
     if let Some(obstacle) = &ground.obstacle {
         obstacle.name(drawing);
     }
+    links::name_cuts(drawing, &ground.cuts);
     if drawing.run.is_at_step() {
         message_labels::draw_at_step(drawing, flights, false);
         traces::name(drawing, flights, false);

@@ -4,10 +4,13 @@ use super::routes::Route;
 use crate::base::geometry::Point;
 use crate::input::scene::{CutLink, Scene};
 use crate::input::shown_run::ShownRun;
+use crate::signs::SCISSORS_RADIUS;
 use faultline_kernel::NodeId;
 
 /// With more messages times walls than this, none is followed to its wall: it is lost halfway.
 const WALL_SEARCHES_MAX: usize = 100_000;
+/// How far before the scissors a message ends, so that its cross does not hide them.
+const BEFORE_SCISSORS: f32 = SCISSORS_RADIUS + 10.0;
 
 /// Whether a wall or a cut, in either direction, is between two nodes.
 pub(crate) fn is_cut(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool {
@@ -22,11 +25,12 @@ pub(crate) fn is_severed(scene: &Scene, (one, other): (NodeId, NodeId)) -> bool 
 
 /// At which share of its way a message meets a cut or a wall, if it does.
 pub(crate) fn obstacle(
-    scene: &Scene,
+    run: &ShownRun<'_>,
     walls: &[[Point; 2]],
     (from, to): (NodeId, NodeId),
     route: &Route,
 ) -> Option<f32> {
+    let scene = run.scene;
     if scene.is_partitioned(from, to) {
         let is_few = scene.messages.len() * walls.len() <= WALL_SEARCHES_MAX;
         return route.before(if is_few { walls } else { &[] }).or(Some(0.5));
@@ -35,7 +39,9 @@ pub(crate) fn obstacle(
         (link.cut_forth && (link.from, link.to) == (from, to))
             || (link.cut_back && (link.to, link.from) == (from, to))
     };
-    scene.cut_links.iter().any(cuts).then_some(0.5)
+    // At a step, the cross takes the place of the scissors.
+    let gap = if run.is_at_step() { 0.0 } else { BEFORE_SCISSORS };
+    scene.cut_links.iter().any(cuts).then(|| (0.5 - gap / route.length().max(1.0)).max(0.2))
 }
 
 /// Whether a node that is drawn has crashed.

@@ -4,15 +4,12 @@ use super::message_words::of_sending;
 use super::placement::Form;
 use super::routes::Route;
 use super::{Drawing, labels, network};
-use crate::base::canvas::Align;
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::source::Sending;
 use faultline_kernel::NodeId;
 
 const CROSS_RADIUS: f32 = 9.0;
-/// Words that are further from the cross would seem to belong to something else.
-const LABEL_GAP_MAX: f32 = 30.0;
 
 /// A line from a node that ends in a cross.
 pub(super) struct Obstacle {
@@ -76,7 +73,7 @@ impl Obstacle {
         }
         let route = drawing.route(way);
         let before_receiver = 1.0 - CROSS_RADIUS / route.length().max(2.0 * CROSS_RADIUS);
-        let share = network::obstacle(scene, &drawing.places.walls.lines, way, &route)
+        let share = network::obstacle(run, &drawing.places.walls.lines, way, &route)
             .or(scene.is_down(to).then_some(before_receiver))?;
         let (words, _) = of_sending(run, event)?;
         let whole = run.shared("picture-was-lost", &[("words", words.into())]);
@@ -99,26 +96,7 @@ impl Obstacle {
 
     /// Says what the cross means, if there is space right beside it.
     pub(super) fn name(&self, drawing: &mut Drawing<'_>) {
-        let (cross, font) = (self.cross(), labels::font(drawing, false));
-        let area = drawing.places.nodes.area;
-        for (text, share) in self.texts.iter().flat_map(|text| [(text, 1.1), (text, 0.7)]) {
-            let lines = font.wrap(text, font.width(text) * share);
-            let place = labels::around(&drawing.canvas, cross, labels::measure(font, &lines), area);
-            if let Some(rect) = place.found.filter(|rect| rect.gap_to(cross) < LABEL_GAP_MAX) {
-                let (canvas, pitch) = (&mut drawing.canvas, font.line_height());
-                canvas.begin(self.subject);
-                labels::clear_ground(canvas, rect);
-                canvas.paragraph(
-                    rect.centre(),
-                    Align::Middle,
-                    &lines,
-                    font,
-                    pitch,
-                    Colour::Warning,
-                );
-                return;
-            }
-        }
+        labels::name_fault(drawing, self.subject, self.cross(), &self.texts);
     }
 }
 

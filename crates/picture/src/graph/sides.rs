@@ -1,6 +1,7 @@
 //! The sides of a partition: tinted areas, each with a heading that says what follows.
 
 use super::placement::{HEADING, MANY};
+use super::routes::Route;
 use super::{Drawing, labels, walls};
 use crate::base::canvas::{Align, pill_size};
 use crate::base::cheapest::Cheapest;
@@ -13,6 +14,8 @@ use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Phrase, SideCount};
 
+/// The width of the untinted strip in which a wall stands.
+const GAP: f32 = 12.0;
 /// How far a heading keeps from the edges of its side.
 const INSET: Point = Point::new(12.0, 4.0);
 /// A heading is tried at the edges of its side, and in so many steps between them.
@@ -62,7 +65,23 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
             canvas.path(area.clone(), Paint::faint(colour));
         }
     }
+    // The gap sets two sides of one colour apart. In a figure it would erase what lies behind it.
+    if !places.plan.is_figure {
+        for wall in &places.walls.all {
+            canvas.path(trimmed(wall.line.clone()), Paint::line(Colour::Paper, GAP));
+        }
+    }
     walls::draw(canvas, &places.walls);
+}
+
+/// Shortens both ends of a gap, whose round caps would erase the texts above and below the graph.
+fn trimmed(mut line: Vec<Point>) -> Vec<Point> {
+    for _ in 0..2 {
+        let route = Route(line);
+        line = route.until(1.0 - GAP / 4.0 / route.length().max(GAP));
+        line.reverse();
+    }
+    line
 }
 
 /// The sides that are larger than this one. Of two equal ones, the later counts as larger.
@@ -198,12 +217,16 @@ fn find_space(
     if free.x < 0.0 || free.y < 0.0 {
         return best;
     }
+    // Beside a slanted wall, the far corner is a thin wedge that seems to belong to the other side.
+    let nodes = side.into_iter().flat_map(|side| &places.sides[side]);
+    let middle = nodes.map(|node| drawing.outline(*node)).reduce(Rect::joined).map(Rect::centre);
     let shares = || (0..=STEPS).map(|step| f32::from(step) / f32::from(STEPS));
     for (x, y) in shares().flat_map(|y| shares().map(move |x| (x, y))) {
         let rect = Rect::at(area.corners()[0] + INSET + Point::new(x * free.x, y * free.y), size);
         let across = (rect.left - stage.left).min(stage.right - rect.right + 1.0);
         let down = (rect.top - area.top).min(stage.bottom - rect.bottom + 3.0 * HEADING);
-        let cost = 0.15 * across.min(rect.left - area.left + 80.0) + 0.3 * down;
+        let away = middle.map_or(0.0, |middle| (middle.x - rect.centre().x).abs());
+        let cost = 0.15 * across.min(rect.left - area.left + 80.0) + 0.3 * down + 0.01 * away;
         let is_crossed = |wall: &[Point; 2]| rect.grown(6.0).is_crossed(wall[0], wall[1]);
         if cost < best.cost
             && canvas.is_free(rect.grown(-2.0))

@@ -27,6 +27,16 @@ fn is_history(drawing: &Drawing<'_>, trace: &Trace) -> bool {
     trace.is_arrow && (!drawing.run.direction.view.is_empty() || drawing.places.count() >= MANY)
 }
 
+/// All traces, except that a sentence about a fault keeps only its own nodes' lines of the ground.
+pub(super) fn relevant<'a>(run: &'a ShownRun<'a>) -> impl Iterator<Item = &'a Trace> {
+    let has_fault = run.direction.remark.is_some() && (run.scene.sides.len() > 1 || has_crash(run));
+    let named = &run.explanation.nodes;
+    run.illustration.traces.iter().flatten().filter(move |trace| {
+        let is_aside = has_fault && is_ground(run, trace);
+        !is_aside || named.contains(&trace.from) || named.contains(&trace.to)
+    })
+}
+
 /// The traces that are drawn, each with whether it holds. One that a fault has interrupted holds
 /// only if it says something, such as “waits for”. Between boxes it stays as a hint of their
 /// structure.
@@ -35,15 +45,9 @@ pub(super) fn shown<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Trace, bool)> {
     if drawing.places.count() > NODES_MAX {
         return shown;
     }
-    let has_fault = run.direction.remark.is_some() && (run.scene.sides.len() > 1 || has_crash(run));
-    for trace in run.illustration.traces.iter().flatten() {
+    for trace in relevant(run) {
         let way @ (from, to) = (trace.from, trace.to);
         if from == to || !(drawing.is_present(from) && drawing.is_present(to)) {
-            continue;
-        }
-        // A sentence about a fault leaves of the ground only the lines of its own nodes.
-        let named = &run.explanation.nodes;
-        if has_fault && is_ground(run, trace) && !(named.contains(&from) || named.contains(&to)) {
             continue;
         }
         let says_more = trace.tint == Tint::Warning || trace.words.is_some();

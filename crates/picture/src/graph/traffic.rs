@@ -102,9 +102,9 @@ impl Flight {
     /// Turns the share of its time into a place on its route. The simulator loses a blocked message
     /// after half of its time, which is drawn at the obstacle. `ahead` messages wait before it.
     fn locate(&mut self, drawing: &Drawing<'_>, ahead: usize) {
-        let (scene, walls) = (drawing.run.scene, &drawing.places.walls.lines);
+        let (run, walls) = (drawing.run, &drawing.places.walls.lines);
         let mut time = self.progress;
-        match (obstacle(scene, walls, self.way, &self.route), self.fate) {
+        match (obstacle(run, walls, self.way, &self.route), self.fate) {
             (_, Fate::Arrived(_)) => return,
             (Some(end), Fate::Flying) if time > 0.505 => {
                 time = end + (1.0 - end) * (2.0 * time - 1.0)
@@ -272,7 +272,8 @@ fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -
         (number, it.kind.exchange_role != ExchangeRole::Request, it.way.0 > it.way.1)
     };
     let on = |way| flights.iter().filter(|it| it.is_arrow && it.way == way).map(turn).min();
-    let passes = matches!(fate, Fate::Arrived(_)) || obstacle(scene, &[], *way, route).is_none();
+    let passes =
+        matches!(fate, Fate::Arrived(_)) || obstacle(drawing.run, &[], *way, route).is_none();
     match on(*way).zip(on((way.1, way.0))) {
         Some((own, oncoming)) => APART * route.side(own < oncoming),
         None if passes && is_cut(scene, *way) && !scene.is_partitioned(way.0, way.1) => BESIDE_CUT,

@@ -2,9 +2,10 @@
 
 use super::other_runs::changed;
 use crate::library::pictures::{go_to, outlines, texts};
-use crate::support::random_commands::open;
+use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_lab::{Command, Input};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -68,6 +69,44 @@ fn a_wall_is_one_straight_line_and_a_message_ends_in_a_cross_before_it() {
                 && beyond(cross.centre()) * sender > cross.size().x / 2.0,
         _ => false,
     }));
+}
+
+#[test]
+fn a_cut_link_is_named_and_no_cross_hides_its_scissors() {
+    let mut session = open(&sandbox("raft"));
+    go_to(&mut session, Time(100_000));
+    let (from, to, mut crosses) = (NodeId(0), NodeId(1), 0);
+    apply(&mut session, Command::Intervene(Input::CutLink { from, to, both: true }));
+    for time_ms in (101..200).step_by(3) {
+        go_to(&mut session, Time(time_ms * 1_000));
+        let (picture, link) = (session.picture(LAPTOP), Subject::Link(from, to));
+        assert_eq!(texts(&picture, |it| it == link), ["link cut"]);
+        let sign = shapes_of(&picture, link).find(|it| matches!(it, Shape::Sign(..)));
+        let Some(Shape::Sign(scissors, ..)) = sign else { panic!("there are no scissors") };
+        for shape in shapes_of(&picture, to_n2(&picture)) {
+            if let Shape::Box(cross, _, paint) = shape
+                && paint.fill == Some(Colour::Warning)
+            {
+                assert!((cross.centre() - scissors.centre()).length() > scissors.size().x);
+                crosses += 1;
+            }
+        }
+    }
+    assert!(crosses > 0);
+}
+
+#[test]
+fn the_legend_does_not_explain_lines_that_a_fault_has_hidden() {
+    let mut session = open(&sandbox("rumour"));
+    apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(21) }));
+    for time_ms in [100, 300, 600] {
+        go_to(&mut session, Time(time_ms * 1_000));
+        session.point_at_narration();
+        let picture = session.picture(Point::new(1_400.0, 600.0));
+        let has_lines = picture.marks.iter().any(|mark| matches!(mark.subject, Subject::Link(..)));
+        let legend = texts(&picture, |it| it == Subject::Legend);
+        assert!(has_lines || !legend.contains(&"who told whom"), "at {time_ms} ms");
+    }
 }
 
 #[test]

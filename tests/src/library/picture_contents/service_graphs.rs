@@ -125,7 +125,7 @@ fn the_message_that_a_fault_has_stopped_stays_marked_until_the_repair() {
     let losses = |session: &Session| {
         let picture = session.picture(STAGES[0]);
         let on_links = texts(&picture, |it| matches!(it, Subject::Link(..))).join(" ");
-        on_links.replace("waits for a reply", "").trim().to_owned()
+        on_links.replace("waits for a reply", "").replace("link cut", "").trim().to_owned()
     };
     let (from, node) = (NodeId(0), NodeId(1));
     for (fault, repair) in [
