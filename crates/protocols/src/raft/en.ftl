@@ -45,7 +45,7 @@ raft-message-append-entries = AppendEntries
         [one] { $entry ->
             [none] { $prev-log-index ->
                 [0] Append first entry
-               *[other] Term { $term }: append after { $prev-log-index } (term { $prev-log-term })
+               *[other] Append no-op after entry { $prev-log-index } (term { $prev-log-term })
             }
            *[other] { $lists ->
                 [1] Voters: { $group }
@@ -71,7 +71,7 @@ raft-message-append-accepted = AppendEntries reply (accepted)
 raft-message-append-refused = AppendEntries reply (refused)
     .meaning = The server lacks the leader’s previous entry, or is already in a higher term.
     .article = an
-    .short = Refused, term { $term }
+    .short = Append refused, term { $term }
     .short-unnumbered = Refused
 raft-message-pre-vote = PreVote
     .meaning = A pre-candidate asks whether it would get a vote in an election.
@@ -507,7 +507,7 @@ raft-picture-removed = removed, unaware
 raft-picture-resigned = has stepped down
 raft-picture-session = session { $client }: did write { $number }
 raft-picture-has-voted-for = voted for { $candidate }
-raft-picture-replies = backed by
+raft-picture-replies = heard from
     .short = replies
 raft-picture-resigns-in = steps down in
 raft-picture-no-time-left = none
@@ -533,7 +533,7 @@ raft-picture-elections = Elections: { $count } of { $whole } votes win
 raft-picture-candidacy = { $candidate }, term { $term }
 raft-picture-pre-vote = vote for { $candidate }?
 raft-picture-vote = for { $candidate }
-raft-picture-after-timeout = waited { $duration }
+raft-picture-after-timeout = timer: { $duration }
 raft-picture-own-vote = own vote
 raft-picture-on-its-way = on its way
 raft-picture-refusal = no:
@@ -566,7 +566,7 @@ raft-picture-deleted = deleted
 raft-picture-is-whole = whole, and in use
 raft-picture-not-whole = not usable yet
 raft-picture-round-limit = Logs. To get a vote, finish a round within { $duration }
-raft-picture-rounds = sent in
+raft-picture-rounds = rounds
 raft-picture-round = round { $number }
 raft-picture-long-round = { $duration }: too long
 raft-picture-short-round = { $duration }

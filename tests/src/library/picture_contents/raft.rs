@@ -118,7 +118,7 @@ fn each_of_two_leaders_has_its_own_count() {
 #[test]
 fn a_candidacy_says_how_long_its_timeout_was() {
     let picture = picture_at("raft", "split-vote", 370_000);
-    assert!(has(&in_row(&picture, 0), &["waited 207 ms", "for n1"]));
+    assert!(has(&in_row(&picture, 0), &["timer: 207 ms", "for n1"]));
 }
 
 #[test]
