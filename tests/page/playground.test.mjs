@@ -26,7 +26,7 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await page.locator(".highlights .lit").waitFor({ state: "attached" });
   await user.actOnNode("n1", "Crash");
   assert.match(await situation.innerText(), /n1, the leader of term 1, is down/);
-  await page.getByText("Now send a request").waitFor();
+  await page.getByText("Or press “Write”").waitFor();
   assert.equal(await page.title(), "Raft · Faultline");
   await page.locator(".going-on [aria-live]").getByText(/is down/).waitFor();
   const leader = await user.leader("n1");

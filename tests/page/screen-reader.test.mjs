@@ -112,6 +112,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
     assert.equal(steps + 1, (await storyProgress(page)).steps);
     assert.ok(questions > 0);
     await assertHeard(page, step.locator(".exercise > p").first());
+    await page.getByRole("button", { name: "Next story", disabled: false }).waitFor();
     await keyboard.press("Enter");
     await step.getByText(/ran out at the same moment/).waitFor();
     await assertHeard(page, step.locator("> p"));

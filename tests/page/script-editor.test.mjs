@@ -233,3 +233,21 @@ slowTest("on a dark phone without storage, the address keeps the text", async (t
   assert.doesNotMatch(stored, /script|leads/);
   assert.deepEqual(pageErrors, []);
 });
+
+test("typing over a line with an error leaves the next line alone", async (t) => {
+  const { page, write, line, text, caption } = await open(t);
+  await write("raft A B C\ncrash Z\nA times out\n> A leads.");
+  await page.locator(".remark.error").waitFor();
+  await line("A times").click();
+  await page.keyboard.press("Home");
+  await page.keyboard.press("Delete");
+  await page.keyboard.type("A");
+  await line("crash Z").click();
+  await page.keyboard.press("Shift+Home");
+  const advice = await caption.innerText();
+  await page.keyboard.type("cut off C", { delay: 30 });
+  assert.equal(await text(), "raft A B C\ncut off C\nA times out\n> A leads.");
+  assert.doesNotMatch(advice, /Start a line with/);
+  await line("A leads").click();
+  await caption.getByText("A leads.").waitFor();
+});

@@ -96,6 +96,7 @@ for (const [tour, input] of [...BY_DAY, ...AT_NIGHT]) {
     assert.equal(await page.locator(".tour-ways button").count(), 2);
     assert.equal(await page.locator(".tour-chapters .icon").count(), 5);
     assert.deepEqual(await axeViolations(page), []);
+    await page.locator(`${MAIN}:not([aria-disabled])`).waitFor();
     await press(page, MAIN);
     await page.locator(".with-playground").waitFor();
     assert.equal(await page.locator(`.header-bar ${link}`).count(), 0, "it is finished");

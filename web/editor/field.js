@@ -1,7 +1,8 @@
 // What the editor of code and the editor of scripts have in common.
 
 import {
-  EditorView, defaultKeymap, highlightSpecialChars, history, historyKeymap, keymap, lineNumbers,
+  Decoration, EditorView, defaultKeymap, highlightSpecialChars, history, historyKeymap, keymap,
+  lineNumbers,
 } from "./codemirror.js";
 
 /**
@@ -25,6 +26,18 @@ export const basics = (label) => [
   // The page opens a file that is dropped.
   EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
 ];
+
+/**
+ * A block below a line. It is attached to the start of the next line, because CodeMirror loses a
+ * line break that follows a widget when it reads what was typed.
+ * @param {import("./codemirror.js").EditorState["doc"]} text
+ * @param {number} line
+ * @param {import("./codemirror.js").WidgetType} widget
+ */
+export function below(text, line, widget) {
+  const [side, place] = line < text.lines ? [-1, text.line(line + 1).from] : [1, text.length];
+  return Decoration.widget({ widget, block: true, side }).range(place);
+}
 
 /**
  * Typing over a selection. Left to itself, Chromium would keep the colour of what it replaces in a

@@ -1,6 +1,7 @@
 // The lines that the page points at: the one that it shows, and the one at which a node has failed.
 
 import { Decoration, EditorView, StateEffect, StateField, WidgetType } from "./codemirror.js";
+import { below } from "./field.js";
 
 /** @typedef {{ shown: number, failed: number, reason: string }} Marks line 0 is no line */
 /** @typedef {import("./codemirror.js").EditorState["doc"]} Text */
@@ -29,9 +30,9 @@ function decorations(text, { shown, failed, reason }) {
   const exists = (/** @type {number} */ line) => line >= 1 && line <= text.lines;
   const ranges = [];
   if (exists(failed)) {
-    const { from, to } = text.line(failed);
+    const { from } = text.line(failed);
     ranges.push(Decoration.line({ class: "failed-line" }).range(from));
-    ranges.push(Decoration.widget({ widget: new Reason(reason), block: true, side: 1 }).range(to));
+    ranges.push(below(text, failed, new Reason(reason)));
   }
   if (exists(shown) && shown !== failed) {
     ranges.push(Decoration.line({ class: "shown-line" }).range(text.line(shown).from));

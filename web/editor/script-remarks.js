@@ -4,6 +4,7 @@ import {
   Decoration, EditorView, GutterMarker, RangeSet, StateEffect, StateField, WidgetType,
   lineNumberMarkers,
 } from "./codemirror.js";
+import { below } from "./field.js";
 
 /** @typedef {import("./codemirror.js").EditorState} State */
 /**
@@ -61,10 +62,8 @@ function place(text, all) {
   const shown = all.filter(({ line }) => line >= 1 && line <= text.lines);
   const last = new Map(shown.map((remark) => [remark.line, remark]));
   const signs = [...last].map(([line, remark]) => new Sign(remark).range(text.line(line).from));
-  const reasons = shown.filter((remark) => remark.text).map((remark) => {
-    const widget = Decoration.widget({ widget: new Reason(remark), block: true, side: 1 });
-    return widget.range(text.line(remark.line).to);
-  });
+  const reasons = shown.filter((remark) => remark.text)
+    .map((remark) => below(text, remark.line, new Reason(remark)));
   return { signs: RangeSet.of(signs, true), reasons: Decoration.set(reasons, true) };
 }
 

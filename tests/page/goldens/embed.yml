@@ -1,4 +1,10 @@
 - main "Diagram":
+  - group "Tools":
+    - button "Request"
+    - button "Partition"
+    - button "Crash"
+    - button "Step by step"
+    - group: "View: Graph"
   - list "Nodes":
     - listitem:
       - button "n1, follower, term 1"
@@ -43,12 +49,6 @@
       - 'row "n5 voted for: n4"':
         - rowheader "n5"
         - 'cell "voted for: n4"'
-  - group "Tools":
-    - button "Request"
-    - button "Partition"
-    - button "Crash"
-    - button "Step by step"
-    - group: "View: Graph"
 - region "Latest event":
   - paragraph: n4 crashes and loses its memory.
 - contentinfo "Playback":

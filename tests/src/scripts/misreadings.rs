@@ -133,3 +133,11 @@ fn show_everything_also_shows_messages_and_fields() {
     assert_eq!(json["steps"][0]["hide"].as_array().map(Vec::len), Some(3));
     assert!(json["steps"][1]["hide"].is_null(), "{json}");
 }
+
+#[test]
+fn a_node_is_cut_off_with_the_words_of_its_menu() {
+    let inputs = |line| holds(&format!("raft A B C\nA times out\n{line}")).inputs;
+    for line in ["cut off C", "cut C off"] {
+        assert_eq!(inputs(line), inputs("isolate C"), "{line}");
+    }
+}

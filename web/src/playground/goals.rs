@@ -8,8 +8,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) goals: Vec<GoalRow>,
-    /// Whether it takes a request to see what the last fault has done.
-    pub(super) needs_request: bool,
+    /// The label of a button, if it takes a request to see what the last fault has done.
+    pub(super) request: Option<String>,
 }
 
 #[component]
@@ -23,6 +23,8 @@ pub(super) fn Goals(props: &Props) -> Html {
     let count = (reached > 0).then(|| words::say("page-playground-reached", &count));
     let others = goals.iter().filter(|goal| goal.id != next.id);
     let others = others.map(|goal| html! { <li>{ view_goal(goal) }{ view_more(goal) }</li> });
+    let advise =
+        |label: &str| words::say("page-playground-needs-request", &[("button", label.into())]);
     html! {
         <section class="things-to-try" aria-labelledby="things-to-try-title">
             <h2 id="things-to-try-title">{ words::plain("page-playground-goals") }</h2>
@@ -32,8 +34,8 @@ pub(super) fn Goals(props: &Props) -> Html {
                 { view_more(next) }
                 <ul>{ for others }</ul>
             </details>
-            <p class="needs-request" hidden={!props.needs_request}>
-                { words::plain("page-playground-needs-request") }
+            <p class="needs-request" hidden={props.request.is_none()}>
+                { props.request.as_deref().map(advise) }
             </p>
         </section>
     }

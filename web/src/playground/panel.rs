@@ -42,12 +42,13 @@ pub(super) fn view(props: &Props<'_>) -> Html {
         let (lines, current) = (narration.journal.clone(), current_line(lab, &narration));
         let now = lab.read(Session::moment).events;
         let happened = lines.partition_point(|line| line.event < now);
+        let work = narration.buttons.iter().find(|it| it.is_work && narration.needs_request);
+        let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
         html! {
             <>
                 <Journal {lines} {happened} {current} send={send.clone()} />
                 if options.has_tools() {
-                    <Goals goals={narration.goals.clone()}
-                        needs_request={narration.needs_request} />
+                    <Goals goals={narration.goals.clone()} {request} />
                     <Controls lab={lab.clone()} {setup} send={send.clone()} />
                 }
             </>

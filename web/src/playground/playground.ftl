@@ -14,7 +14,7 @@ page-playground-reset = Reset
 page-playground-reset-settings = Reset the settings and start again
 page-playground-search = Can this break?
 page-playground-details = All settings
-page-playground-needs-request = Now send a request to see what has changed.
+page-playground-needs-request = Or press “{ $button }” to see what has changed.
 page-playground-replays = Changing “{ $name }” replays the run from its start.
 # The key of the curve that a chart had before a slider was moved: “Before: Fan-out 1”.
 page-playground-before = Before: { $name } { $value }

@@ -10,7 +10,11 @@ use crate::base::words;
 use crate::base::writing_direction::direction_of;
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::captions::{ReaderState, Telling};
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
+
+/// How long the main button takes no presses after it has begun to lead out of the story.
+const ENDING_MS: u32 = 1_000;
 
 /// What the main button says and does.
 #[derive(Clone, PartialEq)]
@@ -27,8 +31,29 @@ impl Button {
     }
 }
 
-pub(super) fn view(props: &Props, telling: &Telling) -> Html {
-    let (back, main) = (view_back(props, telling), view_main(props, telling));
+/// Whether the main button leads out of the story, whose last caption would then be gone.
+pub(super) fn leads_out(props: &Props, telling: &Telling) -> bool {
+    let action = main_button(props, telling).action;
+    matches!(action, Some(UserAction::Request(_) | UserAction::Do(Command::ReadAgain)))
+}
+
+/// Whether it has only just begun to do so. A press is then still meant for *Continue*.
+#[hook]
+pub(super) fn use_just_ended(leads_out: bool) -> bool {
+    let is_settled = use_state_eq(|| leads_out);
+    let settle = is_settled.setter();
+    use_effect_with(leads_out, move |_| {
+        if !leads_out {
+            settle.set(false);
+        }
+        let timer = leads_out.then(|| Timeout::new(ENDING_MS, move || settle.set(true)));
+        move || drop(timer)
+    });
+    leads_out && !*is_settled
+}
+
+pub(super) fn view(props: &Props, telling: &Telling, just_ended: bool) -> Html {
+    let (back, main) = (view_back(props, telling), view_main(props, telling, just_ended));
     if !props.layout.is_compact() {
         return html! { <>{ back }{ main }</> };
     }
@@ -64,8 +89,9 @@ fn main_button(props: &Props, telling: &Telling) -> Button {
     }
 }
 
-fn view_main(props: &Props, telling: &Telling) -> Html {
+fn view_main(props: &Props, telling: &Telling, just_ended: bool) -> Html {
     let Button { label, action } = main_button(props, telling);
+    let action = action.filter(|_| !just_ended);
     // The button recedes while it would pass over something that the reader is asked to do.
     let (state, is_primary) = match telling.state {
         ReaderState::Moving => ("moving", true),

@@ -57,8 +57,8 @@ fn view_change(props: &Props, telling: &Telling) -> Html {
             <p class="caption-text">
                 <b>{ words::plain("page-story-changed") }</b>{ " " }{ telling.change.clone() }
             </p>
-            <p class="way-back">{ words::plain("page-story-way-back") }</p>
             { props.explanation.clone() }
+            <p class="way-back">{ words::plain("page-story-way-back") }</p>
         </div>
     }
 }

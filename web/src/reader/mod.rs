@@ -15,12 +15,13 @@ use crate::actions::user_actions::UserAction;
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::widgets::shared_widgets::scroll_story_to;
+use buttons::use_just_ended;
 use faultline_lab::captions::Telling;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// What has to be in sight, even if the caption above it is long.
-const AWAITED: &str = ".figure-caption .question:has(.answer:enabled), .verdict:not([hidden])";
+const AWAITED: &str = ".question:has(.answer:enabled), .verdict:not([hidden])";
 
 /// Where a story is read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -96,6 +97,8 @@ pub(crate) fn Reader(props: &Props) -> Html {
             scroll_story_to(card.query_selector(AWAITED).ok().flatten());
         }
     });
+    let leads_out = telling.is_some_and(|telling| buttons::leads_out(props, telling));
+    let just_ended = use_just_ended(leads_out);
     let [card_class, controls_class] = props.layout.classes();
     let [before, after] = props.around_buttons.clone();
     let is_compact = props.layout.is_compact();
@@ -108,7 +111,7 @@ pub(crate) fn Reader(props: &Props) -> Html {
         </section>
         <section class={controls_class} hidden={props.hides_controls}
             aria-label={name("page-transport")}>
-            { before }{ telling.map(|telling| buttons::view(props, telling)) }{ after }
+            { before }{ telling.map(|it| buttons::view(props, it, just_ended)) }{ after }
         </section>
     </> }
 }

@@ -177,7 +177,7 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        html! { <>{ self.view_text(ctx) }{ view::preview(ctx) }</> }
+        html! { <>{ self.view_text(ctx) }{ view::preview(ctx, self.problem.is_some()) }</> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {

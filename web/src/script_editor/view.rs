@@ -103,7 +103,7 @@ impl Editor {
 }
 
 /// The story as its reader will see it, with the buttons that play and publish it.
-pub(super) fn preview(ctx: &Context<Editor>) -> Html {
+pub(super) fn preview(ctx: &Context<Editor>, has_problem: bool) -> Html {
     let Props { lab, playing, send, .. } = ctx.props();
     let export = |(form, word, path): (ShareAs, &str, &'static str)| {
         let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
@@ -125,7 +125,8 @@ pub(super) fn preview(ctx: &Context<Editor>) -> Html {
     let telling = lab.telling();
     let advice =
         || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
-    let explanation = telling.is_none().then(advice);
+    // There may be captions after the line that has the problem.
+    let explanation = (telling.is_none() && !has_problem).then(advice);
     let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
     html! {
         <div class={classes!("script-preview", asks.then_some("with-question"))}>

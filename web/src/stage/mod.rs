@@ -164,12 +164,12 @@ impl Component for Stage {
             <div {class} role={if props.is_main { "main" } else { "region" }}
                 aria-label={words::plain("page-stage")} onpointerdown={early.clone()}
                 onpointermove={early.clone()} onpointerup={early.clone()} onpointercancel={early}>
+                { tools::view(props, &self.slots) }
                 <div class="scene" ref={self.scene.clone()} {onclick}>
                     { Html::VRef(self.svg.clone()) }
                     <NodeButtons stage={props.clone()} list={self.buttons.clone()} />
                     { handling.unwrap_or_default() }
                 </div>
-                { tools::view(props, &self.slots) }
                 <div ref={self.slots.inboxes.clone()}></div>
             </div>
         }

@@ -1,6 +1,7 @@
 //! The toolbar above the diagram.
 
 use super::{Props, Slots};
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::{Command, Input, Session};
 use crate::base::words;
@@ -64,8 +65,21 @@ pub(crate) fn tool_button(
     send: &Callback<UserAction>,
 ) -> Html {
     let is_active = active == Some(tool);
-    let pick = send.reform(move |_| UserAction::PickTool((!is_active).then_some(tool)));
+    let pick = send.reform(move |event: MouseEvent| {
+        if !is_active {
+            focus_nodes(&event);
+        }
+        UserAction::PickTool((!is_active).then_some(tool))
+    });
     button("tool", sign, label, hint(tool), Some(is_active), pick)
+}
+
+/// Gives the focus to the nodes if a key has made this click.
+pub(super) fn focus_nodes(event: &MouseEvent) {
+    if event.detail() == 0 {
+        let node = gloo::utils::document().query_selector(".node-button[tabindex='0']");
+        focus(node.ok().flatten());
+    }
 }
 
 /// The id of the text that says how a tool is used.

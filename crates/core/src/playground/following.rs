@@ -96,8 +96,8 @@ impl Follower {
         let text = narration.explanation.as_ref().map(|sentence| sentence.text.clone());
         let (inputs, text) = (run.world.inputs_done(), text.unwrap_or_default());
         let (events, inputs_before, text_before) = &self.told;
-        if inputs > *inputs_before && text == *text_before && run.moment == session.end() {
-            self.answer = run.answer_to_press(*events);
+        if inputs > *inputs_before && run.moment == session.end() {
+            self.answer = run.answer_to_press(*events, text != *text_before);
         }
         self.told = (run.moment.events, inputs, text);
     }
@@ -180,9 +180,19 @@ impl Session {
         let mut remark = narration.as_ref().and_then(Narration::remark);
         if let Some(remark) = &mut remark {
             remark.earlier_chart = earlier_chart;
+            let event = remark.explanation.events.first().copied();
+            remark.explanation.is_old_news |= event.is_some_and(|it| self.has_moved_on_from(it));
         }
         self.set_remark(remark);
         narration
+    }
+
+    /// Whether timers have kept the run going since an event. The message that led to that event
+    /// would look stuck among the newer ones.
+    fn has_moved_on_from(&self, event: u32) -> bool {
+        let count = self.moment().events.saturating_sub(event).min(REPLAYED_MAX);
+        let since = self.branch_run().play.run.log().iter_from(event).take(count as usize);
+        since.filter(|record| record.kind() == EventKind::Timer).nth(1).is_some()
     }
 }
 

@@ -33,7 +33,7 @@ pub use goals::{GoalRow, goals_of};
 pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
 pub use journal::{JournalIcon, JournalLine};
 pub use narration::{ButtonRow, Narration, SentenceRow, buttons_at};
-pub use presses::fresh_start;
+pub use presses::{change_to_undo, fresh_start};
 
 /// Why a user's program or a recording is not explained.
 #[doc(hidden)]

@@ -5,9 +5,10 @@ use super::circumstances::RunAt;
 use super::control_changes::keeping_settings;
 use super::wording::say;
 use crate::run::event_text::EventFormatter;
+use crate::run::input_sentences::input_text;
 use crate::{Input, NodeId, Scenario, Session};
 use faultline_kernel::illustration::Phrase;
-use faultline_sim::internal::Intervention;
+use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{Condition, EventKind, Record};
 
 /// A run in which nothing has happened yet, with the settings of this one, and the inputs that give
@@ -35,10 +36,17 @@ pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
     (keeping_settings(session, &empty).unwrap_or(empty), faults)
 }
 
+/// The intervention that *Undo* would take back, as a sentence, if it is a single one.
+#[must_use]
+pub fn change_to_undo(session: &Session) -> Option<String> {
+    Some(input_text(session.about(), session.names(), session.input_to_undo()?))
+}
+
 impl RunAt<'_> {
     /// What has become of the input of a button that the reader has just pressed, unless the graph
-    /// shows it, as a crash or as a message. `first` is the first event since the last picture.
-    pub(super) fn answer_to_press(self, first: u32) -> Option<String> {
+    /// shows it, as a crash or as a message. `first` is the first event since the last picture, and
+    /// `is_explained` says whether the explanation has changed since then.
+    pub(super) fn answer_to_press(self, first: u32, is_explained: bool) -> Option<String> {
         use EventKind::{Answer, NoEffect, Note};
         let (run, events) = (&self.play.run, first..self.moment.events);
         let (last, record) =
@@ -51,6 +59,10 @@ impl RunAt<'_> {
         let formatter = EventFormatter { about: self.play.protocol.about, play: self.play };
         let text = |event| self.without_client_id(event).or(Some(formatter.row(event)?.text));
         let node = match last.input.decode() {
+            Intervention::Message(_, MessageAction::Deliver) => return None,
+            // What has happened to a message is in the picture only for an instant.
+            Intervention::Message(..) if !self.play.network().holding() => return text(first),
+            _ if is_explained => return None,
             Intervention::Request { node, .. } => node,
             Intervention::Fire { node, .. } if record.kind() == NoEffect => node,
             Intervention::Fire { .. } | Intervention::Bandwidth { .. } => return text(first),

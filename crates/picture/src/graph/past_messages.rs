@@ -81,7 +81,9 @@ pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<F
     if run.is_at_step() || run.explanation.is_old_news || drawing.places.count() >= MANY {
         return None;
     }
-    let sending = run.source.arrival_behind(*run.explanation.events.first()?)?;
+    let event = *run.explanation.events.first()?;
+    let last = run.source.arrival_behind(event)?;
+    let sending = from_named_node(drawing, last, event).unwrap_or(last);
     if sending.kind.routine
         || has_arrow_between(flights, sending.way)
         || traces::has_words_between(run, sending.way)
@@ -91,4 +93,17 @@ pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<F
     }
     let flight = ended(drawing, sending, of_sending(run, sending.event)?)?;
     Some(Flight { is_explained: false, ..flight })
+}
+
+/// A node may act on several replies, and a sentence may report an earlier one than the `last`.
+fn from_named_node(drawing: &Drawing<'_>, last: Sending, event: u32) -> Option<Sending> {
+    let run = drawing.run;
+    let named = &run.explanation.nodes;
+    let reported = *run.explanation.events.get(1).filter(|_| !named.contains(&last.way.0))?;
+    run.source.sendings().into_iter().find(|it| {
+        (reported..event).contains(&it.event)
+            && it.way.1 == last.way.1
+            && named.contains(&it.way.0)
+            && matches!(run.source.ending_of(it.event), Some(Ending::Arrived))
+    })
 }

@@ -30,7 +30,7 @@ pub struct Explanation {
     pub request: Option<PastRequest>,
     /// Whether it is bad news.
     pub is_trouble: bool,
-    /// Whether a fault, a repair or a request came after the main event.
+    /// Whether a fault, a repair, a request or several timeouts came after the main event.
     pub is_old_news: bool,
     /// The few words that stand in the picture, by the first thing that is explained.
     pub callout: Option<String>,

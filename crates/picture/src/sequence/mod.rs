@@ -22,6 +22,8 @@ const WIDTHS: [f32; 2] = [200.0, 4_000.0];
 const PITCHES: [f32; 2] = [22.0, 56.0];
 /// How much further apart the lanes may move to make space for labels.
 const EXTRA_PITCHES: [f32; 2] = [14.0, 30.0];
+/// The space that is kept free for each label that has become a number.
+const KEY_ROW_HEIGHT: f32 = 24.0;
 
 /// What a sequence diagram shows.
 #[derive(Default)]
@@ -139,6 +141,15 @@ impl Sequence {
             let (picture, numbered) = self.draw(crowns, width, pitch + extra);
             if numbered < fewest {
                 (best, fewest) = (picture, numbered);
+            }
+        }
+        // A number says nothing while its key is out of sight.
+        if fewest > 0 && best.size.y > size.y {
+            let key = KEY_ROW_HEIGHT * float(fewest) / float(self.lanes.len().max(2) - 1);
+            let pitch = PITCHES[0].max((filling - key).floor()).min(pitch);
+            let (tighter, _) = self.draw(crowns, width, pitch);
+            if tighter.size.y <= size.y {
+                return tighter;
             }
         }
         best

@@ -22,7 +22,7 @@ leaderless-message-found = copy
     .article = a
     .meaning = The node’s copy, with its version.
     .short = { $value ->
-        [none] nothing
+        [none] I have nothing
        *[other] Value { $value }
     }
 leaderless-message-store = Write

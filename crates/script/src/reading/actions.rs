@@ -95,7 +95,7 @@ fn read_command(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Action, 
     } else if words.take("heal") {
         read_links(cast, words, false)
     } else if words.take("cut") {
-        read_links(cast, words, true)
+        read_links(cast, words, true).or_else(|error| read_cut_off(cast, words, error))
     } else if words.take("deliver") {
         messages::read_selection(cast, words).map(Action::Deliver)
     } else if words.take("wait until") {
@@ -121,6 +121,15 @@ fn read_partition(cast: &Cast<'_>, words: Words<'_>) -> Result<Action, String> {
     }
     let sides = sides.into_iter().map(|side| cast.only_nodes(Words(side)));
     sides.collect::<Result<_, _>>().map(Action::Partition)
+}
+
+/// Reads `off A` or `A off`, as the menu of a node says it. Other words keep their `error`.
+fn read_cut_off(cast: &Cast<'_>, mut words: Words<'_>, error: String) -> Result<Action, String> {
+    if words.take("off") || words.take_end("off") {
+        cast.only_nodes(words).map(|side| Action::Partition(vec![side]))
+    } else {
+        Err(error)
+    }
 }
 
 /// Reads `A from B C`, `A to B`, or just two nodes.

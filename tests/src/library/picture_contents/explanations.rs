@@ -243,3 +243,16 @@ fn every_playground_can_be_read_after_a_crash_and_a_cut() {
     }
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
+
+#[test]
+fn the_arrow_comes_from_the_acceptor_that_the_sentence_names() {
+    for seed in 1..8 {
+        let keys = json!({ "seed": seed, "inputs": [request(10, "n1"), request(300, "n2")] });
+        let mut session = playground("paxos", &keys);
+        let picture = explained(&mut session, 600);
+        let sentence = session.narration().and_then(|it| it.explanation).expect("it is told");
+        let named = sentence.nodes.iter().find(|node| node.0 >= 2).expect(&sentence.text);
+        let words = texts(&picture, link(named.0 + 1, 2)).join(" ");
+        assert!(words.contains("reports"), "{seed}: {}", sentence.text);
+    }
+}

@@ -1,4 +1,4 @@
-//! The sentence that answers an action which had no effect.
+//! The sentence that answers an action whose effect is missing or easy to miss.
 
 use super::placement;
 use crate::browser::live_region::Announcement;

@@ -220,7 +220,9 @@ impl Handling {
         } else if let Some(Drag { node, ghost: Some(centre), .. }) = press.drag() {
             props.drop_node(node, centre);
         } else if !press.is_on_node && !is_picking(event) {
-            if !press.has_moved {
+            if !press.has_moved && props.is_on_past_message(press.mark, event) {
+                props.stage.send.emit(UserAction::ExplainCurrent);
+            } else if !press.has_moved {
                 self.click(props, press.mark, event.shift_key());
             } else if matches!(press.purpose, Purpose::Pan) && props.viewport().zoom <= 1.0 {
                 props.answer_swipe();

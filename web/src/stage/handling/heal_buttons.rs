@@ -7,6 +7,7 @@ use crate::base::lab::{Command, Input, NodeId, Session};
 use crate::base::words;
 use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::svg_element::move_html;
+use crate::stage::tools;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::picture::partition;
 use yew::prelude::*;
@@ -64,7 +65,7 @@ impl HealButtons {
                 words::plain("page-heal-here")
             };
             let onclick = stage.send.reform(move |event: MouseEvent| {
-                sides::focus_nodes(&event);
+                tools::focus_nodes(&event);
                 join(&lab, between)
             });
             html! {

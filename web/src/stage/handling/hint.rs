@@ -44,7 +44,7 @@ impl Handling {
             _ => ("split primary-button", words::say("page-cut-off", &[("count", count.into())])),
         };
         let onclick = move |event: MouseEvent| {
-            sides::focus_nodes(&event);
+            tools::focus_nodes(&event);
             match count {
                 0 => sides::split_in_half(&props),
                 _ => sides::cut_off(&props, &picked),

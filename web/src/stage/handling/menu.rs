@@ -30,6 +30,8 @@ pub(super) struct Menu {
     pub(super) is_expanded: bool,
     /// Where it is, and where its subject was when it opened.
     place: Option<[Rect; 2]>,
+    /// The same for the last menu of each node, which the reader expects there again.
+    earlier: Vec<(Selection, [Rect; 2])>,
     /// The viewport in which that place is final.
     settled_in: Option<Viewport>,
     /// Whether the reader's last input was a key. Only then does the menu move the focus.
@@ -97,6 +99,10 @@ impl Menu {
 
     /// Forgets the menu of this subject, and gives the focus back to its node.
     pub(super) fn close(&mut self, props: &HandlingProps, subject: Selection) {
+        if let (Selection::Node(_), Some(place)) = (subject, self.place) {
+            self.earlier.retain(|(other, _)| *other != subject);
+            self.earlier.push((subject, place));
+        }
         (self.is_expanded, self.place, self.settled_in) = (false, None, None);
         let focused = document().active_element();
         if self.follows_keys && self.frame.get().is_some_and(|it| it.contains(focused.as_deref())) {
@@ -115,10 +121,12 @@ impl Menu {
         let (viewport, is_new) = (props.viewport(), self.place.is_none());
         let moves = is_new || is_drawn && self.settled_in != Some(viewport);
         if moves {
+            let earlier = self.earlier.iter().find(|it| it.0 == subject).map(|it| it.1);
             self.place = props.stage.lab.with_painter(|painter| {
                 let own = extent(&painter.picture, &painter.outlines, subject).unwrap_or_default();
-                let own = viewport.on_screen(own);
-                [placement::beside(painter, own, placement::size_of(&frame)), own]
+                let (own, size) = (viewport.on_screen(own), placement::size_of(&frame));
+                let same = earlier.and_then(|it| placement::as_before(painter, it, own, size));
+                [same.unwrap_or_else(|| placement::beside(painter, own, size)), own]
             });
             let [place, _] = self.place?;
             move_html(&frame, Point::new(place.left, place.top.max(0.0)));

@@ -42,6 +42,19 @@ pub(super) fn beside(painter: &Painter, subject: Rect, size: Point) -> Rect {
     })
 }
 
+/// The place of an earlier menu, unless its subject has moved away or would now be covered.
+pub(super) fn as_before(
+    painter: &Painter,
+    [menu, subject_then]: [Rect; 2],
+    subject: Rect,
+    size: Point,
+) -> Option<Rect> {
+    let has_stayed = (subject.centre() - subject_then.centre()).length() <= GAPS[0];
+    let at = |left| Rect::at(Point::new(left, menu.top), size).moved_into(area(painter));
+    let mut places = [menu.left, menu.right - size.x].into_iter().map(at);
+    places.find(|place| has_stayed && place.gap_to(subject) > 0.0)
+}
+
 /// The top left corner for a sentence of this size, at the top or the bottom of the picture.
 pub(super) fn at_edge(painter: &Painter, size: Point) -> Point {
     let (area, obstacles) = (area(painter), obstacles(painter));

@@ -1,7 +1,5 @@
 //! The sides of a partition: making them, and moving a node to another one.
 
-use super::closest;
-use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Action, Command, Input, NodeId, Session};
 use crate::base::words;
@@ -10,7 +8,6 @@ use crate::diagram::painter::Painter;
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::picture::partition;
-use yew::prelude::*;
 
 /// How many other sides a node's actions offer.
 const OFFERED_SIDES_MAX: usize = 4;
@@ -116,12 +113,4 @@ pub(super) fn drop_target(
     let mut areas = sides.iter().zip(partition::areas(&painter.picture, &sides));
     let (side, area) = areas.find(|(_, area)| partition::contains(area, point))?;
     (!side.contains(&node)).then(|| (side[0], area))
-}
-
-/// If a key has pressed a button that is about to disappear, the nodes get the focus.
-pub(super) fn focus_nodes(event: &MouseEvent) {
-    if event.detail() == 0 {
-        let stage = closest(event, ".stage");
-        focus(stage.and_then(|it| it.query_selector(".node-button[tabindex='0']").ok()?));
-    }
 }
