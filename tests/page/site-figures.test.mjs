@@ -96,7 +96,7 @@ test("a figure fits its slide, and gets the clicker's keys before the deck", asy
 slowTest("on a phone, a slide of Quarto shows all of its figure, and no box of code", async (t) => {
   const { page, figures: [figure] } = await open(t, `<div class="reveal"><div class="slides">
     <div class="scroll-page" style="--slide-scale: 0.3; --slide-height: 700px">
-    <section class="present" style="position: fixed; inset: 50%; width: 1050px;
+    <section class="present" style="position: fixed; top: 50%; left: 50%; width: 1050px;
       height: var(--slide-height); transform: translate(-50%, -50%) scale(0.3)">
     <div class="code-copy-outer-scaffold"><div class="sourceCode">${fenced(PAXOS)}</div>
     <button>Copy</button></div></section></div></div></div>`,
