@@ -165,7 +165,7 @@ test("a story can be saved as a lettered strip and as a sequence diagram", async
   await user.press("Export");
   const caption = "C reports foo, so P2 has to propose it.";
   for (const [name, expected] of [
-    ["A strip of all steps", ["(a)", "(b)", caption, "foo in 1", "foo in 2"]],
+    ["A strip of all steps", ["(a)", "(b)", caption, "foo, ballot 1", "foo, ballot 2"]],
     ["A sequence diagram of the story", ["(b)", caption, "Prepare 1", "accepts foo", "crashed"]],
   ]) {
     await user.page.getByLabel("What the picture shows").selectOption(String(name));

@@ -153,7 +153,7 @@ test("a film has the size of a slide in any window, and rests at its steps", asy
     });
     assert.ok(delays.length > 2 && delays.slice(1, -1).every((it) => it < 50), String(delays));
     assert.ok(delays[0] >= 200 && Number(delays.at(-1)) >= 200, String(delays));
-    assert.equal(captions.size, 2);
+    assert.equal(captions.size, 3, "between the two steps, the first caption is dimmed");
     await user.page.getByText(/^The film lasts \d seconds/).waitFor();
   }
   assert.equal(await user.seconds(), 0, "the run in the page has not moved");

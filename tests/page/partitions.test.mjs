@@ -206,7 +206,9 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
     const tools = user.page.locator(".tools > .tool");
     const split = user.page.locator(".tool-hint .split");
     const [crash, done] = [tools.nth(1), user.page.locator(".tool-done")];
-    for (const button of [crash, tools.nth(0), split, tools.nth(2)]) {
+    // A story hides Step by step, also after an intervention.
+    const playground = user.page.locator(".story-ways button").last();
+    for (const button of [crash, tools.nth(0), split, playground, tools.nth(2)]) {
       await button.click();
       await user.waitUntilStill();
       assert.deepEqual(await boxes(user, controls), before);
