@@ -6,9 +6,7 @@ use faultline_lab::authoring::{
     has_inputs_on_other_branches, inputs_without_effect, left_out, only_shown_branch,
     with_left_out_inputs,
 };
-use faultline_lab::{
-    Command, Condition, Input, Moment, NodeId, Session, StoryDraft, library_scenario,
-};
+use faultline_lab::{Command, Input, Moment, NodeId, Session, StoryDraft, library_scenario};
 
 const LEADER: NodeId = NodeId(0);
 
@@ -69,25 +67,6 @@ fn a_planned_delivery_that_an_earlier_intervention_prevents_is_named() {
     assert_eq!((missing(&told, &draft), has_inputs_on_other_branches(&told)), (None, false));
     let [(time, text)] = &inputs_without_effect(&told, &draft)[..] else { panic!("one fails") };
     assert!(*time == moments[3].time && text.contains("n4"), "{time} {text}");
-}
-
-#[test]
-fn a_story_does_not_restart_a_node_that_its_reader_has_crashed() {
-    let story = library_scenario("commit", "blocked").expect("it is in the library");
-    for (crashed, expected) in
-        [(&[0][..], Condition::Down), (&[1, 0][..], Condition::Down), (&[1][..], Condition::Up)]
-    {
-        let mut session = open(&story);
-        session.tell_story();
-        for node in crashed {
-            act(&mut session, Input::Crash { node: NodeId(*node) });
-        }
-        apply(&mut session, Command::Undo);
-        apply(&mut session, Command::Redo);
-        wait(&mut session, 1_200);
-        let shared = open(&session.scenario_for_link());
-        assert_eq!([session, shared].map(|it| it.scene().nodes[0].condition), [expected; 2]);
-    }
 }
 
 #[test]

@@ -72,9 +72,7 @@ impl Session {
         inputs.iter().try_for_each(|input| check_input(input, about, nodes))?;
         for (place, input) in inputs.iter().enumerate() {
             // The story stays as it is, so that there is a way back.
-            let opens_branch = !self.at_end()
-                || self.follows_story()
-                || (place == 0 && self.overrules_plan(input));
+            let opens_branch = !self.at_end() || self.follows_story();
             if let Err(error) = self.intervene_once(input, opens_branch) {
                 if place > 0 {
                     let redo_stack = self.redo_stack.len();
@@ -108,7 +106,7 @@ impl Session {
             return Err(Error::new(words::plain("lab-run-is-full")));
         }
         if opened {
-            self.open_branch(moment, input)?;
+            self.open_branch(moment)?;
         } else if self.branch_run().play.head_time() > moment.time {
             // The run is ahead of this moment though no event was added: messages were held, or
             // wait for a paused node.
@@ -142,8 +140,8 @@ impl Session {
 
     /// Opens a new branch at `moment`. It has the later inputs that the scenario file plans, and
     /// not those that the user applied. The plan of a script, which stops the timers, fits no other
-    /// run, so the branch has none of it. Nor does it have what its `own` first input overrules.
-    fn open_branch(&mut self, moment: Moment, own: &Input) -> Result<(), Error> {
+    /// run, so the branch has none of it.
+    fn open_branch(&mut self, moment: Moment) -> Result<(), Error> {
         if self.branch_runs.len() > BRANCHES_MAX {
             return Err(Error::new(words::plain("lab-too-many-branches")));
         }
@@ -154,8 +152,7 @@ impl Session {
         let keeps_plan = !inputs.iter().any(|scheduled| scheduled.input.switches_timers());
         inputs.retain(|scheduled| {
             number += 1;
-            let is_planned = keeps_plan && scheduled.after.is_none();
-            number <= inherited_inputs || (is_planned && !self.overrules(own, &scheduled.input))
+            number <= inherited_inputs || (keeps_plan && scheduled.after.is_none())
         });
         let play = parent.play.branch(moment.events, &inputs)?;
         let id = (1..)

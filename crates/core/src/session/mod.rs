@@ -7,7 +7,6 @@ mod goals;
 mod interventions;
 mod long_tasks;
 mod navigation;
-mod overruled_plan;
 mod picture_targets;
 mod playback_clock;
 mod presentation;
