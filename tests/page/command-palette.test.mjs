@@ -57,7 +57,7 @@ slowTest("a phone has Find and Help, and Find searches all texts forgivingly", a
       first);
   }
   for (const [query, answer] of [
-    ["two phase commit", /Atomic commit · Playground/],
+    ["2pc", /Atomic commit · Playground/],
     ["N=5, R=2, W=3", /One is enough/],
     ["Explain why a Raft leader may not commit an entry from an earlier term, even though it is " +
       "stored on a majority of the servers.", /Figure 8/],

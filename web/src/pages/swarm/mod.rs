@@ -332,11 +332,7 @@ impl SwarmPage {
             }
             UserAction::Escape if self.common.open_tab.is_none() => pass_to_host("Escape"),
             UserAction::Escape => self.common.open_tab = None,
-            UserAction::OpenTab(tab) => {
-                // One panel has both the counts and the settings.
-                self.details |= tab == Some(Tab::Settings);
-                self.common.open_tab = tab.and(Some(Tab::Inspector));
-            }
+            UserAction::OpenTab(tab) => self.open_panel(tab),
             UserAction::ShowDetails(shown) => self.details = shown,
             UserAction::Request(request) => self.request(request),
             UserAction::Open(request, scenario) => {
@@ -377,6 +373,12 @@ impl SwarmPage {
             UserAction::Redraw => self.painter.invalidate(),
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
         }
+    }
+
+    /// One panel has both the counts and the settings.
+    fn open_panel(&mut self, tab: Option<Tab>) {
+        self.details |= tab == Some(Tab::Settings);
+        self.common.open_tab = tab.and(Some(Tab::Inspector));
     }
 
     fn command(&mut self, command: Command) {

@@ -133,7 +133,7 @@ fn can_inspect(stage: &Props) -> bool {
     stage.allowed.inspection > Inspection::Nothing
 }
 
-/// Whoever clicks an event on a lane or a cell of a table wants to read it, not to act on its node.
+/// A reader clicks an event on a lane or a cell of a table to read it, not to act on its node.
 fn is_reading(stage: &Props, mark: Option<Subject>) -> bool {
     matches!(mark, Some(Subject::InFigure(_))) && stage.allowed.inspection >= Inspection::State
 }
