@@ -15,7 +15,7 @@ import { browser } from "./shared-browser.mjs";
 /**
  * @typedef {import("playwright-core").Page} Page
  * @typedef {{ x: number, y: number }} Point
- * @typedef {{ do: string, node?: string, groups?: string[][] }} Input
+ * @typedef {{ do: string, node?: string, after_steps?: number }} Input
  * @typedef {{ user: PageUser, page: Page, random: () => number, tap: (at: Point) => Promise<void>,
  *   nodes: Record<string, Point>, log: string[] }} Hand
  * @typedef {{ kinds: string, node?: string } | "nothing" | "undo"} Intent
@@ -56,8 +56,14 @@ function look() {
 function inputsOf(fragment) {
   const record = new URLSearchParams(fragment).get("s1");
   if (!record) return [];
-  const { inputs = [] } = JSON.parse(inflateRawSync(Buffer.from(record, "base64url")).toString());
-  return inputs.filter((/** @type {object} */ input) => "after_steps" in input);
+  const run = JSON.parse(inflateRawSync(Buffer.from(record, "base64url")).toString());
+  /** A change in the past begins a branch. @type {(id?: number, until?: number) => Input[]} */
+  const along = (id, until = Infinity) => {
+    const branch = run.branches?.find((/** @type {{ id: number }} */ it) => it.id === id);
+    const all = branch ? [...along(branch.parent, branch.at.steps), ...branch.inputs] : run.inputs;
+    return (all ?? []).filter((/** @type {Input} */ input) => Number(input.after_steps) < until);
+  };
+  return along(run.branch);
 }
 
 /** @type {(hand: Hand, control: import("playwright-core").Locator) => Promise<void>} */
@@ -194,7 +200,8 @@ async function check(hand, gesture) {
   } else if (intent === "undo") {
     assert.deepEqual(inputs, earlier.slice(0, inputs.length));
   } else {
-    const input = inputs[inputs.length - 1];
+    // After healing a wall, further inputs keep the links cut that were cut within a side.
+    const input = inputs[earlier.length];
     assert.ok(intent.kinds.split(" ").includes(input.do), JSON.stringify(input));
     if (intent.node && input.node) assert.equal(input.node, intent.node);
   }
