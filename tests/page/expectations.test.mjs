@@ -42,6 +42,8 @@ test("the vote that won an election is drawn only at its time, and a click expla
   const vote = user.page.locator(".picture").getByText(/^Yes/);
   assert.equal(await vote.count(), 0);
   await user.press(/n1 won the election/);
+  // A little later, no other vote is in flight.
+  for (let step = 0; step < 5; step += 1) await user.page.locator(".timeline").press("ArrowRight");
   await user.waitUntilStill();
   await vote.first().click({ force: true });
   await user.page.getByRole("region", { name: "Why?" }).waitFor();
