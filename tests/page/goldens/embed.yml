@@ -13,20 +13,14 @@
     - listitem:
       - button "n3, follower, term 1"
     - listitem:
-      - button "n4, crashed, term 1, log one entry, 0 committed" [pressed]
+      - button "n4, crashed, term 1, log one entry, 0 committed"
     - listitem:
       - button "n5, follower, term 1"
-  - group "n4 · crashed":
-    - paragraph: n4 · crashed
-    - button "Why?"
-    - button "Restart"
-    - button "Lose disk"
-    - button "Damage state…"
   - list "What the diagram says":
     - listitem: n1, follower, term 1
     - listitem: n2, follower, term 1
     - listitem: n3, follower, term 1
-    - listitem: "n4, crashed, term 1, voted for: n4"
+    - listitem: n4, crashed, term 1
     - listitem: n5, follower, term 1
   - table "Figure":
     - rowgroup:
