@@ -35,7 +35,7 @@ test("the nodes follow the toolbar, and get the focus when a key chooses a tool"
   await user.button("You crashed n1.").waitFor();
 });
 
-test("the vote that won an election is drawn only at its time, and a click explains it", async (t) => {
+test("the winning vote is drawn only at its time, and a click explains it", async (t) => {
   const user = await open(t);
   await user.page.locator(".explanation").waitFor();
   await user.waitUntilStill();

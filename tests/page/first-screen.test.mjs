@@ -39,7 +39,8 @@ test("the first screen has a cluster with a leader, a sentence and two ways in",
     ["Learn Raft in ten minutes", "Open the playground", "Pause"]);
   assert.equal(await tourLink(page).getAttribute("href"), "#tour=raft");
   const labels = await page.locator(".picture text").allTextContents();
-  assert.ok(labels.includes("leader") && labels.includes("x=1") && labels.length <= 30, labels.join());
+  assert.ok(labels.includes("leader") && labels.includes("x=1"), labels.join());
+  assert.ok(labels.length <= 30, labels.join());
   await page.getByRole("button", { name: "Pause" }).click();
   await page.clock.runFor(100);
   const picture = await page.locator(".picture").innerHTML();

@@ -132,7 +132,9 @@ const GESTURES = {
   },
   async clickElsewhere(hand) {
     await hand.tap(pick(hand, Object.values(hand.nodes)));
-    await hand.tap({ x: 1, y: 1 });
+    // In the margin below the picture: the browser would move a tap in the header to a link.
+    const y = await hand.page.locator(".stage").evaluate((it) => it.getBoundingClientRect().bottom);
+    await hand.tap({ x: 1, y: y + 2 });
     return "nothing";
   },
   async toolbar(hand) {
@@ -186,7 +188,7 @@ async function check(hand, gesture) {
   await user.waitUntilStill();
   const after = await page.evaluate(look);
   assert.equal(after.leftOpen, 0, "no menu is open, and nothing is selected");
-  // Nodes may make room for one that joins the picture.
+  // Nodes may make space for one that joins the picture.
   if (Object.keys(after.nodes).join() === Object.keys(before.nodes).join()) {
     const moved = Object.entries(after.nodes).filter(([id, { x, y }]) =>
       Math.hypot(x - before.nodes[id].x, y - before.nodes[id].y) > 1);

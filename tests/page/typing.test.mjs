@@ -18,7 +18,7 @@ test("every printable key reaches a script, and no key moves its picture", async
   await type(`raft S1-S5\n#${PRINTABLE}`);
   assert.equal(await text(), `raft S1-S5\n#${PRINTABLE}`);
   // Outside the field, Shift and an arrow pan a picture that is zoomed.
-  await button(page, "Back").press("+");
+  await button(page, "Play").press("+");
   await field.press("Shift+ArrowLeft");
   await page.keyboard.type("0");
   assert.equal(await text(), `raft S1-S5\n#${PRINTABLE.replace("~", "0")}`);

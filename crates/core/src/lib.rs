@@ -88,6 +88,8 @@ pub use forms::request_form::{RequestField, RequestForm};
 pub use forms::story::draft_steps::DraftStaging;
 pub use forms::story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
 pub use forms::story::editor::{Fact, StoryDraft};
+#[doc(hidden)]
+pub use playground::first_screen::{news as first_screen_news, scenario as first_screen_scenario};
 pub use run::broken_properties::BrokenProperty;
 pub use run::headless_run::HeadlessRun;
 pub use run::node_table::NodeTable;
@@ -108,8 +110,6 @@ pub use session::story::captions;
 pub use session::story::commentary::Commentary;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
-#[doc(hidden)]
-pub use sources::first_screen::{news as first_screen_news, scenario as first_screen_scenario};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
     library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,

@@ -2,7 +2,7 @@
 //!
 //! The protocol derives all of it from the state ([`faultline_kernel::Protocol::playground`]). This
 //! folder tells it the faults, adds the sentences that suit every protocol, and finds the words.
-//! The page has none of this in its first load.
+//! Of all this, the first load of the page has only the first screen.
 
 mod actions;
 mod change_sentence;
@@ -11,6 +11,7 @@ mod common_sentences;
 mod control_changes;
 mod controls;
 mod following;
+pub(crate) mod first_screen;
 mod goals;
 mod inboxes;
 mod journal;

@@ -1,7 +1,6 @@
 //! Where scenarios come from: the library, links, and the files that users bring.
 //! It never plays one.
 
-pub(crate) mod first_screen;
 pub mod library;
 pub mod link;
 pub(crate) mod scenario_file;

@@ -23,8 +23,8 @@ const DENSE: usize = 80;
 pub(super) const HEADING: f32 = 28.0;
 /// In an area of about these proportions, upright or not, many nodes always have the same rows. A
 /// partition that was drawn among them then has the same shape on another screen.
-const CROWD_ASPECT: f32 = 1.4;
-const CROWD_ASPECT_MAX: f32 = 2.4;
+const MANY_ASPECT: f32 = 1.4;
+const MANY_ASPECT_MAX: f32 = 2.4;
 
 /// How every node is drawn.
 #[derive(Clone, Copy)]
@@ -319,7 +319,7 @@ impl Placement {
         let is_wide = inner.size().x >= 0.85 * inner.size().y;
         let (space, count) = (inner.size().oriented(is_wide), float(self.count()));
         let aspect = space.x / space.y;
-        let aspect = if aspect > CROWD_ASPECT_MAX { aspect } else { CROWD_ASPECT };
+        let aspect = if aspect > MANY_ASPECT_MAX { aspect } else { MANY_ASPECT };
         let rows = (count / aspect).sqrt().round().min(count).max(1.0);
         let columns = (count / rows).ceil().max(1.0);
         let rows = (count / columns).ceil();

@@ -91,7 +91,7 @@ fn problems_on(start: &Scenario, stage: Point) -> Vec<String> {
     reader.draw_partition(|index| (index * 3 / nodes.len()).min(2));
     reader.watch("healing", Input::Heal);
     reader.watch("a cut", Input::CutLink { from: nodes[0], to: nodes[1], both: true });
-    // Whoever leads is among these.
+    // The leader is among these.
     for &node in nodes.iter().take(5) {
         reader.watch("a crash", Input::Crash { node });
         reader.watch("a restart", Input::Restart { node });

@@ -15,7 +15,6 @@ use faultline_lab::playground::change_to_undo;
 impl RunPage {
     pub(super) fn act(&mut self, action: UserAction, view_options: &ViewOptions) {
         match action {
-            UserAction::Do(Command::Undo) if !self.lab.can_undo() => self.undo_opening(),
             UserAction::Do(Command::Undo) => self.undo(),
             UserAction::Do(Command::Redo) if !self.lab.can_redo() => {
                 self.say(words::plain("page-nothing-to-redo"));
@@ -89,6 +88,9 @@ impl RunPage {
 
     /// Takes the last change back, and says which one that was.
     fn undo(&mut self) {
+        if !self.lab.can_undo() {
+            return self.undo_opening();
+        }
         let change = self.lab.read(change_to_undo);
         self.command(Command::Undo);
         self.say(match change {

@@ -1,4 +1,4 @@
-//! The first screen: a cluster that the reader can break, and the links to the tour and the playground.
+//! The first screen: a cluster that the reader can break, with links to its tour and playground.
 
 use super::RunPage;
 use crate::actions::user_actions::UserAction;

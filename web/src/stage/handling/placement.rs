@@ -81,7 +81,7 @@ fn nodes(painter: &Painter) -> impl Iterator<Item = Rect> {
 
 /// The nodes and the texts, each with the cost of covering it.
 fn obstacles(painter: &Painter) -> Vec<(Rect, f32)> {
-    // In a crowd a menu covers some nodes wherever it is, and had better be close to its own.
+    // Among many nodes a menu covers some wherever it is, and had better be close to its own.
     let crowding = (nodes(painter).count() as f32 / 10.0).max(1.0);
     let node_cost = NODE_COST / (crowding * crowding);
     let mut obstacles: Vec<_> = nodes(painter).map(|node| (node, node_cost)).collect();

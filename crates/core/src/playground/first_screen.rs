@@ -1,6 +1,6 @@
 //! The run on the first screen of the page.
 
-use super::library;
+use crate::sources::library;
 use crate::{Error, Scenario, Session, Staging};
 use faultline_kernel::{NodeId, RoleShape, Span, Time};
 use faultline_sim::{Condition, Input, MarkLevel, Workload};
