@@ -98,6 +98,8 @@ export interface Step {
   /** The paragraphs of its text, question and task. */
   caption: [style: "plain" | "em" | "code", text: string][][];
   answers: string[];
+  /** The right answer to its question, with the reason. */
+  verdict?: string | null;
   /** The author's name for the button that goes on. */
   button: string | null;
   /** The first is for paper. */

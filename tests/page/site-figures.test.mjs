@@ -77,6 +77,19 @@ test("without WebAssembly every step is printed and can be read, as text", async
   assert.deepEqual(await axeViolations(page, { iframes: false }), []);
 });
 
+test("an answer is printed, and after a click on a node the run plays on", async (t) => {
+  const script = "raft A B C\nA times out\n> A leads.\nask Does it stay?\n" +
+    "- Yes if A is leader\n- No\nbecause Nothing fails.\nwait 1ms\n> It stays.";
+  const { page, release, figures: [figure] } =
+    await open(t, fenced(script), { reducedMotion: "no-preference" });
+  release("continue");
+  const frame = liveFrame(figure);
+  await frame.getByRole("button", { name: /^A, leader/ }).click();
+  await button(frame, "Back to the story").waitFor();
+  await button(frame, "Pause").click();
+  assert.match((await printedCaptions(page))[1], /^The answer is “Yes”. Nothing fails.It stays/);
+});
+
 test("a figure fits its slide, and gets the clicker's keys before the deck", async (t) => {
   const { page, figures: [figure] } = await open(t, `<div class="reveal">
     <div class="slides" style="height: 400px"><section class="present"><h2>Paxos</h2>

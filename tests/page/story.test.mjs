@@ -51,7 +51,7 @@ for (const [width, height, embed] of SIZES) {
         assert.equal(await user.seconds(), asked, "no key shows the answer");
         await answer.click();
         const verdict = await current.getByRole("group").locator(".verdict").innerText();
-        assert.match(verdict, /^(Right: |The answer is )“.+”/);
+        assert.match(verdict, /^(Right: |Not quite\. The answer is )“.+”/);
         answered += 1;
       }
       await user.press("Continue");
@@ -96,8 +96,8 @@ slowTest("a verdict that comes together with the next step stands above it", asy
   }));
   await user.press("It loses");
   await current.getByText("The election is over.").waitFor();
-  assert.match(await current.innerText(),
-    /^The answer is “It wins”. It has three votes.\s+The election is over.\s+Heartbeats begin./);
+  assert.match(await current.innerText(), new RegExp("^Not quite. The answer is “It wins”. " +
+    "It has three votes.\\s+The election is over.\\s+Heartbeats begin."));
 });
 
 test("an intervention leaves the story, and one press leads back", async (t) => {

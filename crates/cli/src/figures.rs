@@ -79,6 +79,7 @@ fn publish(root: &Path, into: &str, site: Option<&str>) -> Result<ExitStatus, Cl
     let (status, mut files) = playing::play(&pages, playing::Goal::Draw);
     if status != ExitStatus::Success {
         print_to_stderr("Nothing was written.");
+        print_to_stderr("For the lines in your Markdown: faultline figures --check SOURCE-FOLDER");
         return Ok(status);
     }
     if site.is_none() {

@@ -68,6 +68,7 @@ fn every_fault_is_reported_with_its_line_and_nothing_is_written() {
     for part in ["site/a.html:5: a check fails", "b.html:3: error", "talk.md:4: ", "    crash Z"] {
         assert!(said.contains(part), "{part}: {said}");
     }
+    assert!(said.contains("in your Markdown: faultline figures --check"), "{said}");
     assert_eq!(folder.files("site"), before);
 }
 

@@ -31,11 +31,16 @@ function paragraphsOf({ caption, answers }) {
 
 /** All steps, for paper. @param {Steps} story */
 export function stripOf({ title, steps }) {
-  const panels = steps.map((step) => {
+  const panels = steps.map((step, index) => {
     const [{ light, width, height }] = step.pictures;
     const image = Object.assign(made("img", ""), { src: imageUrl(light), alt: title });
     const letter = steps.length > 1 ? [made("b", "", step.letter)] : [];
-    const caption = made("figcaption", "", ...letter, made("div", "", ...paragraphsOf(step)));
+    const texts = made("div", "", ...paragraphsOf(step));
+    // As on the screen, an answer comes with the step after its question, if there is one.
+    const earlier = steps[index - 1]?.verdict;
+    if (earlier) texts.prepend(made("div", "", earlier));
+    if (step.verdict && index === steps.length - 1) texts.append(made("div", "", step.verdict));
+    const caption = made("figcaption", "", ...letter, texts);
     return made("figure", "", Object.assign(image, { width, height }), caption);
   });
   const strip = made("div", "strip", ...panels);

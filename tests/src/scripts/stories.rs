@@ -1,6 +1,7 @@
 //! Captions, questions and tasks become a story.
 
 use super::{holds, run};
+use faultline_lab::drawing::{Medium, steps_as_json};
 use faultline_lab::picture::Point;
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, script};
 
@@ -39,6 +40,23 @@ fn a_caption_emphasises_the_messages_that_it_names_and_no_old_loss() {
     );
     let on = &scenario.pointer(0).expect("it names something").on;
     assert_eq!(*on, ["n4", "n2>n3#accept", "n4>n2#promise"]);
+}
+
+#[test]
+fn a_node_in_a_caption_does_not_displace_the_late_messages() {
+    let scenario = holds(
+        "paxos proposers P Q, acceptors A B C\npropose red at P\n  Accept is late\n\
+         propose blue at Q\n  Accept is late\n> Q overtakes.",
+    );
+    let on = &scenario.pointer(0).expect("messages are late").on;
+    assert_eq!(on.iter().filter(|target| target.ends_with("#accept")).count(), 6);
+}
+
+#[test]
+fn gossip_has_its_chart_on_paper() {
+    let scenario = holds("gossip 24\nspread a rumour at n1\nround\n> It spreads.");
+    let steps = steps_as_json(&scenario, Medium::Paper).expect("it can be drawn");
+    assert!(steps.contains("How many"));
 }
 
 #[test]

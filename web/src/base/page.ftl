@@ -66,6 +66,7 @@ page-figure-caption = Caption
 page-figure-position = { $step } of { $count }
 page-figure-next = Next
 page-story-right = Right: “{ $answer }”.
+page-story-mistaken = Not quite. The answer is “{ $answer }”.
 page-story-wrong = The answer is “{ $answer }”.
 page-story-exercise = Your turn.
 page-story-done = Done.

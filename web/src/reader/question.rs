@@ -77,7 +77,11 @@ pub(super) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)>
         return Some((words::plain(remark), None));
     }
     let (right, because) = question.outcome.as_ref()?;
-    let id = if question.chosen == Some(*right) { "page-story-right" } else { "page-story-wrong" };
+    let id = match question.chosen {
+        Some(chosen) if chosen == *right => "page-story-right",
+        Some(_) => "page-story-mistaken",
+        None => "page-story-wrong",
+    };
     let answer = TextArgument::from(isolated(unmarked(&question.answers[*right])));
     Some((words::say(id, &[("answer", answer)]), Some(because.as_str())))
 }

@@ -4,7 +4,7 @@ use super::drawing::swarm_picture;
 use crate::picture::{Picture, Point};
 use crate::session::story::captions::{self, Telling};
 use crate::swarm::SwarmSession;
-use crate::{Command, Error, Scenario, Session, StoryPhase, StoryView, Time};
+use crate::{Command, Error, Question, Scenario, Session, StoryPhase, StoryView, Time};
 
 /// How many events of a run, and how many messages of a swarm, one call of `work` handles.
 const RUN_EVENTS: u32 = 20_000;
@@ -77,6 +77,11 @@ impl StoryPlayer {
             }
             _ => Ok(()),
         }
+    }
+
+    /// The index of the right answer, once the run has decided the question.
+    pub(super) fn right_answer(&self, question: &Question) -> usize {
+        either!(self, session => session.right_answer(question))
     }
 
     pub(super) fn turn_page(&mut self) -> Result<bool, Error> {

@@ -7,8 +7,8 @@ use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Bars, Graph};
 
-/// On a narrower stage the nodes need all the space.
-const STAGE_WIDTH_MIN: f32 = 560.0;
+/// On a narrower stage the nodes need all the space. The panel of a strip is just wide enough.
+const STAGE_WIDTH_MIN: f32 = 548.0;
 const HEIGHT_MAX: f32 = 320.0;
 /// The chart keeps space for so many columns, so that the first ones do not change their width.
 const SLOTS_MIN: usize = 6;

@@ -36,9 +36,14 @@ pub(super) fn targets(stage: &Stage<'_>, text: &str, since: u32) -> Vec<String> 
             add_all(&mut targets, holders.iter().map(|node| format!("{node}#{label}")).collect());
         }
     }
-    add_all(&mut targets, plain.iter().map(NodeId::to_string).collect());
     let late = stage.late.iter().map(|it| (it.flight.name.from, it.flight.name.to, it.flight.kind));
-    add_all(&mut targets, message_targets(stage, late));
+    let late = message_targets(stage, late);
+    // Nodes give way to late messages, which some pictures draw only if they are targets.
+    let space = TARGETS_MAX.checked_sub(targets.len() + late.len());
+    if space.is_none_or(|space| plain.len() <= space) {
+        add_all(&mut targets, plain.iter().map(NodeId::to_string).collect());
+    }
+    add_all(&mut targets, late);
     let lost = lost_messages(stage, since.max(stage.last_traffic));
     let concerns = |(from, to, _): &Message| named.contains(from) || named.contains(to);
     if named.is_empty() || lost.iter().any(concerns) {

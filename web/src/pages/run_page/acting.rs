@@ -10,6 +10,7 @@ use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::widgets::playback_controls;
+use faultline_lab::captions::ReaderState;
 use faultline_lab::playground::change_to_undo;
 
 impl RunPage {
@@ -19,11 +20,8 @@ impl RunPage {
             UserAction::Do(Command::Redo) if !self.lab.can_redo() => {
                 self.say(words::plain("page-nothing-to-redo"));
             }
-            UserAction::Do(command @ Command::Intervene(_))
-                if self.screen == Screen::First && view_options.reduced_motion =>
-            {
-                self.command(command);
-                self.skip_to_result();
+            UserAction::Do(command @ Command::Intervene(_)) => {
+                self.intervene(command, view_options);
             }
             UserAction::Do(command) => self.command(command),
             UserAction::DoAll(inputs) => self.command(Command::InterveneAll(inputs)),
@@ -83,6 +81,21 @@ impl RunPage {
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::CloseMenu => self.menu = None,
             UserAction::TimeOut(_) | UserAction::UseStage | UserAction::Redraw => {}
+        }
+    }
+
+    /// Intervenes. A figure that only waited at a caption plays on, to show what comes of it.
+    fn intervene(&mut self, command: Command, view_options: &ViewOptions) {
+        let was_in_story = self.lab.telling().is_some_and(|it| !it.has_left());
+        self.command(command);
+        if self.screen == Screen::First && view_options.reduced_motion {
+            self.skip_to_result();
+        } else if was_in_story
+            && view_options.is_figure()
+            && !view_options.reduced_motion
+            && self.lab.telling().is_some_and(|it| it.state == ReaderState::Changed)
+        {
+            self.command(Command::Play);
         }
     }
 

@@ -5,9 +5,10 @@ use super::story::letters;
 use super::{STAGE_SIZE, Still, StoryDrawing, StoryOptions, Theme, paint, title};
 use crate::base::markup::{self, Style};
 use crate::catalogue::words::translated;
+use crate::export::story_player::StoryPlayer;
 use crate::export::texts::say;
 use crate::picture::{Picture, Point};
-use crate::{Error, Scenario, Step};
+use crate::{Error, Question, Scenario, Step};
 use serde_json::{Value, json};
 
 /// The stage of a figure on a phone, in a column of text, and on a slide.
@@ -44,7 +45,7 @@ pub fn steps_as_json(scenario: &Scenario, medium: Medium) -> Result<String, Erro
             }));
         }
     }
-    let count = pictures.len();
+    let (count, verdicts) = (pictures.len(), verdicts(scenario)?);
     let describe = |(index, pictures): (usize, Vec<Value>)| {
         let step = scenario.steps.get(index);
         let answers = step.iter().flat_map(|step| &step.question).flat_map(|it| &it.answers);
@@ -56,6 +57,7 @@ pub fn steps_as_json(scenario: &Scenario, medium: Medium) -> Result<String, Erro
             "position": say("export-steps-position", &position),
             "caption": step.map(caption).unwrap_or_default(),
             "answers": Vec::from_iter(answers.map(|it| markup::plain(translated(&it.text)))),
+            "verdict": verdicts.get(index),
             "button": button.map(translated),
             "pictures": pictures,
         })
@@ -79,6 +81,28 @@ fn panels(scenario: &Scenario, size: Option<Point>) -> Result<Vec<Picture>, Erro
     Ok(vec![end.into_drawing()])
 }
 
+/// For each step, the right answer to its question and the reason. A story without any question is
+/// not played, and has none.
+fn verdicts(scenario: &Scenario) -> Result<Vec<Option<String>>, Error> {
+    let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
+    let Some(end) = questions.map(Question::decided_at).max() else { return Ok(Vec::new()) };
+    let mut player = StoryPlayer::open_story(scenario)?;
+    while player.work() {}
+    player.run_to(end)?;
+    while player.work() {}
+    let verdict = |step: &Step| {
+        let question = step.question.as_ref()?;
+        let right = question.answers.get(player.right_answer(question))?;
+        let parts = [
+            ("question", String::new().into()),
+            ("answer", markup::plain(question.shown(right)).into()),
+            ("because", markup::plain(translated(&question.because)).into()),
+        ];
+        Some(say("export-answer-is", &parts).trim().to_owned())
+    };
+    Ok(scenario.steps.iter().map(verdict).collect())
+}
+
 /// The paragraphs of a step's text, question and task. Each is a list of styles with their texts.
 fn caption(step: &Step) -> Vec<Vec<[&str; 2]>> {
     let question = step.question.as_ref().map(|question| &question.text);
@@ -91,4 +115,17 @@ fn caption(step: &Step) -> Vec<Vec<[&str; 2]>> {
     };
     let paragraphs = texts.flat_map(|text| markup::parse(translated(text)));
     paragraphs.map(|parts| parts.into_iter().map(named).collect()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::story::tests::STORY;
+
+    #[test]
+    fn a_question_comes_with_its_answer_and_the_reason() {
+        let story = Scenario::from_json(STORY).expect("it is valid");
+        let verdict = "The answer is “n4”. Three votes are a majority.".to_owned();
+        assert_eq!(verdicts(&story).expect("it plays"), [None, Some(verdict), None]);
+    }
 }

@@ -172,10 +172,7 @@ impl UnfinishedStory {
         self.player.check_reached(time.unwrap_or_default())?;
         if self.step == steps.len() {
             for (place, step) in steps.iter().enumerate() {
-                let right = step.question.as_ref().map(|question| match &self.player {
-                    StoryPlayer::Run(session) => session.right_answer(question),
-                    StoryPlayer::Swarm(swarm) => swarm.right_answer(question),
-                });
+                let right = step.question.as_ref().map(|it| self.player.right_answer(it));
                 self.part.answers += &html::answers(&self.scenario, place, right);
             }
             return Ok(false);

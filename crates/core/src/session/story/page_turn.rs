@@ -42,10 +42,12 @@ impl StoryProgress {
     /// The rules of the clicker; `None` if the story has nothing more in that direction.
     pub(crate) fn turn_page(&self, reader: &Reader, forward: bool) -> Option<PageTurn> {
         let first = self.steps.first().filter(|_| self.is_told())?;
+        let is_last_task =
+            reader.step + 1 == self.steps.len() && self.exercise(reader.step).is_some();
         let command = match (reader.phase, forward) {
             (StoryPhase::Ended | StoryPhase::Left(false), true) => return None,
             // The task of the last step is done on a branch.
-            (StoryPhase::Left(true), true) if reader.step + 1 == self.steps.len() => return None,
+            (StoryPhase::Left(true), true) if is_last_task => return None,
             (StoryPhase::Left(true), _) => Command::ReturnToStory,
             (_, false) if reader.now <= first.at_us => return None,
             (_, false) => Command::PreviousStep,
@@ -123,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clicker_leads_back_to_the_story_unless_its_last_step_was_left() {
+    fn a_clicker_leads_back_to_the_story_unless_it_was_left_for_its_last_task() {
         let mut session = open(STORY);
         let crash = Command::Intervene(Input::Crash { node: NodeId(0) });
         apply(&mut session, Command::RunTo(crate::Time(160_000)));
@@ -135,6 +137,17 @@ mod tests {
         let solved = session.scenario();
         assert!(!press(&mut session, true));
         assert_eq!(session.scenario(), solved, "the solution stays");
+    }
+
+    #[test]
+    fn a_clicker_leads_back_to_a_last_step_without_a_task() {
+        let story = r#"{"format":1,"protocol":"raft","version":2,"seed":4,
+            "steps":[{"at_us":155000,"text":"n4 asks for votes."}]}"#;
+        let mut session = open(story);
+        apply(&mut session, Command::RunTo(crate::Time(155_000)));
+        apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }));
+        assert!(press(&mut session, true));
+        assert!(!press(&mut session, true), "the story has ended");
     }
 
     #[test]
