@@ -223,23 +223,8 @@ multipaxos-picture-last-applied-short = last of c{ $client }
 multipaxos-picture-accepted-short = accepted
 raft-picture-under-way-short = under way
 raft-picture-own-list-short = its list
-raft-message-append-entries-short = { $entries ->
-        [one] { $entry ->
-            [none] { $prev-log-index ->
-                [0] Append first entry
-               *[other] Term { $term }: append after { $prev-log-index } (term { $prev-log-term })
-            }
-           *[other] { $lists ->
-                [1] Voters: { $group }
-                [2] Old + new list
-               *[other] Append { $entry }
-            }
-        }
-       *[other] Append { $entries } entries
-    }
 raft-message-append-refused-short = Refused, term { $term }
 leaderless-message-found-short = { $value ->
         [none] nothing
        *[other] Value { $value }
     }
-paxos-picture-promisers = promised ballot { $ballot }

@@ -45,7 +45,7 @@ raft-message-append-entries = AppendEntries
         [one] { $entry ->
             [none] { $prev-log-index ->
                 [0] Append first entry
-               *[other] Append no-op after entry { $prev-log-index } (term { $prev-log-term })
+               *[other] Term { $term }: append after { $prev-log-index } (term { $prev-log-term })
             }
            *[other] { $lists ->
                 [1] Voters: { $group }
