@@ -61,7 +61,7 @@ fn a_step_has_its_own_caption_and_no_other_sentence() {
     let texts = draw(PAXOS, "--step 1");
     let caption = first(&texts, "foo is chosen, but nobody knows.");
     assert!(texts.iter().all(|text| text.y <= caption.y && !text.words.contains("C reports")));
-    assert_eq!((all(&texts, "foo in 1").len(), all(&texts, "(a)").len()), (2, 0));
+    assert_eq!((all(&texts, "foo, ballot 1").len(), all(&texts, "(a)").len()), (2, 0));
     assert!(draw(PAXOS, "--step 1 --no-caption").iter().all(|it| !it.words.contains("nobody")));
 }
 
