@@ -39,15 +39,32 @@ const chunkLoaders = Object.fromEntries(Object.entries(CHUNK_FILES).map(([name, 
   [`__wasm_split_load_${name}`, (callback, data) => void loadChunk(files, callback, data)]));
 
 /**
+ * The id of the protocol that the link names, read as `crates/script` reads a first line.
+ * Each of `protocols` is a list of names without hyphens, which begins with the id.
+ */
+function linkedProtocol(protocols) {
+  const link = new URLSearchParams(location.hash.slice(1));
+  const text = (link.get("script") ?? link.get("p") ?? "").toLowerCase();
+  const lines = text.split(text.includes("\n") ? "\n" : ";");
+  const words = lines.find((line) => /^\s*(?!title\b)\w/.test(line))?.match(/[a-z\d]+/g) ?? [];
+  for (let count = 6; count > 0; count--) {
+    const names = protocols.find((names) => names.includes(words.slice(0, count).join("")));
+    if (names) return names[0];
+  }
+  return undefined;
+}
+
+/**
  * A figure needs several chunks before it can be used, and the program would ask for one after the
  * other. So their files are fetched together with the program. Only a hosted page has the element
- * that names the protocol of the first load.
+ * that names the protocols, beginning with that of the first load.
  */
 function fetchForFigure() {
-  const first = document.querySelector('meta[name="page-protocol"]')?.content;
-  if (!first) return;
+  const names = document.querySelector('meta[name="page-protocols"]')?.content;
+  if (!names) return;
   if (!/\bfigure=(1|true|yes)/.test(location.search)) return;
-  const protocol = /(?:^#script=|[#&]p=)(\w+)/.exec(location.hash)?.[1].toLowerCase();
+  const protocols = names.split(",").map((list) => list.split(" "));
+  const [[first], protocol] = [protocols[0], linkedProtocol(protocols)];
   const chunks = [
     "figure_view",
     self !== top && "host_messages",

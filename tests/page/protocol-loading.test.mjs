@@ -64,6 +64,21 @@ test("a link loads the protocol that it names, and another one in the address to
   assert.deepEqual(pageErrors, []);
 });
 
+test("a figure fetches its protocol together with the program, by any name", async (t) => {
+  const site = await servePage(t);
+  const { page } = await openMonitoredPage(t, browser, [site]);
+  await page.route(/\/page-\w+\.wasm/, () => {});
+  for (const [id, link] of Object.entries({
+    rumour: { script: "gossip 30;8 rounds" },
+    commit: { p: "2PC" },
+    multipaxos: { script: "# Raft; or not\nTitle: Paxos\nMulti-Paxos A B C\n" },
+  })) {
+    const url = `${site}?figure=1&case=${id}#${new URLSearchParams(link)}`;
+    const request = page.waitForRequest(new RegExp(`/${id}-\\w+\\.wasm`));
+    await Promise.all([request, page.goto(url, { waitUntil: "commit" })]);
+  }
+});
+
 slowTest("a record loads what unpacks it, and a message says if that fails", async (t) => {
   const changes = deflateRawSync(JSON.stringify({ version: 3, title: "My own election" }));
   const address = `#s1=${changes.toString("base64url")}&p=raft&scene=learner`;

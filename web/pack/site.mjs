@@ -54,9 +54,9 @@ export async function writeSite(folder, page, chunks) {
   const offline = add("offline", "js", release + await minified(keeper, true));
   write("service-worker.js", await joined([source("web/loading/service-worker.js")]));
 
-  const [protocol] = protocolIds();
+  const protocols = protocolNames().map((all) => all.join(" ").replaceAll("-", "")).join();
   const settings =
-    { script, program: names.program, bytes: program.length, concepts, offline, editor, protocol };
+    { script, program: names.program, bytes: program.length, concepts, offline, editor, protocols };
   const head = [
     ...Object.entries(settings).map(([key, it]) => `<meta name="page-${key}" content="${it}"/>`),
     `<script>${boot}</script><style>${styles}</style>`,
@@ -108,11 +108,14 @@ function writePacked(folder, { packed, read }) {
   return { concepts, bytes };
 }
 
-/** The first one is in the first load. @type {() => string[]} */
-function protocolIds() {
+/** The id and the aliases of each. The first is in the first load. @type {() => string[][]} */
+function protocolNames() {
   const catalogue = requirePackage("smol-toml").parse(source("crates/protocols/catalogue.toml"));
-  return catalogue.protocol.map((/** @type {{ id: string }} */ { id }) => id);
+  return catalogue.protocol.map((/** @type {any} */ { id, aliases = [], story_aliases = {} }) =>
+    [id, ...aliases, ...Object.values(story_aliases).flat()]);
 }
+
+const protocolIds = () => protocolNames().map(([id]) => id);
 
 /**
  * What is kept after a visit without being asked for: all that belongs to the first protocol's
