@@ -2,12 +2,14 @@
 
 use super::circumstances::{INPUTS_READ_MAX, RunAt};
 use super::journal::JournalIcon;
+use super::side_changes::{self, RECONNECTED};
 use super::wording::{list_text, message};
 use crate::base::panels_and_rows::{MarkLevel, TimelineMark};
 use crate::catalogue::words::{self, word};
 use crate::run::event_text::EventFormatter;
 use crate::run::input_sentences::{damage_text, percent};
 use crate::run::scenario_run::ScenarioRun;
+use crate::session::network_gestures::kept_cuts;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::internal::{Intervention, MessageAction, Setting};
@@ -39,6 +41,10 @@ impl Action {
         message(run.play, &id.join("-"), &self.phrase.clone()?.with("count", count))
     }
 
+    fn sets_sides(&self) -> bool {
+        self.icon == JournalIcon::Cut || self.id() == Some(RECONNECTED)
+    }
+
     fn id(&self) -> Option<&'static str> {
         self.phrase.as_ref()?.id
     }
@@ -47,11 +53,14 @@ impl Action {
 impl RunAt<'_> {
     /// The latest actions among the marks of a branch, the oldest first.
     pub(super) fn actions(self, marks: &[(u32, TimelineMark)]) -> Vec<Action> {
-        let readers = self.readers_requests();
+        let (readers, kept) = (self.readers_requests(), kept_cuts(self.play.run.inputs()));
         let action = |(event, _): &(u32, TimelineMark)| {
             let record = self.play.run.log().get(*event)?;
             match record.kind() {
-                EventKind::Input => self.input_action(*event, record),
+                EventKind::Input if *kept.get(record.other as usize)? => None,
+                EventKind::Input => self
+                    .change_of_sides(*event, record, &kept)
+                    .or_else(|| self.input_action(*event, record)),
                 EventKind::Request => self.request_action(*event, record, &readers),
                 _ => None,
             }
@@ -107,6 +116,19 @@ impl RunAt<'_> {
             _ => return Some(text),
         };
         message(play, failure, &node.with_phrase("request", Phrase::text(text)))
+    }
+
+    /// An input that changes a partition, or ends it and leaves the `kept` links cut.
+    fn change_of_sides(self, event: u32, record: &Record, kept: &[bool]) -> Option<Action> {
+        let index = record.other as usize;
+        let (is_repair, phrase) = if kept.get(index + 1) == Some(&true) {
+            (true, Phrase::new("healed-partition"))
+        } else {
+            let phrase = side_changes::describe(self.play, index)?;
+            (phrase.id == Some(RECONNECTED), phrase)
+        };
+        let icon = if is_repair { JournalIcon::Repair } else { JournalIcon::Cut };
+        Some(Action { event, time: record.time, icon, phrase: Some(phrase), request: None })
     }
 
     fn input_action(self, event: u32, record: &Record) -> Option<Action> {
@@ -215,8 +237,8 @@ fn without_parts_of_resizes(actions: impl Iterator<Item = Action>) -> Vec<Action
         let is_beside = |other: &Action, id| other.time == action.time && other.id() == Some(id);
         if action.id() == Some(RESIZED) {
             let unhealed = kept.iter().rev().take_while(|other| other.id() != Some("healed"));
-            if unhealed.filter(|other| other.icon == JournalIcon::Cut).count() > 1 {
-                kept.pop_if(|last| last.time == action.time && last.icon == JournalIcon::Cut);
+            if unhealed.filter(|other| other.sets_sides()).count() > 1 {
+                kept.pop_if(|last| last.time == action.time && last.sets_sides());
             }
             while kept.pop_if(|last| is_beside(last, "restarted")).is_some() {}
         }

@@ -96,7 +96,11 @@ impl Session {
             sides.iter_mut().for_each(|side| side.retain(|node| !joining.contains(node)));
             sides[own].extend(joining);
             sides.retain(|side| !side.is_empty());
-            inputs.push(if sides.len() > 1 { Input::cut(&sides) } else { Input::Heal });
+            if sides.len() > 1 {
+                inputs.push(Input::cut(&sides));
+            } else {
+                inputs.extend(crate::moves::end_partition(self));
+            }
         }
         inputs.push(match request {
             Some(json) => Input::request(*asked, Some(crate::base::read_json::parse(json)?)),

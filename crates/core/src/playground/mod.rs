@@ -20,6 +20,7 @@ mod narration;
 mod presses;
 mod requests;
 mod round_values;
+mod side_changes;
 mod wording;
 
 pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, STARTS, start_scene};

@@ -202,6 +202,7 @@ impl Session {
             self.redo_once()?;
         }
         self.finish_move();
+        self.finish_gesture();
         Ok(())
     }
 

@@ -7,6 +7,7 @@ mod goals;
 mod interventions;
 mod long_tasks;
 mod navigation;
+pub(crate) mod network_gestures;
 mod picture_targets;
 mod playback_clock;
 mod presentation;

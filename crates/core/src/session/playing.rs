@@ -25,7 +25,9 @@ impl Session {
         // A reader who has left the story waits for no step, only for the verdict of a task.
         let hurries =
             (self.follows_story() || self.sets_exercise()) && !self.is_slowed_for_reading();
-        let hurry = if hurries { self.story.hurry(elapsed_ms) } else { 1.0 };
+        // A reader who has asked for a slower run is that much more patient.
+        let share = if let Tempo::Scaled(factor) = self.tempo() { factor.min(1.0) } else { 1.0 };
+        let hurry = if hurries { self.story.hurry(elapsed_ms * share) } else { 1.0 };
         self.carry += self.playback_clock.advance(elapsed * hurry, around) * 1e6;
         let whole = self.carry.floor();
         self.carry -= whole;

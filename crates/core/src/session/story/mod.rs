@@ -2,6 +2,7 @@
 
 pub mod captions;
 pub(crate) mod commentary;
+mod connections;
 pub mod moves;
 pub mod open_task;
 mod pace;

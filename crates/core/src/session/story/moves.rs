@@ -1,6 +1,7 @@
 //! `your move`: the reader performs the next action of a script by a gesture. The run does not
 //! branch, because that action is already in it.
 
+use super::connections::Connections;
 use crate::Input;
 use crate::base::panels_and_rows::MessagePanel;
 use crate::catalogue::words::{say, translated};
@@ -11,6 +12,9 @@ use faultline_kernel::NodeId;
 use faultline_script::Plan;
 use faultline_sim::Party;
 use faultline_sim::internal::Intervention;
+use std::slice::from_ref;
+
+pub use crate::session::network_gestures::end_partition;
 
 /// What a gesture means for the move that the story waits for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -32,20 +36,18 @@ pub fn awaited(session: &Session) -> Option<&str> {
 }
 
 /// The gestures that this move still needs. A partition can be drawn in one stroke, but is listed
-/// as cutting off one node after the other, which also works with a keyboard.
+/// as cutting off each node that changes sides, which also works with a keyboard.
 #[must_use]
 pub fn gestures(session: &Session) -> Vec<Input> {
     let mut all = Vec::new();
     for input in session.inputs_of_move() {
-        let Input::Cut { groups } = input else {
+        if matches!(input, Input::Cut { .. }) {
+            let target = Connections::after(session, from_ref(input));
+            let movers = Connections::after(session, &[]).movers(&target);
+            all.extend(movers.into_iter().map(|node| Input::cut(&[vec![node]])));
+        } else {
             all.push(input.clone());
-            continue;
-        };
-        let sides = sides(session, groups);
-        let size = |first: &NodeId| sides.iter().filter(|(_, other)| other == first).count();
-        let largest = sides.iter().map(|(_, first)| *first).max_by_key(size);
-        let others = sides.iter().filter(|(_, first)| Some(*first) != largest);
-        all.extend(others.map(|(node, _)| Input::cut(&[vec![*node]])));
+        }
     }
     all.retain(|gesture| !session.story.gestures_made.contains(gesture));
     all
@@ -93,21 +95,61 @@ pub fn message_title(session: &Session, panel: &MessagePanel) -> String {
 pub fn perform(session: &mut Session, given: &[Input]) -> Option<Reaction> {
     awaited(session)?;
     let is_given = |wanted: &Input| given.iter().any(|given| means(session, given, wanted));
-    let is_whole = matches!(session.inputs_of_move(), [only] if is_given(only));
     let (made, left): (Vec<Input>, Vec<Input>) = gestures(session).into_iter().partition(is_given);
-    if made.is_empty() && !is_whole {
-        return Some(Reaction::Wrong);
-    }
-    session.story.gestures_made.extend(made);
+    let reaction = match on_network(session, given) {
+        Reaction::Complete => Reaction::Complete,
+        Reaction::Wrong if made.is_empty() => return Some(Reaction::Wrong),
+        _ if left.is_empty() => Reaction::Complete,
+        _ => Reaction::Partial,
+    };
+    session.story.gestures_made.extend(if made.is_empty() { given.to_vec() } else { made });
     session.revision += 1;
-    Some(if is_whole || left.is_empty() { Reaction::Complete } else { Reaction::Partial })
+    Some(reaction)
+}
+
+/// Judges a gesture by the network that it leads to. A stroke removes no wall, and *Heal* removes
+/// only its own, so a move is complete once its new walls are drawn: the story repairs the rest.
+fn on_network(session: &Session, given: &[Input]) -> Reaction {
+    let asked = session.inputs_of_move();
+    let [now, wanted, reached] = [&[], asked, given].map(|inputs| blocked(session, inputs));
+    let mut pairs = 0..now.len();
+    let is_unasked = |pair: usize| reached[pair] != now[pair] && reached[pair] != wanted[pair];
+    if reached == now || pairs.clone().any(is_unasked) {
+        return Reaction::Wrong;
+    } else if reached == wanted {
+        return Reaction::Complete;
+    } else if !matches!((asked, given), ([Input::Heal], _) | ([_], [Input::Cut { .. }])) {
+        return Reaction::Wrong;
+    }
+    let mut drawn = reached;
+    for earlier in &session.story.gestures_made {
+        add_walls(&mut drawn, session, earlier);
+    }
+    if pairs.all(|pair| drawn[pair] || !wanted[pair]) {
+        Reaction::Complete
+    } else {
+        Reaction::Partial
+    }
+}
+
+fn blocked(session: &Session, inputs: &[Input]) -> Vec<bool> {
+    Connections::after(session, inputs).blocked()
+}
+
+/// Also blocks the pairs of nodes that an input separates.
+fn add_walls(pairs: &mut [bool], session: &Session, input: &Input) {
+    for (pair, is_blocked) in pairs.iter_mut().zip(blocked(session, from_ref(input))) {
+        *pair |= is_blocked;
+    }
 }
 
 /// Whether a gesture stands for an input of the script. A stroke or a click has no direction.
 fn means(session: &Session, given: &Input, wanted: &Input) -> bool {
     match (given, wanted) {
-        (Input::Cut { groups }, Input::Cut { groups: others }) => {
-            sides(session, groups) == sides(session, others)
+        (Input::Cut { .. }, Input::Cut { .. }) if given != wanted => {
+            let mut stroke = blocked(session, &[]);
+            add_walls(&mut stroke, session, wanted);
+            stroke == blocked(session, from_ref(given))
         }
         (Input::CutLink { from, to, .. }, Input::CutLink { from: one, to: other, .. })
         | (Input::HealLink { from, to, .. }, Input::HealLink { from: one, to: other, .. }) => {
@@ -116,15 +158,6 @@ fn means(session: &Session, given: &Input, wanted: &Input) -> bool {
         (Input::HealLink { .. }, Input::Heal) => true,
         _ => given == wanted,
     }
-}
-
-/// Each node in the picture, with the first node of its side.
-fn sides(session: &Session, groups: &[Vec<Party>]) -> Vec<(NodeId, NodeId)> {
-    let absent = session.absent_nodes();
-    let nodes = (0..).map(NodeId).take(session.nodes()).filter(|node| !absent.contains(node));
-    let side = |node: NodeId| groups.iter().position(|group| group.contains(&Party::Node(node)));
-    let first = |node: NodeId| nodes.clone().find(|other| side(*other) == side(node));
-    nodes.clone().map(|node| (node, first(node).unwrap_or(node))).collect()
 }
 
 impl Session {

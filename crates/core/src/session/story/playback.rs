@@ -234,8 +234,6 @@ impl Session {
 
     /// How many interventions the reader has made on this branch.
     pub(in crate::session) fn interventions(&self) -> usize {
-        let run = &self.branch_run().play.run;
-        let done = run.inputs().iter().take(run.view().inputs_done());
-        done.filter(|input| input.after.is_some()).count()
+        self.readers_moves().len()
     }
 }

@@ -1,0 +1,89 @@
+//! Gestures on the network that take several inputs, and are still one move.
+//!
+//! They are recognised in the inputs alone, so a link and a receipt count as the reader's page did.
+
+use crate::session::Session;
+use faultline_kernel::{NodeId, Time};
+use faultline_sim::{Input, ScheduledInput};
+
+/// The inputs that end the partition and change nothing else. `Heal` also repairs the links that
+/// were cut one by one, so these are cut again.
+#[must_use]
+pub fn end_partition(session: &Session) -> Vec<crate::Input> {
+    let cuts = session.branch_run().play.network().cuts();
+    let mut inputs = vec![Input::Heal];
+    for &(from, to) in cuts {
+        let both = cuts.contains(&(to, from));
+        if from < to || !both {
+            inputs.push(Input::CutLink { from, to, both });
+        }
+    }
+    inputs
+}
+
+/// For each input, whether it only keeps a link cut, as a part of [`end_partition`].
+pub(crate) fn kept_cuts<R>(inputs: &[ScheduledInput<R>]) -> Vec<bool> {
+    let (mut cuts, mut is_partitioned) = (Vec::new(), false);
+    let (mut healed, mut healed_at) = (Vec::new(), None::<Time>);
+    let mut kept = Vec::new();
+    for ScheduledInput { at, after, input, .. } in inputs {
+        let is_kept = healed_at == Some(*at)
+            && after.is_some()
+            && links(input).all(|link| healed.binary_search(&link).is_ok())
+            && matches!(input, Input::CutLink { .. });
+        kept.push(is_kept);
+        if matches!(input, Input::Heal) {
+            healed = std::mem::take(&mut cuts);
+            healed_at = (is_partitioned && after.is_some()).then_some(*at);
+            is_partitioned = false;
+        } else if !is_kept {
+            healed_at = None;
+        }
+        is_partitioned |= matches!(input, Input::Cut { .. });
+        change_cuts(&mut cuts, input);
+    }
+    kept
+}
+
+/// Applies an input about one link to a sorted list of the links that are cut.
+pub(super) fn change_cuts<R>(cuts: &mut Vec<(NodeId, NodeId)>, input: &Input<R>) {
+    for link in links(input) {
+        match (input, cuts.binary_search(&link)) {
+            (Input::CutLink { .. }, Err(index)) => cuts.insert(index, link),
+            (Input::HealLink { .. }, Ok(index)) => _ = cuts.remove(index),
+            _ => {}
+        }
+    }
+}
+
+/// The directed links that an input cuts or heals by name.
+fn links<R>(input: &Input<R>) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let links = match *input {
+        Input::CutLink { from, to, both } | Input::HealLink { from, to, both } => {
+            [Some((from, to)), both.then_some((to, from))]
+        }
+        _ => [None; 2],
+    };
+    links.into_iter().flatten()
+}
+
+impl Session {
+    /// The index of the first input of each move that the reader has made on this branch.
+    pub(super) fn readers_moves(&self) -> Vec<usize> {
+        let run = &self.branch_run().play.run;
+        let done = &run.inputs()[..run.view().inputs_done()];
+        // In an open task every gesture takes time, so links that are cut at once are one stroke.
+        let has_timed_gestures = self.is_in_open_task();
+        let (mut moves, mut stroke_at) = (Vec::new(), None);
+        for (index, (scheduled, is_kept)) in done.iter().zip(kept_cuts(done)).enumerate() {
+            if scheduled.after.is_none() || is_kept {
+                continue;
+            }
+            let is_stroke = has_timed_gestures && matches!(scheduled.input, Input::CutLink { .. });
+            if !is_stroke || stroke_at.replace(scheduled.at) != Some(scheduled.at) {
+                moves.push(index);
+            }
+        }
+        moves
+    }
+}
