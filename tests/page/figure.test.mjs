@@ -187,7 +187,7 @@ test("Share writes a figure with the chosen sliders, as its preview shows", asyn
 });
 
 for (const viewport of [...atNight({ width: 1920, height: 1080 }), { width: 1024, height: 768 }]) {
-  test(`a projector shows only a large picture and caption: ${viewport.height}`, async (t) => {
+  test(`a projector has a large picture, a caption and one bar: ${viewport.height}`, async (t) => {
     const options = { fragment: `${STORY}&t=545000`, query: "speed=1", story: true, viewport };
     const user = await PageUser.open(t, browser, await servePage(t), options);
     const { page } = user;
@@ -206,6 +206,7 @@ for (const viewport of [...atNight({ width: 1920, height: 1080 }), { width: 1024
         labels: all(".picture text").map((label) => size(label) * scale),
         captionSize: size(text) * text.currentCSSZoom,
         controls: all("button:not(.node-button, .answer), a, [role=slider]")
+          .filter((it) => !it.closest(".figure-controls"))
           .filter((it) => it.checkVisibility({ checkOpacity: true })).map((it) => it.outerHTML),
       };
     });

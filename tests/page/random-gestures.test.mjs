@@ -1,5 +1,6 @@
 // Random real clicks, strokes and keys in playgrounds. After each action no menu is open, nothing
 // is selected, no node has moved, and the run has the intended input or the page says why not.
+// In the whole network, only the subject of the gesture has changed.
 //
 // RANDOM_CLICKS_SEED makes other gestures, and RANDOM_CLICKS_ROUNDS more of them.
 
@@ -15,7 +16,8 @@ import { browser } from "./shared-browser.mjs";
 /**
  * @typedef {import("playwright-core").Page} Page
  * @typedef {{ x: number, y: number }} Point
- * @typedef {{ do: string, node?: string, after_steps?: number }} Input
+ * @typedef {{ do: string, node?: string, after_steps?: number, groups?: string[][],
+ *   from?: string, to?: string, both?: boolean }} Input
  * @typedef {{ user: PageUser, page: Page, random: () => number, tap: (at: Point) => Promise<void>,
  *   nodes: Record<string, Point>, log: string[] }} Hand
  * @typedef {{ kinds: string, node?: string } | "nothing" | "undo"} Intent
@@ -29,7 +31,8 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const PROMISES = Object.entries({
   Crash: "crash", Restart: "restart", Pause: "pause", Resume: "resume", "Lose disk": "lose-disk",
   "\\w+ clock": "clock", "Cut off": "cut", "Reconnect|Move to the .*": "cut heal",
-  "Cut .*": "cut-link", "Heal.*": "heal heal-link", Drop: "drop", "Delay|Hold .*": "delay",
+  "Cut .*": "cut-link", "Heal the partition": "heal cut", "Heal.*": "heal-link",
+  Drop: "drop", "Delay|Hold .*": "delay",
   Duplicate: "duplicate", "Deliver now": "deliver", "Time out: .*": "fire timeout",
 });
 const NO_INPUT = /^(More|Why\?|Show state|Damage state…|Catch a message|Next message)$/;
@@ -64,6 +67,49 @@ function inputsOf(fragment) {
     return (all ?? []).filter((/** @type {Input} */ input) => Number(input.after_steps) < until);
   };
   return along(run.branch);
+}
+
+/**
+ * The directed links that walls block after these inputs, and those that are cut one by one.
+ * @type {(inputs: Input[], nodes: string[]) => { walls: string[], cuts: string[] }}
+ */
+function networkOf(inputs, nodes) {
+  const groups = inputs.findLast((input) => ["cut", "heal"].includes(input.do))?.groups ?? [];
+  /** @param {string} node */
+  const side = (node) => groups.findIndex((group) => group.includes(node));
+  const walls = nodes.flatMap((from) =>
+    nodes.filter((to) => side(to) !== side(from)).map((to) => `${from} ${to}`));
+  const cuts = new Set();
+  for (const { do: kind, from, to, both } of inputs) {
+    if (kind === "heal") cuts.clear();
+    for (const link of both ? [`${from} ${to}`, `${to} ${from}`] : [`${from} ${to}`]) {
+      if (kind === "cut-link") cuts.add(link);
+      if (kind === "heal-link") cuts.delete(link);
+    }
+  }
+  return { walls, cuts: [...cuts] };
+}
+
+/** @type {(intent: Exclude<Intent, string>, runs: Input[][], nodes: string[]) => void} */
+function checkNetwork({ kinds, node }, runs, nodes) {
+  const [before, after] = runs.map((inputs) => networkOf(inputs, nodes));
+  /** @type {(one: string[], other: string[]) => string[]} */
+  const without = (one, other) => one.filter((link) => !other.includes(link));
+  const raised = without(after.walls, before.walls);
+  const removed = without(before.walls, after.walls);
+  const [cut, healed] = [without(after.cuts, before.cuts), without(before.cuts, after.cuts)];
+  const elsewhere = [...raised, ...removed].filter((link) => !link.split(" ").includes(node ?? ""));
+  /** What must be empty after each kind of gesture. @type {Record<string, string[][]>} */
+  const unasked = {
+    "cut": [elsewhere, removed, cut, healed],
+    "cut heal": [elsewhere, cut, healed],
+    "cut cut-link": [removed, healed],
+    "cut-link": [raised, removed, healed, cut.slice(2)],
+    "heal-link": [raised, removed, cut, healed.slice(2)],
+    "heal cut": [raised, cut, healed],
+    "heal": [after.walls, after.cuts],
+  };
+  assert.deepEqual((unasked[kinds] ?? [raised, removed, cut, healed]).flat(), [], kinds);
 }
 
 /** @type {(hand: Hand, control: import("playwright-core").Locator) => Promise<void>} */
@@ -169,8 +215,10 @@ const GESTURES = {
   async heal(hand) {
     const buttons = await hand.page.locator(".heal-here button:visible, .heal:visible").all();
     if (buttons.length === 0) return "nothing";
-    await press(hand, pick(hand, buttons));
-    return { kinds: "heal cut" };
+    const button = pick(hand, buttons);
+    const healsAll = await button.evaluate((it) => it.matches(".heal"));
+    await press(hand, button);
+    return { kinds: healsAll ? "heal" : "heal cut" };
   },
   async undo(hand) {
     await hand.page.keyboard.press("Control+z");
@@ -202,6 +250,7 @@ async function check(hand, gesture) {
   } else if (intent === "undo") {
     assert.deepEqual(inputs, earlier.slice(0, inputs.length));
   } else {
+    checkNetwork(intent, [earlier, inputs], Object.keys(before.nodes));
     // After healing a wall, further inputs keep the links cut that were cut within a side.
     const input = inputs[earlier.length];
     assert.ok(intent.kinds.split(" ").includes(input.do), JSON.stringify(input));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
-import { waitForRedraw } from "./timing.mjs";
+import { controlClock, waitForRedraw } from "./timing.mjs";
 
 const MOVES = `raft A B C
 your move Elect A.
@@ -33,9 +33,9 @@ task Be quick.
   within 5ms
   solution set fanout = 7`;
 
-async function open(t, script, query = "") {
+async function open(t, script, query = "", options = {}) {
   const site = await servePage(t);
-  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
   await page.goto(`${site}${query}#script=${encodeURIComponent(script)}`);
   const asked = async (text) => {
     await page.locator(".current:not(.dimmed) .exercise", { hasText: text }).waitFor();
@@ -125,4 +125,51 @@ test("a slider keeps the focus while it plays the run with each value", async (t
   await asked("Be quick.");
   assert.equal(await page.locator(".task-slider input").inputValue(), "1");
   assert.deepEqual(pageErrors, []);
+});
+
+test("walls are added and healed, and each click in a task is one move", async (t) => {
+  const { page, asked, node, button } = await open(t, `raft A B C D E
+cut off A
+your move Cut B off too.
+partition A | B | C D E
+your move Heal it.
+heal
+cut B from C
+cut C from D
+cut off E
+task Click servers to crash them.
+  goal A is down
+  using crashes, partitions
+  within 3 moves
+  solution crash A`, "?motion=reduced");
+  await button("Continue").click();
+  await asked("Cut B off too.");
+  await node("n2").click();
+  await asked("Heal it.");
+  await page.locator(".heal-here button").first().click();
+  await asked("3 interventions left.");
+  await node("n5").press("Enter");
+  await button("Reconnect").click();
+  await page.locator(".exercise", { hasText: "2 interventions left." }).waitFor();
+  await page.locator(".heal-here").waitFor({ state: "detached" });
+  assert.equal(await page.locator(".heal:not(.unneeded)").count(), 1, "links are still cut");
+  await node("n2").click();
+  await page.locator(".exercise", { hasText: "One intervention left." }).waitFor();
+  await button(/^B, crashed/).waitFor();
+});
+
+test("a verdict comes no later without motion", async (t) => {
+  const { page, asked, node } = await open(t, `raft A B C
+C times out
+task Leave the cluster without a leader.
+  goal no leader
+  using crashes
+  within 1 move
+  solution crash C`, "?figure=1&motion=reduced", { prepare: controlClock });
+  await asked("without a leader");
+  await node("n1").click();
+  await page.getByText("Waiting to see what happens").first().waitFor();
+  // With motion, this verdict takes just over twelve seconds.
+  await page.clock.runFor(12_000);
+  assert.match(await page.locator(".exercise").innerText(), /That did not work/);
 });

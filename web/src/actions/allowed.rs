@@ -83,7 +83,8 @@ impl Allowed {
     /// What becomes of an action that a stroke, a drag or a button on a wall has asked for.
     pub(crate) fn filter(&self, action: UserAction) -> UserAction {
         let is_allowed = |input: &Input| input_kind(input).is_some_and(|kind| self.has(kind, None));
-        if self.permits.is_none() || action.inputs().into_iter().flatten().all(is_allowed) {
+        // The first input says what kind of move a gesture is.
+        if self.permits.is_none() || action.inputs().and_then(<[_]>::first).is_none_or(is_allowed) {
             action
         } else {
             self.refusal()

@@ -161,7 +161,8 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
     let takes_space = is_in_list || is_within(event, "button, summary, input:not([type=range])");
     let takes_arrows = is_in_list || event.default_prevented();
     match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
-        (" ", false) if !takes_space => Some(UserAction::PlayOrPause),
+        // A presenter does not look at where the focus is. Enter still presses a button.
+        (" ", false) if !takes_space || is_full_screen() => Some(UserAction::PlayOrPause),
         ("arrowright", false) if !takes_arrows => Some(UserAction::Do(Command::StepForward)),
         ("arrowleft", false) if !takes_arrows => Some(UserAction::Do(Command::StepBack)),
         ("n", false) => Some(UserAction::TurnStory(true)),

@@ -76,7 +76,7 @@ pub(crate) enum UserAction {
     Save,
     /// Switches to a theme.
     ChooseTheme(Theme),
-    /// Fills the screen with the page, large enough for a lecture hall.
+    /// Fills the screen with the page, large enough for a lecture hall, or ends that.
     FullScreen,
     /// Switches the single-key shortcuts on or off.
     Shortcuts(bool),

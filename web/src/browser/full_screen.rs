@@ -5,8 +5,12 @@ pub(crate) fn is_full_screen() -> bool {
     gloo::utils::document().fullscreen_element().is_some()
 }
 
-/// Fills the screen with the page until the user presses Escape. Browsers may forbid it, in frames
-/// above all: then the page stays as it is.
-pub(crate) fn fill_screen() {
-    let _ = gloo::utils::document_element().request_fullscreen();
+/// Fills the screen with the page, or ends that. Browsers may forbid it, in frames above all: then
+/// the page stays as it is.
+pub(crate) fn toggle_full_screen() {
+    if is_full_screen() {
+        gloo::utils::document().exit_fullscreen();
+    } else {
+        let _ = gloo::utils::document_element().request_fullscreen();
+    }
 }

@@ -220,7 +220,7 @@ page-share-code-changed = They contain the code that was run last, without your 
 
 # The menus of the header
 page-present = Present
-page-help = Help
+page-present-stop = Stop presenting
 page-menu-search = Can this break?
 page-menu-offline = Use without a network
 page-menu-theme = Theme

@@ -9,6 +9,7 @@ use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::lab::library;
 use crate::base::words;
+use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url;
 use crate::browser::theme::Theme;
 use crate::code;
@@ -42,6 +43,7 @@ pub(crate) enum Subject {
     OwnWork,
     /// The map, a concept or a course.
     Text,
+    FirstScreen,
 }
 
 /// One of the header's dialogs.
@@ -63,6 +65,7 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
     let item = |word, action| row(page.send, word, None, action);
     let show = |word, dialog| item(word, UserAction::ShowDialog(Some(dialog)));
     let options = page_url::view_options();
+    let present = if is_full_screen() { "page-present-stop" } else { "page-present" };
     let is_of_library = matches!(page.subject, Subject::Run | Subject::Swarm | Subject::Question);
     html! {
         <>
@@ -86,7 +89,7 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
             </div>
             if !matches!(page.subject, Subject::Text | Subject::Question) {
                 <div class="menu-group">
-                    { item("page-present", UserAction::FullScreen) }
+                    { item(present, UserAction::FullScreen) }
                     if page.subject == Subject::Run && page.editable {
                         if options.panels.has_column() {
                             { item("page-settings", UserAction::OpenTab(Some(Tab::Settings))) }
@@ -95,7 +98,9 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
                             { item("page-menu-search", UserAction::ask_if_it_breaks()) }
                         }
                     }
-                    { share::file_buttons(page.send) }
+                    if page.subject != Subject::FirstScreen {
+                        { share::file_buttons(page.send) }
+                    }
                 </div>
             }
             <div class="menu-group">

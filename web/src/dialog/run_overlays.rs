@@ -27,6 +27,8 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) tour: Option<&'static str>,
     /// Whether the run is the whole page, and not a part of a text.
     pub(crate) is_lab: bool,
+    /// Whether it is the first screen.
+    pub(crate) is_first: bool,
     /// Whether the user may change the run.
     pub(crate) editable: bool,
     /// Whether single keys are shortcuts.
@@ -78,7 +80,9 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
             let open_scenario =
                 lab.read(|it| (page.tour.unwrap_or(it.protocol()), it.title().to_owned()));
-            let subject = if !page.is_lab {
+            let subject = if page.is_first {
+                Subject::FirstScreen
+            } else if !page.is_lab {
                 Subject::Text
             } else if !page.shows_run {
                 Subject::Question

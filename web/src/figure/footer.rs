@@ -1,5 +1,6 @@
 //! The caption and the row of controls, for a run, for a swarm and for the preview in *Share*.
 
+use super::presenter::{self, Speed};
 use super::projector::Projector;
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
@@ -30,6 +31,7 @@ pub(crate) struct Parts {
     /// What is said about a run that follows no story, in place of a caption.
     pub(crate) explanation: Option<Html>,
     pub(crate) playing: bool,
+    pub(crate) speed: Speed,
     pub(crate) timeline: Html,
     /// The buttons of the protocol.
     pub(crate) buttons: Html,
@@ -57,7 +59,7 @@ pub(crate) fn of_page(parts: Parts, options: &ViewOptions) -> Html {
     add_styles_and_texts();
     html! {
         <>
-            <Footer {parts} options={options.clone()}
+            <Footer {parts} options={options.clone()} is_presented={is_full_screen()}
                 sliders={chosen_sliders(&page_url::query())} />
             if is_full_screen() {
                 <Projector />
@@ -83,11 +85,14 @@ pub(crate) struct Props {
     pub(crate) options: ViewOptions,
     /// The ids of the chosen sliders.
     pub(crate) sliders: Vec<String>,
+    /// Whether it fills the screen of a projector.
+    #[prop_or_default]
+    pub(crate) is_presented: bool,
 }
 
 /// The caption and the controls.
 #[component]
-pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
+pub(crate) fn Footer(Props { parts, options, sliders, is_presented }: &Props) -> Html {
     // A slider may replace the scenario, so it is remembered when the run opens.
     let start = use_memo(parts.run, |_| parts.scenario.emit(()));
     let failure = use_memo(parts.run, |_| failed_check_in((*start).as_ref()?));
@@ -113,13 +118,18 @@ pub(crate) fn Footer(Props { parts, options, sliders }: &Props) -> Html {
             </button>
             { link_to_page(&parts.fragment) }
         }
+        if *is_presented {
+            { presenter::view(&parts.speed, &parts.send) }
+        }
     </> };
+    let play = play_button(&parts.send, parts.playing);
+    let play = if *is_presented { presenter::with_steps(play, &parts.send) } else { play };
     html! {
         <footer class={classes!("figure-footer", parts.telling.is_some().then_some("of-story"))}>
             <h1 class="visually-hidden">{ &parts.title }</h1>
             <Reader layout={Layout::Figure} telling={parts.telling.clone()}
                 explanation={parts.explanation.clone()} send={parts.send.clone()}
-                around_buttons={[play_button(&parts.send, parts.playing), after_buttons]}
+                around_buttons={[play, after_buttons]}
                 hides_controls={options.controls == ShownControls::None} />
             if parts.telling.is_some() {
                 { view_caption_space(steps) }

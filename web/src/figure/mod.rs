@@ -5,6 +5,7 @@
 
 pub(crate) mod footer;
 pub(crate) mod of_run;
+pub(crate) mod presenter;
 mod projector;
 
 use crate::actions::user_actions::UserAction;
@@ -27,12 +28,20 @@ pub(crate) struct Props<'a> {
     pub(crate) send: &'a Callback<UserAction>,
 }
 
-/// Renders what is below the picture.
-pub(crate) type View = fn(&Props<'_>) -> Html;
+/// The functions of the chunk.
+pub(crate) struct FigureChunk {
+    /// Renders what is below the picture.
+    pub(crate) view: fn(&Props<'_>) -> Html,
+    /// Renders only the presenter's controls, for a screen that has its own caption.
+    pub(crate) presenter: fn(&LabHandle, &Callback<UserAction>) -> Html,
+}
 
-static VIEW: View = of_run::view;
+static FIGURE: FigureChunk = FigureChunk {
+    view: of_run::view,
+    presenter: |lab, send| presenter::view(&presenter::Speed::of_run(lab), send),
+};
 
-chunk!(figure_view, crate::figure::VIEW, crate::figure::View);
+chunk!(figure_view, crate::figure::FIGURE, crate::figure::FigureChunk);
 
 /// Whether the address asks for a figure, or the user is presenting.
 pub(crate) fn is_wanted(options: &ViewOptions) -> bool {

@@ -2,6 +2,7 @@
 
 use super::Props;
 use super::footer::{self, Parts};
+use super::presenter::Speed;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, Session, StoryPhase};
 use crate::base::words;
@@ -18,7 +19,7 @@ use yew::prelude::*;
 /// How many of the protocol's buttons a figure has.
 const BUTTONS_MAX: usize = 2;
 
-/// See [`super::View`].
+/// See [`super::FigureChunk::view`].
 pub(super) fn view(props: &Props<'_>) -> Html {
     footer::add_styles_and_texts();
     let may_skip = props.options.is_figure() && props.options.at_ms.is_none();
@@ -96,18 +97,25 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
         buttons.filter_map(|button| Some((chunk?.button)(lab, send, button))).collect();
     let controls = setup.iter().flat_map(|setup| &setup.controls);
     let (opened, linked) = (lab.clone(), lab.clone());
+    let click_crashes = task.is_none() && telling.as_ref().is_none_or(|it| it.your_move.is_none());
     Parts {
         title: lab.read(|session| footer::title(session.protocol(), session.title())),
         telling,
         explanation,
         playing,
+        speed: Speed::of_run(lab),
         timeline: html! {
             <Timeline lab={lab.clone()} {view_version} playback_refs={playback_refs.clone()}
                 send={send.clone()} />
         },
-        buttons: html! {
-            <><p class="visually-hidden">{ words::plain("page-figure-click") }</p>{ buttons }</>
-        },
+        buttons: html! { <>
+            if click_crashes {
+                <p class="visually-hidden click-hint">
+                    { words::for_pointer(&words::plain("page-figure-click")) }
+                </p>
+            }
+            { buttons }
+        </> },
         offered_sliders: controls.map(|control| (control.id, control.row.name.clone())).collect(),
         sliders: sliders(lab.clone(), setup, send.clone()),
         run: opened_runs(),

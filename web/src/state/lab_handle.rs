@@ -51,6 +51,8 @@ struct LabState {
     has_change: Cell<bool>,
     /// The share of its speed at which the run plays while the reader reaches for a message.
     pace: Cell<f64>,
+    /// Whether the reader waits to catch a message, which no picture may then skip.
+    is_catching: Cell<bool>,
     painter: RefCell<Option<Painter>>,
     after_drawing: RefCell<Option<Callback<()>>>,
 }
@@ -91,6 +93,7 @@ impl LabHandle {
             keeps_story: Cell::new(false),
             has_change: Cell::new(false),
             pace: Cell::new(1.0),
+            is_catching: Cell::new(false),
             painter: RefCell::new(None),
             after_drawing: RefCell::new(None),
         }))
@@ -296,16 +299,29 @@ impl LabHandle {
         pace > 0.0 && session.tick(elapsed_ms * pace) || seeking
     }
 
-    /// Advances the run by whole steps, for a reader who wants no motion.
-    pub(crate) fn advance_in_steps(&self, elapsed_ms: f64) {
+    /// Advances the run at once as far as the frames of this time would, for a reader who wants no
+    /// motion. It waits while the reader reaches for a message.
+    pub(crate) fn advance_without_motion(&self, elapsed_ms: f64) {
+        const FRAME_MS: f64 = 16.0;
         if self.0.pace.get() >= 1.0 {
-            self.0.session.borrow_mut().tick_in_steps(elapsed_ms);
+            let mut session = self.0.session.borrow_mut();
+            if self.0.is_catching.get() {
+                return session.tick_in_steps(elapsed_ms);
+            }
+            for _ in 0..(elapsed_ms / FRAME_MS).ceil() as u32 {
+                session.tick(FRAME_MS);
+            }
         }
     }
 
     /// Slows a playing run to this share of its speed. At 0 it stands, but is not paused.
     pub(crate) fn set_pace(&self, pace: f64) {
         self.0.pace.set(pace);
+    }
+
+    /// Sets whether the reader waits to catch a message.
+    pub(crate) fn set_catching(&self, is_catching: bool) {
+        self.0.is_catching.set(is_catching);
     }
 
     /// Sets the painter of the diagram.

@@ -17,7 +17,7 @@ const PANEL_INTERVAL_MS: f64 = 120.0;
 const PLAYHEAD_INTERVAL_MS: f64 = 60.0;
 /// No frame counts for more than this, so that the run does not jump after the tab was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
-/// With reduced motion, playing shows each step for this long, in milliseconds.
+/// With reduced motion, playing shows each picture for this long, in milliseconds.
 const REDUCED_MOTION_STEP_MS: f64 = 900.0;
 
 /// What the page has to do after a frame.
@@ -102,13 +102,13 @@ impl FrameLoop {
         }
     }
 
-    /// Shows one step after another instead of continuous motion.
+    /// Shows one still picture after another, at the speed that the motion would have.
     fn step_without_motion(&mut self, lab: &LabHandle, now: f64) {
         if now - self.stepped_at < REDUCED_MOTION_STEP_MS {
             return;
         }
         self.stepped_at = now;
-        lab.advance_in_steps(REDUCED_MOTION_STEP_MS);
+        lab.advance_without_motion(REDUCED_MOTION_STEP_MS);
     }
 
     fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {

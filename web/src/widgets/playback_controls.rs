@@ -12,30 +12,58 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The speeds on offer, slowest first, with their texts or the ids of these.
-pub(crate) const TEMPOS: [(Tempo, &str); 10] = [
-    (Tempo::Fixed(0.001), "1/1000×"),
-    (Tempo::Fixed(0.005), "1/200×"),
-    (Tempo::Fixed(0.02), "1/50×"),
-    (Tempo::Fixed(0.05), "1/20×"),
-    (Tempo::Fixed(0.2), "1/5×"),
-    (Tempo::Fixed(1.0), "1×"),
-    (Tempo::Scaled(0.33), "page-tempo-slow"),
-    (Tempo::Adaptive, "page-tempo-adaptive"),
-    (Tempo::Scaled(2.0), "page-tempo-quick"),
-    (Tempo::Scaled(4.0), "page-tempo-quicker"),
+/// The speeds on offer: the automatic ones and then the fixed ones, each with the slowest first.
+const TEMPOS: [Tempo; 12] = [
+    Tempo::Scaled(0.1),
+    Tempo::Scaled(0.25),
+    Tempo::Scaled(0.5),
+    Tempo::Adaptive,
+    Tempo::Scaled(2.0),
+    Tempo::Scaled(4.0),
+    Tempo::Fixed(0.001),
+    Tempo::Fixed(0.005),
+    Tempo::Fixed(0.02),
+    Tempo::Fixed(0.05),
+    Tempo::Fixed(0.2),
+    Tempo::Fixed(1.0),
 ];
 
-/// The next speed on offer, faster (1) or slower (-1). The current one may be none of these,
-/// because links and embedding pages can set any speed.
+/// The next speed on offer, faster (1) or slower (-1), or else the current one, which a link may
+/// have set to anything. Automatic and fixed speeds cannot be compared, so it keeps its kind.
 pub(crate) fn next_tempo(now: Tempo, by: i32) -> Tempo {
-    let speed = if let Tempo::Fixed(speed) = now { speed } else { 0.0 };
-    let slower = |(tempo, _): &&(Tempo, &str)| matches!(tempo, Tempo::Fixed(it) if *it < speed);
-    let place = match TEMPOS.iter().position(|(tempo, _)| *tempo == now) {
-        Some(place) => place.saturating_add_signed(by as isize),
-        None => TEMPOS.iter().filter(slower).count().saturating_sub(usize::from(by < 0)),
-    };
-    TEMPOS[place.min(TEMPOS.len() - 1)].0
+    let is_fixed = |tempo: Tempo| matches!(tempo, Tempo::Fixed(_));
+    let mut offered = TEMPOS.into_iter().filter(|tempo| is_fixed(*tempo) == is_fixed(now));
+    if by < 0 {
+        offered.rfind(|tempo| factor(*tempo) < factor(now)).unwrap_or(now)
+    } else {
+        offered.find(|tempo| factor(*tempo) > factor(now)).unwrap_or(now)
+    }
+}
+
+fn factor(tempo: Tempo) -> f64 {
+    match tempo {
+        Tempo::Adaptive => 1.0,
+        Tempo::Scaled(factor) | Tempo::Fixed(factor) => factor,
+    }
+}
+
+/// A speed as a fraction of real time, or as a percentage of the automatic speed.
+pub(crate) fn tempo_number(tempo: Tempo) -> String {
+    match tempo {
+        Tempo::Fixed(speed) => words::speed(speed),
+        _ => format!("{} %", (factor(tempo) * 100.0).round() as u64),
+    }
+}
+
+/// What the list of speeds calls a speed.
+pub(crate) fn tempo_name(tempo: Tempo) -> String {
+    match tempo {
+        Tempo::Adaptive => words::plain("page-tempo-adaptive"),
+        Tempo::Scaled(_) => {
+            words::say("page-tempo-scaled", &[("share", tempo_number(tempo).into())])
+        }
+        Tempo::Fixed(_) => tempo_number(tempo),
+    }
 }
 
 /// The elements that change in every frame. The frame loop updates them directly.
@@ -194,21 +222,21 @@ fn tempo(props: &Props) -> Html {
     let send = props.send.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(index) = selected_index(&event)
-            && let Some((tempo, _)) = TEMPOS.get(index)
+            && let Some(tempo) = TEMPOS.get(index)
         {
             send.emit(UserAction::Do(Command::Tempo(*tempo)));
         }
     });
-    let options = TEMPOS.iter().enumerate().map(|(index, (tempo, name))| {
-        let name = if name.ends_with('×') { (*name).to_owned() } else { words::plain(name) };
-        html! { <option value={index.to_string()} selected={*tempo == now}>{ name }</option> }
+    let options = TEMPOS.iter().enumerate().map(|(index, tempo)| {
+        let (name, selected) = (tempo_name(*tempo), *tempo == now);
+        // An option that was once picked by hand ignores its attribute, so it is made anew.
+        let key = 2 * index + usize::from(selected);
+        html! { <option {key} value={index.to_string()} {selected}>{ name }</option> }
     });
     // The current speed is shown even if it is not on offer.
-    let other = TEMPOS.iter().all(|(tempo, _)| *tempo != now).then(|| {
-        let Tempo::Fixed(speed) = now else { return html! {} };
-        html! { <option value="" selected=true>{ words::speed(speed) }</option> }
-    });
-    html! { <select {onchange}>{ for options }<>{ for other }</></select> }
+    let other = (!TEMPOS.contains(&now))
+        .then(|| html! { <option value="" selected=true>{ tempo_name(now) }</option> });
+    html! { <select {onchange}><>{ for options }</><>{ for other }</></select> }
 }
 
 /// The selection of a branch, hidden as long as there is only one.
@@ -246,12 +274,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn from_any_speed_there_is_a_faster_and_a_slower_one() {
+    fn slower_is_never_faster_and_faster_is_never_slower() {
         assert_eq!(next_tempo(Tempo::Fixed(0.02), 1), Tempo::Fixed(0.05));
         assert_eq!(next_tempo(Tempo::Fixed(0.03), 1), Tempo::Fixed(0.05));
         assert_eq!(next_tempo(Tempo::Fixed(0.03), -1), Tempo::Fixed(0.02));
         assert_eq!(next_tempo(Tempo::Fixed(50.0), -1), Tempo::Fixed(1.0));
-        assert_eq!(next_tempo(Tempo::Fixed(0.000_1), -1), Tempo::Fixed(0.001));
+        assert_eq!(next_tempo(Tempo::Fixed(0.000_1), -1), Tempo::Fixed(0.000_1));
+        assert_eq!(next_tempo(Tempo::Fixed(1.0), 1), Tempo::Fixed(1.0));
+        assert_eq!(next_tempo(Tempo::Scaled(0.8), -1), Tempo::Scaled(0.5));
+        assert_eq!(next_tempo(Tempo::Scaled(0.1), -1), Tempo::Scaled(0.1));
         assert_eq!(next_tempo(Tempo::Adaptive, 1), Tempo::Scaled(2.0));
         assert_eq!(next_tempo(Tempo::Scaled(4.0), 1), Tempo::Scaled(4.0));
     }

@@ -7,9 +7,10 @@ use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Input, Session, StoryPhase, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
+use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
-use crate::widgets::playback_controls;
+use crate::widgets::playback_controls::{next_tempo, tempo_name};
 use faultline_lab::captions::ReaderState;
 use faultline_lab::playground::change_to_undo;
 
@@ -23,8 +24,11 @@ impl RunPage {
             UserAction::Do(command @ Command::Intervene(_)) => {
                 self.intervene(command, view_options);
             }
+            UserAction::Do(command @ Command::SeekTime(_)) => self.seek(command),
             UserAction::Do(command) => self.command(command),
-            UserAction::DoAll(inputs) => self.command(Command::InterveneAll(inputs)),
+            UserAction::DoAll(inputs) => {
+                self.intervene(Command::InterveneAll(inputs), view_options)
+            }
             UserAction::PlayOrPause => self.play_or_pause(view_options),
             UserAction::PlayOn => self.play_on(),
             UserAction::TryValue(value) => self.try_value(value),
@@ -32,10 +36,7 @@ impl RunPage {
             UserAction::TurnStory(forward) => _ = self.turn(forward),
             UserAction::LeaveStory => self.lab.leave_story(),
             UserAction::Slide(is_shown) => self.follow_slide(is_shown),
-            UserAction::ChangeSpeed(by) => {
-                let tempo = self.lab.read(Session::tempo);
-                self.command(Command::Tempo(playback_controls::next_tempo(tempo, by)));
-            }
+            UserAction::ChangeSpeed(by) => self.change_speed(by),
             UserAction::Select(selection) => self.select(selection),
             UserAction::Inspect(selection) => self.inspect(selection),
             UserAction::Say(text) => self.say(text),
@@ -73,7 +74,7 @@ impl RunPage {
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Save => self.save(),
-            UserAction::FullScreen => self.present(),
+            UserAction::FullScreen => self.present(view_options),
             UserAction::ChooseTheme(theme) => theme.choose(),
             UserAction::Shortcuts(enabled) => {
                 self.shortcuts = enabled;
@@ -98,6 +99,21 @@ impl RunPage {
             && self.lab.telling().is_some_and(|it| it.state == ReaderState::Changed)
         {
             self.command(Command::Play);
+        }
+    }
+
+    /// A reader who chooses a moment wants to look at it, so the run pauses.
+    fn seek(&mut self, command: Command) {
+        self.command(Command::Pause);
+        self.command(command);
+    }
+
+    fn change_speed(&mut self, by: i32) {
+        let tempo = next_tempo(self.lab.read(Session::tempo), by);
+        self.command(Command::Tempo(tempo));
+        // A presenter's controls show it.
+        if !is_full_screen() {
+            self.say(words::say("page-tempo-now", &[("speed", tempo_name(tempo).into())]));
         }
     }
 

@@ -72,9 +72,10 @@ fn of_task(task: &TaskView) -> Option<Rules> {
     if task.slider.is_some() {
         return Some((Vec::new(), "page-allows-slider"));
     }
+    let is_in_menu = |kind: &String| matches!(kind.as_str(), "request" | "fire" | "pause");
     let hint = match task.using.first()?.as_str() {
-        "crash" => "page-allows-crash",
-        "request" | "fire" | "restart" | "pause" => "page-allows-node",
+        "crash" if !task.using.iter().any(is_in_menu) => "page-allows-crash",
+        "crash" | "request" | "fire" | "restart" | "pause" => "page-allows-node",
         "cut" => "page-allows-stroke",
         "cut-link" | "heal-link" => "page-allows-link",
         "drop" | "delay" | "deliver" | "duplicate" => "page-allows-message",

@@ -81,6 +81,8 @@ pub(crate) struct RunPage {
     waits_for_click: bool,
     /// Whether the reader has pressed *Pause*, and the run has not played since.
     is_paused_by_reader: bool,
+    /// Whether the run that is being opened stays paused, so that its presenter can start it.
+    awaits_presenter: bool,
     visible: bool,
     _visibility: Option<ViewportObserver>,
     _listeners: Vec<EventListener>,
@@ -151,6 +153,7 @@ impl Component for RunPage {
             last_notice: lab.read(|session| session.notice().map(str::to_owned)),
             waits_for_click: view_options.start_on_click && !matches!(screen, Screen::Tour(_)),
             is_paused_by_reader: false,
+            awaits_presenter: false,
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
             _listeners: Vec::from(listen(link.callback(Msg::UserAction))),

@@ -5,7 +5,7 @@ use super::{RunPage, first_screen};
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
-use crate::base::lab::{Command, NodeId, Scenario, Session};
+use crate::base::lab::{Command, NodeId, Scenario, Session, Tempo};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
@@ -52,7 +52,8 @@ impl Page for RunPage {
             Ok(session) => {
                 self.show_session(session);
                 // A story still goes to its first step.
-                let waits = view_options.reduced_motion && view_options.autoplay != Some(true);
+                let waits = std::mem::take(&mut self.awaits_presenter)
+                    || view_options.reduced_motion && view_options.autoplay != Some(true);
                 let command = self.lab.read(Session::opening_command);
                 if let Some(command) = command.filter(|it| !(waits && matches!(it, Command::Play)))
                 {
@@ -113,7 +114,12 @@ impl Page for RunPage {
 
 impl RunPage {
     fn show_session(&mut self, session: Session) {
+        let tempo = self.lab.read(Session::tempo);
         self.lab.replace(session);
+        // A tour is many runs, and its reader chooses the speed once.
+        if self.tour().is_some() && matches!(tempo, Tempo::Scaled(_)) {
+            self.command(Command::Tempo(tempo));
+        }
         self.reset_for_scenario();
         self.is_paused_by_reader = false;
         self.lower_view = None;

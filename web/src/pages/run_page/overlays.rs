@@ -53,6 +53,7 @@ impl RunPage {
             shows_run: self.shows_run() && !is_first,
             tour: self.tour().map(|(_, place)| place.protocol),
             is_lab: !self.screen.is_place() && !is_first,
+            is_first,
             editable,
             shortcuts: self.shortcuts,
             send,

@@ -49,6 +49,7 @@ impl PageChunk {
             UserAction::UseStage
             | UserAction::Select(Some(_))
             | UserAction::Say(_)
+            | UserAction::ChangeSpeed(_)
             | UserAction::Do(Command::Undo | Command::Redo)
             | UserAction::Do(Command::Intervene(_))
             | UserAction::DoAll(_)

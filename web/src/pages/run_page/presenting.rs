@@ -6,7 +6,7 @@ use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session};
 use crate::base::words;
-use crate::browser::full_screen::fill_screen;
+use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
 use crate::browser::tab_title;
 use crate::figure;
@@ -20,14 +20,25 @@ impl RunPage {
     pub(super) fn view_figure(&self, options: &ViewOptions) -> Option<Html> {
         let (lab, view_version, send) = (&self.lab, self.view_version, &self.common.send);
         let playback_refs = &self.playback_refs;
-        let view = figure::figure_view::loaded()?;
+        let view = figure::figure_view::loaded()?.view;
         Some(view(&figure::Props { lab, view_version, options, playback_refs, send }))
     }
 
-    /// Fills the screen. The toolbar goes, and with it the way to put down a tool.
-    pub(super) fn present(&mut self) {
+    /// The speed and the way out, for a tour on a projector.
+    pub(super) fn view_presenter(&self) -> Option<Html> {
+        let chunk = figure::figure_view::loaded()?;
+        is_full_screen().then(|| (chunk.presenter)(&self.lab, &self.common.send))
+    }
+
+    /// Fills the screen, or ends that. The toolbar goes, and with it the way to put down a tool.
+    /// The first screen presents its playground.
+    pub(super) fn present(&mut self, options: &ViewOptions) {
         (self.tool, self.inspected) = (None, None);
-        fill_screen();
+        if self.screen == Screen::First && !is_full_screen() {
+            self.awaits_presenter = true;
+            self.open_playground(options);
+        }
+        toggle_full_screen();
     }
 
     /// Goes on or back in the story, or in the text that is shown in its place.

@@ -3,6 +3,7 @@
 use super::RunPage;
 use crate::actions::user_actions::{Selection, Tab, UserAction};
 use crate::base::lab::{Command, NodeId};
+use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page_turn::pass_to_host;
 
@@ -99,7 +100,7 @@ impl RunPage {
     }
 
     /// Closes one thing: the menu, the answer to *Why?*, the active tool, the open panel or the
-    /// selection. If nothing is open, the page that embeds this one gets the key.
+    /// selection. Otherwise it ends a presentation, or the embedding page gets the key.
     pub(super) fn escape(&mut self) {
         self.escape_count += 1;
         let closed = self.menu.take().is_some()
@@ -107,7 +108,7 @@ impl RunPage {
             || self.tool.take().is_some()
             || self.common.open_tab.take().is_some();
         if !closed && self.inspected.take().is_none() {
-            pass_to_host("Escape");
+            if is_full_screen() { toggle_full_screen() } else { pass_to_host("Escape") }
         }
     }
 }

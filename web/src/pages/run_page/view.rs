@@ -100,7 +100,7 @@ impl RunPage {
         let (column, controls) = match layout {
             Layout::First => (Some(self.view_first_screen(playing)), Some(view_tours())),
             Layout::Script => (self.view_script_editor(playing), None),
-            Layout::Tour => (self.view_tour(playing), None),
+            Layout::Tour => (self.view_tour(playing), self.view_presenter()),
             Layout::Figure => (None, self.view_figure(options)),
             _ => {
                 let column = html! { <>

@@ -21,6 +21,7 @@ impl SwarmPage {
             telling: Telling::of_swarm(&self.swarm),
             explanation,
             playing,
+            speed: self.speed(),
             timeline: self.view_slider(),
             buttons: Html::default(),
             offered_sliders: sliders.iter().map(|(id, name, _)| (*id, name.clone())).collect(),

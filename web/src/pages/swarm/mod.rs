@@ -24,7 +24,7 @@ use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario, Time};
 use crate::base::words::{self, join_sentences};
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
-use crate::browser::full_screen::fill_screen;
+use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::mount_page;
 use crate::browser::page_url::ViewOptions;
 use crate::browser::tab_title;
@@ -314,12 +314,7 @@ impl SwarmPage {
                 let command = if self.swarm.playing() { Command::Pause } else { Command::Play };
                 self.go_on(command, self.waits_for_click && view_options.plays_without_reader());
             }
-            UserAction::ChangeSpeed(by) => {
-                let speed = self.swarm.speed();
-                let index = SPEEDS.iter().position(|it| *it >= speed * 0.99).unwrap_or(2);
-                let next = index.saturating_add_signed(by as isize).min(SPEEDS.len() - 1);
-                self.command(Command::Tempo(self.swarm.tempo(SPEEDS[next])));
-            }
+            UserAction::ChangeSpeed(by) => self.change_speed(by),
             UserAction::TurnPage(forward) => self.turn_page(forward),
             UserAction::TurnStory(forward) => _ = self.turn(forward),
             UserAction::Slide(is_shown) => {
@@ -330,6 +325,7 @@ impl SwarmPage {
                     self.swarm.rest_at_step();
                 }
             }
+            UserAction::Escape if is_full_screen() => toggle_full_screen(),
             UserAction::Escape if self.common.open_tab.is_none() => pass_to_host("Escape"),
             UserAction::Escape => self.common.open_tab = None,
             UserAction::OpenTab(tab) => self.open_panel(tab),
@@ -342,7 +338,7 @@ impl SwarmPage {
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Ask(question) => self.ask(&question.unwrap_or_default()),
             UserAction::Save => self.save(),
-            UserAction::FullScreen => fill_screen(),
+            UserAction::FullScreen => toggle_full_screen(),
             UserAction::ChooseTheme(theme) => {
                 theme.choose();
                 self.painter.invalidate();

@@ -5,6 +5,9 @@ use crate::actions::handover;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Time};
 use crate::base::words::{self, TextArgument};
+use crate::browser::full_screen::is_full_screen;
+use crate::figure::presenter::Speed;
+use crate::pages::page::Page;
 use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{
     BarParts, jump_button, play_button, playback_bar, round_button, selected_index, undo_and_redo,
@@ -43,6 +46,30 @@ impl SwarmPage {
         })
     }
 
+    /// The next speed on offer that is faster (1) or slower (-1).
+    fn next_speed(&self, by: i32) -> Option<f64> {
+        let (now, mut offered) = (self.swarm.speed(), SPEEDS.into_iter());
+        if by < 0 {
+            offered.rfind(|speed| *speed < now * 0.99)
+        } else {
+            offered.find(|speed| *speed > now * 1.01)
+        }
+    }
+
+    pub(super) fn change_speed(&mut self, by: i32) {
+        if let Some(speed) = self.next_speed(by) {
+            self.command(Command::Tempo(self.swarm.tempo(speed)));
+        }
+        if !is_full_screen() {
+            self.warn(words::say("page-tempo-now", &[("speed", self.speed().text.into())]));
+        }
+    }
+
+    pub(super) fn speed(&self) -> Speed {
+        let [is_slowest, is_fastest] = [-1, 1].map(|by| self.next_speed(by).is_none());
+        Speed { text: speed_name(self.swarm.speed()), is_slowest, is_fastest }
+    }
+
     fn view_speeds(&self) -> Html {
         let tempos = SPEEDS.map(|speed| self.swarm.tempo(speed));
         let send = self.common.send.clone();
@@ -53,10 +80,7 @@ impl SwarmPage {
         });
         let current = self.swarm.speed();
         let options = SPEEDS.iter().enumerate().map(|(index, speed)| {
-            let name = words::say(
-                "page-swarm-speed",
-                &[("number", TextArgument::from(speed.to_string()))],
-            );
+            let name = speed_name(*speed);
             let selected = (speed / current - 1.0).abs() < 0.01;
             html! { <option value={index.to_string()} {selected}>{ name }</option> }
         });
@@ -74,6 +98,7 @@ impl SwarmPage {
             let slice = slider.and_then(|it: HtmlInputElement| it.value().parse::<u64>().ok());
             if let Some(slice) = slice {
                 let time = Time(first_slice.0 + slice.min(end.into()) * slice_us);
+                send.emit(UserAction::Do(Command::Pause));
                 send.emit(UserAction::Do(Command::SeekTime(time)));
             }
         });
@@ -85,4 +110,9 @@ impl SwarmPage {
             </div>
         }
     }
+}
+
+fn speed_name(speed: f64) -> String {
+    let rounded = (speed * 10.0).round() / 10.0;
+    words::say("page-swarm-speed", &[("number", TextArgument::from(rounded.to_string()))])
 }

@@ -84,6 +84,7 @@ impl Handling {
         };
         let is_held = is_choosing
             || matches!(self.press.as_ref().and_then(Press::clicked), Some(Subject::Message(_)));
+        stage.lab.set_catching(self.aim.awaited.is_some());
         stage.lab.set_pace(match near {
             _ if is_held => 0.0,
             Some(_) => SLOW_PACE,

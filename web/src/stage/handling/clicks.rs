@@ -161,7 +161,18 @@ fn on_subject(stage: &Props, subject: Selection, is_by_key: bool) -> Vec<UserAct
     } else if !offers.on_messages.is_empty() && (is_by_key || offers.usual.is_empty()) {
         return menu;
     }
-    let mut choices = offers.usual.into_iter().chain(offers.others).map(|offer| offer.actions);
+    let mut choices = Vec::from_iter(offers.usual.into_iter().chain(offers.others));
+    let is_of_script = stage.lab.read(|session| session.opened_scenario().script().is_some());
+    // A pointer can draw a partition, so its click on a node means the task's other action.
+    if is_of_script && !is_by_key && matches!(subject, Selection::Node(_)) {
+        if !choices.iter().all(offers::changes_sides) {
+            choices.retain(|offer| !offers::changes_sides(offer));
+        } else if !choices.is_empty() && allowed.has("crash", None) {
+            // A second click on a crashed node must not spend a move on cutting it off.
+            return menu;
+        }
+    }
+    let mut choices = choices.into_iter().map(|offer| offer.actions);
     match choices.next() {
         Some(first) if choices.all(|other| other == first) => first,
         None if !can_inspect(stage) => vec![allowed.refusal()],

@@ -2,8 +2,9 @@
 //! pans, or pinches with a second one.
 
 use super::{Handling, HandlingProps, closest, lit_names, sides, strokes};
+use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{Command, NodeId};
+use crate::base::lab::{NodeId, Session, Time};
 use crate::base::words;
 use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::hit_test::{extent, mark_at};
@@ -41,6 +42,8 @@ enum Purpose {
     Stroke(Vec<Point>),
     Drag(Drag),
     Pan,
+    /// It scrolls the sequence diagram, which ended at this time.
+    Scroll(Time),
     /// It zooms and pans with this other pointer, which is at this place.
     Pinch(i32, Point),
 }
@@ -129,6 +132,9 @@ impl Handling {
         let cuts = has_cut_tool || draws && viewport.zoom <= 1.0 && node.is_none();
         let purpose = match node.and_then(|node| Some((node, props.outline(node)?))) {
             _ if is_picking(event) => Purpose::Pan,
+            None if !has_cut_tool && props.drag_scrolls() => {
+                Purpose::Scroll(props.stage.lab.read(Session::moment).time)
+            }
             _ if cuts && props.can_cut() => Purpose::Stroke(vec![viewport.in_picture(place)]),
             Some((node, outline)) => {
                 Purpose::Drag(Drag { node, origin: outline.centre(), ghost: None })
@@ -154,7 +160,7 @@ impl Handling {
     /// A second finger begins a pinch. It does not disturb a stroke or a drag that is under way.
     fn second_pointer(&mut self, props: &HandlingProps, event: &PointerEvent, place: Point) {
         let may_pinch = |press: &&mut Press| match press.purpose {
-            Purpose::Pan => true,
+            Purpose::Pan | Purpose::Scroll(_) => true,
             Purpose::Drag(..) => !press.has_moved,
             Purpose::Stroke(_) => !press.has_moved && props.stage.tool != Some(Tool::Cut),
             Purpose::Pinch(..) => false,
@@ -199,6 +205,7 @@ impl Handling {
                 self.draw_rings(props);
                 return false;
             }
+            Purpose::Scroll(from) => props.scroll(*from, place.x - press.start.x),
             Purpose::Pan => _ = props.change_viewport(1.0, press.last, place),
             Purpose::Pinch(_, other) => {
                 let is_first = press.pointer == event.pointer_id();
@@ -248,14 +255,16 @@ impl Handling {
 }
 
 impl HandlingProps {
-    fn can_cut(&self) -> bool {
+    pub(super) fn can_cut(&self) -> bool {
         ["cut", "cut-link"].iter().any(|kind| self.stage.allowed.has(kind, None))
     }
 
     /// Whether a finger draws without the tool. In a story or a text, a swipe is meant to scroll,
-    /// unless the story asks for a stroke.
+    /// unless the story asks for a stroke. A figure has no tool to offer.
     pub(super) fn finger_draws(&self) -> bool {
-        self.stage.allowed.is_invited && self.can_cut()
+        let allowed = &self.stage.allowed;
+        let is_figure = allowed.inspection == Inspection::Causes && allowed.permits.is_some();
+        (allowed.is_invited || is_figure && self.is_alone()) && self.can_cut()
             || self.stage.actions.is_some() && self.is_alone()
     }
 
@@ -306,13 +315,13 @@ impl HandlingProps {
     fn drop_node(&self, node: NodeId, centre: Point) {
         let (stage, lab) = (&self.stage, &self.stage.lab);
         let target = lab.with_painter(|it| sides::drop_target(it, node, centre)).flatten();
-        if target.is_some() && !stage.allowed.has("cut", None) {
+        if target.is_some() && !stage.allowed.has("cut", None) && !self.awaits_move() {
             return stage.send.emit(stage.allowed.refusal());
         }
         self.place_node(node, centre);
         if let Some((companion, _)) = target {
             let input = sides::move_to(lab, sides::current(lab), node, companion);
-            stage.send.emit(UserAction::Do(Command::Intervene(input)));
+            stage.send.emit(sides::action(lab, input));
         }
     }
 

@@ -2,13 +2,11 @@
 
 use super::strokes::describe_side;
 use super::{HandlingProps, sides};
-use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId, Session};
+use crate::base::lab::{Input, NodeId};
 use crate::base::words;
 use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::svg_element::move_html;
 use crate::stage::tools;
-use crate::state::lab_handle::LabHandle;
 use faultline_lab::picture::partition;
 use yew::prelude::*;
 
@@ -30,8 +28,10 @@ impl HealButtons {
         let (stage, viewport) = (&props.stage, props.viewport());
         let wanted = stage.lab.with_painter(|it| partition::heal_buttons(&it.picture).to_vec());
         let mut wanted = wanted.unwrap_or_default();
-        let can_heal =
-            stage.editable || stage.allowed.is_invited && stage.allowed.has("heal", None);
+        // Removing one of several walls makes another partition.
+        let is_allowed =
+            stage.allowed.has("heal", None) || wanted.len() > 1 && stage.allowed.has("cut", None);
+        let can_heal = stage.editable || stage.allowed.is_invited && is_allowed;
         wanted.retain(|button| {
             can_heal && distance_to_rect(button.space.centre(), viewport.in_sight()) <= 0.0
         });
@@ -70,7 +70,7 @@ impl HealButtons {
             };
             let onclick = stage.send.reform(move |event: MouseEvent| {
                 tools::focus_nodes(&event);
-                join(&lab, between)
+                sides::action(&lab, sides::join(&lab, between))
             });
             html! {
                 <div class={class} ref={button.frame.clone()}>
@@ -81,24 +81,5 @@ impl HealButtons {
             }
         };
         self.0.iter().map(button).collect()
-    }
-}
-
-/// Joins the sides of two nodes. Links that were cut within a side stay cut.
-fn join(lab: &LabHandle, between: [NodeId; 2]) -> UserAction {
-    let is_joined = |side: &Vec<NodeId>| between.iter().any(|node| side.contains(node));
-    let (joined, mut sides): (Vec<_>, Vec<_>) =
-        sides::current(lab).into_iter().partition(is_joined);
-    sides.push(joined.concat());
-    let input = sides::input(lab, sides);
-    let scene = lab.read(Session::scene);
-    let mut inputs = vec![input.clone()];
-    for link in scene.cut_links.iter().filter(|link| !scene.is_partitioned(link.from, link.to)) {
-        let (from, to) = if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) };
-        inputs.push(Input::CutLink { from, to, both: link.cut_forth && link.cut_back });
-    }
-    match input {
-        Input::Heal if inputs.len() > 1 => UserAction::DoAll(inputs),
-        _ => UserAction::Do(Command::Intervene(input)),
     }
 }

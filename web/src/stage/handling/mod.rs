@@ -21,6 +21,7 @@ mod picture_text;
 mod placement;
 mod rings;
 mod same_arrangement;
+mod scrolling;
 mod sides;
 mod strokes;
 mod tooltip;
@@ -69,7 +70,7 @@ pub(crate) struct HandlingChunk {
 static HANDLING: HandlingChunk = HandlingChunk {
     view: |mut props| {
         add_styles_and_texts();
-        if props.stage.allowed.permits.is_some() {
+        if props.stage.allowed.permits.is_some() && !props.awaits_move() {
             let allowed = props.stage.allowed.clone();
             props.stage.send = props.stage.send.reform(move |action| allowed.filter(action));
         }
@@ -359,6 +360,12 @@ impl Handling {
 impl HandlingProps {
     fn scene(&self) -> Option<Element> {
         self.scene.cast()
+    }
+
+    /// Whether a story waits for a move. It then judges each gesture itself, by its effect.
+    fn awaits_move(&self) -> bool {
+        self.stage.allowed.is_invited
+            && self.stage.lab.read(|session| faultline_lab::moves::awaited(session).is_some())
     }
 
     fn viewport(&self) -> Viewport {

@@ -4,10 +4,10 @@ use super::sides;
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::Selection;
 use crate::base::lab::{Action, Input, MessageId, NodeId, Session};
-use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::diagram::link_state::{LinkState, link_state};
 use crate::stage::Props;
+use crate::state::lab_handle::LabHandle;
 use faultline_lab::moves::message_title;
 use faultline_lab::open_task::narrow_actions;
 
@@ -31,17 +31,18 @@ pub(super) struct Offers {
 pub(super) fn of(stage: &Props, subject: Selection) -> Option<Offers> {
     let (mut offers, node) = match subject {
         Selection::Node(node) => (of_node(stage, node)?, Some(node)),
-        Selection::Message(id) => (stage.lab.read(|session| of_message(session, id))?, None),
-        Selection::Link(a, b) => (stage.lab.read(|session| of_link(session, a, b)), None),
+        Selection::Message(id) => (of_message(&stage.lab, id)?, None),
+        Selection::Link(a, b) => (of_link(&stage.lab, a, b), None),
     };
     for list in [&mut offers.usual, &mut offers.others] {
         *list = list.drain(..).filter_map(|offer| stage.allowed.admit(offer, node)).collect();
     }
     if stage.allowed.is_invited {
         // One click has to do what the story says: cut this link, or drop this message.
-        offers
-            .others
-            .retain(|it| !matches!(it.input, Input::CutLink { .. } | Input::HealLink { .. }));
+        offers.others.retain(|offer| {
+            !matches!(offer.input, Input::CutLink { .. } | Input::HealLink { .. })
+                && (node.is_some() || !changes_sides(offer))
+        });
         offers.on_messages = on_messages_at(stage, subject);
     }
     Some(offers)
@@ -71,6 +72,10 @@ fn on_messages_at(stage: &Props, subject: Selection) -> Vec<Offer> {
         }
     }
     offers
+}
+
+pub(super) fn changes_sides(offer: &Offer) -> bool {
+    matches!(offer.input, Input::Cut { .. } | Input::Heal)
 }
 
 fn from_action(action: Action) -> Offer {
@@ -110,8 +115,7 @@ fn of_node(stage: &Props, node: NodeId) -> Option<Offers> {
 
 /// Cuts the node off unless it is alone already, or moves it to another side.
 fn side_changes(stage: &Props, node: NodeId) -> Vec<Offer> {
-    let mut offers: Vec<_> =
-        sides::actions(&stage.lab, node).into_iter().map(from_action).collect();
+    let mut offers = sides::moves(&stage.lab, node);
     let mut groups = sides::current(&stage.lab);
     if let Some(own) = groups.iter_mut().find(|side| side.len() > 1 && side.contains(&node)) {
         own.retain(|member| *member != node);
@@ -126,8 +130,8 @@ fn side_changes(stage: &Props, node: NodeId) -> Vec<Offer> {
     offers
 }
 
-fn of_message(session: &Session, id: MessageId) -> Option<Offers> {
-    let panel = session.message_panel(&id)?;
+fn of_message(lab: &LabHandle, id: MessageId) -> Option<Offers> {
+    let panel = lab.read(|session| session.message_panel(&id))?;
     let is_usual = |offer: &Offer| matches!(offer.input, Input::Drop { .. } | Input::Delay { .. });
     let (usual, others) = panel.actions.into_iter().map(from_action).partition(is_usual);
     let mut offers =
@@ -136,13 +140,13 @@ fn of_message(session: &Session, id: MessageId) -> Option<Offers> {
     offers.usual.push(Offer::new(words::plain("page-message-hold"), hold));
     // A click that was meant for a busy link often hits a message.
     if id.from != id.to {
-        offers.others.append(&mut of_link(session, id.from, id.to).usual);
+        offers.others.append(&mut of_link(lab, id.from, id.to).usual);
     }
     Some(offers)
 }
 
-fn of_link(session: &Session, a: NodeId, b: NodeId) -> Offers {
-    let names = NodeNames::of_run(session);
+fn of_link(lab: &LabHandle, a: NodeId, b: NodeId) -> Offers {
+    let names = lab.names();
     let label = |id: &str, from: NodeId, to: NodeId| {
         words::say(id, &[("from", names.of(from).into()), ("to", names.of(to).into())])
     };
@@ -154,13 +158,15 @@ fn of_link(session: &Session, a: NodeId, b: NodeId) -> Offers {
         let id = if both { "page-link-heal" } else { "page-link-heal-one" };
         Offer::new(label(id, from, to), Input::HealLink { from, to, both })
     };
-    let (usual, others) = match link_state(&session.scene(), a.index(), b.index()) {
+    let (usual, others) = match link_state(&lab.read(Session::scene), a.index(), b.index()) {
         LinkState::Open => (cut(a, b, true), vec![cut(a, b, false), cut(b, a, false)]),
         LinkState::Cut => (heal(a, b, true), vec![heal(a, b, false), heal(b, a, false)]),
         LinkState::ForwardOnly | LinkState::BackwardOnly => {
             (heal(a, b, true), vec![cut(a, b, true)])
         }
-        LinkState::Partitioned => (Offer::new(words::plain("page-hint-heal"), Input::Heal), vec![]),
+        LinkState::Partitioned => {
+            (sides::offer(lab, words::plain("page-heal-here"), sides::join(lab, [a, b])), vec![])
+        }
     };
     let ends = [("one", names.of(a).into()), ("other", names.of(b).into())];
     Offers {

@@ -1,12 +1,14 @@
 //! The sides of a partition: making them, and moving a node to another one.
 
+use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Action, Command, Input, NodeId, Session};
+use crate::base::lab::{Command, Input, NodeId, Session};
 use crate::base::words;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::moves::end_partition;
 use faultline_lab::picture::partition;
 
 /// How many other sides a node's actions offer.
@@ -42,9 +44,30 @@ pub(super) fn input(lab: &LabHandle, mut sides: Vec<Vec<NodeId>>) -> Input {
     Input::cut(&groups.unwrap_or(sides))
 }
 
+/// Carries out such an input. Links that were cut one by one stay cut.
+pub(super) fn action(lab: &LabHandle, input: Input) -> UserAction {
+    match lab.read(end_partition) {
+        inputs if input == Input::Heal && inputs.len() > 1 => UserAction::DoAll(inputs),
+        _ => UserAction::Do(Command::Intervene(input)),
+    }
+}
+
+/// Offers such an input in a menu.
+pub(super) fn offer(lab: &LabHandle, label: String, input: Input) -> Offer {
+    Offer { label, actions: vec![action(lab, input.clone())], input }
+}
+
+/// The input that joins the sides of two nodes.
+pub(super) fn join(lab: &LabHandle, between: [NodeId; 2]) -> Input {
+    let is_joined = |side: &Vec<NodeId>| between.iter().any(|node| side.contains(node));
+    let (joined, mut sides): (Vec<_>, Vec<_>) = current(lab).into_iter().partition(is_joined);
+    sides.push(joined.concat());
+    input(lab, sides)
+}
+
 /// Partitions the network and ends the tool.
 pub(super) fn partition(stage: &Props, sides: Vec<Vec<NodeId>>) {
-    stage.send.emit(UserAction::Do(Command::Intervene(input(&stage.lab, sides))));
+    stage.send.emit(action(&stage.lab, input(&stage.lab, sides)));
     stage.send.emit(UserAction::PickTool(None));
 }
 
@@ -87,8 +110,8 @@ pub(super) fn move_to(
     input(lab, sides)
 }
 
-/// The actions that move a node to another side without dragging it.
-pub(super) fn actions(lab: &LabHandle, node: NodeId) -> Vec<Action> {
+/// The offers that move a node to another side without dragging it.
+pub(super) fn moves(lab: &LabHandle, node: NodeId) -> Vec<Offer> {
     let sides = current(lab);
     if !sides.iter().any(|side| side.contains(&node)) {
         return Vec::new();
@@ -98,7 +121,7 @@ pub(super) fn actions(lab: &LabHandle, node: NodeId) -> Vec<Action> {
             2 => words::plain("page-side-other"),
             _ => words::say("page-side-of", &[("node", lab.names().of(side[0]).into())]),
         };
-        Action { label, input: move_to(lab, sides.clone(), node, side[0]) }
+        offer(lab, label, move_to(lab, sides.clone(), node, side[0]))
     };
     sides.iter().filter(|side| !side.contains(&node)).take(OFFERED_SIDES_MAX).map(action).collect()
 }

@@ -110,7 +110,7 @@ chain-changed-timeout_ms = A server is now dropped after { $value } of silence. 
     }. Crash a server, and then write.
 chain-changed-read_anywhere = { $value ->
         [0] Only the tail answers reads again. It has only writes that every server has stored. Write, and then read.
-       *[1] Every server now answers reads. One that has an unacknowledged write first asks the tail which version to return. Write, select the head, and read at once.
+       *[1] Every server now answers reads. One that has an unacknowledged write first asks the tail which version to return. A read at the head right after a write shows this.
     }
 chain-changed-answer_early = { $value ->
         [0] A write is confirmed only at the tail again. By then every server has stored it. Write, and follow it down the chain.
