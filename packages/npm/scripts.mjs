@@ -5,8 +5,8 @@ import { readFileSync } from "node:fs";
 /** Each imports only from those before it, and each import is one line. */
 const SOURCES = [
   "error.js", "address.js", "file.js", "channel.js", "children.js", "host-theme.js",
-  "step-styles.js", "styles.js", "nearness.js", "stored-steps.js", "steps.js", "slides.js",
-  "fences.js", "fault-line.js",
+  "step-styles.js", "styles.js", "nearness.js", "stored-steps.js", "steps.js", "printed-slide.js",
+  "slides.js", "code-text.js", "fences.js", "fault-line.js",
 ];
 
 function joined() {

@@ -67,6 +67,9 @@ class Commands(unittest.TestCase):
             self.faultline("figures", self.folder)
         self.assertEqual(page.read_text("utf-8").count('"../faultline/fault-line.classic.js"'), 1)
         self.assertTrue((self.folder / "faultline" / "fault-line.classic.js").is_file())
+        self.assertEqual(len(list(self.folder.glob("faultline/figures/*/*.js"))), 1)
+        page.write_text("<pre class=faultline>raft 3\nexpect n1 is leader</pre>", "utf-8")
+        self.faultline("figures", "--check", self.folder, code=1)
 
     def test_a_sweep_continues_its_file(self) -> None:
         sweep = ["sweep", "raft", "--seeds=1..6", "--metrics=messages", "--until=500ms"]

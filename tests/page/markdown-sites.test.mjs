@@ -72,7 +72,8 @@ test("the markup of every generator gives the script, also when the page changes
   const folder = await folderWith(t, { "index.html": Object.values(markups).join("") + others });
   const { stderr } = await addFigures(folder, "--site", "/lab/");
   assert.match(stderr, new RegExp(`drew ${figures.length} figures`));
-  assert.equal(readdirSync(`${folder}/faultline/figures`).length, 1, "the command reads the same");
+  const files = readdirSync(`${folder}/faultline/figures`, { recursive: true });
+  assert.equal(files.filter((it) => it.endsWith(".js")).length, 1, "the command reads the same");
 
   await page.locator("main").evaluate((main, html) => { main.innerHTML = html; }, markups.reveal);
   assert.deepEqual(await shown(), [["fault-line", script]]);

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 const SCRIPT: &str = "raft A B C\nB times out\n> Zoë leads.";
 
 fn page(script: &str) -> String {
@@ -128,9 +129,11 @@ fn a_page_in_any_encoding_gains_only_the_tag_and_a_second_run_changes_nothing() 
     assert!(folder.run("site", 2).contains("--site URL"));
     folder.run("./site --site https://example.org/lab", 0);
     let files = folder.files("site");
-    let tag = "</title><script defer charset=\"utf-8\" \
+    let tag = &format!(
+        "</title><script defer charset=\"utf-8\" \
         src=\"https://example.org/lab/fault-line.classic.js\" \
-        data-faultline-figures=\"../faultline/figures/\"></script>";
+        data-faultline-figures=\"../faultline/figures/{VERSION}/\"></script>"
+    );
     for name in names {
         let tagged = encode(name, &page(SCRIPT).replace("</title>", tag));
         assert_eq!(files[&format!("site/a/{name}.html")], tagged, "{name}");
@@ -152,7 +155,8 @@ fn the_tag_finds_its_place_in_any_head_and_a_page_stays_read_only() {
         "<title></title>|<base href=/other/><link>",
         "<title></title>|<script defer src=//example.org/fault-line.classic.js></script>",
     ];
-    let text = |head: &str, tag| format!("{}<pre class=faultline>raft 3", head.replace('|', tag));
+    let text =
+        |head: &str, tag: &str| format!("{}<pre class=faultline>raft 3", head.replace('|', tag));
     for (index, head) in heads.iter().enumerate() {
         folder.write(&format!("site/{index}.html"), text(head, ""));
     }
@@ -164,8 +168,10 @@ fn the_tag_finds_its_place_in_any_head_and_a_page_stays_read_only() {
     fs::set_permissions(&first, wanted.clone()).expect("it is ours");
     folder.run("site", 0);
     folder.run("site --site /lab", 0);
-    let tag = "<script defer charset=\"utf-8\" src=\"/lab/fault-line.classic.js\" \
-        data-faultline-figures=\"faultline/figures/\"></script>";
+    let tag = &format!(
+        "<script defer charset=\"utf-8\" src=\"/lab/fault-line.classic.js\" \
+        data-faultline-figures=\"faultline/figures/{VERSION}/\"></script>"
+    );
     let files = folder.files("site");
     for (index, head) in heads.iter().enumerate() {
         assert_eq!(String::from_utf8_lossy(&files[&format!("site/{index}.html")]), text(head, tag));
@@ -184,7 +190,7 @@ fn templates_and_a_hosted_manual_are_left_alone_and_missing_slides_are_pointed_o
     let others = || ["layouts", "site/lab"].map(|name| folder.files(name));
     let before = others();
     assert!(folder.run(".", 2).contains("hugo.toml: this looks like the source of a site"));
-    assert!(folder.run("site --site /lab/", 0).contains("talk.html: warning: its slides, talk.md"));
+    assert!(folder.run("site --site /lab/", 0).contains("talk.html:1: warning: talk.md is not in"));
     assert_eq!(others(), before);
 }
 
@@ -248,4 +254,141 @@ fn nothing_is_written_through_a_symbolic_link() {
     assert!(folder.run("site", 2).contains("site/faultline: this symbolic link is in the way"));
     assert!(folder.run("site --into lab", 0).contains("site/a.html: warning"));
     assert_eq!(folder.files("outside"), before);
+}
+
+/// The numbers of the lines in a file about which the command says this.
+fn lines_with(said: &str, file: &str, kind: &str) -> Vec<usize> {
+    let places = said.lines().filter_map(|it| it.strip_prefix(file)?[1..].split_once(": "));
+    places.filter(|(_, text)| text.starts_with(kind)).flat_map(|(line, _)| line.parse()).collect()
+}
+
+/// Checks a file in which each `@` becomes a script that fails, and each `!` at the end of a line
+/// asks for a warning there.
+fn assert_checks_or_reports(name: &str, parts: &[&str]) {
+    let expand = |line: &str| match line.strip_suffix('@') {
+        Some(indentation) => format!("{indentation}raft A B C\n{indentation}expect B is leader\n"),
+        None => format!("{line}\n"),
+    };
+    let text = String::from_iter(parts.join("\n\n").lines().map(expand));
+    let ending_in = |end| {
+        Vec::from_iter((1..).zip(text.lines()).filter(|it| it.1.ends_with(end)).map(|it| it.0))
+    };
+    let folder = Folder::new(name);
+    folder.write(name, text.replace("!\n", "\n"));
+    let said = folder.run(&format!("--check {name}"), 1);
+    assert_eq!(lines_with(&said, name, "a check fails"), ending_in("is leader"), "{said}");
+    assert_eq!(lines_with(&said, name, "warning"), ending_in("!"), "{said}");
+}
+
+#[test]
+fn whatever_looks_like_a_block_in_markdown_is_checked_or_reported() {
+    let parts = [
+        "!!! note\n    ```faultline\n    @\n    ```",
+        "<div markdown=1>\n```faultline\n\n@\n```\n</div>",
+        "<Tabs>\n\t<TabItem>\n\t\t~~~ Faultline\n\t\t@\n\t\t~~~\n\t</TabItem>\n</Tabs>",
+        "> 1. ```faultline\n>    @\n>    > A caption.\n>    ```",
+        "```{#lst-a .faultline}\n@\n```",
+        "```{code-block} faultline\n:caption: An election\n\n@\n```",
+        "````{note}\n```faultline\n@\n```\n````",
+        "{% highlight faultline %}!\nraft 3\n{% endhighlight %}",
+        "{{< highlight faultline >}}!\nraft 3\n{{< /highlight >}}",
+        "```{eval-rst}\n.. code-block:: faultline!\n```",
+        "```fautline!\nraft A B C\nB times out\n```",
+        "```sh\nmake\n\n```faultline!\nraft 3\n```",
+        "<!--\n```faultline\nunfinished\n```\n-->",
+        "````markdown\n```faultline\nraft A B C\nB times out\n```\n````",
+        "```sh title=faultline\nfaultline run raft\n```",
+        "::: tip About Faultline\nWrite `<pre class=faultline>` or ```faultline```.\n:::",
+    ];
+    assert_checks_or_reports("forms.md", &parts);
+}
+
+#[test]
+fn whatever_looks_like_a_block_in_html_is_checked_or_reported() {
+    let parts = [
+        "<svg><title/><style/></svg><pre class=Faultline>\n@\n</pre>",
+        "<pre><code data-lang=faultline>faultline\n@\n</code></pre>",
+        "<template><pre class=faultline>\n@\n</pre></template>",
+        "<template><pre class=faultline>{{ script }}</pre></template>!",
+        "<div class=faultline>!\nraft A B C\nB times out</div>",
+        "<pre class='src src-faultline'>raft 3</pre>!",
+        "<div contenteditable><pre class=faultline>raft 3</pre></div>!",
+        "<div class=language-faultline><pre>raft 3</pre><pre>raft 5</pre></div>!",
+        "<script type=text/faultline>raft 3</script>!",
+        "<fault-line>raft A B C</fault-line>!",
+        "<fault-line story=raft/missing></fault-line>!",
+        "<fault-line src=missing.txt></fault-line>!",
+        "<fault-line link='#script=raft+A+B+C;expect+B+is+leader'></fault-line>B is leader",
+        "<fault-line story=paxos></fault-line><fault-line link=#c=quorum></fault-line>",
+        "<p>```faultline!\nraft 3\n```</p>",
+        "<p><code>faultline!\nraft 3</code> and <code>faultline run raft</code></p>",
+    ];
+    assert_checks_or_reports("forms.html", &parts);
+}
+
+#[test]
+fn the_file_of_an_element_is_checked_and_other_kinds_of_files_are_reported() {
+    let folder = Folder::new("files");
+    folder.write("site/week/a.html", "<base href=../><fault-line src=a.txt></fault-line>");
+    folder.write("site/a.txt", "raft A B C\nexpect B is leader");
+    for arguments in ["site", "--check site"] {
+        assert!(folder.run(arguments, 1).contains("a.txt:2: a check fails"));
+    }
+    folder.write("site/a.txt", "raft A B C");
+    folder.write("site/b.rst", ".. code-block:: faultline\n\n   raft 3");
+    folder.write("site/c.php", page(SCRIPT));
+    assert!(folder.run("--check site", 0).contains("2 figures in 2 files, but skipped 2 others"));
+}
+
+#[test]
+fn text_that_a_browser_would_take_for_a_tag_is_an_error() {
+    let folder = Folder::new("tags");
+    for caption in
+        ["i<j.\ncrash B\n> Down.", "a<b", "n<p\n> Then.", "List<T>", "</x>", "<?>", "<?x>", "</ b"]
+    {
+        folder.write("site/index.html", page(&format!("raft A B C\n> If {caption}")));
+        let said = folder.run("site", 2);
+        assert!(said.contains("index.html:4: error") && said.contains("as &lt;"), "{said}");
+    }
+    folder
+        .write("site/index.html", page("raft A B C\n> If i < j, 1<2, a&lt;b or <b>c</b><!-- -->."));
+    folder.run("site", 0);
+}
+
+#[test]
+fn what_would_keep_figures_from_readers_is_pointed_out() {
+    let folder = Folder::new("obstacles");
+    folder.write("site/index.html.gz", "");
+    let said = folder.run("site", 0);
+    assert!(
+        said.contains("older site/index.html.gz") && said.contains("charset=\"utf-8\""),
+        "{said}"
+    );
+    fs::remove_file(folder.0.join("site/index.html.gz")).expect("it is there");
+    let hosted = "site --site https://lab.example.org";
+    for (arguments, policy, wanted) in [
+        ("site", "default-src 'self'", Some("img-src 'self' data:")),
+        ("site", "default-src 'self'; img-src 'self' data:", None),
+        ("site", "frame-src 'none'", Some("frame-src 'self'")),
+        (hosted, "script-src 'self'", Some("script-src 'self' https://lab.example.org/")),
+        (hosted, "script-src 'self' *.example.org; frame-src *", None),
+    ] {
+        let meta = format!("<meta http-equiv=Content-Security-Policy content=\"{policy}\">");
+        folder.write("site/index.html", meta + &page("raft 3"));
+        let said = folder.run(arguments, 0);
+        let warnings = said.lines().filter(|line| line.contains("warning"));
+        assert!(warnings.filter_map(|it| it.rsplit("; write ").next()).eq(wanted), "{said}");
+    }
+}
+
+#[test]
+fn pictures_are_named_after_the_release_and_go_with_the_last_block() {
+    let folder = Folder::new("last");
+    folder.run("site", 0);
+    assert_eq!(folder.files(&format!("site/faultline/figures/{VERSION}")).len(), 1);
+    folder.write("site/index.html", "<!doctype html>");
+    assert!(folder.run("site", 2).contains("Removed the pictures"));
+    assert!(!folder.0.join("site/faultline/figures").exists());
+    folder.write("site/index.html", page(SCRIPT));
+    folder.run("site", 0);
 }

@@ -2,7 +2,9 @@
 
 import { FaultLineError } from "./error.js";
 
-const SCRIPT_URL = import.meta.url;
+/** Marks the tag that `faultline figures` has added, and names the folder of its pictures. */
+export const FOLDER_ATTRIBUTE = "data-faultline-figures";
+const SCRIPT_URL = urlOfEarlyTag() ?? import.meta.url;
 /** A frame reads no longer link. */
 const FRAGMENT_LENGTH_MAX = 65_536;
 /** The options of the address that are attributes of the same name. */
@@ -16,8 +18,29 @@ const BARE_OPTIONS = new Map([
   ["figure", "1"],
 ]);
 
+/** The folders that have to be asked for without `index.html`. @type {Set<string>} */
+const bareFolders = new Set();
+
 /** Whether an option with this value is switched on. @param {string | null} value */
 export const isOn = (value) => /^(1|true|yes)$/.test(value ?? "");
+
+/** The URL with which the page was loaded. A router may have changed it since. */
+export function loadedUrl() {
+  const loaded = performance.getEntriesByType("navigation")[0]?.name ?? "";
+  return /^http/.test(loaded) ? loaded : document.URL;
+}
+
+/** The property `src` follows a later `<base>` or a router, although the script did not. */
+function urlOfEarlyTag() {
+  const tag = globalThis.document?.currentScript;
+  const src = tag?.getAttribute("src");
+  if (!tag || !src || !/^(http|file)/.test(document.URL)) return undefined;
+  const base = document.querySelector("base[href]");
+  const isEarly = base
+    ? tag.compareDocumentPosition(base) & Node.DOCUMENT_POSITION_FOLLOWING
+    : tag.hasAttribute(FOLDER_ATTRIBUTE);
+  return isEarly ? new URL(src, loadedUrl()).href : undefined;
+}
 
 function folderOfScript() {
   // In a bundle the page beside the script is the host itself.
@@ -43,6 +66,23 @@ function sitePage(site, base) {
   const page = url.protocol === "file:" ? "faultline.html" : "index.html";
   if (url.pathname.endsWith("/")) url.pathname += page;
   return url;
+}
+
+/**
+ * Loads a frame. A server with "clean URLs" redirects `index.html`, and may drop the options or the
+ * last slash of the folder. Then the frame asks for the folder itself.
+ * @param {HTMLIFrameElement} frame @param {URL} address
+ */
+export function loadFrame(frame, address) {
+  const folder = new URL(".", address).href;
+  const bare = address.pathname.endsWith("/index.html") && folder + address.search + address.hash;
+  frame.src = bare && bareFolders.has(folder) ? bare : address.href;
+  frame.addEventListener("load", () => {
+    const reached = frame.contentDocument?.location;
+    if (!bare || !reached || (reached.search && reached.href.startsWith(folder))) return;
+    bareFolders.add(folder);
+    reached.replace(bare);
+  }, { once: true });
 }
 
 /**

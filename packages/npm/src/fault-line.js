@@ -2,7 +2,7 @@
 // reaches the host page. README.md is its manual.
 
 /** @import * as Types from "../types.js" */
-import { OPTIONS, frameAddress, isOn } from "./address.js";
+import { OPTIONS, frameAddress, isOn, loadFrame } from "./address.js";
 import { Channel } from "./channel.js";
 import { hasStill, scriptOf } from "./children.js";
 import { FaultLineError } from "./error.js";
@@ -286,7 +286,7 @@ export const FaultLineElement = class extends Base {
     const { frame, address } = this.#shown;
     const theme = this.#wantedTheme();
     if (theme) address.searchParams.set("theme", theme);
-    frame.src = address.href;
+    loadFrame(frame, address);
     this.#root.append(frame);
   }
 

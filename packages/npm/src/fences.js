@@ -7,10 +7,12 @@
 
 /** @import { FaultLineElement } from "../types.js" */
 import { SCRIPT_TYPE } from "./children.js";
+import { textOfCode } from "./code-text.js";
 
 /** The generators put the name on the code, on its `pre`, or on a wrapper around both. */
-const NAMED = `[class~=language-faultline i], .highlight-faultline,
-  :is(pre, marp-pre, code):is(.faultline, [data-language=faultline])`;
+const NAMED = `[class~=language-faultline i], [class~=lang-faultline i],
+  [class~=highlight-faultline i], :is(pre, marp-pre, code):is([class~=faultline i],
+  [data-language=faultline i], [data-lang=faultline i], [lang=faultline i])`;
 const PRE = "pre, marp-pre";
 /** The boxes that highlighters, Pandoc and Quarto put around one block. */
 const BOX = ".highlight, .sourceCode, .code-copy-outer-scaffold";
@@ -18,6 +20,7 @@ const BOX = ".highlight, .sourceCode, .code-copy-outer-scaffold";
 const STEP_LINE = /^[ \t]*(>|ask\b|task\b)/im;
 const FIGURE = "fault-line[data-fence]";
 const FENCE_STYLES = `${FIGURE} + * { display: none !important }
+  .reveal ${FIGURE}:has(+ .fragment:not(.visible)) { visibility: hidden }
   :where(${FIGURE}) { margin-block: min(1em, 20px) } :where(${FIGURE} > pre) { overflow-x: auto }`;
 /** The wrapper loses the looks of a code block. Whether it is displayed is left to the site. */
 const WRAPPER_STYLES = `:host { background: none !important; color: inherit !important;
@@ -35,20 +38,9 @@ function styleSheet(rules) {
   return sheet;
 }
 
-/**
- * The text of a block, whose lines may end with `<br>` or be the rows of a table.
- * @param {Node} node @returns {string}
- */
-function textOfCode(node) {
-  if (node instanceof Text) return node.data;
-  if (!(node instanceof Element) || node.matches("button, .linenos, .lineno, .ln")) return "";
-  const endsLine = node.matches("br, .hljs-ln tr");
-  return [...node.childNodes].map(textOfCode).join("") + (endsLine ? "\n" : "");
-}
-
-/** Each block of the document with its script. */
+/** Each block of the document with its script and its language. */
 function fencedBlocks() {
-  /** @type {Map<Element, string>} */
+  /** @type {Map<Element, { text: string, language?: string | null }>} */
   const blocks = new Map();
   for (const named of document.querySelectorAll(NAMED)) {
     // Line numbers may have a `pre` of their own, before that of the code.
@@ -56,17 +48,17 @@ function fencedBlocks() {
     if (!pre || named.parentElement?.closest(`${NAMED}, fault-line, [contenteditable]`)) continue;
     let block = named.contains(pre) ? named : pre;
     while (block.parentElement?.matches(BOX)) block = block.parentElement;
-    blocks.set(block, textOfCode(pre.querySelector("code") ?? pre).trimEnd());
+    const language = named.closest("[lang]:not([lang=faultline i])")?.getAttribute("lang");
+    blocks.set(block, { text: textOfCode(pre), language });
   }
   return blocks;
 }
 
-/** @param {Element} block */
-function newFigure(block) {
+/** @param {string | null} [language] */
+function newFigure(language) {
   const figure = /** @type {FaultLineElement} */ (document.createElement("fault-line"));
   figure.dataset.fence = "";
   figure.setAttribute("loading", "lazy");
-  const language = block.closest("[lang]")?.getAttribute("lang");
   if (language && /^(es|zh)(-|$)/i.test(language)) figure.lang = language;
   const script = document.createElement("script");
   script.type = SCRIPT_TYPE;
@@ -78,11 +70,14 @@ function newFigure(block) {
   return figure;
 }
 
-/** The figure of a block, which is added if there is none yet. @param {Element} block */
-function figureOf(block) {
+/**
+ * The figure of a block, which is added if there is none yet.
+ * @param {Element} block @param {string | null} [language]
+ */
+function figureOf(block, language) {
   const present = shadowed.get(block) ?? block.previousElementSibling;
   if (present?.matches(FIGURE)) return present;
-  const figure = newFigure(block);
+  const figure = newFigure(language);
   if (block.matches("div.language-faultline")) {
     const root = block.shadowRoot ?? block.attachShadow({ mode: "open" });
     figure.part.add("figure");
@@ -94,6 +89,8 @@ function figureOf(block) {
     block.before(figure);
     // Otherwise reveal.js tries all its languages on the hidden block, which takes seconds.
     block.querySelector(".reveal code")?.classList.add("nohighlight");
+    // Each group of highlighted lines would take a press of the clicker.
+    block.querySelector(".reveal code")?.removeAttribute("data-line-numbers");
   }
   return figure;
 }
@@ -111,9 +108,10 @@ function removeFigure(figure) {
 /** Gives each block a figure with its script, and removes the figures of blocks that are gone. */
 function showFences() {
   const unused = new Set([...document.querySelectorAll(FIGURE), ...shadowed.values()]);
-  for (const [block, text] of fencedBlocks()) {
-    const figure = figureOf(block);
+  for (const [block, { text, language }] of fencedBlocks()) {
+    const figure = figureOf(block, language);
     unused.delete(figure);
+    for (const copy of block.querySelectorAll(".reveal code ~ code.fragment")) copy.remove();
     const [script, fallback] = figure.children;
     // The element takes the first line break for that of the tag. And a deck may copy its slides as
     // HTML, in which a caption must not end the script.

@@ -1,6 +1,8 @@
 // A figure on a slide of reveal.js, Quarto or Marp: it fits its slide, rests while another one is
 // shown, and gets the clicker's keys until its story has no more steps.
 
+import { gatherStrip, spreadStrip } from "./printed-slide.js";
+
 /**
  * What a slide needs of its figure.
  * @typedef {object} SlideFigure
@@ -11,6 +13,9 @@
 const SLIDE = ".reveal .slides section, [data-marpit-svg] section";
 const LEFT_SLIDE =
   ".reveal section:not(.present), .bespoke-marp-slide:not(.bespoke-marp-active)";
+/** The parts of a slide that appear one by one, before and after they have appeared. */
+const COMING_PART = ".fragment:not(.visible), [data-bespoke-marp-fragment=inactive]";
+const SHOWN_PART = ".fragment.visible, [data-bespoke-marp-fragment=active]";
 /** The keys that clickers send, and whether each goes on. */
 const CLICKER_KEYS = new Map([
   ["PageDown", true], ["ArrowRight", true], [" ", true], ["PageUp", false], ["ArrowLeft", false],
@@ -74,13 +79,28 @@ function contentHeight(slide) {
 /** The figures that the audience sees, in their order. */
 const shownFigures = () => [...document.querySelectorAll("fault-line")].filter((element) =>
   slideFigures.has(element) && !isOnLeftSlide(element) &&
-  !element.closest(".fragment:not(.visible), .reveal.overview, .reveal.paused"));
+  !placeOf(element).closest(`${COMING_PART}, .reveal.overview, .reveal.paused`));
+
+/** The figure of a fenced block stands in for that block. @param {Element} element */
+const placeOf = (element) =>
+  (element.matches("[data-fence]") && element.nextElementSibling) || element;
+
+/**
+ * Whether the deck first has to show a part above a figure, or to hide one below it.
+ * @param {Element} element @param {boolean} forward
+ */
+function waitsForDeck(element, forward) {
+  const parts = element.closest(SLIDE)?.querySelectorAll(forward ? COMING_PART : SHOWN_PART) ?? [];
+  const side = forward ? Node.DOCUMENT_POSITION_PRECEDING : Node.DOCUMENT_POSITION_FOLLOWING;
+  return [...parts].some((part) => placeOf(element).compareDocumentPosition(part) === side);
+}
 
 /** Gives a key to the figures, or else to the deck. @param {string} key @param {number} keyCode */
 function pressOnSlide(key, keyCode) {
   const forward = Boolean(CLICKER_KEYS.get(key));
   presses = presses.then(async () => {
     for (const element of forward ? shownFigures() : shownFigures().reverse()) {
+      if (waitsForDeck(element, forward)) break;
       if (await slideFigures.get(element)?.turn(forward).catch(() => false)) return;
     }
     // Otherwise a figure would keep the keyboard after its slide has gone.
@@ -143,12 +163,18 @@ export function joinSlide(element, figure, signal) {
   for (const part of [element, slide]) sizes.observe(part);
   // Marp reports no sizes for slides that have not been shown.
   addEventListener("beforeprint", () => fitToSlide(element), { signal });
+  addEventListener("beforeprint", () => spreadStrip(element), { signal });
+  addEventListener("afterprint", () => gatherStrip(element), { signal });
+  // A preview may apply the styles for paper without these events.
+  matchMedia("print").addEventListener("change", ({ matches }) =>
+    (matches ? spreadStrip : gatherStrip)(element), { signal });
   const classes = new MutationObserver(figure.onShownOrLeft);
   for (const part of [slide, slide.parentElement?.closest("section, svg")]) {
     if (part) classes.observe(part, { attributeFilter: ["class"] });
   }
   signal.addEventListener("abort", () => {
     slideFigures.delete(element);
+    gatherStrip(element);
     sizes.disconnect();
     classes.disconnect();
   });

@@ -58,7 +58,6 @@ export const STRIP_STYLES = `.strip { display: none }
     figcaption { display: flex; gap: 0.4em; padding: 4px } b { flex: none }
     :host([data-on-slide]) .strip { contain: size; height: var(--faultline-fitted, 420px);
       box-sizing: border-box; padding: 8px; border-radius: 12px;
-      font-size: max(8pt, 14pt - var(--slide-columns) * 1pt);
       grid-auto-rows: minmax(0, 1fr); grid-template-columns: repeat(var(--slide-columns), 1fr) }
     :host([data-on-slide]) figure { display: flex; flex-direction: column; justify-content: center }
     :host([data-on-slide]) img { flex: 0 1 auto; min-height: 0; max-height: none } }`;

@@ -1,8 +1,8 @@
 // Loads the pictures that `faultline figures` has drawn for a script.
 
 /** @import { Steps } from "../types.js" */
+import { FOLDER_ATTRIBUTE, loadedUrl } from "./address.js";
 
-const FOLDER_ATTRIBUTE = "data-faultline-figures";
 /** The other figures leave the connection to the first one for this long at most. */
 const HEAD_START_MS = 500;
 
@@ -14,9 +14,7 @@ let headStart;
 /** The folder of the pictures, if the command has added its tag to this page. */
 export function folderOfSteps() {
   const name = document.querySelector(`[${FOLDER_ATTRIBUTE}]`)?.getAttribute(FOLDER_ATTRIBUTE);
-  // A router may have changed the URL before this script runs.
-  const loaded = performance.getEntriesByType("navigation")[0]?.name ?? "";
-  if (name) storedFolder ??= new URL(name, /^http/.test(loaded) ? loaded : document.URL);
+  if (name) storedFolder ??= new URL(name, loadedUrl());
   return storedFolder;
 }
 

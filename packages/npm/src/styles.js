@@ -6,7 +6,11 @@ import { STRIP_STYLES, VIEWER_STYLES } from "./step-styles.js";
 /** Until the frame has asked for another. */
 export const FIRST_HEIGHT = "min(600px, 90vh)";
 
-const ALWAYS = `${PROBE_STYLE}
+/** The least and the preferred width where content decides it, as in a table or a flex row. */
+const OWN_WIDTH = `:host::before { content: ""; display: grid; overflow: hidden;
+  grid-template-columns: minmax(min(300px, 70vw), 700px) }`;
+
+const ALWAYS = `${PROBE_STYLE} ${OWN_WIDTH}
   iframe { display: block; width: 100%; height: 100%; border: 0; border-radius: inherit }
   iframe.figure { border-radius: 12px }
   pre { overflow-x: auto }

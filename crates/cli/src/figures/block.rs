@@ -1,5 +1,7 @@
 //! A script that was found in a page.
 
+use faultline_lab::Scenario;
+
 /// What is trimmed from lines. Rust and JavaScript disagree about other white space.
 const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];
 
@@ -9,11 +11,26 @@ pub(super) struct Block {
     pub(super) line: usize,
     /// `en`, `es` or `zh`.
     pub(super) language: &'static str,
+    pub(super) origin: Origin,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Origin {
+    /// Only such a script is drawn, because a page finds pictures by their script.
+    Page,
+    File,
+    /// A link or a saved run, in which the script has no lines of its own.
+    Scenario,
 }
 
 impl Block {
     pub(super) fn new(text: &str, line: usize, language: &'static str) -> Self {
-        Self { script: without_indentation(text), line, language }
+        Self { script: without_indentation(text), line, language, origin: Origin::Page }
+    }
+
+    /// The script of a scenario, if it has one.
+    pub(super) fn of_scenario(scenario: &Scenario, line: usize) -> Option<Self> {
+        Some(Self { origin: Origin::Scenario, ..Self::new(scenario.script()?, line, "en") })
     }
 
     /// The name of its pictures. `packages/npm/src/stored-steps.js` computes the same.

@@ -62,16 +62,33 @@ impl OwnFolder {
 
     /// Removes the files of earlier runs that are no longer needed.
     pub(super) fn keep_only(&self, files: &Files) -> Result<(), CliError> {
-        for listed @ (name, _) in self.listed.iter().filter(|(name, _)| !files.contains_key(name)) {
+        self.remove(self.listed.iter().filter(|(name, _)| !files.contains_key(name)))?;
+        self.write_list(&files.iter().map(|(name, bytes)| entry(name, bytes)).collect())
+    }
+
+    /// Removes the files of earlier runs in this subfolder, and returns whether there were any.
+    pub(super) fn clear(&self, subfolder: &str) -> Result<bool, CliError> {
+        let (inside, others): (BTreeSet<_>, _) =
+            self.listed.iter().cloned().partition(|(name, _)| name.starts_with(subfolder));
+        if !inside.is_empty() {
+            self.remove(inside.iter())?;
+            self.write_list(&others)?;
+        }
+        Ok(!inside.is_empty())
+    }
+
+    fn remove<'a>(&self, entries: impl Iterator<Item = &'a Entry>) -> Result<(), CliError> {
+        for listed @ (name, _) in entries {
             if matches!(self.contents(name), Ok(Some(bytes)) if entry(name, &bytes) == *listed) {
                 let path = self.path.join(name);
                 fs::remove_file(&path)
                     .map_err(|error| flaw(&path, format!("cannot be removed: {error}")))?;
-                // This fails unless the folder is empty.
-                let _ = path.parent().map(fs::remove_dir);
+                // This ends at the first folder that is not empty.
+                let mut folders = path.ancestors().skip(1).take_while(|it| *it != self.path);
+                let _ = folders.try_for_each(fs::remove_dir);
             }
         }
-        self.write_list(&files.iter().map(|(name, bytes)| entry(name, bytes)).collect())
+        Ok(())
     }
 
     /// Writes a file of the site completely or not at all. It keeps its permissions.

@@ -1,7 +1,7 @@
 //! Plays each script once, draws its steps, and reports its faults wherever it occurs.
 
 use super::PICTURES;
-use super::block::Block;
+use super::block::{Block, Origin};
 use super::own_files::Files;
 use super::pages::Page;
 use crate::option_values::cores;
@@ -16,7 +16,7 @@ use faultline_lab::words::{self, Language};
 use faultline_lab::{Error, Scenario};
 use faultline_languages::{Pack, shipped};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 const COMPRESSION_LEVEL: u8 = 7;
@@ -46,13 +46,15 @@ struct Finding {
 /// Prints all findings. Returns the worst status, and the files with the pictures.
 pub(super) fn play(pages: &[Page], goal: Goal) -> (ExitStatus, Files) {
     let blocks = pages.iter().flat_map(|page| &page.blocks);
+    let drawn = blocks.clone().filter(|block| goal == Goal::Draw && block.origin == Origin::Page);
+    let drawn: BTreeSet<String> = drawn.map(Block::key).collect();
     let blocks: BTreeMap<String, &Block> = blocks.map(|block| (block.key(), block)).collect();
     let (mut findings, mut files) = (BTreeMap::new(), Files::new());
     let count = Count::new(blocks.len() as u64, "scripts");
     let work = |(key, block): (String, &Block)| {
         let (mut found, scenario) = check(block.script.trim_start());
         let mut file = None;
-        if let Some(scenario) = scenario.filter(|_| goal == Goal::Draw) {
+        if let Some(scenario) = scenario.filter(|_| drawn.contains(&key)) {
             match draw(&scenario, pack(block.language)) {
                 Ok(drawn) => file = Some(drawn),
                 Err(error) => {
@@ -75,6 +77,8 @@ pub(super) fn play(pages: &[Page], goal: Goal) -> (ExitStatus, Files) {
         }
     }
     let statuses = findings.values().flatten().map(|finding| finding.status);
+    let statuses =
+        statuses.chain(pages.iter().any(Page::has_error).then_some(ExitStatus::BadInput));
     (statuses.max_by_key(|status| *status as u8).unwrap_or(ExitStatus::Success), files)
 }
 
@@ -132,6 +136,7 @@ fn draw(scenario: &Scenario, translation: Translation) -> Result<Vec<u8>, Error>
 fn report(page: &Page, block: &Block, finding: &Finding) {
     let index = block.script.lines().take_while(|it| it.trim().is_empty()).count() + finding.line;
     let quoted = block.script.lines().nth(index).unwrap_or_default().trim();
-    let (path, line, text) = (page.path.display(), block.line + index, &finding.text);
+    let line = block.line + if block.origin == Origin::Scenario { 0 } else { index };
+    let (path, text) = (page.path.display(), &finding.text);
     print_to_stderr(&shorten_lines(&format!("{path}:{line}: {text}\n    {quoted}")));
 }

@@ -1,8 +1,8 @@
 //! Adds the script tag to the head of a page. Every other byte stays, whatever the encoding.
 
 use super::PICTURES;
-use super::html::{attribute, tokens};
-use super::pages::{self, Page};
+use super::pages::Page;
+use super::tree::tokens;
 use crate::out::CliError;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use html5gum::{StartTag, Token};
@@ -17,15 +17,30 @@ pub(super) const SCRIPT: &str = "fault-line.classic.js";
 /// What must not be in a URL inside an attribute.
 const ESCAPED: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>').add(b'&');
 
+/// Where the pages find our files.
+pub(super) struct Locations {
+    /// Our folder in the site.
+    pub(super) into: String,
+    /// The URL of a hosted Faultline.
+    pub(super) site: Option<String>,
+    /// The URL of the site itself. Without it, the URLs in a tag are relative.
+    pub(super) base: Option<String>,
+}
+
 /// What the beginning of a page says.
 pub(super) struct Head {
     /// The encoding in which a browser reads the page.
     pub(super) encoding: &'static Encoding,
+    pub(super) declares_encoding: bool,
+    /// Its content security policies.
+    pub(super) policies: Vec<String>,
     pub(super) is_whole_page: bool,
     /// Whether the page is Faultline itself.
     pub(super) is_faultline: bool,
-    /// The bytes that the tag replaces: an earlier tag, or none.
-    position: Range<usize>,
+    /// The offset at which the tag belongs.
+    position: usize,
+    /// The bytes of an earlier tag, or none. They are not before `position`.
+    earlier: Range<usize>,
 }
 
 impl Head {
@@ -35,7 +50,7 @@ impl Head {
         let (units, unit_bytes) = narrowed(&page[start..], marked);
         let (mut is_whole_page, mut is_faultline, mut declared) = (false, false, None);
         let (mut end, mut before, mut earlier) = (0, None, None);
-        let mut tokens = tokens(&units);
+        let (mut tokens, mut policies) = (tokens(&units).flatten(), Vec::new());
         while let Some(token) = tokens.next() {
             let tag = match token {
                 Token::StartTag(tag) => tag,
@@ -66,17 +81,25 @@ impl Head {
                     declared = declared.or_else(|| declared_encoding(&tag));
                     let content = attribute(&tag, "content").unwrap_or_default();
                     is_faultline |= content.starts_with("en,English|");
+                    let header = attribute(&tag, "http-equiv").unwrap_or_default();
+                    if header.eq_ignore_ascii_case("content-security-policy") {
+                        policies.push(content.into_owned());
+                    }
                 }
                 _ => {}
             }
         }
-        let position = earlier.unwrap_or(before.unwrap_or(end)..before.unwrap_or(end));
+        let earlier = earlier.unwrap_or(end..end);
+        let offset = |units: usize| start + units * unit_bytes;
         let guessed = || if str::from_utf8(page).is_ok() { UTF_8 } else { WINDOWS_1252 };
         Self {
             encoding: marked.or(declared).unwrap_or_else(guessed),
+            declares_encoding: marked.or(declared).is_some(),
+            policies,
             is_whole_page,
             is_faultline,
-            position: start + position.start * unit_bytes..start + position.end * unit_bytes,
+            position: offset(before.unwrap_or(end).min(earlier.start)),
+            earlier: offset(earlier.start)..offset(earlier.end),
         }
     }
 }
@@ -89,6 +112,10 @@ fn narrowed<'a>(page: &'a [u8], encoding: Option<&Encoding>) -> (Cow<'a, [u8]>, 
         _ => return (page.into(), 1),
     };
     (page.as_chunks().0.iter().map(|unit| u8::try_from(read(*unit)).unwrap_or(b'?')).collect(), 2)
+}
+
+fn attribute<'a>(tag: &'a StartTag<usize>, name: &str) -> Option<Cow<'a, str>> {
+    tag.attributes.get(name.as_bytes()).map(|value| String::from_utf8_lossy(value))
 }
 
 fn loads_element(script: &StartTag<usize>) -> bool {
@@ -105,39 +132,38 @@ fn declared_encoding(meta: &StartTag<usize>) -> Option<&'static Encoding> {
     Encoding::for_label(label.as_bytes()).map(Encoding::output_encoding)
 }
 
-/// Reads the value of `--site`, and gives the URL of its folder.
-pub(super) fn read_site(url: &str) -> Result<String, CliError> {
+/// Reads the value of `--site` or `--base`, and gives the URL of its folder.
+pub(super) fn read_folder(option: &str, url: &str) -> Result<String, CliError> {
     let folder = url.split(['?', '#']).next().unwrap_or_default();
     let folder = folder.trim_end_matches("index.html").trim_end_matches(SCRIPT);
     let is_absolute = ["https://", "http://", "/"].iter().any(|start| folder.starts_with(start));
     if !is_absolute || folder.ends_with(".html") {
         return Err(CliError::bad_input(format!(
-            "--site: “{url}” is not the URL of a folder, such as https://example.org/faultline/ \
-             or /faultline/"
+            "{option}: “{url}” is not the URL of a folder, such as https://example.org/folder/ \
+             or /folder/"
         )));
     }
     Ok(format!("{}/", utf8_percent_encode(folder.trim_end_matches('/'), ESCAPED)))
 }
 
-/// The page with the tag, unless it has that already. `into` is our folder in `root`.
-pub(super) fn added_to(
-    page: &Page,
-    root: &Path,
-    into: &str,
-    site: Option<&str>,
-) -> Result<Option<Vec<u8>>, CliError> {
+/// The tag for a page of the site in `root`.
+pub(super) fn for_page(page: &Page, root: &Path, locations: &Locations) -> String {
+    let Locations { into, site, base } = locations;
     let depth = page.path.ancestors().skip(1).take_while(|folder| *folder != root).count();
-    let folder = format!("{}{into}/", "../".repeat(depth));
+    let folder = format!("{}{into}/", base.clone().unwrap_or_else(|| "../".repeat(depth)));
     // The reader never sees a block as text. But a page must not wait for another host.
     let waits = site.is_none() && !page.blocks.is_empty();
     let blocking = if waits { " blocking=\"render\"" } else { "" };
-    let tag = format!(
+    format!(
         "<script defer{blocking} charset=\"utf-8\" src=\"{}{SCRIPT}\" \
          {MARK}=\"{folder}{PICTURES}\"></script>",
-        site.unwrap_or(&folder)
-    );
-    let bytes = pages::read(&page.path)?;
-    let Head { encoding, position, .. } = Head::of(&bytes);
+        site.as_ref().unwrap_or(&folder)
+    )
+}
+
+/// The bytes of a page with this tag, and without an earlier one.
+pub(super) fn added_to(bytes: &[u8], head: &Head, tag: &str) -> Vec<u8> {
+    let Head { encoding, position, ref earlier, .. } = *head;
     let tag: Vec<u8> = if encoding == UTF_16LE {
         tag.encode_utf16().flat_map(u16::to_le_bytes).collect()
     } else if encoding == UTF_16BE {
@@ -145,6 +171,5 @@ pub(super) fn added_to(
     } else {
         tag.into()
     };
-    let tagged = [&bytes[..position.start], &tag, &bytes[position.end..]].concat();
-    Ok((tagged != bytes).then_some(tagged))
+    [&bytes[..position], &tag, &bytes[position..earlier.start], &bytes[earlier.end..]].concat()
 }
