@@ -192,7 +192,8 @@ function flaws(graph) {
 /** The concepts with the most neighbours on each side, with the longest titles, and the fewest. */
 const HARDEST =
   ["consensus", "replication", "eventual-consistency", "state-machine", "fast-paxos"];
-const FILES = await readdir(new URL("../../crates/concepts/texts/", import.meta.url));
+const FILES = (await readdir(new URL("../../crates/concepts/texts/", import.meta.url)))
+  .filter((name) => name.endsWith(".toml"));
 
 for (const language of ["es", ...atNight("en", "zh")]) {
   test(`no boxes overlap or leave the picture, and arrows join them: ${language}`, async (t) => {

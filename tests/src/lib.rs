@@ -36,4 +36,4 @@ mod hostile_input;
 mod manual;
 
 pub use nightly::{extreme_runs, nightly_runs};
-pub use support::{chaos_scenarios, run_outcome};
+pub use support::{chaos_scenarios, folders, run_outcome};

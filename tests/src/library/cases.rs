@@ -4,6 +4,7 @@
 //! `until_us`, and its `[[expect]]` must come true. A table `[case]` says what else must hold; see
 //! [`Demands`].
 
+use crate::support::folders::paths_in;
 use faultline_lab::{HeadlessRun, Scenario, ScenarioFile, protocols};
 use serde::Deserialize;
 use std::fs;
@@ -28,11 +29,7 @@ fn folder() -> PathBuf {
 }
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten();
-    let mut paths: Vec<PathBuf> =
-        entries.map(|entry| entry.expect("it is listed").path()).collect();
-    paths.sort();
-    paths
+    if folder.is_dir() { paths_in(folder) } else { Vec::new() }
 }
 
 fn read(file: &Path) -> Result<(Scenario, Demands), Box<dyn std::error::Error>> {

@@ -13,6 +13,7 @@ mod gallery;
 mod generated;
 mod pages;
 
+use faultline_tests::folders;
 use pages::{Block, blocks, in_repo, pages, paths_in, read};
 use std::fs;
 use std::path::Path;

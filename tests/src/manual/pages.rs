@@ -1,5 +1,6 @@
 //! The pages of the manual, and their blocks of code.
 
+use crate::folders::names_in;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -22,11 +23,7 @@ pub(crate) fn read(path: &str) -> String {
 
 /// The paths of all that a folder holds, from the root of the repository.
 pub(crate) fn paths_in(folder: &str) -> Vec<String> {
-    let entries = fs::read_dir(in_repo(folder)).expect("the folder is there");
-    let names = entries.map(|entry| entry.expect("it is listed").file_name());
-    let mut paths: Vec<String> = names.map(|name| format!("{folder}/{}", name.display())).collect();
-    paths.sort();
-    paths
+    names_in(&in_repo(folder)).iter().map(|name| format!("{folder}/{name}")).collect()
 }
 
 /// The README, and the pages of `docs/` that are not generated.

@@ -1,6 +1,7 @@
 //! The list of kinds, and exams made of them.
 
 use super::harness::golden_file;
+use crate::support::folders::paths_in;
 use faultline_lab::export_text::xml_text;
 use faultline_lab::picture::Subject;
 use faultline_lab::problem::{
@@ -25,9 +26,7 @@ fn paxos(count: usize) -> Vec<&'static Kind> {
 fn every_version_has_a_golden_and_none_has_been_removed() {
     let mut expected: Vec<_> = kinds_in_all_versions().iter().map(golden_file).collect();
     expected.sort();
-    let files = fs::read_dir(expected[0].parent().unwrap()).unwrap();
-    let found: BTreeSet<_> = files.map(|file| file.unwrap().path()).collect();
-    assert_eq!(Vec::from_iter(found), expected);
+    assert_eq!(paths_in(expected[0].parent().unwrap()), expected);
 }
 
 #[test]

@@ -31,7 +31,7 @@ mod sessions;
 mod shared_runs;
 mod situations;
 
-use faultline_tests::parallel;
+use faultline_tests::{folders, parallel};
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.

@@ -2,6 +2,7 @@
 
 use crate::corrections::{Corrections, Finding};
 use crate::differences::differences;
+use crate::folders::names_in;
 use crate::parallel::for_each_on_all_cores;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -43,11 +44,8 @@ pub(crate) fn root() -> PathBuf {
 
 /// The commits that are recorded.
 pub(crate) fn releases() -> Vec<String> {
-    let entries = fs::read_dir(root()).expect("the folder of releases is there");
-    let names = entries.map(|entry| entry.expect("it can be read").file_name());
-    let mut commits: Vec<String> = names.filter_map(|name| name.into_string().ok()).collect();
+    let mut commits = names_in(&root());
     commits.retain(|name| root().join(name).join("commands.txt").exists());
-    commits.sort();
     commits
 }
 
@@ -61,12 +59,7 @@ pub(crate) fn file_names(folder: &Path) -> Vec<String> {
     if is_recording() && !folder.exists() {
         return Vec::new();
     }
-    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
-    let paths = entries.map(|entry| entry.expect("it can be read").path());
-    let name = |path: PathBuf| Some(path.file_name()?.to_str()?.to_owned());
-    let mut names: Vec<String> = paths.filter(|path| path.is_file()).filter_map(name).collect();
-    names.sort();
-    names
+    names_in(folder).into_iter().filter(|name| folder.join(name).is_file()).collect()
 }
 
 impl Topic {
@@ -185,8 +178,7 @@ pub(crate) fn keys(object: &Value) -> Value {
 /// The files in a folder and below it, by their paths from there.
 fn files_below(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).expect("the folder is there") {
-        let name = PathBuf::from(entry.expect("it can be read").file_name());
+    for name in names_in(folder).into_iter().map(PathBuf::from) {
         match folder.join(&name) {
             inner if inner.is_dir() => {
                 files.extend(files_below(&inner).iter().map(|file| name.join(file)));

@@ -1,5 +1,6 @@
 //! The Rust programs of the releases are targets of `tests/release/Cargo.toml`.
 
+use crate::folders::paths_in;
 use crate::records::{root, text};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -11,11 +12,10 @@ const RUNNER: &str = "run_binaries.rs";
 #[test]
 fn every_released_program_is_built_and_run() {
     let mut programs = BTreeSet::from([root().join(RUNNER)]);
-    for release in fs::read_dir(root()).expect("the folder of releases is there") {
-        let folder = release.expect("it can be read").path().join("programs");
+    for release in paths_in(&root()) {
+        let folder = release.join("programs");
         if folder.is_dir() {
-            for program in fs::read_dir(folder).expect("it can be read") {
-                let path = program.expect("it can be read").path();
+            for path in paths_in(&folder) {
                 programs.insert(if path.is_dir() { path.join("main.rs") } else { path });
             }
         }

@@ -15,6 +15,7 @@ pub(crate) mod count_raft_events;
 pub(crate) mod count_raft_features;
 #[cfg(test)]
 pub(crate) mod damaged_input;
+pub mod folders;
 #[cfg(test)]
 pub(crate) mod in_language;
 #[cfg(test)]
@@ -22,3 +23,5 @@ pub(crate) mod iterations;
 pub mod run_outcome;
 #[cfg(all(test, not(feature = "selection")))]
 pub(crate) mod reading;
+#[cfg(all(test, not(feature = "selection")))]
+pub(crate) mod random_script;

@@ -1,6 +1,6 @@
 //! Writes what fuzzing begins with: valid input of every kind, a folder for each target.
 
-#[path = "../../../src/scripts/random_script.rs"]
+#[path = "../../../src/support/random_script.rs"]
 mod random_script;
 
 use faultline_lab::course::Receipt;
@@ -127,7 +127,9 @@ fn scripts() -> Vec<String> {
 fn tours() -> io::Result<Vec<String>> {
     let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/tours"))?;
     let files = folders.filter_map(|folder| fs::read_dir(folder.ok()?.path()).ok()).flatten();
-    files.map(|file| fs::read_to_string(file?.path())).collect()
+    let paths = files.flatten().map(|file| file.path());
+    let scripts = paths.filter(|path| path.extension().is_some_and(|end| end == "txt"));
+    scripts.map(fs::read_to_string).collect()
 }
 
 fn message(kind: &str, rest: &str) -> String {

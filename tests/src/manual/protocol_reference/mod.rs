@@ -12,6 +12,7 @@ mod requests;
 mod scripts;
 
 use super::pages::in_repo;
+use crate::support::folders::names_in;
 use faultline_catalogue::Catalogue;
 use faultline_kernel::Protocol;
 use std::fs;
@@ -44,8 +45,7 @@ fn the_list_of_protocols_is_current() {
 fn every_page_belongs_to_a_protocol() {
     let pages: Vec<String> =
         catalogue().entries().iter().map(|it| format!("{}.md", it.id)).collect();
-    for entry in fs::read_dir(in_repo("docs/protocols")).expect("the folder is there") {
-        let name = entry.expect("it can be read").file_name().to_string_lossy().into_owned();
+    for name in names_in(&in_repo("docs/protocols")) {
         assert!(name == INDEX || pages.contains(&name), "docs/protocols/{name} has no protocol");
     }
 }
