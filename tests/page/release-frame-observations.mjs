@@ -13,7 +13,7 @@ import { answerOwnStory, solveOwnStory } from "./course-user.mjs";
 
 /** Fields of messages that may change: sentences, the version, and counts that include notes. */
 const UNCOMPARED_FIELDS = ["title", "sentence", "text", "message", "version", "link", "events",
-  "record", "height", "scriptError"];
+  "record", "height", "scriptError", "back", "next", "unavailable", "position"];
 /** What a frame sends about the reader's work and its own size. */
 const NEWS = ["answer", "task", "end", "progress", "key", "size"];
 
@@ -26,11 +26,21 @@ export function comparable(message) {
   /** @param {[string, any]} entry */
   const field = ([key, value]) => {
     if (key === "features") return [key, asKeys(value)];
+    if (key === "story" && value?.steps) return [key, comparable(value)];
+    if (key === "steps") return [key, value.map(comparableStep)];
     if (["questions", "tasks"].includes(key)) return [key, value.map(comparable)];
     return [key, UNCOMPARED_FIELDS.includes(key) ? typeof value : value];
   };
   return Object.fromEntries(Object.entries(message).map(field));
 }
+
+/**
+ * A drawn step with only the keys of its first picture.
+ * @param {Fields} step
+ * @returns {Fields}
+ */
+const comparableStep = ({ pictures, ...step }) =>
+  ({ ...comparable(step), picture: asKeys(Object.keys(pictures[0])) });
 
 /**
  * A list that may grow.

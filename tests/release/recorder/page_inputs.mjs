@@ -1,15 +1,17 @@
-// The inputs for what the latest release added to the page: scripts, their drafts, and tours.
+// The inputs for what the latest release added to the page: tours, drafts, and a figure's steps.
 
 import { readFileSync } from "node:fs";
 import { visit } from "../../page/course-user.mjs";
+import { LAB_PANELS, PageUser } from "../../page/page-object.mjs";
 
 /** @typedef {[name: string, given: object]} Input */
 /** @typedef {import("playwright-core").Page} Page */
 
-const CAPTION = "Lima is elected.";
-const SCRIPT = `raft Oslo Lima Pune\nLima times out\n> ${CAPTION}`;
-const WRONG = "raft A B C\ncrash Z";
-const UNMET = "raft A B C\nB times out\nexpect A is leader";
+const SCRIPT = "2pc coordinator Oslo, participants Lima Pune\n> Nothing is booked.\n"
+  + "your move Book it.\nOslo starts a transaction\n> All have *committed*.";
+const UNMET = "raft A B C\nB times out\nexpect C is leader";
+const LIST = readFileSync(new URL("../../../examples/tours/tours.toml", import.meta.url), "utf8");
+const TOURS = [...LIST.matchAll(/^id = "(.*)"/gm)].map(([, id]) => id);
 
 /** @param {string} script */
 const readable = (script) => `script=${script.replaceAll(" ", "+").replaceAll("\n", ";")}`;
@@ -24,7 +26,7 @@ const stored = (page) =>
  * @param {string} site
  * @returns {Promise<Input[]>}
  */
-async function drafts(page, site) {
+async function scriptDrafts(page, site) {
   await page.goto("about:blank");
   await page.goto(`${site}#write`);
   await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
@@ -32,55 +34,80 @@ async function drafts(page, site) {
   await page.waitForFunction((text) => Object.values(localStorage).join().includes(text), SCRIPT);
   const { local, session } = await stored(page);
   const editor = { fragment: "write", texts: SCRIPT.split("\n") };
-  return [["screen/draft", { local, ...editor }], ["screen/open-draft", { session, ...editor }]];
+  const unsaved = { ...session, "faultline-open-script-unsaved": "" };
+  return [
+    ["screen/draft", { local, ...editor }],
+    ["screen/open-draft", { session, ...editor }],
+    ["screen/unsaved-draft", { session: unsaved, ...editor }],
+  ];
 }
 
 /**
- * Reads a tour from a chapter on, until its record matches. Returns an input with that record.
+ * Writes a story. Returns an input with what the browser and the tab have stored.
+ * @param {Page} page
+ * @param {string} site
+ * @returns {Promise<Input>}
+ */
+async function storyDraft(page, site) {
+  const [user, fragment] = [new PageUser(page, page, []), "p=raft&scene=first-leader&t=200000"];
+  await user.visit(`${site}?autoplay=0${LAB_PANELS}#${fragment}`);
+  await user.press("Story");
+  const editor = page.getByRole("region", { name: "Story", exact: true });
+  await editor.getByLabel("What there is to say").first().fill("Welcome to week 6.");
+  await editor.getByLabel("Title").fill("My election");
+  await page.waitForFunction(() => Object.values(localStorage).join().includes("My election"));
+  return ["storage/story-draft", { ...await stored(page), fragment }];
+}
+
+/**
+ * Reads a tour from a chapter on, until its record matches. Returns what is stored of it.
  * @param {Page} page
  * @param {string} site
  * @param {[tour: string, chapter: number, record: RegExp]} reading
- * @returns {Promise<Input>}
  */
 async function progress(page, site, [tour, chapter, record]) {
   const [key, fragment] = [`faultline-tour-${tour}`, `tour=${tour}`];
-  await page.goto("about:blank");
   await page.goto(`${site}#${fragment}&chapter=${chapter}`);
   for (;;) {
     await page.locator(".tour .current[aria-current]").waitFor();
     await page.waitForTimeout(500);
     const entries = Object.entries((await stored(page)).local);
     const local = Object.fromEntries(entries.filter(([name]) => name.split(".")[0] === key));
-    if (record.test(local[`${key}.place`])) return [`tour/${tour}/progress`, { fragment, local }];
-    await page.locator(".tour .answer:enabled, .tour .story-continue:enabled").first().click();
+    if (record.test(local[`${key}.place`])) return { fragment, local };
+    if (local[`${key}.place`]) await page.keyboard.press("PageDown");
   }
 }
 
 /**
- * @param {URL} folder that of the release
- * @returns {Input[]}
+ * Each tour in its second chapter, and the address of its last. One is also read to its end.
+ * @param {Page} page
+ * @param {string} site
  */
-function embeddedScripts(folder) {
-  const links = readFileSync(new URL("script-links.jsonl", folder), "utf8").trim().split("\n");
-  const shared =
-    links.map((line) => JSON.parse(line)).find(({ name }) => /^paxos.*moment/.test(name));
-  const attributes = { label: "An election", autoplay: "0" };
-  const calls = [["seek", { timeUs: 40_000 }], ["getState"], ["setTheme", "dark"]];
+async function tours(page, site) {
+  /** @type {Input[]} */
+  const inputs = [];
+  for (const tour of TOURS) {
+    inputs.push([`tour/${tour}/progress`, await progress(page, site, [tour, 1, /^2 .* [1-9]$/])]);
+    const last = `${tour}&chapter=${await page.locator(".tour-chapters li").count()}`;
+    inputs.push([`tour/${last}`, { fragment: `tour=${last}` }]);
+  }
+  inputs.push(["tour/commit/finished", await progress(page, site, ["commit", 2, /^0 /])]);
+  inputs.push(["tour/by-protocol", { query: "embed=1", fragment: "tour=2pc&chapter=2" }]);
+  return inputs;
+}
+
+/** @returns {Input[]} */
+function hostMessages() {
   const requests = [
-    { type: "setTheme", theme: "contrast" }, { type: "setTheme", theme: "chess" },
-    { type: "load", scenario: WRONG }, { type: "load", scenario: SCRIPT },
-    { type: "seek", timeUs: 40_000 },
+    { type: "getSteps" }, ...["next", "back"].map((button) => ({ type: "focus", button })),
   ];
+  const attributes = { label: "A booking", autoplay: "0" };
   return [
-    ["screen/script", { query: "figure=1", fragment: readable(SCRIPT), texts: [CAPTION] }],
-    ["frame/shared-script", { fragment: shared.given.link, asks: ["getState"] }],
-    ["frame/load-script", { fragment: "p=raft", requests, asks: ["hello", "getState"] }],
-    ["host/wrong-script", { fragment: readable(WRONG), requests: [] }],
-    ["host/unmet-script", { fragment: readable(UNMET), requests: [] }],
-    ["element/script", { attributes, script: SCRIPT, calls, events: [] }],
-    ["element/script-without-figure",
-      { attributes: { ...attributes, figure: "0" }, script: SCRIPT, calls, events: [] }],
-    ["fence/script", { script: SCRIPT, caption: CAPTION }],
+    ["frame/steps", { fragment: readable(SCRIPT), requests, asks: ["hello"] }],
+    ["host/script-plays", { fragment: readable(UNMET), requests: [] }],
+    ["element/steps", { attributes, script: SCRIPT, calls: [["getSteps"]], events: [] }],
+    ["element/failing-check",
+      { attributes, script: UNMET, calls: [["pause"]], events: ["error"] }],
   ];
 }
 
@@ -88,26 +115,13 @@ function embeddedScripts(folder) {
  * @param {import("node:test").TestContext} t
  * @param {import("playwright-core").Browser} browser
  * @param {string} site
- * @param {URL} folder that of the release
  * @returns {Promise<Input[]>}
  */
-export async function inputs(t, browser, site, folder) {
+export async function inputs(t, browser, site) {
   const { page } = await visit(t, browser, site, "map", { reducedMotion: "reduce" });
   page.setDefaultTimeout(120_000);
-  const kept = [
-    ...await drafts(page, site),
-    await progress(page, site, ["raft", 1, /^3 /]),
-    await progress(page, site, ["paxos", 2, /^3 /]),
-    await progress(page, site, ["rumour", 4, /^0 /]),
-  ];
+  const kept =
+    [...await scriptDrafts(page, site), await storyDraft(page, site), ...await tours(page, site)];
   await page.goto("about:blank");
-  const tours = ["raft", "raft&chapter=5", "paxos&chapter=4", "gossip&chapter=3"];
-  return [
-    ...kept,
-    ...tours.map((link) => /** @type {Input} */ ([`tour/${link}`, { fragment: `tour=${link}` }])),
-    ["tour/one-chapter", { query: "embed=1", fragment: "tour=rumour&chapter=2" }],
-    ...embeddedScripts(folder),
-    ["screen/concept-graph", { fragment: "c=quorum&graph" }],
-    ["screen/concept-run", { fragment: "c=quorum&run" }],
-  ];
+  return [...kept, ...hostMessages()];
 }

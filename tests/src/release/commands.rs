@@ -123,6 +123,7 @@ fn inputs(folder: &Path) -> Vec<(String, Value)> {
 /// Runs a line. `|` and `;` join calls as in a shell, `<FILE` is the standard input, and `OUT` is
 /// the name of a new file; `OUT/NAME` makes it a folder. A call that ends with `&` is stopped
 /// after its first line. `grep WORD` exits with 0 if its input has the word, and passes it on.
+/// `cp FROM TO` copies a file, and `ls PATH` exits with 0 if the path exists.
 fn observe(folder: &Path, given: &Value) -> Observed {
     let out = new_path();
     let (mut exits, mut piped) = (Vec::new(), String::new());
@@ -139,17 +140,17 @@ fn observe(folder: &Path, given: &Value) -> Observed {
             }
         }
         let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
-        if let ["grep", word] = arguments[..] {
-            exits.push(Some(i32::from(!piped.contains(word))));
-            continue;
+        match arguments[..] {
+            ["grep", word] => exits.push(Some(i32::from(!piped.contains(word)))),
+            ["cp", from, to] => fs::write(to, fs::read(folder.join(from))?)?,
+            ["ls", path] => exits.push(Some(i32::from(!folder.join(path).exists()))),
+            [ref arguments @ .., "&"] => piped = first_line(folder, arguments)?,
+            _ => {
+                let said = call(folder, &arguments, piped.as_bytes())?;
+                exits.push(said.exit);
+                piped = said.stdout;
+            }
         }
-        if let Some(arguments) = arguments.strip_suffix(&["&"]) {
-            piped = first_line(folder, arguments)?;
-            continue;
-        }
-        let said = call(folder, &arguments, piped.as_bytes())?;
-        exits.push(said.exit);
-        piped = said.stdout;
     }
     let mut gives = json!({ "exit": exits, "stdout": output(&piped) });
     if out.is_dir() {

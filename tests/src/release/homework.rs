@@ -2,7 +2,9 @@
 //! are those that the release writes.
 
 use crate::records::text;
+use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{AssignmentCheck, Course, CourseFile, Progress, Receipt, StudentId};
+use faultline_lab::{Command, Scenario, Session, Tempo, script};
 use serde_json::Value;
 use std::error::Error;
 use std::fs;
@@ -61,10 +63,32 @@ impl Student {
                 progress.set_student(course, id.clone());
                 let answer = item.variant(&StudentId::new(STUDENTS[0].id)?)?.right_answer();
                 progress.note_answer(item, &item.variant(&id)?, &answer);
+            } else if let Some(story) = item.scenario()?.filter(|story| story.script().is_some()) {
+                progress.note(&solved(&story)?.story_result().ok_or("the script has no story")?);
             } else {
                 progress.note_opened(item);
             }
         }
         Ok(progress)
     }
+}
+
+/// Makes the moves of a script's first solution, and watches the outcome.
+fn solved(story: &Scenario) -> Result<Session, Box<dyn Error>> {
+    let mut session = opened(story.clone())?;
+    session.tell_story();
+    execute(&mut session, Command::Tempo(Tempo::Fixed(1.0)))?;
+    execute(&mut session, Command::RunTo(story.steps.last().ok_or("it has no task")?.at_us))?;
+    let solutions = script::plan(story.script().unwrap_or_default()).solutions;
+    for (at, input) in solutions.into_iter().next().ok_or("its task has no solution")? {
+        if session.moment().time < at {
+            go_to(&mut session, at)?;
+        }
+        execute(&mut session, Command::Intervene(input))?;
+    }
+    execute(&mut session, Command::Play)?;
+    while session.playing() {
+        session.tick(16.0);
+    }
+    Ok(session)
 }

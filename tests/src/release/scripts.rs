@@ -1,6 +1,7 @@
 //! Scripts: their events, the moments of their lines, their expectations, stories and links.
 
 use crate::event_digests::{Checksum, events, played};
+use crate::folders::paths_in;
 use crate::records::{Observed, Topic, file_names, root, text};
 use crate::scenarios::end_of;
 use crate::sessions::{execute, go_to, moment, opened};
@@ -23,9 +24,7 @@ fn inputs(folder: &Path) -> Vec<(String, Value)> {
         let name = name.split_once('/').map_or("short", |(_, name)| name);
         scripts.push((format!("example/{name}"), (*script).to_owned()));
     }
-    let tours = fs::read_dir(root().join("../../examples/tours")).expect("the folder exists");
-    let mut tours = Vec::from_iter(tours.flatten().map(|entry| entry.path()));
-    tours.sort();
+    let tours = paths_in(&root().join("../../examples/tours"));
     for tour in tours.into_iter().filter(|path| path.is_dir()) {
         let id = tour.file_name().unwrap_or_default().display();
         for file in file_names(&tour) {
@@ -71,10 +70,15 @@ fn run_and_story(scenario: &Scenario) -> Observed {
     let answers = steps().filter_map(|step| Some(run.right_answer(step.question.as_ref()?)));
     let tasks = steps().filter_map(|step| step.exercise.as_ref());
     let tasks = tasks.map(|task| json!({ "goal": task.goal, "moves": task.interventions_max }));
+    let stored: Value = serde_json::from_str(&scenario.to_json())?;
+    let stored_steps = stored["steps"].as_array().into_iter().flatten();
+    let moves = stored_steps.filter(|step| step["your_move"].is_string());
     Ok(json!({
         "run": { "events": events(&run) },
         "nodes": opened(scenario.clone())?.node_names().join(" "),
         "steps_us": Vec::from_iter(steps().map(|step| step.at_us)),
+        "moves_us": Vec::from_iter(moves.map(|step| &step["at_us"])),
+        "begin_us": stored["steps"][0]["begin_us"],
         "answers": Vec::from_iter(answers),
         "tasks": Vec::from_iter(tasks),
     }))
