@@ -93,7 +93,7 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("the keyboard edits logs, and a mistake keeps what was typed", async (t) => {
+test("the keyboard edits logs, and a mistake keeps what was typed", async (t) => {
   const user = await Asker.open(t, "p=raft&ask=possible");
   await user.answer("Yes. These logs can occur.");
   await user.page.getByText("Examples", { exact: true }).focus();

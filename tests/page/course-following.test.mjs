@@ -231,7 +231,7 @@ slowTest("work in a story of a short link counts for its item, also after a relo
   assert.deepEqual(pageErrors, []);
 });
 
-slowTest("a whole link of an earlier release counts for its story of the library", async (t) => {
+test("a whole link of an earlier release counts for its story of the library", async (t) => {
   const file = new URL("../courses/library/whole-links.txt", import.meta.url);
   const links = readFileSync(file, "utf8");
   const fragment = /^raft\/learner (.*)$/m.exec(links)?.[1] ?? "";

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
-import { listen, slowTest } from "./harness.mjs";
+import { listen } from "./harness.mjs";
 import { playerPage } from "./moodle.mjs";
 import { browser } from "./shared-browser.mjs";
 
@@ -103,7 +103,7 @@ async function earnAPoint(page) {
   await press(page, "Earn");
 }
 
-slowTest("a student who leaves while the course loads can go on later", async (t) => {
+test("a student who leaves while the course loads can go on later", async (t) => {
   const { server, enter } = await startMoodle(t);
   const first = await enter();
   assert.equal(server.tracks[STATUS], "incomplete");
@@ -125,7 +125,7 @@ test("an assignment can be corrected until the student hands in", async (t) => {
   assert.deepEqual([server.tracks[STATUS], server.tracks[RECORD]], ["completed", "earned 3"]);
 });
 
-slowTest("a preview says that it saves nothing, and does not finish the attempt", async (t) => {
+test("a preview says that it saves nothing, and does not finish the attempt", async (t) => {
   const { server, enter } = await startMoodle(t);
   const preview = await enter("preview");
   await earnAPoint(preview);
@@ -136,7 +136,7 @@ slowTest("a preview says that it saves nothing, and does not finish the attempt"
   assert.equal(server.tracks[RECORD], "earned 1");
 });
 
-slowTest("a finished attempt stays as it is, and says that new work is not saved", async (t) => {
+test("a finished attempt stays as it is, and says that new work is not saved", async (t) => {
   const finished = { [STATUS]: "completed", [RECORD]: "earned 1", [SCORE]: "50" };
   const { server, enter } = await startMoodle(t, { ...finished });
   const page = await enter();
@@ -159,7 +159,7 @@ test("work that was done without a network is saved when the network is back", a
   assert.deepEqual(stored, ["earned 2", "100", "completed"]);
 });
 
-slowTest("work that the server has refused is sent again when the student leaves", async (t) => {
+test("work that the server has refused is sent again when the student leaves", async (t) => {
   const { server, enter } = await startMoodle(t);
   const page = await enter();
   server.isDown = true;
@@ -169,7 +169,7 @@ slowTest("work that the server has refused is sent again when the student leaves
   assert.deepEqual([server.tracks[RECORD], server.tracks[SCORE]], ["earned 1", "50"]);
 });
 
-slowTest("an earlier tab does not overwrite the work of a later one", async (t) => {
+test("an earlier tab does not overwrite the work of a later one", async (t) => {
   const { server, enter } = await startMoodle(t);
   const earlier = await enter();
   await earnAPoint(await enter());
@@ -179,7 +179,7 @@ slowTest("an earlier tab does not overwrite the work of a later one", async (t) 
   assert.deepEqual([server.tracks[RECORD], server.tracks[SCORE]], ["earned 1", "50"]);
 });
 
-slowTest("a launcher that is loaded again without having finished goes on saving", async (t) => {
+test("a launcher that is loaded again without having finished goes on saving", async (t) => {
   const { server, enter } = await startMoodle(t);
   const page = await enter();
   await page.evaluate("API.LMSFinish = () => 'false'");

@@ -122,7 +122,7 @@ test("a frame that may not download offers the text of each file", async (t) => 
   assert.equal(await frame.getByText("blocks downloads").count(), 0);
 });
 
-slowTest("no key of a composition opens a result, closes a dialog or submits an answer", async (
+test("no key of a composition opens a result, closes a dialog or submits an answer", async (
   t,
 ) => {
   const { page } = await visit(t, browser, await servePage(t), "practice=raft-election&variant=7");

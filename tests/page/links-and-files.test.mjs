@@ -29,7 +29,7 @@ test("a link that mail has touched opens the same run, with its options", async 
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("a cut link is called incomplete, and stays in the address", async (t) => {
+test("a cut link is called incomplete, and stays in the address", async (t) => {
   const site = await servePage(t);
   const cut = "p=paxos&sce";
   const user = await PageUser.open(t, browser, site, { fragment: cut });

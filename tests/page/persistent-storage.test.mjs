@@ -5,7 +5,7 @@ import { test } from "node:test";
 import {
   COURSE, answerOwnStory, bar, button, courseFragment, items, link, visit,
 } from "./course-user.mjs";
-import { axeViolations, serveHost, servePage, slowTest } from "./harness.mjs";
+import { axeViolations, serveHost, servePage } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -70,7 +70,7 @@ test("the first answer asks once, and a refusal leads the reader to save a copy"
   assert.deepEqual(pageErrors, []);
 });
 
-slowTest("the reminder stays while the browser prompts, and goes when the user agrees",
+test("the reminder stays while the browser prompts, and goes when the user agrees",
   async (t) => {
     const { page } = await open(t, "prompts", ITEM);
     await answerOwnStory(page, "It will");
@@ -79,7 +79,7 @@ slowTest("the reminder stays while the browser prompts, and goes when the user a
     await saveLink(page).waitFor({ state: "detached" });
   });
 
-slowTest("a program asks too, and has its reminder where the browser cannot be asked",
+test("a program asks too, and has its reminder where the browser cannot be asked",
   async (t) => {
     for (const habit of /** @type {Habit[]} */ (["refuses", "lacks it"])) {
       const { page, pageErrors } = await open(t, habit, "p=code");
@@ -91,7 +91,7 @@ slowTest("a program asks too, and has its reminder where the browser cannot be a
     }
   });
 
-slowTest("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
+test("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
   const { page } = await open(t, "grants", "p=raft&scene=none");
   await button(page, "All settings").click();
   await button(page, "Story").click();
@@ -101,7 +101,7 @@ slowTest("a draft asks too, and needs no reminder once the browser agrees", asyn
   assert.equal(await requests(page), 1);
 });
 
-slowTest("a frame does not ask, and still reminds the reader", async (t) => {
+test("a frame does not ask, and still reminds the reader", async (t) => {
   const site = String(await servePage(t));
   const frameHtml = `<iframe src="${site}?embed=1#${ITEM}" width="1200" height="750"></iframe>`;
   const host = String(await serveHost(t, frameHtml));

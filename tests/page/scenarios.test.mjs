@@ -40,7 +40,7 @@ test("the browser's back button returns to the scenario before", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("an address that the user enters is not overwritten by the page's own update",
+test("an address that the user enters is not overwritten by the page's own update",
   async (t) => {
     const site = await servePage(t);
     const user = await PageUser.open(t, browser, site, { prepare: holdTimers(ADDRESS_MS) });

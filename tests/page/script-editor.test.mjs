@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { button, download, drop } from "./course-user.mjs";
-import { DIST, axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
+import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { press } from "./menus.mjs";
 import { editorOf, open } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -219,7 +219,7 @@ test("a shared script opens as a story, and a wrong one in the editor", async (t
   assert.deepEqual(pageErrors, []);
 });
 
-slowTest("on a dark phone without storage, the address keeps the text", async (t) => {
+test("on a dark phone without storage, the address keeps the text", async (t) => {
   const site = await servePage(t);
   const phone = { viewport: { width: 320, height: 568 }, hasTouch: true, colorScheme: "dark" };
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site], phone);

@@ -97,7 +97,7 @@ slowTest("the messages of a scenario with the input hold are handled and release
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("a reload right after a move keeps it", async (t) => {
+test("a reload right after a move keeps it", async (t) => {
   const prepare = holdTimers(ADDRESS_MS);
   const user = await open(t, { fragment: "p=paxos&scene=sandbox", prepare });
   await user.press("Step by step");

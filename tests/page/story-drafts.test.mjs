@@ -66,7 +66,7 @@ test("the file, the link and the frame have a story that is not finished", async
   assert.deepEqual([...user.pageErrors, ...reader.pageErrors], []);
 });
 
-slowTest("saving a story about one branch loses no other", async (t) => {
+test("saving a story about one branch loses no other", async (t) => {
   const { user } = await open(t);
   await user.press("One step back");
   await user.actOnNode("n2", "Crash");

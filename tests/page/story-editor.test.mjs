@@ -87,7 +87,7 @@ slowTest("a story that is being written survives a reload", async (t) => {
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("a changed setting says what it does to interventions and to the story", async (t) => {
+test("a changed setting says what it does to interventions and to the story", async (t) => {
   const site = await servePage(t);
   const fragment = `${scenarioFragment("first-leader")}&t=300000`;
   const user = await PageUser.open(t, browser, site, { fragment });
@@ -163,7 +163,7 @@ for (const [width, height, hasTouch] of [...atNight([1280, 800, false]), [390, 8
   });
 }
 
-slowTest("an author who goes back is told what the story has lost, and gets it back", async (t) => {
+test("an author who goes back is told what the story has lost, and gets it back", async (t) => {
   const fragment = `${scenarioFragment("sandbox")}&t=300000`;
   const user = await PageUser.open(t, browser, await servePage(t), { fragment });
   const { page } = user;
