@@ -77,7 +77,7 @@ test("the library and Find list all tours, and a system or a concept opens its o
 
 test("a recap offers the next tour, three stories and the playground", async (t) => {
   const { page, pageErrors, visit } = await open(t);
-  const openRecap = (id) => visit(`#tour=${id}`, { [`${id}.place`]: "0 0 0 0" });
+  const openRecap = (id) => visit(`#tour=${id}`, { [`${id}.place`]: "0 31 0 0" });
   await openRecap("raft");
   await page.locator(".primary-button", { hasText: "Next tour" }).click();
   await heading(page, "Paxos").waitFor();
@@ -92,6 +92,22 @@ test("a recap offers the next tour, three stories and the playground", async (t)
     await page.locator(".with-playground").waitFor();
   }
   assert.deepEqual(pageErrors, []);
+});
+
+test("a tour is finished only when each of its chapters was read to its end", async (t) => {
+  const { page, visit } = await open(t);
+  const status = () => page.evaluate(() => localStorage.getItem("faultline-tour-time"));
+  const readToRecap = async () => {
+    while ((await chapters(page)).includes(">")) await page.keyboard.press("PageDown");
+  };
+  await visit("#tour=time&chapter=5");
+  await page.locator(".story-back").click();
+  await page.waitForURL(/chapter=4$/);
+  await readToRecap();
+  assert.deepEqual([await chapters(page), await status()], ["----x", null]);
+  await visit("#tour=time", { "time.place": "5 15 0 0" });
+  await readToRecap();
+  assert.deepEqual([await chapters(page), await status()], ["xxxxx", "finished"]);
 });
 
 slowTest("a chapter of every tour can be embedded", async (t) => {

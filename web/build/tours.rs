@@ -22,6 +22,8 @@ struct Tour {
     systems: Vec<String>,
     concepts: Vec<String>,
     stories: [String; 3],
+    #[serde(default)]
+    former_chapters: Vec<usize>,
     #[serde(skip)]
     scripts: Vec<String>,
 }
@@ -40,9 +42,10 @@ pub(crate) fn write(root: &Path, out: &Path) {
     write_table("tour_subjects.rs", |Tour { systems, concepts, .. }| {
         format!("Subjects {{ systems: &{systems:?}, concepts: &{concepts:?} }}")
     });
-    write_table("tours.rs", |Tour { id, playground, stories, scripts, .. }| {
+    write_table("tours.rs", |Tour { id, playground, stories, former_chapters, scripts, .. }| {
+        let former = format!("former_chapters: &{former_chapters:?}");
         let lists = format!("stories: &{stories:?}, scripts: &{scripts:?}");
-        format!("Tour {{ id: {id:?}, playground: {playground:?}, {lists} }}")
+        format!("Tour {{ id: {id:?}, playground: {playground:?}, {former}, {lists} }}")
     });
 }
 

@@ -92,6 +92,7 @@ const RULES: &[Rule] = &[
         html_lists::after_siblings(&workspace.sources)
     }),
     ("every protocol has the same files", |workspace| protocols::missing_files(&workspace.sources)),
+    ("the page names no protocol", |workspace| protocols::named_in_page(&workspace.sources)),
     ("the program has the standard library wherever its tests have it", |workspace| {
         features::missing_std(&workspace.metadata)
     }),

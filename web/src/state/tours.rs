@@ -53,7 +53,7 @@ pub(crate) fn status(id: &str) -> Option<String> {
     local_storage()?.get_item(&status_key(id)).ok()?
 }
 
-/// Whether the reader has reached the recap of a tour.
+/// Whether the reader has read all chapters of a tour.
 pub(crate) fn is_finished(id: &str) -> bool {
     status(id).is_some_and(|status| status.starts_with(FINISHED))
 }

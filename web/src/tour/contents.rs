@@ -3,6 +3,7 @@
 
 use crate::actions::tour_place::TourPlace;
 use crate::base::words;
+use crate::browser::edits;
 use crate::state::tours::{self, LISTINGS, Listing};
 use std::ops::Range;
 
@@ -19,13 +20,18 @@ pub(super) struct Tour {
     pub(super) playground: &'static str,
     /// The stories that the recap offers, each as `protocol/id`.
     pub(super) stories: &'static [&'static str],
+    /// The chapter of each script in release 4436e28d, which stored scripts by their index.
+    pub(super) former_chapters: &'static [usize],
     pub(super) scripts: &'static [&'static str],
 }
 
 impl Tour {
     /// The tour with this id, or else the one that introduces the protocol with this name.
     pub(super) fn named(name: &str) -> Option<Self> {
-        let with_id = |id: &str| TOURS.iter().find(|tour| tour.id == id).copied();
+        let with_id = |id: &str| {
+            let tour = TOURS.iter().find(|tour| tour.id == id)?;
+            Some(Self { scripts: edits::tour_scripts(id).unwrap_or(tour.scripts), ..*tour })
+        };
         with_id(name).or_else(|| {
             let protocol = faultline_lab::script::protocol(name)?;
             with_id(tours::of_system(protocol).next()?.id)

@@ -11,14 +11,6 @@ use crate::state::tours::{self, FINISHED};
 
 /// The number that is stored for the recap, which stays last if a chapter is added.
 const RECAP: usize = 0;
-/// The chapter of each script in release 4436e28d, which stored scripts by their index.
-const FORMER_CHAPTERS: [(&str, &[usize]); 3] = [
-    ("raft", &[1, 1, 2, 3, 3, 4, 4, 5]),
-    ("paxos", &[1, 2, 2, 3, 4, 4, 5]),
-    ("rumour", &[1, 2, 3, 3, 4, 5]),
-];
-/// The bits of those five chapters. That release also set one for the recap.
-const FORMER_CHAPTER_BITS: usize = 0b1_1111;
 
 /// A record. One that is missing or damaged stands for the start.
 #[derive(Clone, Copy, Default)]
@@ -48,10 +40,11 @@ impl Record {
 
     /// Release 4436e28d kept the record in the tour's status, as in `reading 3 2 7`.
     fn former(tour: Tour) -> Option<Self> {
-        let (_, chapters) = FORMER_CHAPTERS.iter().find(|(id, _)| *id == tour.id)?;
+        // That release also set a bit for the recap.
+        let chapter_bits = all_bits(*tour.former_chapters.last()?);
         let [script, _step, chapters_read] = numbers(tours::status(tour.id)?.split_once(' ')?.1)?;
-        let chapter = chapters.get(script).copied().unwrap_or(RECAP);
-        Self::at_start_of(tour, chapter, chapters_read & FORMER_CHAPTER_BITS)
+        let chapter = tour.former_chapters.get(script).copied().unwrap_or(RECAP);
+        Self::at_start_of(tour, chapter, chapters_read & chapter_bits)
     }
 
     fn at_start_of(tour: Tour, chapter: usize, chapters_read: usize) -> Option<Self> {
@@ -70,16 +63,24 @@ pub(super) fn keep(place: TourPlace, ends_script: bool) {
     let Some(storage) = local_storage().filter(|_| !place.is_one_chapter) else { return };
     let chapter = if script == tour.recap() { RECAP } else { tour.chapter_of(script) + 1 };
     let is_last_script = script + 1 == reach(TourPlace { is_one_chapter: true, ..place }).end;
-    let mut read = Record::of(tour).chapters_read;
-    if chapter != RECAP && is_last_script && ends_script {
+    let before = Record::of(tour);
+    let mut read = before.chapters_read;
+    // *Back* from the next chapter also leads to the last step.
+    let has_advanced = (before.script, before.step) < (script, step);
+    if chapter != RECAP && is_last_script && ends_script && has_advanced {
         read |= 1 << (chapter - 1);
     }
     let sum = checksum(tour.scripts[script]);
     // If the storage is full, the tour only forgets.
     let _ = storage.set_item(&key(tour), &format!("{chapter} {read} {sum} {step}"));
-    if chapter == RECAP && !tours::is_finished(tour.id) {
+    let all = all_bits(tour.chapters().len());
+    if read & all == all && !tours::is_finished(tour.id) {
         let _ = storage.set_item(&tours::status_key(tour.id), FINISHED);
     }
+}
+
+fn all_bits(chapter_count: usize) -> usize {
+    (1 << chapter_count) - 1
 }
 
 fn key(tour: Tour) -> String {
