@@ -133,11 +133,10 @@ test("a tour remembers its step, and Back crosses its scripts", async (t) => {
   await changed(() => page.keyboard.press("PageUp"));
   assert.equal(await card.innerText(), first);
   await changed(() => page.locator(".story-back").click());
-  assert.match(await card.innerText(), /consensus/);
+  assert.match(await card.innerText(), /Raft solves it/);
   await page.waitForURL(/chapter=1$/);
   // Its question was passed over, and can still be answered.
-  await changed(() => page.locator(".story-back").click());
-  await changed(() => page.locator(".story-back").click());
+  for (let step = 0; step < 3; step += 1) await changed(() => page.locator(".story-back").click());
   await page.locator(".tour .answer:enabled").first().waitFor();
 });
 

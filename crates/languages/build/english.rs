@@ -105,7 +105,8 @@ impl Collection {
         for tour in paths_in(folder) {
             for file in files_in(&tour, "txt") {
                 let script = fs::read_to_string(&file).expect("the folder lists it");
-                for (number, text) in (1_usize..).zip(script.lines().filter_map(text_of_line)) {
+                let texts = script.lines().filter_map(text_of_line).chain(node_names(&script));
+                for (number, text) in (1_usize..).zip(texts) {
                     self.add_text(
                         "tours",
                         &format!("{}/{}.{number}", stem(&tour), stem(&file)),
@@ -159,6 +160,14 @@ fn text_of_line(line: &str) -> Option<&str> {
         (Prose::Answer, answer) => Some(script_prose::split_answer(answer).0),
         (_, text) => Some(text),
     }
+}
+
+/// The names in a script's first line that need a translation: the quoted and the capitalised ones.
+fn node_names(script: &str) -> Vec<&str> {
+    let first = script.lines().find(|line| !line.starts_with('#')).unwrap_or_default();
+    let unquoted = first.split('"').step_by(2).flat_map(|part| part.split([' ', ',']));
+    let capitalised = unquoted.filter(|word| word.starts_with(char::is_uppercase));
+    first.split('"').skip(1).step_by(2).chain(capitalised).collect()
 }
 
 fn read_toml(file: &Path) -> Value {

@@ -75,6 +75,42 @@ fn no_translation_shows_the_marks_of_emphasis_or_code() {
 }
 
 #[test]
+fn terms_that_are_easily_confused_keep_their_own_translations() {
+    let [spanish, chinese] = packs();
+    for entry in english::all() {
+        let english = entry.english.to_lowercase();
+        let says = |pack, word| translation(pack, &entry).map(|text| text.contains(word));
+        for (term, in_spanish, in_chinese) in [
+            ("wall clock", "de pared", "墙上时钟"),
+            ("last write wins", "ana la última escritura", "最后写入者胜出"),
+        ] {
+            if english.contains(term) {
+                let found = [says(&spanish, in_spanish), says(&chinese, in_chinese)];
+                assert!(!found.contains(&Some(false)), "{}: {term}", entry.context);
+            }
+        }
+        if entry.part == "tours" {
+            // Pictures translate the colours that are values.
+            let found = ["blue", "green"].map(|word| [says(&spanish, word), says(&chinese, word)]);
+            assert!(!found.as_flattened().contains(&Some(true)), "{}", entry.context);
+        }
+        if english.contains("acknowledg") && !english.contains("commit") {
+            assert_ne!(says(&spanish, "confirmaci"), Some(true), "{}", entry.context);
+        }
+    }
+}
+
+#[test]
+fn the_names_of_a_script_are_translated_together_or_not_at_all() {
+    let names = |script| {
+        let scenario = faultline_lab::script::play(script).into_scenario().expect("it plays");
+        in_language("es", || open(&scenario).node_names())
+    };
+    assert_eq!(names("rpc client Shop, server Bank"), ["Tienda", "Banco"]);
+    assert_eq!(names("rpc client Bakery, server Bank"), ["Bakery", "Bank"]);
+}
+
+#[test]
 fn numbers_and_plurals_are_those_of_the_language() {
     let numbers = || [words::span(Span(1_500)), words::seconds(Time(1_382_000))];
     assert_eq!(in_language("es", numbers), ["1,5 ms", "1,382"]);

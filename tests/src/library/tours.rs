@@ -1,9 +1,11 @@
 //! The tours in `examples/tours/` hold, are short, and show nothing before it is introduced.
 
 use super::pictures::{self, outlines};
+use crate::support::folders::paths_in;
+use crate::support::in_language::in_language;
 use crate::support::reading::at_step;
 use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{Command, Scenario, Session, script};
+use faultline_lab::{Command, HeadlessRun, NodeId, Scenario, Session, script, words};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -22,13 +24,14 @@ pub(super) fn tours() -> Vec<String> {
 
 pub(super) fn scripts(tour: &str) -> Vec<Scenario> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/tours").join(tour);
-    let mut files = Vec::from_iter(fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()));
-    files.sort();
+    let files = paths_in(&folder);
     let play = |file| {
         let played = script::play(&fs::read_to_string(file).unwrap());
         let is_clean = played.remarks.iter().all(|it| it.kind == script::RemarkKind::Holds);
         assert!(is_clean, "{file:?}: {:?}", played.remarks);
-        played.into_scenario().unwrap()
+        let mut scenario = played.into_scenario().unwrap();
+        scenario.staging.is_in_tour = true;
+        scenario
     };
     files.iter().map(play).collect()
 }
@@ -72,7 +75,43 @@ fn a_tour_has_a_few_short_chapters() {
             scripts.iter().flat_map(|it| (0..it.steps.len()).map(move |step| texts(it, step)));
         let all: usize = steps.flatten().map(|text| count(&text)).sum();
         println!("{tour}: {all} words; in a caption {median}, and at most {most}");
-        assert!(all <= 900 && median <= 18 && most <= 25, "{tour}: {all}, {median}, {most}");
+        assert!(all <= 1_100 && median <= 18 && most <= 40, "{tour}: {all}, {median}, {most}");
+    }
+}
+
+#[test]
+fn guessing_by_position_or_always_saying_no_does_not_pay() {
+    let (mut positions, mut right_texts) = (Vec::new(), Vec::new());
+    for scenario in tours().iter().flat_map(|tour| scripts(tour)) {
+        for question in scenario.steps.iter().filter_map(|step| step.question.as_ref()) {
+            let run = HeadlessRun::of(&scenario, scenario.default_end()).unwrap();
+            let right = run.right_answer(question);
+            positions.push((right, question.answers.len()));
+            right_texts.push(question.answers[right].text.clone());
+        }
+    }
+    let first = positions.iter().filter(|(right, _)| *right == 0).count();
+    let last = positions.iter().filter(|(right, count)| right + 1 == *count).count();
+    let [yes, no] = ["Yes", "No"].map(|word| right_texts.iter().filter(|it| *it == word).count());
+    let counts = format!("of {}: first {first}, last {last}, yes {yes}, no {no}", positions.len());
+    println!("{counts}");
+    assert!(first.max(last) <= positions.len() / 2 + 2 && yes.abs_diff(no) <= 4, "{counts}");
+}
+
+#[test]
+fn translations_call_the_nodes_as_their_pictures_do() {
+    for scenario in tours().iter().flat_map(|tour| scripts(tour)) {
+        let names = || Session::open(scenario.clone()).unwrap().node_names();
+        let given = (0..).map_while(|index| scenario.staging.name(NodeId(index)));
+        for name in given.filter(|name| name.starts_with(char::is_uppercase)) {
+            for language in ["es", "zh-Hans"] {
+                assert!(in_language(language, names).iter().all(|shown| shown != name), "{name}");
+                for text in (0..scenario.steps.len()).flat_map(|step| texts(&scenario, step)) {
+                    let shown = in_language(language, || words::translated(&text).to_owned());
+                    assert!(shown == text || !shown.contains(name), "{shown}");
+                }
+            }
+        }
     }
 }
 

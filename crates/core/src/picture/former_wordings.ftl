@@ -156,6 +156,8 @@ partitioning-picture-had-to-move = { $count } had to move
 shop-picture-at-gateway = Gateway’s queue and workers
 shop-picture-needs-payment = needs Payment
 shop-picture-needs-database = needs Database
+leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
+leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W ≤ N
 leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the Stand-in may count as one
 shop-knob-skip_refund-premise = { $value ->
     [0] saga: if a step fails, the others are undone
@@ -230,3 +232,9 @@ leaderless-message-found-short = { $value ->
     }
 paxos-message-report-short = Promise { $ballot }, reports { $accepted-value }
 commit-picture-never-written = no vote
+paxos-picture-acceptances = accepted by
+leaderless-picture-stored = stored
+leaderless-picture-mean-waits = Average wait for each number of copies
+balancer-picture-unanswered = not yet answered
+bittorrent-picture-average = the others
+balancer-picture-mean-wait = Average wait

@@ -29,13 +29,18 @@ impl NodeNames {
 
     fn names(protocol: &str, world: &World, staging: &Staging) -> Vec<String> {
         let cards = world.illustrate(Time::ZERO, &NoPast, "").cards;
+        let nodes = || world.members().iter().map(|member| member.id);
+        // One of an author's names may have a translation by chance, and would then stand out.
+        let is_translated = words::language().is_some_and(|language| {
+            nodes().filter_map(|node| staging.name(node)).all(|name| language.text(name).is_some())
+        });
+        let shown = |name| if is_translated { words::translated(name) } else { name };
         let name = |node: NodeId| {
             let phrase = cards.get(node.index()).and_then(|card| card.name.as_ref());
             let own = || phrase.map(|phrase| Self::default().say(protocol, phrase));
-            let given = staging.name(node).map(|name| words::translated(name).to_owned());
+            let given = staging.name(node).map(|name| shown(name).to_owned());
             given.or_else(own).unwrap_or_else(|| node.to_string())
         };
-        let nodes = || world.members().iter().map(|member| member.id);
         let mut names: Vec<String> = nodes().map(name).collect();
         // The protocol may call another node by the name that the scenario gives to this one.
         for node in nodes().filter(|node| staging.name(*node).is_some()) {

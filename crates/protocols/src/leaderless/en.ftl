@@ -185,9 +185,9 @@ leaderless-picture-old-reply = { $copy ->
     }
 leaderless-picture-own-reply = replied { $reply }
 leaderless-picture-only-reads = A read needs R = { $read } of N = { $all } replicas
-leaderless-picture-overlap = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W > N
-leaderless-picture-may-miss = Write to W = { $write }, read from R = { $read } of N = { $all } replicas: R + W ≤ N
-leaderless-picture-sloppy = Write to W = { $write }, read from R = { $read }: the stand-in may count as one
+leaderless-picture-overlap = Writes wait for W = { $write }, reads for R = { $read } of N = { $all } replicas: R + W > N
+leaderless-picture-may-miss = Writes wait for W = { $write }, reads for R = { $read } of N = { $all } replicas: R + W ≤ N
+leaderless-picture-sloppy = Writes wait for W = { $write }, reads for R = { $read }: the stand-in may count as one
 leaderless-picture-told = What the clients asked, and what they were told
 leaderless-picture-out-of-date-for = { $node } out of date for { $time }
 
@@ -234,7 +234,7 @@ leaderless-picture-write-outcome = write { $key }={ $value }{ $replicas ->
     }
 leaderless-picture-timeout = timeout
 leaderless-picture-millis = { $count } ms
-leaderless-picture-mean-waits = Average wait for each number of copies
+leaderless-picture-mean-waits = Average wait for the copies that arrived
 leaderless-picture-copies = { $count ->
     [one] 1 copy
    *[other] { $count } copies
@@ -270,7 +270,7 @@ leaderless-picture-lacks-quorum = { $count } of { $whole }: no quorum
 leaderless-picture-last-write = last write
 leaderless-picture-missed = missing
 leaderless-picture-answers = answers
-leaderless-picture-stored = stored
+leaderless-picture-stored = replies
 leaderless-picture-hint-for = hint for
 leaderless-picture-in-w = in W
 leaderless-picture-in-r = in R
