@@ -2,7 +2,7 @@
 
 use crate::damage::{Damage, DamageKind, DamageRefusal};
 use crate::illustration::{Illustrated, Illustration};
-use crate::inspection::{LogEntry, WholeValue};
+use crate::inspection::{LogEntry, Turn, WholeValue};
 use crate::playground::{Playground, Sentence, Situation};
 use crate::questions::Question;
 use crate::{
@@ -41,6 +41,8 @@ pub trait Protocol: Sized + 'static {
     const QUESTIONS: &'static [Question] = &[];
     /// What [`Self::damage`] can change.
     const DAMAGES: &'static [DamageKind] = &[];
+    /// Whether some messages wait for earlier ones of their sender: see [`Self::turn`].
+    const HAS_ORDERED_CHANNELS: bool = false;
     /// The configuration: the members of the cluster, and the knobs with their units and bounds.
     type Config: ProtocolConfig + Clone;
     /// The memory of a node. A crash loses it.
@@ -146,6 +148,17 @@ pub trait Protocol: Sized + 'static {
         _id: &str,
     ) -> Option<Vec<WholeValue>> {
         None
+    }
+
+    /// What has become of a message that has reached this node. While it waits, pictures and
+    /// conditions do not count it as received. This never changes a run.
+    fn turn(
+        _config: &Self::Config,
+        _storage: &NodeStorage<Self>,
+        _from: NodeId,
+        _message: &Self::Message,
+    ) -> Turn {
+        Turn::Taken
     }
 
     /// The indexes of a node's replicated log, which begins at 1 or after its snapshot.
@@ -270,6 +283,12 @@ pub trait Cx<P: Protocol> {
     }
     /// Adds a note to the log. The closure may not be called if there is no log.
     fn note(&mut self, note: impl FnOnce() -> Note);
+    /// Adds a note whose first duration is the length of the timer that has just run out. The log
+    /// gets the time that has really passed, because a timer can be stopped or fired early.
+    #[doc(hidden)]
+    fn note_timeout(&mut self, note: Note) {
+        self.note(|| note);
+    }
     /// Adds a note whose sentence has the whole of this detail as its argument `text`.
     fn note_with(&mut self, note: Note, _detail: Rc<dyn Detail>) {
         self.note(|| note);

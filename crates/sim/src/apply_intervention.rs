@@ -138,7 +138,7 @@ impl World {
                 runtime.set_rate(&mut self.state.queue, node, self.state.now, rate_ppm);
             }
             Intervention::Fire { node, timer, about, skips_wait } => {
-                self.fire(node, self.timer_key(node, timer, about), skips_wait, event);
+                self.fire(node, self.timer_key(node, timer, about), skips_wait, event, recorder);
             }
             Intervention::Request { .. } => {}
             Intervention::Members { last } => self.change_members(last.0 + 1, event, recorder),
@@ -204,7 +204,7 @@ impl World {
 
     /// A node loses its memory, its timers and its unfinished writes.
     pub(crate) fn crash(&mut self, node: NodeId, event: u32, recorder: &mut Recorder<'_>) {
-        self.protocol.crash(node);
+        self.protocol.crash(node, event, recorder);
         let backlog = self.state.runtimes[node.index()].crash();
         for entry in backlog {
             self.state.queue.push(entry.at(self.state.now));
@@ -238,13 +238,23 @@ impl World {
         }
     }
 
-    fn fire(&mut self, node: NodeId, key: Option<u32>, skips_wait: bool, event: u32) {
+    fn fire(
+        &mut self,
+        node: NodeId,
+        key: Option<u32>,
+        skips_wait: bool,
+        event: u32,
+        recorder: &mut Recorder<'_>,
+    ) {
         let Some(key) = key else { return };
         if skips_wait {
             self.protocol.skip_wait(node, key);
         }
         let runtime = &mut self.state.runtimes[node.index()];
-        runtime.fire(&mut self.state.queue, node, key, self.state.now, event);
+        let set_by = runtime.fire(&mut self.state.queue, node, key, self.state.now, event);
+        if let (Some(log), Some(set_by)) = (&mut recorder.log, set_by) {
+            log.measured.record_fired(event, set_by);
+        }
     }
 
     /// The key of the timer with this id, if it is set.

@@ -1,6 +1,8 @@
 //! The log of a run: a list of events, each with the event that caused it.
 
 use crate::client_history::ClientHistory;
+use crate::measured_waits::MeasuredWaits;
+use crate::ordered_channels::Wait;
 use crate::position::{PositionIndex, partition_point};
 pub use crate::record::{
     AnswerFate, EventKind, LossReason, MarkLevel, NO_EVENT, Record, RequestFate,
@@ -20,6 +22,9 @@ pub struct Log {
     pub(crate) client_history: ClientHistory,
     /// The details of the events that have one, in the order of these; no part of the bytes.
     pub(crate) details: CowVec<(u32, Rc<dyn Detail>)>,
+    /// The deliveries whose messages had to wait, in their order; no part of the bytes.
+    pub(crate) waits: Vec<Wait>,
+    pub(crate) measured: MeasuredWaits,
 }
 
 /// The number of events between two stored checksums. A picture asks for several in each frame.
@@ -123,6 +128,8 @@ impl Log {
     pub(crate) fn truncate(&mut self, length: u32) {
         self.client_history.truncate(length);
         self.truncate_index(length);
+        self.truncate_waits(length);
+        self.measured.truncate(length);
         self.details.truncate(self.details_before(length));
         let first_note = self
             .iter_from(length)
@@ -152,7 +159,7 @@ impl Log {
             let Some(counted) = self.without_late_notes(event, record) else { continue };
             counted.digest(&mut digest);
             if let Some(note) = self.note(record) {
-                note.digest(&mut digest);
+                self.measured.original(event).unwrap_or(note).digest(&mut digest);
             }
         }
         digest

@@ -173,6 +173,13 @@ impl<P: Protocol> Cx<P> for NodeCx<'_, '_, '_, '_, P> {
         self.effects.add_note(note, importance);
     }
 
+    fn note_timeout(&mut self, mut note: Note) {
+        if let Some(log) = &mut self.effects.recorder.log {
+            note = log.measure(note, self.effects.cause);
+        }
+        self.note(|| note);
+    }
+
     fn note_with(&mut self, note: Note, detail: Rc<dyn Detail>) {
         if cfg!(debug_assertions) && self.is_dry_run {
             return;

@@ -188,7 +188,7 @@ impl NodeHardware {
         }
     }
 
-    /// Makes a timer run out now, if it is set, because of `event`.
+    /// Makes a timer run out now, if it is set, because of `event`. Returns its former cause.
     pub(crate) fn fire(
         &mut self,
         queue: &mut Queue,
@@ -196,12 +196,11 @@ impl NodeHardware {
         key: u32,
         now: Time,
         event: u32,
-    ) {
+    ) -> Option<u32> {
         let timer = self.timers.iter_mut().find(|timer| timer.key == key);
-        if let Some(timer) = timer.filter(|timer| timer.deadline.is_some()) {
-            timer.set_by = event;
-            timer.arm(queue, node, now);
-        }
+        let timer = timer.filter(|timer| timer.deadline.is_some())?;
+        timer.arm(queue, node, now);
+        Some(std::mem::replace(&mut timer.set_by, event))
     }
 
     /// Queues all timers after a pause. Those that ran out meanwhile run out now.

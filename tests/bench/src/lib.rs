@@ -4,7 +4,7 @@
 pub mod swarm;
 pub mod minimal_rumour;
 pub mod compared_runs;
-#[path = "../../src/scripts/random_script.rs"]
+#[path = "../../src/support/random_script.rs"]
 mod random_script;
 pub mod own_code;
 

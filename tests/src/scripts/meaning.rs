@@ -1,8 +1,8 @@
 //! What the lines of a script do to its run.
 
-use super::random_script::random_script;
 use super::{holds, run};
 use crate::support::iterations::iterations;
+use crate::support::random_script::random_script;
 use faultline_lab::{Command, HeadlessRun, Input, NodeId, Session, Span, Time, script};
 use faultline_sim::EventKind;
 

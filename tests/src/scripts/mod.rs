@@ -10,7 +10,13 @@ mod acting;
 #[cfg(not(feature = "selection"))]
 mod conditions;
 #[cfg(not(feature = "selection"))]
+mod goals;
+#[cfg(not(feature = "selection"))]
+mod tenses;
+#[cfg(not(feature = "selection"))]
 mod errors;
+#[cfg(not(feature = "selection"))]
+mod slips;
 #[cfg(not(feature = "selection"))]
 mod meaning;
 #[cfg(not(feature = "selection"))]
@@ -24,17 +30,25 @@ mod outline;
 #[cfg(not(feature = "selection"))]
 mod network_faults;
 #[cfg(not(feature = "selection"))]
+mod network_gestures;
+#[cfg(not(feature = "selection"))]
 mod staging;
 #[cfg(not(feature = "selection"))]
 mod suggestions;
 #[cfg(not(feature = "selection"))]
 mod pasted_links;
 #[cfg(not(feature = "selection"))]
-mod random_script;
+mod true_numbers;
 #[cfg(not(feature = "selection"))]
 mod true_pictures;
 #[cfg(not(feature = "selection"))]
+mod true_facts;
+#[cfg(not(feature = "selection"))]
+mod other_settings;
+#[cfg(not(feature = "selection"))]
 mod sequence_diagrams;
+#[cfg(not(feature = "selection"))]
+mod true_messages;
 #[cfg(not(feature = "selection"))]
 mod stored;
 #[cfg(not(feature = "selection"))]
@@ -51,6 +65,18 @@ fn holds(text: &str) -> Scenario {
     let mut played = script::play(text);
     played.remarks.retain(|remark| remark.kind != RemarkKind::Holds);
     assert_eq!(played.remarks, [], "{text}");
+    played.into_scenario().expect("it has no error")
+}
+
+/// The same for a script whose only flaw is that its tasks have no solution.
+#[cfg(not(feature = "selection"))]
+#[track_caller]
+fn unsolved(text: &str) -> Scenario {
+    let mut played = script::play(text);
+    played.remarks.retain(|remark| remark.kind != RemarkKind::Holds);
+    let found = Vec::from_iter(played.remarks.iter().map(|remark| (remark.line, remark.kind)));
+    let tasks = (1..).zip(text.lines()).filter(|(_, line)| line.starts_with("task "));
+    assert_eq!(found, Vec::from_iter(tasks.map(|(line, _)| (line, RemarkKind::Warning))), "{text}");
     played.into_scenario().expect("it has no error")
 }
 

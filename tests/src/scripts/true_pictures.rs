@@ -7,7 +7,7 @@ use faultline_lab::picture::Shape;
 use faultline_lab::{Session, library_scenario, script};
 
 /// The end of a script, whose lines are separated by semicolons.
-fn end_of(lines: &str) -> Session {
+pub(super) fn end_of(lines: &str) -> Session {
     let text = lines.replace(';', "\n") + "\n> The end.";
     let scenario = script::play(&text).into_scenario().expect(lines);
     let end = scenario.steps[0].at_us;
@@ -15,7 +15,7 @@ fn end_of(lines: &str) -> Session {
 }
 
 #[track_caller]
-fn assert_shows(session: &Session, wanted: &str) {
+pub(super) fn assert_shows(session: &Session, wanted: &str) {
     let texts = all_texts(session);
     assert!(texts.iter().any(|text| text.contains(wanted)), "{wanted}: {texts:#?}");
 }

@@ -249,11 +249,11 @@ impl MetricEvaluator<'_> {
                 Some(count(sent) / self.nodes() / (real(self.until.0) / self.period(knob)?))
             }
             MetricDefinition::TimeToLast(from, to, knob) => {
-                let last = self.spans(from, to).last()?;
+                let last = self.spans(from, to, knob).last()?;
                 Some(last / self.period(knob)?)
             }
             MetricDefinition::MeanTime(from, to, knob) => {
-                Some(mean(self.spans(from, to))? / self.period(knob)?)
+                Some(mean(self.spans(from, to, knob))? / self.period(knob)?)
             }
             MetricDefinition::DetectionTime(subkind, knob) => {
                 Some(mean(self.detections(subkind))? / self.period(knob)?)
@@ -299,14 +299,15 @@ impl MetricEvaluator<'_> {
     }
 
     /// From the first note of one kind to each of the other, in microseconds.
-    fn spans(&self, from: u8, to: u8) -> impl Iterator<Item = f64> {
+    fn spans(&self, from: u8, to: u8, knob: &str) -> impl Iterator<Item = f64> {
+        let clock = self.round_clock(knob);
         let is = move |record: &&Record, subkind: u8| {
             record.kind() == EventKind::Note && record.subkind() == subkind
         };
         let log = self.recording.log();
         let begin = log.iter_from(0).find(|record| is(record, from)).map(|record| record.time);
         let those = log.iter_from(0).filter(move |record| is(record, to));
-        those.filter_map(move |record| Some(real(record.time.since(begin?).0)))
+        those.filter_map(move |record| Some(real(clock(record.time).since(clock(begin?)).0)))
     }
 
     /// From each crash to the first note about the node, in microseconds.

@@ -2,7 +2,8 @@
 
 use crate::run::past_messages::{PastMessages, PastViews};
 use faultline_kernel::NodeId;
-use faultline_sim::{EventKind, Log};
+use faultline_kernel::illustration::Round;
+use faultline_sim::{EventKind, Log, Record};
 
 /// The lists of events: one for each kind of note, then these kinds, the milestones, the overflows,
 /// the other losses, and then one for the deliveries at each node.
@@ -29,6 +30,26 @@ pub(crate) struct LogIndex {
     digest: u64,
     pub(super) messages: PastMessages,
     pub(super) views: PastViews,
+    /// One for each kind of timer.
+    timers: Vec<Timeouts>,
+}
+
+/// The events in which timers of one kind ran out.
+#[derive(Clone, Default)]
+struct Timeouts {
+    events: Vec<u32>,
+    /// Each round with its first event.
+    rounds: Vec<(u32, Round)>,
+}
+
+impl Timeouts {
+    fn add(&mut self, event: u32, record: &Record, log: &Log) {
+        self.events.push(event);
+        if self.rounds.last().is_none_or(|(first, _)| record.cause >= *first) {
+            let is_forced = log.get(record.cause).is_some_and(|it| it.kind() == EventKind::Input);
+            self.rounds.push((event, Round { start: record.time, is_forced }));
+        }
+    }
 }
 
 fn list_of(kind: EventKind, subkind: u8) -> Option<usize> {
@@ -44,6 +65,7 @@ impl LogIndex {
         if self.lists.is_empty() || known > log.len() || log.digest(known) != self.digest {
             self.lists = vec![Vec::new(); DELIVERIES];
             self.first_sends.clear();
+            self.timers.clear();
             (self.messages, self.views) = Default::default();
             known = 0;
         } else if known == log.len() {
@@ -64,6 +86,10 @@ impl LogIndex {
                 let list = DELIVERIES + record.node as usize;
                 self.lists.resize(self.lists.len().max(list + 1), Vec::new());
                 self.lists[list].push(event);
+            } else if record.kind() == EventKind::Timer {
+                let kind = usize::from(record.subkind());
+                self.timers.resize(self.timers.len().max(kind + 1), Timeouts::default());
+                self.timers[kind].add(event, record, log);
             } else if record.kind() == EventKind::Send
                 && let Some(first) = self.first_sends.get_mut(record.cause as usize)
             {
@@ -96,6 +122,18 @@ impl LogIndex {
     /// The deliveries at a node before `end`.
     pub(crate) fn deliveries(&self, node: NodeId, end: u32) -> &[u32] {
         self.before(DELIVERIES + node.index(), end)
+    }
+
+    /// The events before `end` in which a timer of this kind ran out.
+    pub(crate) fn timeouts(&self, kind: usize, end: u32) -> &[u32] {
+        let events = self.timers.get(kind).map_or(&[][..], |timeouts| &timeouts.events);
+        &events[..events.partition_point(|event| *event < end)]
+    }
+
+    /// The rounds of a kind of timer that began before `end`.
+    pub(crate) fn rounds(&self, kind: usize, end: u32) -> Vec<Round> {
+        let rounds = self.timers.get(kind).map_or(&[][..], |timeouts| &timeouts.rounds);
+        rounds.iter().take_while(|(first, _)| *first < end).map(|(_, round)| *round).collect()
     }
 
     fn before(&self, list: usize, end: u32) -> &[u32] {

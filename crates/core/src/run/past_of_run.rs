@@ -2,8 +2,9 @@
 
 use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, ViewSubject};
-use faultline_kernel::{MessageView, NodeId, Time, Value};
+use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, Round, ViewSubject};
+use faultline_kernel::{MessageView, NodeId, Span, Time, Value};
+use faultline_sim::internal::Reception;
 use faultline_sim::{AnswerFate, EventKind, Input, Record, RequestFate};
 
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
@@ -21,6 +22,21 @@ impl ScenarioRun {
     /// The nodes that are not part of the system at the moment of the view, in order.
     pub(crate) fn absent_nodes(&self) -> Vec<NodeId> {
         let (world, subject) = (self.run.view(), &ViewSubject::default());
+        world.absent_nodes(&PastOfRun { play: self, events: world.events(), subject })
+    }
+
+    /// The rounds of the timer with this id within so many events.
+    pub(crate) fn rounds(&self, timer: &str, events: u32) -> Vec<Round> {
+        self.timer_kind(timer).map(|kind| self.log_index().rounds(kind, events)).unwrap_or_default()
+    }
+
+    fn timer_kind(&self, id: &str) -> Option<usize> {
+        self.protocol.about.timers.iter().position(|kind| kind.id == id)
+    }
+
+    /// The nodes that are absent at the end of the run, whichever moment is shown.
+    pub(crate) fn absent_at_end(&self) -> Vec<NodeId> {
+        let (world, subject) = (self.run.head(), &ViewSubject::default());
         world.absent_nodes(&PastOfRun { play: self, events: world.events(), subject })
     }
 
@@ -105,6 +121,22 @@ impl Past for PastOfRun<'_> {
         Some((record.time, node, *log.note(record)?))
     }
 
+    fn waited(&self, node: NodeId, timers: &[&str], until: Time) -> Option<Span> {
+        let (log, index) = (self.play.run.log(), self.play.log_index());
+        let is_past = |event: &u32| log.get(*event).is_some_and(|it| it.time <= until);
+        let is_own = |event: &u32| log.get(*event).is_some_and(|it| it.node == node.0);
+        let last = |timer: &&str| {
+            let events = index.timeouts(self.play.timer_kind(timer)?, self.events);
+            let past = &events[..events.partition_point(is_past)];
+            past.iter().rev().take(LATEST_MAX).copied().find(is_own)
+        };
+        log.waited(timers.iter().filter_map(last).max()?)
+    }
+
+    fn rounds(&self, timer: &str) -> Vec<Round> {
+        self.play.rounds(timer, self.events)
+    }
+
     fn is_named(&self, node: NodeId) -> bool {
         self.play.names().given(node).is_some()
     }
@@ -146,6 +178,17 @@ impl Past for PastOfRun<'_> {
                 requests[place].answer = Some((record.time, record.subkind(), log.returned(event)));
             }
         }
+        for ((_, event), request) in tries.iter().zip(&mut requests) {
+            let refused = log.get(*event).filter(|it| it.request_fate() == RequestFate::NodeDown);
+            request.failed = refused.map(|record| record.time);
+        }
+        for (_, record) in self.latest(EventKind::ClientTimeout, &[0]) {
+            if let Some(Value::Number(number)) = log.note(record).map(|note| note.args[0])
+                && let Ok(place) = tries.binary_search_by_key(&number, |it| it.0)
+            {
+                requests[place].failed = Some(record.time);
+            }
+        }
         requests
     }
 
@@ -157,9 +200,21 @@ impl Past for PastOfRun<'_> {
             let before = log.get(record.cause).and_then(|send| log.get(send.cause));
             let before = before.filter(|it| it.kind() == EventKind::Deliver);
             let asked = before.and_then(|it| log.get(it.cause)).map(|send| send.time);
-            Some(Arrival::new(record.time, NodeId(record.other), record.subkind(), asked))
+            let Reception::Received(handler) = log.reception(*event, self.events) else {
+                return None;
+            };
+            let mut arrival =
+                Arrival::new(record.time, NodeId(record.other), record.subkind(), asked);
+            arrival.time = log.get(handler)?.time;
+            Some(arrival)
         };
-        events[events.len().saturating_sub(ARRIVALS_MAX)..].iter().filter_map(arrival).collect()
+        let mut arrivals: Vec<Arrival> = Vec::new();
+        for new in events[events.len().saturating_sub(ARRIVALS_MAX)..].iter().filter_map(arrival) {
+            // A message that has waited comes after the one that it has waited for.
+            let rank = |it: &Arrival| (it.time, it.reached < it.time);
+            arrivals.insert(arrivals.partition_point(|it| rank(it) <= rank(&new)), new);
+        }
+        arrivals
     }
 
     fn carried(&self, node: NodeId, time: Time) -> MessageView {

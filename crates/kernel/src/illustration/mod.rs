@@ -21,6 +21,8 @@ pub use graph::{Graph, SideCount};
 pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
+#[doc(hidden)]
+pub use moment::Round;
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
 pub use noted::Noted;
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
@@ -53,6 +55,8 @@ pub struct Illustration {
     pub traces: Option<Vec<Trace>>,
     /// A line above the nodes with the count that matters, such as the sum of all money.
     pub tally: Option<(Phrase, Tint)>,
+    /// When which node gave a client something false or out of date. Such an answer is no success.
+    pub wrong_answers: Vec<(Time, NodeId)>,
     /// The field of messages whose number gives them their [`Tint::Hue`], such as the term. A
     /// text counts by the number that it ends with, as `x=2` does. Spaces separate several fields.
     pub hue_field: Option<&'static str>,

@@ -2,7 +2,7 @@
 
 use super::{Noted, ViewSubject};
 use crate::{
-    Choice, MessageView, NodeId, NodeSpec, NodeStorage, Note, NoteKind, Protocol, Time, Value,
+    Choice, MessageView, NodeId, NodeSpec, NodeStorage, Note, NoteKind, Protocol, Span, Time, Value,
 };
 use alloc::vec::Vec;
 
@@ -129,6 +129,19 @@ pub trait Past {
         None
     }
 
+    /// How long the node had really waited, the last time up to `until` that a timer with one of
+    /// these ids ran out. No knob tells this, because a timer can be stopped or fired early.
+    #[doc(hidden)]
+    fn waited(&self, _node: NodeId, _timers: &[&str], _until: Time) -> Option<Span> {
+        None
+    }
+
+    /// All rounds of the timer with this id.
+    #[doc(hidden)]
+    fn rounds(&self, _timer: &str) -> Vec<Round> {
+        Vec::new()
+    }
+
     /// Whether the scenario gives a node a name. Then no letter, sign or word may refer to the name
     /// that the protocol has for it.
     fn is_named(&self, _node: NodeId) -> bool {
@@ -141,12 +154,26 @@ pub trait Past {
     }
 }
 
+/// A time in which a timer runs out at most once at each node. The next round begins with the first
+/// timeout that was set or fired during this one.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Round {
+    /// The time of its first timeout.
+    pub start: Time,
+    /// Whether a script or the reader has fired that timer.
+    pub is_forced: bool,
+}
+
 /// A message that has arrived.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Arrival {
     /// When it was handled.
     pub time: Time,
+    /// When the network brought it, which is earlier if it has waited on an ordered channel. This
+    /// time names the message in [`Past::carried`] and on lanes.
+    pub reached: Time,
     /// Its sender.
     pub from: NodeId,
     /// Its kind: an index into [`crate::ProtocolInfo::messages`].
@@ -159,7 +186,7 @@ impl Arrival {
     /// An arrival with these parts.
     #[must_use]
     pub fn new(time: Time, from: NodeId, kind: u8, asked: Option<Time>) -> Self {
-        Self { time, from, kind, asked }
+        Self { time, reached: time, from, kind, asked }
     }
 }
 
@@ -181,12 +208,15 @@ pub struct PastRequest {
     /// When the client heard the answer to its last try, its index in
     /// [`crate::ProtocolInfo::answers`], and the value that it returned.
     pub answer: Option<(Time, u8, Value)>,
+    /// When its client gave up, or found the node down.
+    #[doc(hidden)]
+    pub failed: Option<Time>,
 }
 
 impl PastRequest {
     /// A request without an answer.
     #[must_use]
     pub fn new(asked: Time, node: NodeId, kind: u8, args: [Value; 3]) -> Self {
-        Self { asked, node, kind, args, answer: None }
+        Self { asked, node, kind, args, answer: None, failed: None }
     }
 }

@@ -186,7 +186,7 @@ balancer-picture-can-do = { $count ->
 balancer-picture-before-crash = before the crash
 balancer-picture-so-far = so far
 balancer-picture-since-crash = since the crash
-balancer-picture-mean-wait = Average wait
+balancer-picture-mean-wait = Average wait, if answered
 balancer-picture-asked = asked
 balancer-picture-answered = answered
 balancer-picture-all-requests = Requests so far
@@ -196,7 +196,7 @@ balancer-picture-latest-requests = { $count ->
     }
 balancer-picture-crashes = { $node } crashes
 balancer-picture-waits = Time until the answer
-balancer-picture-unanswered = not yet answered
+balancer-picture-unanswered = unanswered, left out
 
 # The graph
 balancer-picture-has-quorum = clients can be served

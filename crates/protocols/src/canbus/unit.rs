@@ -19,7 +19,7 @@ pub(super) fn on_period(unit: &mut Unit, cx: &mut impl Cx<CanBus>) {
     } else if let Some(period) = cx.config().period {
         if unit.sent < unit.due {
             unit.missed += 1;
-            cx.note(|| Note::new(note::MISSES, &[period.into()]));
+            cx.note_timeout(Note::new(note::MISSES, &[period.into()]));
         }
         offer(unit, cx);
         unit.due = unit.offered;

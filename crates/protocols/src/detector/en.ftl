@@ -35,6 +35,7 @@ detector-field-number = sequence number
 
 detector-note-suspects = { $node } has received no new heartbeat from { $about } for { $silence }, so it suspects { $about }.
 detector-note-suspects-by-phi = { $node } has received no new heartbeat from { $about } for { $silence }. Its suspicion level φ for { $about } has reached the threshold (φ = { $phi }), so { $node } suspects { $about }.
+detector-note-suspects-by-phi-early = { $node } has received no new heartbeat from { $about } for { $silence } (φ = { $phi }). Its timer is made to run out, so it suspects { $about }.
 detector-note-was-wrong = { $node } receives a heartbeat from { $about } after { $silence }, and no longer suspects { $about }.
 detector-note-is-back = { $node } receives a heartbeat of a new generation: { $about } has restarted, so { $node } trusts it.
 detector-note-ignores-old = { $node } ignores heartbeat { $number } from { $about }, because it is no newer than the last one.

@@ -50,7 +50,7 @@ pub(super) fn on_reply(node: &mut Node, number: u32, cx: &mut impl Cx<Echo>) {
 pub(super) fn on_retry_timeout(node: &Node, cx: &mut impl Cx<Echo>) {
     let Some(number) = node.asking else { return };
     let retry_after = cx.config().retry_after;
-    cx.note(|| Note::new(note::ASKS_AGAIN, &[number.into(), retry_after.into()]));
+    cx.note_timeout(Note::new(note::ASKS_AGAIN, &[number.into(), retry_after.into()]));
     send_request(node, cx);
 }
 

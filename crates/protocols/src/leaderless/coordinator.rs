@@ -274,7 +274,7 @@ pub(super) fn on_timeout(node: &mut Node, id: RequestId, cx: &mut impl Cx<Leader
     let stand_in = cx.config().stand_in().into();
     let enough = operation.enough(cx.config());
     let args = [cx.config().timeout.into(), heard.into(), enough.into(), stand_in];
-    cx.note(|| Note::new(note::LACKS_QUORUM, &args));
+    cx.note_timeout(Note::new(note::LACKS_QUORUM, &args));
     node.finished = Some(FinishedRequest { id, request: operation.request, versions: None });
     node.operations.remove(&id);
     cx.answer(id, ClientAnswer::NoQuorum);

@@ -60,7 +60,7 @@ fn send_first(client: &mut Client, cx: &mut impl Cx<Pbft>) {
 pub(super) fn on_retry(client: &Client, cx: &mut impl Cx<Pbft>) {
     let Some((_, command)) = client.queue.front().copied() else { return };
     let retry = cx.config().retry;
-    cx.note(|| Note::new(note::ASKS_ALL, &[retry.into(), command.value()]));
+    cx.note_timeout(Note::new(note::ASKS_ALL, &[retry.into(), command.value()]));
     for replica in cx.config().others(cx.me()) {
         cx.send(replica, Message::Request(command));
     }

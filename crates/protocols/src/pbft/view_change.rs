@@ -23,7 +23,7 @@ pub(super) fn on_patience_lost(replica: &mut Replica, cx: &mut impl Cx<Pbft>) {
     let waited = cx.config().patience(replica.changes);
     let (old, view) = (cx.config().primary(replica.view), replica.view + 1);
     let kind = if replica.changing { note::WAITS_FOR_VIEW } else { note::SUSPECTS_PRIMARY };
-    cx.note(|| Note::new(kind, &[waited.into(), old.into(), view.into()]));
+    cx.note_timeout(Note::new(kind, &[waited.into(), old.into(), view.into()]));
     want_view(replica, view, cx);
 }
 

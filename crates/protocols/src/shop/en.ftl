@@ -92,7 +92,7 @@ shop-note-waits = { $node } is working on { $busy ->
     [0] Request { $number } has to wait until one of them is done.
    *[other] Request { $number } has to wait, with { $ahead } ahead of it.
     }
-shop-note-gives-up = { $node } has no reply from a service when its timeout of { $waited } runs out, and tells the customer who sent request { $number } that something went wrong.
+shop-note-gives-up = { $node } has no reply from a service after { $waited }, and tells the customer who sent request { $number } that something went wrong.
 shop-note-reserves = { $node } takes an item from the stock for order { $number }.
 shop-note-charges = { $node } charges the card for order { $number }.
 shop-note-completes = { $node } stores order { $number } as complete.
@@ -101,16 +101,16 @@ shop-note-returns-money = { $node } has charged the card for order { $number }, 
 shop-note-will-not-charge = { $node } has no record of a charge for order { $number }, and notes that it must not charge the card later.
 shop-note-declines = { $node } cannot charge the card for order { $number }: there is no money on it.
 shop-note-is-declined = { $node } learns that the card for order { $number } was declined.
-shop-note-is-in-doubt = { $node } has no reply about the payment of order { $number } when its timeout of { $waited } runs out. It does not know whether the card was charged.
+shop-note-is-in-doubt = { $node } has no reply about the payment of order { $number } after { $waited }. It does not know whether the card was charged.
 shop-note-takes-back = { $node } cannot complete order { $number }, so it undoes the order.
-shop-note-calls-again = { $node } has no reply about order { $number } when its timeout of { $waited } runs out, and calls again. This step must not be skipped.
+shop-note-calls-again = { $node } has no reply about order { $number } after { $waited }, and calls again. This step must not be skipped.
 shop-note-finds-open-order = { $node } reads from its disk that it had not finished order { $number } when it crashed. It undoes the order unless it is already complete.
 shop-note-forgets-orders = { $node } starts again, and forgets { $count ->
     [one] an open order
    *[other] { $count } open orders
     }. The rule is broken on purpose.
 shop-note-assumes-paid = { $node } has no reply about the payment of order { $number }, and assumes that it is paid. The rule is broken on purpose.
-shop-note-skips-refund = { $node } has no reply about the payment of order { $number } when its timeout of { $waited } runs out. It undoes the order without a refund. The rule is broken on purpose.
+shop-note-skips-refund = { $node } has no reply about the payment of order { $number } after { $waited }. It undoes the order without a refund. The rule is broken on purpose.
 shop-note-opens-breaker = { $failures ->
     [one] A call
    *[other] { $failures } calls in a row

@@ -77,7 +77,7 @@ pub(super) fn on_reply(
 pub(super) fn on_timeout(gateway: &mut Gateway, number: u32, cx: &mut impl Cx<Shop>) {
     let Some(visit) = gateway.visits.get(&number) else { return };
     let waited = cx.config().gateway_timeout(visit.step);
-    cx.note(|| Note::new(note::GIVES_UP, &[waited.into(), number.into()]));
+    cx.note_timeout(Note::new(note::GIVES_UP, &[waited.into(), number.into()]));
     finish(gateway, number, ClientAnswer::Sorry, cx);
 }
 

@@ -118,13 +118,13 @@ pub(super) fn on_timeout(orders: &mut Orders, number: u32, cx: &mut impl Cx<Shop
                 return;
             }
             let kind = if sabotage.skip_refund { note::SKIPS_REFUND } else { note::IS_IN_DOUBT };
-            cx.note(|| Note::new(kind, &[waited.into(), number.into()]));
+            cx.note_timeout(Note::new(kind, &[waited.into(), number.into()]));
             take_back(orders, number, !sabotage.skip_refund, cx);
         }
         Step::Reserve => take_back(orders, number, false, cx),
         // These must succeed at some time. The others are not for this service.
         Step::Finish | Step::Cancel | Step::Refund | Step::Login | Step::Look | Step::Order => {
-            cx.note(|| Note::new(note::CALLS_AGAIN, &[waited.into(), number.into()]));
+            cx.note_timeout(Note::new(note::CALLS_AGAIN, &[waited.into(), number.into()]));
             call(&order, cx);
         }
     }

@@ -143,7 +143,7 @@ fn an_update_is_pending_in_a_chain_as_far_as_it_has_come() {
 fn a_read_goes_back_while_a_write_has_no_quorum() {
     let picture = picture_at("leaderless", "new-then-old", 145_200);
     assert_has(&clients(&picture), &["write x=2 …", "read x → 2", "read x → 1"]);
-    assert_has(&card(&picture, 1), &["stored", "1 (2\u{a0}needed)"]);
+    assert_has(&card(&picture, 1), &["replies", "1 (2\u{a0}needed)"]);
     assert!(has_red(&picture));
 }
 

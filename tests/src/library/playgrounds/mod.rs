@@ -14,6 +14,8 @@ mod presses;
 mod reading;
 #[cfg(not(feature = "selection"))]
 mod repairs;
+#[cfg(not(feature = "selection"))]
+mod scripted_runs;
 mod sessions;
 mod settings;
 pub(super) mod still_nodes;

@@ -16,7 +16,25 @@ enum State {
 impl MetricEvaluator<'_> {
     pub(super) fn evaluate_spread(&self, metric: SpreadMetric) -> Option<f64> {
         let spread = self.recording.play.protocol.spread?;
-        metric.value(&self.history(spread), self.nodes(), self.period(spread.round)?)
+        let (mut history, clock) = (self.history(spread), self.round_clock(spread.round));
+        history.iter_mut().for_each(|reach| reach.time = clock(reach.time));
+        metric.value(&history, self.nodes(), self.period(spread.round)?)
+    }
+
+    /// Converts times for a metric whose unit is this knob. A script plays its rounds without
+    /// waiting for them, so there each counts as one whole unit.
+    pub(super) fn round_clock(&self, knob: &str) -> impl Fn(Time) -> Time + use<> {
+        let mut inputs = self.scenario.inputs.iter();
+        let mut rounds = Vec::new();
+        if inputs.any(|it| matches!(it.input.decode(), Intervention::Timers { on: false })) {
+            rounds = self.recording.play.rounds(knob.trim_end_matches("_ms"), u32::MAX);
+        }
+        let is_scripted = rounds.iter().any(|round| round.is_forced);
+        let length = self.period(knob).unwrap_or_default() as u64;
+        move |time| {
+            let played = rounds.partition_point(|round| round.start <= time) as u64;
+            if is_scripted { Time(played * length) } else { time }
+        }
     }
 
     /// The reach after each instant at which it changed.

@@ -75,14 +75,14 @@ raft-says-not-the-leader = { $leader ->
     .concept = raft
 raft-says-write-is-copied = { $node } is copying { $key } = { $value } to the others. It answers the client once { $needed } of { $servers } servers have stored the entry.
     .short = { $copies ->
-        [one] has 1 copy
-       *[other] has { $copies } copies
+        [one] 1 copy confirmed
+       *[other] { $copies } copies confirmed
     }, needs { $needed }
     .concept = replicated-log
 raft-says-write-waits = { $node } cannot commit { $key } = { $value }. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } servers.
     .short = { $copies ->
-        [one] has 1 copy
-       *[other] has { $copies } copies
+        [one] 1 copy confirmed
+       *[other] { $copies } copies confirmed
     }, needs { $needed }
     .concept = commit
 raft-says-write-is-committed = { $node } committed { $yours ->

@@ -2,7 +2,7 @@
 
 ## Spreading
 
-rumour-says-untold = No node knows the rumour yet. Press “Tell” to start it, or click the node that should hear it first.
+rumour-says-untold = No node knows the rumour yet. It starts to spread as soon as one node is told.
     .concept = rumour-mongering
 rumour-says-told = { $node } has started to spread the rumour. It heard the news from a client.
     .short = told by a client
@@ -115,6 +115,11 @@ rumour-says-down-replaced = { $nodes } { $nodes ->
        *[other] are
     } down, but the rumour lives on. At least one other node is still spreading it.
     .concept = fault-tolerance
+rumour-says-down-in-flight = A message with the rumour is still on its way. { $nodes } { $nodes ->
+        [one] is
+       *[other] are
+    } down, so the rumour lives on only if it reaches a node that has not heard it.
+    .concept = rumour-mongering
 rumour-says-down-silent = Nobody is spreading the rumour. { $nodes } { $nodes ->
         [one] is
        *[other] are

@@ -87,9 +87,8 @@ impl Epidemic {
         let sites = those(&now.node_ids(), &|site| absent.binary_search(&site).is_err());
         let unaware = those(&sites, &|site| !knows(now, site));
         let spreaders = those(&sites, &|site| now.memory(site).is_some_and(|it| it.is_infective()));
-        let mut messages = now.in_flight.iter().map(|(.., message)| message);
         let is_alive = !spreaders.is_empty()
-            || messages.any(|message| matches!(message, Message::Push | Message::PullReply))
+            || rumour_in_flight(now).is_some()
             || now.nodes().any(|(site, _, disk)| knows(now, site.id) && !disk.knows);
         Self { sites, unaware, spreaders, is_alive }
     }
@@ -97,6 +96,15 @@ impl Epidemic {
     fn has_begun(&self) -> bool {
         self.unaware.len() < self.sites.len()
     }
+}
+
+/// The claim that a message with the rumour is on its way, if one is.
+fn rumour_in_flight(now: &Now<'_>) -> Option<Claim> {
+    now.in_flight.iter().find_map(|&(from, to, message)| match message {
+        Message::Push => Some(Claim::InFlight(from, to, "push")),
+        Message::PullReply => Some(Claim::InFlight(from, to, "tell")),
+        Message::Pull | Message::WasNew | Message::WasKnown => None,
+    })
 }
 
 fn knows(now: &Now<'_>, site: NodeId) -> bool {
@@ -158,10 +166,16 @@ fn crashes(now: &Now<'_>, epidemic: &Epidemic, down: &Outage) -> Vec<Sentence> {
     if epidemic.unaware.is_empty() {
         return vec![harmless(now, down)];
     }
-    let of_informed = if epidemic.spreaders.is_empty() { "down-silent" } else { "down-replaced" };
+    let carrier = rumour_in_flight(now).filter(|_| epidemic.spreaders.is_empty());
+    let of_informed = match carrier {
+        Some(_) => "down-in-flight",
+        None if epidemic.spreaders.is_empty() => "down-silent",
+        None => "down-replaced",
+    };
     let sentence = |(id, is_informed)| {
         let part = down.only(&|site| knows(now, site) == is_informed)?;
-        let sentence = part.sentence(id).claim_each(&part.nodes, &|site| state_of(now, site));
+        let mut sentence = part.sentence(id).claim_each(&part.nodes, &|site| state_of(now, site));
+        sentence.claims.extend(carrier.clone());
         Some(sentence.claim(Claim::RoleCount(INFECTIVE, epidemic.spreaders.len())))
     };
     [("down-unaware", false), (of_informed, true)].into_iter().filter_map(sentence).collect()

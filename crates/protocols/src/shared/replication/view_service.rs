@@ -172,7 +172,7 @@ pub(crate) fn on_silence<P: ReplicaGroup>(
 ) {
     let waited = P::group(cx.config()).timeout;
     service.running.remove(&server);
-    cx.note(|| Note::new(P::NOTES.is_silent, &[server.into(), waited.into()]));
+    cx.note_timeout(Note::new(P::NOTES.is_silent, &[server.into(), waited.into()]));
     if service.recovery.is_none() && service.needs_view() {
         begin_view(service, cx);
     }

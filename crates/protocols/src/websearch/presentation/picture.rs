@@ -1,6 +1,6 @@
 //! The graph: how long each shard takes for the current query, and whom the front end waits for.
 
-use crate::websearch::config::{FRONT_END, USUAL_SEARCH};
+use crate::websearch::config::FRONT_END;
 use crate::websearch::{ClientAnswer, Config, Node, Query, Search, WebSearch};
 use alloc::vec;
 use alloc::vec::Vec;
@@ -27,7 +27,7 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, WebSearch>) -> Illustration {
     picture.cards.push(front_end(config, query));
     for (member, node, ()) in moment.nodes().skip(1) {
         let search = node.and_then(|node| node.search).filter(is_current);
-        picture.cards.push(shard(config, member, search));
+        picture.cards.push(shard(moment, member, search));
     }
     if config.hedge {
         let shards = config.shard_ids();
@@ -74,16 +74,17 @@ fn front_end(config: &Config, query: Option<&Query>) -> Card {
     card
 }
 
-fn shard(config: &Config, member: &NodeSpec, search: Option<Search>) -> Card {
+fn shard(moment: &Illustrated<'_, WebSearch>, member: &NodeSpec, search: Option<Search>) -> Card {
     let name = Phrase::new(member.class).with("number", member.rank + 1);
     let mut card = Card::new(Sign::new("Database"), Some(name));
-    let took = |time| Phrase::new("searched").with("time", time);
+    let time = || moment.past.waited(member.id, &["search"], moment.now);
+    let took = || Phrase::new("searched").with("time", time());
     let (status, tint) = match search {
         None => (Phrase::new("idle"), Tint::Quiet),
         Some(Search { is_done: false, is_slow: false, .. }) => (Phrase::new("searching"), BUSY),
         Some(Search { is_done: false, .. }) => (Phrase::new("slow"), Tint::Warning),
-        Some(Search { is_slow: false, .. }) => (took(USUAL_SEARCH), Tint::Good),
-        Some(_) => (took(config.slow), Tint::Warning),
+        Some(Search { is_slow: false, .. }) => (took(), Tint::Good),
+        Some(_) => (took(), Tint::Warning),
     };
     (card.status, card.tint, card.box_lines) = (Some(status), Some(tint), Some(1));
     card.is_filled = search.is_some_and(|search| search.is_slow);

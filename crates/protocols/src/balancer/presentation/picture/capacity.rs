@@ -46,8 +46,22 @@ pub(super) fn answered(request: &PastRequest) -> Option<Time> {
     request.answer.map(|(time, ..)| time)
 }
 
-fn wait_times(requests: &[PastRequest]) -> Vec<Span> {
+fn answered_waits(requests: &[PastRequest]) -> Vec<Span> {
     requests.iter().filter_map(|request| Some(answered(request)?.since(request.asked))).collect()
+}
+
+/// How long each request has waited so far. As in the metrics, one that has failed waits until
+/// the next is answered.
+pub(super) fn waits_so_far(requests: &[PastRequest], now: Time) -> Vec<Span> {
+    let mut answers: Vec<Time> = requests.iter().filter_map(answered).collect();
+    answers.sort_unstable();
+    let next_answer = |failed| answers.get(answers.partition_point(|time| *time < failed)).copied();
+    let end = |request: &PastRequest| answered(request).or_else(|| next_answer(request.failed?));
+    requests.iter().map(|request| end(request).unwrap_or(now).since(request.asked)).collect()
+}
+
+pub(super) fn mean(waits: &[Span]) -> Option<Span> {
+    waits.iter().map(|wait| wait.0).sum::<u64>().checked_div(waits.len() as u64).map(Span)
 }
 
 /// How many requests these servers can do in a second.
@@ -87,8 +101,7 @@ fn reserve(moment: &Moment<'_>, running: &[NodeId]) -> Figure {
     let crash = moment.past.crashes().last().map(|(time, _)| *time);
     let before = requests.partition_point(|request| crash.is_none_or(|time| request.asked < time));
     let means = [&requests[..before], &requests[before..]]
-        .map(wait_times)
-        .map(|waits| waits.iter().map(|wait| wait.0).sum::<u64>().checked_div(waits.len() as u64));
+        .map(|part| mean(&answered_waits(part)).map(|mean| mean.0));
     let longest = means.into_iter().flatten().fold(WORKS_MIN * moment.config.work.0, u64::max);
     let names = [if crash.is_some() { "before-crash" } else { "so-far" }, "since-crash"];
     for ((place, mean), name) in (1..).zip(means).zip(names) {
@@ -123,7 +136,7 @@ fn answers(moment: &Moment<'_>) -> Figure {
 
 pub(super) fn waits(moment: &Moment<'_>) -> Figure {
     let requests = requests(moment);
-    let mut histogram = Histogram::new(Phrase::new("waits"), wait_times(&requests));
+    let mut histogram = Histogram::new(Phrase::new("waits"), answered_waits(&requests));
     let open = requests.len() - histogram.samples.len();
     histogram.others.push((open as u64, Phrase::new("unanswered")));
     histogram.marks.push((moment.config.work, Phrase::new("work")));

@@ -1,5 +1,6 @@
 //! The graph: the queue of each server, and what the balancer believes about it.
 
+use super::capacity::{mean, requests, waits_so_far};
 use super::{Moment, OVERLOADED_MIN, REQUEST, balancer, known, queue_len, servers, worker};
 use crate::balancer::Policy;
 use crate::balancer::config::BALANCER;
@@ -14,8 +15,6 @@ use faultline_kernel::illustration::{
 };
 use faultline_kernel::{NodeId, NodeSpec, Span};
 
-/// The average wait is that of so many of the latest answers.
-const ANSWERS_AVERAGED: usize = 20;
 /// So many servers stand in one column.
 const COLUMN_MAX: usize = 6;
 /// From so many nodes on, the graph has bare discs.
@@ -88,11 +87,9 @@ fn servers_in_use(moment: &Moment<'_>) -> Option<Row> {
 }
 
 fn average_wait(moment: &Moment<'_>) -> Option<Row> {
-    let requests = moment.past.requests();
-    let waits = requests.iter().rev().filter_map(|it| Some(it.answer?.0.since(it.asked).0));
-    let latest: Vec<u64> = waits.take(ANSWERS_AVERAGED).collect();
-    let mean = Span(latest.iter().sum::<u64>().checked_div(latest.len() as u64)?);
-    let wait = Phrase::new("millis").with("count", millis(mean));
+    let mean = mean(&waits_so_far(&requests(moment), moment.now))?;
+    let nearest_millis = millis(mean + Span(500));
+    let wait = Phrase::new("millis").with("count", nearest_millis);
     Some(Row::memory("answers-in", Content::plain(wait)))
 }
 

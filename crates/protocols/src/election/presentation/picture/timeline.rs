@@ -102,8 +102,9 @@ fn add_timeout(lanes: &mut Lanes, moment: &Moment<'_>, miss: Option<&Noted>) {
     let Some(&Noted { time, node, .. }) = miss else { return };
     let call = LaneArrow::sent(node, time, Some(Phrase::new("sent-election")), Tint::Warning);
     lanes.arrows.extend(lanes.bars.iter().map(|term| call.clone().with_peer(term.node)));
-    let cell = Cell::new(Phrase::new("waits").with("span", watch), Tint::Warning, false);
-    lanes.bars.push(bar(node, time - watch, Some(time), cell));
+    let Some(waited) = moment.past.waited(node, &["watch"], time) else { return };
+    let cell = Cell::new(Phrase::new("waits").with("span", waited), Tint::Warning, false);
+    lanes.bars.push(bar(node, time - waited, Some(time), cell));
 }
 
 /// Keeps the call to the leader that was missed, and its first announcement to each since a time.

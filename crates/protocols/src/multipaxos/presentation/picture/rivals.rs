@@ -126,6 +126,12 @@ fn add_bars(lanes: &mut Lanes, moment: &Moment<'_>) {
     }
     end_at(&mut lanes.bars, &latest(moment.past.crashes()));
     lanes.bars.retain(|bar| bar.until.is_none_or(|until| until.since(bar.from) > AT_ONCE));
+    // A wait that is over may have been shorter or longer than planned.
+    for bar in lanes.bars.iter_mut().filter(|bar| bar.cell.text.id == Some("backs-off")) {
+        if let Some(until) = bar.until {
+            bar.cell.text = Phrase::new("backs-off").with("wait", until.since(bar.from));
+        }
+    }
 }
 
 fn add_promise(lanes: &mut Lanes, noted: &Noted) {

@@ -89,10 +89,11 @@ pub(super) fn add_copies(lanes: &mut Lanes, moment: &Moment<'_>, notes: &[Noted]
                 sent(Some(Phrase::new("token-again").with("number", number)), Tint::Warning)
             }
         });
-        let from = time - retry;
+        let Some(waited) = moment.past.waited(node, &["retry"], time) else { continue };
+        let from = time - waited;
         let overlaps = |bar: &Bar| bar.from < time && bar.until.is_none_or(|until| until > from);
         if !lanes.bars.iter().any(|bar| bar.node == node && overlaps(bar)) {
-            let cell = Cell::new(Phrase::new("silence").with("span", retry), Tint::Quiet, false);
+            let cell = Cell::new(Phrase::new("silence").with("span", waited), Tint::Quiet, false);
             let place = lanes.bars.partition_point(|bar| bar.from <= from);
             lanes.bars.insert(place, bar(node, from, Some(time), cell));
         }

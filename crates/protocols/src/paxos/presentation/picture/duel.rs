@@ -111,7 +111,9 @@ fn add_waits(lanes: &mut Lanes, moment: &Moment<'_>) {
         let from = timeout.time - extra;
         let is_ended = |bar: &&mut Bar| bar.node == timeout.node && bar.until == Some(timeout.time);
         let ballot = lanes.bars.iter_mut().find(is_ended);
-        let Some(ballot) = ballot.filter(|bar| bar.from < from && extra >= WAIT_MIN) else {
+        // A longer wait was not chosen at random: the timer was stopped, or the node paused.
+        let is_random = (WAIT_MIN..=moment.config.backoff).contains(&extra);
+        let Some(ballot) = ballot.filter(|bar| bar.from < from && is_random) else {
             continue;
         };
         ballot.until = Some(from);

@@ -125,7 +125,10 @@ pub(super) fn waits(moment: &Moment<'_>) -> Figure {
         let order = call.value("order");
         let first = |notes: &[Noted]| notes.iter().find(|it| it.value("order") == order).copied();
         let (turn, id, tint) = match first(&ends) {
-            Some(end) if end.kind == note::PAYS => (end.time - work, "order-is-paid", Tint::Good),
+            Some(end) if end.kind == note::PAYS => {
+                let worked = moment.past.waited(end.node, &["work"], end.time).unwrap_or(work);
+                (end.time - worked, "order-is-paid", Tint::Good)
+            }
             Some(end) => (end.time, "order-is-skipped", Tint::Warning),
             None if in_work == Some(order) => {
                 (ends.last().map_or(call.time, |end| end.time), "order-in-work", FIRST_ATTEMPT)

@@ -1,6 +1,7 @@
 //! The messages of the last round, beside what all messages have cost.
 
 use super::past::{self, NOTES_MAX};
+use super::rounds::last_round_start;
 use super::{Moment, TRACED_MAX, spread, with_figure};
 use crate::rumour::protocol_info::note;
 use alloc::vec::Vec;
@@ -11,10 +12,13 @@ use faultline_kernel::illustration::{
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let received = past::received(moment);
     let mut arrows: Vec<Trace> = Vec::new();
-    let latest = received.iter().rev().take(2 * TRACED_MAX);
-    for told in latest.take_while(|told| past::is_of_last_round(moment, told.time)) {
+    let mut sent = alloc::vec![0; moment.members.len()];
+    let latest = received.iter().rev();
+    let since = last_round_start(moment);
+    for told in latest.take_while(|told| told.time >= since) {
         let Some(from) = told.node_id("from") else { continue };
-        if arrows.iter().filter(|it| it.from == from).count() < moment.config.fanout as usize {
+        sent[from.index()] += 1;
+        if sent[from.index()] <= moment.config.fanout {
             arrows.push(match told.kind {
                 note::LEARNS => Trace::arrow(from, told.node, Tint::Good),
                 _ => Trace::arrow(from, told.node, Tint::Warning).weak(),
@@ -29,6 +33,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         false => Figure::Bars(by_quarter(moment, &received)),
     };
     let mut picture = with_figure(moment, figure, FigurePlace::Right(42));
+    arrows.truncate(2 * TRACED_MAX);
     picture.traces = Some(arrows);
     let words = Phrase::new("round-in-vain").with("vain", vain).with("all", all);
     picture.tally = Some((words, if 2 * vain > all { Tint::Warning } else { Tint::Plain }));

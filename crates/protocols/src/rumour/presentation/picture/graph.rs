@@ -2,6 +2,7 @@
 //! near each is to losing interest.
 
 use super::super::spare::absent_nodes;
+use super::rounds::Rounds;
 use super::{Moment, past};
 use crate::rumour::protocol_info::note;
 use crate::rumour::{Disk, Node, State};
@@ -93,18 +94,17 @@ fn card(moment: &Moment<'_>, node: Option<&Node>, disk: &Disk) -> Card {
     card
 }
 
-/// How many of the sites knew the rumour after each round, up to the last one that brought news.
-/// Some have had it on their disks from the start.
+/// How many of the sites knew the rumour after each round. Some have had it on their disks from
+/// the start.
 fn rounds(moment: &Moment<'_>) -> Bars {
     let heard = hearings(moment);
     let from_start = knowing(moment).into_iter().filter(|knows| *knows).count() - heard.len();
-    let round_of =
-        |noted: &Noted| noted.time.since(heard[0].time).0.div_ceil(past::round_length(moment));
-    let last = heard.last().map_or(0, round_of);
+    let rounds = Rounds::of(moment);
+    let last = rounds.last_shown(heard.last().map(|noted| noted.time));
     let step = last / COLUMNS_MAX + 1;
     let column = |index: u64| {
         let round = (index * step).min(last);
-        let count = from_start + heard.partition_point(|noted| round_of(noted) <= round);
+        let count = from_start + heard.partition_point(|noted| rounds.at(noted.time) <= round);
         (Phrase::of(round), count as u64, Tint::Good)
     };
     let columns = (0..=last.div_ceil(step)).map(column).collect();

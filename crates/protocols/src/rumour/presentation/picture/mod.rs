@@ -5,6 +5,7 @@ mod graph;
 mod messages;
 mod past;
 mod questions;
+mod rounds;
 mod sites;
 mod spread;
 

@@ -2,6 +2,7 @@
 
 use super::super::spare::site_count;
 use super::Moment;
+use super::rounds::Rounds;
 use crate::rumour::State;
 use crate::rumour::protocol_info::note;
 use alloc::vec::Vec;
@@ -49,27 +50,12 @@ pub(super) fn received(moment: &Moment<'_>) -> Vec<Noted> {
     moment.notes(&[note::LEARNS, note::KNEW])
 }
 
-/// Each site has rounds of its own, so the picture counts in rounds of this average length.
-pub(super) fn round_length(moment: &Moment<'_>) -> u64 {
-    (moment.config.round.0 + moment.config.jitter.0 / 2).max(1)
-}
-
-pub(super) fn is_of_last_round(moment: &Moment<'_>, time: Time) -> bool {
-    moment.now.since(time) <= moment.config.round + moment.config.jitter
-}
-
 /// The sites that know the rumour, the earliest first.
 pub(super) fn heard(moment: &Moment<'_>) -> Vec<Heard> {
-    let (notes, length) = (moment.notes(&[note::BEGINS, note::LEARNS]), round_length(moment));
+    let rounds = Rounds::of(moment);
     let mut all: Vec<Heard> = Vec::new();
-    for told in &notes {
-        let (teller, since) = (told.node_id("from"), told.time.since(notes[0].time).0);
-        let before = all.iter().find(|heard| Some(heard.site) == teller);
-        // With pull, rounds are under way when the rumour comes. Else a site waits for a whole one.
-        let round = match moment.config.pull {
-            true => since.div_ceil(length),
-            false => (since / length).max(before.map_or(0, |heard| heard.round + 1)),
-        };
+    for told in moment.notes(&[note::BEGINS, note::LEARNS]) {
+        let (teller, round) = (told.node_id("from"), rounds.at(told.time));
         all.retain(|heard| heard.site != told.node);
         all.push(Heard { site: told.node, time: told.time, teller, round });
     }

@@ -1,6 +1,7 @@
 //! What pulling costs: the questions of sites, beside how many are left after each round.
 
 use super::past::{self, Change, Heard};
+use super::rounds::{Rounds, last_round_start};
 use super::spread::PULLED;
 use super::{Moment, TRACED_MAX, with_figure};
 use crate::rumour::{Message, State};
@@ -9,7 +10,7 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
 };
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Time};
 
 /// Up to so many sites that have not heard the rumour have words on their questions.
 const NAMED_MAX: usize = 2;
@@ -39,15 +40,15 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
     let (unaware, heard) = (past::unaware(moment), past::heard(moment));
     let changes = past::changes(moment);
+    let since = last_round_start(moment);
     // Once all have known the rumour for a round, the picture is about the questions that go on.
-    let is_over = unaware.is_empty()
-        && heard.last().is_none_or(|last| !past::is_of_last_round(moment, last.time));
+    let is_over = unaware.is_empty() && heard.last().is_none_or(|last| last.time < since);
     let mut arrows = Vec::new();
     for site in sites.into_iter().filter(|site| is_over || unaware.contains(site)) {
         let own: Vec<&Question> = questions.iter().filter(|it| it.asker == site).collect();
         if (1..=NAMED_MAX).contains(&unaware.len()) {
             arrows.extend(tries(&own, if unaware.len() == 1 { TRIES_MAX } else { 1 }, &changes));
-        } else if let Some(last) = own.last().filter(|it| past::is_of_last_round(moment, it.time)) {
+        } else if let Some(last) = own.last().filter(|it| it.time >= since) {
             // A partner that has heard the rumour since would seem to have kept it back.
             let arrow = Trace::arrow(site, last.partner, PULLED).weak();
             arrows.extend((!was_early(last, &changes)).then_some(arrow));
@@ -90,14 +91,13 @@ fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
 
 /// How many sites had not heard the rumour after each round.
 fn left_by_round(moment: &Moment<'_>, heard: &[Heard]) -> Bars {
-    let (all, length) = (past::sites(moment).len(), past::round_length(moment));
-    let begin = heard.first().map_or(moment.now, |first| first.time);
-    let end = heard.last().filter(|_| heard.len() == all).map_or(moment.now, |last| last.time);
-    let last = end.since(begin).0.div_ceil(length);
+    let (all, unaware) = (past::sites(moment).len(), past::unaware(moment).len());
+    let end = if unaware == 0 { heard.last().map(|last| last.time) } else { Some(moment.now) };
+    let last = Rounds::of(moment).last_shown(end);
     let bar = |round: u64| {
-        let known = heard.partition_point(|it| it.time <= begin + Span(round * length));
+        let left = unaware + heard.iter().filter(|it| it.round > round).count();
         let name = Phrase::new(if round == 0 { "at-first" } else { "round" }).with("number", round);
-        (if round <= last { name } else { Phrase::default() }, (all - known) as u64, Tint::Hue(1))
+        (if round <= last { name } else { Phrase::default() }, left as u64, Tint::Hue(1))
     };
     let first = (last + 1).saturating_sub(ROUNDS_SHOWN);
     let bars = (first..first + ROUNDS_SHOWN).map(bar).collect();

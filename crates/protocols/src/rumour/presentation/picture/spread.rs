@@ -1,6 +1,7 @@
 //! Who told whom and in which round, above the curves of the epidemic.
 
 use super::past::{self, Heard};
+use super::rounds::Rounds;
 use super::{Moment, TRACED_MAX, with_figure};
 use crate::rumour::{Message, State};
 use crate::shared::presentation::picture_parts::labelled;
@@ -111,7 +112,7 @@ fn growth(moment: &Moment<'_>, heard: &[Heard]) -> Phrase {
     if knowing == 0 {
         return Phrase::new("unknown");
     }
-    let last = heard.iter().map(|it| it.round).max().unwrap_or(0);
+    let last = Rounds::of(moment).last_shown(heard.last().map(|it| it.time));
     // Sites that have it on their disks from the start have never heard it, and count too.
     let count =
         |round| Phrase::of((knowing - heard.iter().filter(|it| it.round > round).count()) as u64);

@@ -98,7 +98,9 @@ fn add_doubt(
     timeout: Option<Noted>,
 ) {
     let from = match timeout {
-        Some(timeout) => Some(timeout.time - moment.config.timeout),
+        Some(Noted { time, .. }) => {
+            moment.past.waited(ORDERS, &["reply"], time).map(|it| time - it)
+        }
         None => unanswered_since(moment, order, own),
     };
     let Some(from) = from else { return };
@@ -109,7 +111,7 @@ fn add_doubt(
     let Some(Noted { time, kind, .. }) = timeout else { return };
     let words = match kind {
         note::ASSUMES_PAID => Phrase::new("assumes"),
-        _ => Phrase::new("times-out").with("waited", moment.config.timeout),
+        _ => Phrase::new("times-out").with("waited", time.since(from)),
     };
     lanes.add_dot(ORDERS, time, words, Tint::Warning);
 }

@@ -32,12 +32,15 @@ pub(super) fn of(moment: &Moment<'_>, target: NodeId, notes: &[Noted]) -> Vec<Fa
     for note in notes {
         let factor = &mut factors[note.node.index()];
         *factor = note.number("times").unwrap_or(*factor);
-        let (waited, asked) = match note.kind {
-            note::ASKS_OTHERS => (config.ping_timeout, Some(note.time)),
-            note::SUSPECTS if config.sabotage.no_indirect => (config.period, None),
+        let asked = match note.kind {
+            note::ASKS_OTHERS => Some(note.time),
+            note::SUSPECTS if config.sabotage.no_indirect => None,
             _ => continue,
         };
-        let sent = note.time - Span(waited.0 * *factor);
+        // Both timers are set when the ping is sent.
+        let waited = moment.past.waited(note.node, &["ping", "period"], note.time);
+        let Some(waited) = waited else { continue };
+        let sent = note.time - waited;
         let period = Span(config.period.0 * *factor);
         failed.push(FailedProbe { prober: note.node, target: about(note), sent, period, asked });
     }
