@@ -39,7 +39,7 @@ scenario itself.
   --json              print the result as a JSON object
 
 Exit code: 0 nothing broke, 1 a property broke (or a history is not linearizable), 2 bad input, 3 a
-run was too long to be checked, or no client read or wrote data.
+run was too long to be checked, its script cannot be played, or no client read or wrote data.
 ";
 
 /// How many steps the check of a history takes at most: a few seconds.
@@ -58,6 +58,8 @@ struct SeedSearch {
     extremes: bool,
     linearizable: bool,
     until: Time,
+    /// Whether each run ends with its script instead, which takes longer under some seeds.
+    ends_with_script: bool,
     threads: usize,
 }
 
@@ -67,6 +69,8 @@ struct SearchResult {
     first: Option<Failure>,
     /// The first seed whose run could not be checked, and why.
     undecided: Option<(u64, String)>,
+    /// How many runs could not be checked.
+    undecided_count: u64,
     /// How many operations the clients called, in all histories.
     calls: usize,
 }
@@ -125,19 +129,18 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let chaos = chaos || extremes;
     let mut scenario = scenario_source::scenario(&name)?;
     changes.apply_to(&mut scenario)?;
-    scenario.remove_descriptions();
-    scenario_source::not_a_swarm(&scenario)?;
-    let default_end = scenario.default_end();
-    let until = until.unwrap_or(match (extremes, chaos) {
-        (true, _) => ExtremeRun::LONGEST,
-        (false, true) => default_end.max(CHAOS_END_MIN),
-        (false, false) => default_end,
-    });
-    let search =
-        SeedSearch { scenario, seeds: range, chaos, extremes, linearizable, until, threads: count };
-    // Finds errors in the scenario before the search begins. With random faults its own inputs
-    // are gone by now: they may name nodes that `--set` removes.
-    HeadlessRun::begin(&search.scenario_for(*search.seeds.start())?, true)?;
+    let search = SeedSearch {
+        extremes,
+        linearizable,
+        threads: count,
+        ..SeedSearch::new(
+            scenario,
+            range,
+            chaos,
+            until.or(extremes.then_some(ExtremeRun::LONGEST)),
+        )?
+    };
+    search.validate()?;
     let mut found = search.work();
     if shrink {
         found.first = found.first.map(|failure| search.shrink(failure));
@@ -161,6 +164,47 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 }
 
 impl SeedSearch {
+    /// A search for a violated property, on one core.
+    fn new(
+        mut scenario: Scenario,
+        seeds: RangeInclusive<u64>,
+        chaos: bool,
+        until: Option<Time>,
+    ) -> Result<Self, CliError> {
+        scenario_source::not_a_swarm(&scenario)?;
+        if chaos || scenario.script().is_none() {
+            scenario.remove_descriptions();
+        }
+        let ends_with_script = until.is_none() && scenario.script().is_some();
+        let end = scenario.default_end();
+        let until = until.unwrap_or(if chaos { end.max(CHAOS_END_MIN) } else { end });
+        let (extremes, linearizable, threads) = (false, false, 1);
+        Ok(Self {
+            scenario,
+            seeds,
+            chaos,
+            extremes,
+            linearizable,
+            until,
+            ends_with_script,
+            threads,
+        })
+    }
+
+    /// Finds errors in the scenario before the search begins. With random faults its own inputs
+    /// are gone by now: they may name nodes that `--set` removes.
+    fn validate(&self) -> Result<(), faultline_lab::Error> {
+        match self.scenario_for(*self.seeds.start()) {
+            // A script may fit other seeds than the first.
+            Err(_) if self.scenario.script().is_some() && self.scenario.check().is_ok() => Ok(()),
+            first => HeadlessRun::begin(&first?, true).map(drop),
+        }
+    }
+
+    fn end_of(&self, run: &Scenario) -> Time {
+        if self.ends_with_script { run.default_end() } else { self.until }
+    }
+
     /// The scenario to play under a seed.
     fn scenario_for(&self, seed: u64) -> Result<Scenario, faultline_lab::Error> {
         match self.chaos {
@@ -169,7 +213,11 @@ impl SeedSearch {
                 with_clients(&random_scenario(&self.scenario, seed, self.until)?, seed, self.until)
             }
             true => random_scenario(&self.scenario, seed, self.until),
-            false => Ok(Scenario { seed, library_id: String::new(), ..self.scenario.clone() }),
+            false => scenario_source::bare_run(&Scenario {
+                seed,
+                library_id: String::new(),
+                ..self.scenario.clone()
+            }),
         }
     }
 
@@ -188,10 +236,10 @@ impl SeedSearch {
         let mut recording = HeadlessRun::begin(&scenario, !self.linearizable)?;
         let broken = if self.linearizable {
             recording.record_clients();
-            recording.first_broken(self.until)?;
+            recording.first_broken(self.end_of(&scenario))?;
             recording.check_clients(CHECKER_STEPS_MAX)?
         } else {
-            recording.first_broken(self.until)?
+            recording.first_broken(self.end_of(&scenario))?
         };
         Ok((broken.map(|broken| Failure { seed, broken, scenario }), recording.calls()))
     }
@@ -200,7 +248,7 @@ impl SeedSearch {
     fn shrink(&self, Failure { seed, broken, mut scenario }: Failure) -> Failure {
         let _progress = Progress::new(move |_| format!("shrinking the run of seed {seed}"));
         if !self.extremes {
-            scenario.until_us = Some(self.until);
+            scenario.until_us = Some(self.end_of(&scenario));
         }
         let (scenario, broken) = ExtremeRun::found(scenario, &broken).shrink(broken);
         Failure { seed, broken, scenario }
@@ -227,7 +275,10 @@ impl SeedSearch {
                     found.first = failure;
                     found.calls += calls;
                 }
-                Err(error) => _ = found.undecided.get_or_insert_with(|| (seed, error.to_string())),
+                Err(error) => {
+                    found.undecided.get_or_insert_with(|| (seed, error.to_string()));
+                    found.undecided_count += 1;
+                }
             },
         );
         found
@@ -249,6 +300,7 @@ fn report_result(
             "chaos": search.chaos, "extremes": search.extremes,
             "linearizable": search.linearizable, "failure": failure,
             "undecided_seed": undecided, "asked": search.linearizable.then_some(found.calls),
+            "undecided_count": found.undecided_count,
         });
         return out.line(&report.to_string());
     }
@@ -261,9 +313,13 @@ fn report_result(
         out.line(&format!("#{}", link::encode(&scenario)))?;
         out.line(&scenario.to_json())
     } else if let Some((seed, why)) = &found.undecided {
+        let (count, all) = (found.undecided_count, last - first + 1);
+        print_to_stderr(&format!("{count} of {all} seeds could not be checked"));
         out.line(&format!("seed {seed} is not checked: {why}"))
     } else {
-        print_to_stderr(&format!("up to {} s each", search.until));
+        if !search.ends_with_script {
+            print_to_stderr(&format!("up to {} s each", search.until));
+        }
         let held = match search.linearizable {
             true if found.calls == 0 => "no client read or wrote data",
             true => "every history is linearizable",

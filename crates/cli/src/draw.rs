@@ -302,6 +302,9 @@ fn subject(options: &Options) -> Result<(Scenario, Option<Time>), CliError> {
     let at = is_plain_diagram(&scenario).then(|| scenario.default_end());
     changes.apply_to(&mut scenario)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
+    if seed.is_some() || !changes.is_empty() {
+        scenario = faultline_lab::script::replayed(&scenario)?;
+    }
     scenario.check()?;
     Ok((scenario, at))
 }

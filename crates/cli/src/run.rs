@@ -55,6 +55,7 @@ impl SwarmConversion {
     /// Removes the keys that refer to single events: a swarm has none.
     pub(crate) fn apply_to(&self, scenario: &mut Scenario) -> Result<(), CliError> {
         if let Some(time) = self.time {
+            scenario_source::not_a_script(scenario, "--time")?;
             scenario.time = Some(time);
             scenario.remove_descriptions();
             (scenario.end, scenario.moment, scenario.check) = (None, None, None);
@@ -141,24 +142,25 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         ));
     }
     let mut scenario = scenario_source::scenario(&name)?;
-    if seed.is_some() || swarm.time.is_some() {
-        scenario_source::not_a_script(&scenario)?;
+    if seed.is_some() {
+        scenario_source::not_a_script(&scenario, "--seed")?;
     }
     // A reader who has intervened has left the story, and the run ends where they stopped.
     let is_left = scenario.inputs.iter().any(|input| input.after.is_some());
-    let story_end = if is_left { Time::ZERO } else { scenario.story_end().unwrap_or_default() };
+    let mut story_end = if is_left { Time::ZERO } else { scenario.story_end().unwrap_or_default() };
     swarm.apply_to(&mut scenario)?;
     changes.apply_to(&mut scenario)?;
+    if scenario.script().is_some() && !changes.is_empty() {
+        (scenario, story_end) = (scenario_source::bare_run(&scenario)?, Time::ZERO);
+    }
     if let Some(seed) = seed.filter(|seed| *seed != scenario.seed) {
         scenario.seed = seed;
         scenario.remove_descriptions();
     }
     scenario.check()?;
     if explains {
-        Explainer::check(
-            &scenario,
-            format == LogFormat::Ndjson || history.as_deref() == Some("-"),
-        )?;
+        let prints_json = format == LogFormat::Ndjson || history.as_deref() == Some("-");
+        Explainer::check(&scenario, prints_json)?;
     }
     // A story that was shared from the page records only how far its author had read it.
     let until = until.or(scenario.until_us).unwrap_or(scenario.default_end().max(story_end));

@@ -49,10 +49,16 @@ impl ScenarioChanges {
         self.knobs.is_empty() && self.networks.is_empty()
     }
 
-    /// Changes the scenario.
+    /// Changes the scenario. A script stays, because it has to be [replayed](script::replayed).
     pub(crate) fn apply_to(&self, scenario: &mut Scenario) -> Result<(), CliError> {
-        if !self.is_empty() {
-            not_a_script(scenario)?;
+        if !self.networks.is_empty() {
+            not_a_script(scenario, "--network")?;
+        }
+        if scenario.script().is_some() {
+            let mut changed = scenario.clone();
+            self.knobs.iter().try_for_each(|knob| set(&mut changed, knob))?;
+            scenario.config = changed.config;
+            return Ok(());
         }
         self.knobs.iter().try_for_each(|knob| set(scenario, knob))?;
         scenario.drop_staging_of_missing_nodes();
@@ -87,13 +93,20 @@ pub(crate) fn shown_branch(found: Scenario) -> Result<Scenario, CliError> {
     Ok(found)
 }
 
-/// Refuses a script, whose inputs fit no other run than its own.
-pub(crate) fn not_a_script(scenario: &Scenario) -> Result<(), CliError> {
+/// The run that a scenario gives with its changed seed and knobs, without a story.
+pub(crate) fn bare_run(changed: &Scenario) -> Result<Scenario, Error> {
+    let mut scenario = script::replayed(changed)?;
+    scenario.remove_descriptions();
+    Ok(scenario)
+}
+
+/// Refuses an option that does not apply to a script.
+pub(crate) fn not_a_script(scenario: &Scenario, option: &str) -> Result<(), CliError> {
     match scenario.script() {
-        Some(_) => Err(CliError::bad_input(
-            "a script decides its own run, so --seed, --set, --network and --time do not apply; \
-             add a line such as “seed 7” or “set fanout = 2” to it",
-        )),
+        Some(_) => Err(CliError::bad_input(format!(
+            "a script decides its own run, so {option} does not apply; change the script instead, \
+             with a line such as “seed 7”"
+        ))),
         None => Ok(()),
     }
 }

@@ -11,7 +11,7 @@ use crate::run::{SwarmConversion, read_time};
 use crate::scenario_source::{self, ScenarioChanges};
 use faultline_lab::chaos::chaos;
 use faultline_lab::metrics::{measure, run_key};
-use faultline_lab::{Scenario, Time};
+use faultline_lab::{Error, Scenario, Time};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -48,7 +48,8 @@ from or until which it is measured never happened.
 The key of a row is a hash of scenario, knobs, seed, metrics and version: rows with the same key are
 the same, wherever and whenever they were made.
 
-Exit code: 0 all rows are written, 2 bad input, 3 a run reached its maximum length, as its row says.
+Exit code: 0 all rows are written, 2 bad input, 3 a run reached its maximum length or its script
+cannot be played, as its row says.
 ";
 
 /// How many runs one call may ask for.
@@ -63,7 +64,8 @@ struct Sweep {
     settings: Vec<Vec<(String, u64)>>,
     metrics: Vec<String>,
     chaos: bool,
-    until: Time,
+    /// Without it, each run lasts as long as its scenario.
+    until: Option<Time>,
     threads: usize,
 }
 
@@ -120,8 +122,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let shard = options.shard.unwrap_or((1, 1));
     if options.keys {
         for (setting, seed) in sweep.part(shard) {
-            let scenario = sweep.scenario_for(&sweep.settings[setting], seed)?;
-            out.line(&run_key(&scenario, sweep.until, &sweep.metrics))?;
+            let run = sweep.plan(&sweep.settings[setting], seed)?;
+            out.line(&run_key(&run.scenario, run.until, &sweep.metrics))?;
         }
         return Ok(ExitStatus::Success);
     }
@@ -159,10 +161,9 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
     let missing = "the metrics are missing; write --metrics a,b,c (faultline list prints them all)";
     let metrics = options.metrics.clone().ok_or_else(|| CliError::bad_input(missing))?;
     let mut scenario = scenario_source::scenario(name)?;
-    if !(options.knobs.is_empty() && options.network.is_empty()) {
-        scenario_source::not_a_script(&scenario)?;
+    if scenario.script().is_none() {
+        scenario.remove_descriptions();
     }
-    scenario.remove_descriptions();
     // The key of a row covers the focus, and released stories did not name their usual view.
     if !scenario.library_id.is_empty() {
         scenario.remove_usual_focus();
@@ -201,20 +202,30 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
             return Err(CliError::bad_input(format!("there are more than {RUNS_MAX} runs")));
         }
     }
-    let until = options.until.unwrap_or_else(|| scenario.default_end());
+    let until =
+        options.until.or_else(|| scenario.script().is_none().then(|| scenario.default_end()));
     let (chaos, threads) = (options.chaos, options.threads.unwrap_or_else(cores));
     let sweep = Sweep { scenario, seeds, settings, metrics, chaos, until, threads };
     // Finds errors in every combination before the first run.
     for setting in &sweep.settings {
-        sweep.scenario_for(setting, *sweep.seeds.start())?.check()?;
+        let PlannedRun { scenario, refusal, .. } = sweep.plan(setting, *sweep.seeds.start())?;
+        scenario.check().map_err(|error| refusal.unwrap_or(error))?;
     }
-    let shortest = sweep.scenario_for(&sweep.settings[0], *sweep.seeds.start())?;
+    let shortest = sweep.plan(&sweep.settings[0], *sweep.seeds.start())?.scenario;
     measure(&shortest, Time::ZERO, &sweep.metrics)?;
     Ok(sweep)
 }
 
 /// A run: the number of its combination of knobs, and its seed.
 type RunId = (usize, u64);
+
+/// A run that is ready to be measured.
+struct PlannedRun {
+    scenario: Scenario,
+    until: Time,
+    /// Why its script cannot be played. The scenario then only serves for the key.
+    refusal: Option<Error>,
+}
 
 impl Sweep {
     /// How many runs there are in all shards.
@@ -230,14 +241,21 @@ impl Sweep {
         all.skip(part - 1).step_by(of)
     }
 
-    fn scenario_for(&self, setting: &[(String, u64)], seed: u64) -> Result<Scenario, CliError> {
+    fn plan(&self, setting: &[(String, u64)], seed: u64) -> Result<PlannedRun, CliError> {
         let mut scenario = Scenario { seed, library_id: String::new(), ..self.scenario.clone() };
         scenario.config.extend(setting.iter().cloned());
         scenario.drop_staging_of_missing_nodes();
-        Ok(match self.chaos {
-            true => chaos(&scenario, seed, self.until)?,
-            false => scenario,
-        })
+        let end_of = |scenario: &Scenario| self.until.unwrap_or_else(|| scenario.default_end());
+        let mut refusal = None;
+        if self.chaos {
+            scenario = chaos(&scenario, seed, end_of(&scenario))?;
+        } else if scenario.script().is_some() {
+            match scenario_source::bare_run(&scenario) {
+                Ok(replayed) => scenario = replayed,
+                Err(error) => refusal = Some(error),
+            }
+        }
+        Ok(PlannedRun { until: end_of(&scenario), scenario, refusal })
     }
 
     /// Plays these runs on all cores, and writes their rows in order.
@@ -275,7 +293,10 @@ impl Sweep {
             (Some(error), _) => Err(error),
             (None, 0) => Ok(ExitStatus::Success),
             (None, count) => {
-                print_to_stderr(&format!("{count} runs reached their maximum length"));
+                print_to_stderr(&match self.scenario.script() {
+                    Some(_) => format!("{count} of the runs could not be played; the rows say why"),
+                    None => format!("{count} runs reached their maximum length"),
+                });
                 Ok(ExitStatus::Undecided)
             }
         }
@@ -284,15 +305,15 @@ impl Sweep {
     /// Measures a run, unless the file has its row already.
     fn row(&self, setting: usize, seed: u64, existing: &ExistingRowKeys) -> Result<Row, CliError> {
         let setting = &self.settings[setting];
-        let scenario = self.scenario_for(setting, seed)?;
-        let run_key = run_key(&scenario, self.until, &self.metrics);
-        if let Some(too_long) = existing.get(&run_key) {
-            return Ok(Row::Existing { too_long: *too_long });
+        let PlannedRun { scenario, until, refusal } = self.plan(setting, seed)?;
+        let run_key = run_key(&scenario, until, &self.metrics);
+        if let Some(is_undecided) = existing.get(&run_key) {
+            return Ok(Row::Existing { is_undecided: *is_undecided });
         }
         let set: BTreeMap<&str, u64> = setting.iter().map(|(id, value)| (&**id, *value)).collect();
         let protocol = &self.scenario.protocol;
         let mut row = json!({ "key": run_key, "protocol": protocol, "seed": seed, "set": set });
-        Ok(match measure(&scenario, self.until, &self.metrics) {
+        Ok(match refusal.map_or_else(|| measure(&scenario, until, &self.metrics), Err) {
             Ok(metrics) => {
                 let metrics = metrics.iter().map(|(id, value)| (id, value.map(number)));
                 row["metrics"] = json!(metrics.collect::<BTreeMap<_, _>>());
@@ -300,7 +321,7 @@ impl Sweep {
             }
             Err(error) => {
                 row["undecided"] = error.to_string().into();
-                Row::TooLong(row)
+                Row::Undecided(row)
             }
         })
     }
@@ -320,10 +341,10 @@ fn number(value: f64) -> Value {
 enum Row {
     /// The file has it already.
     Existing {
-        too_long: bool,
+        is_undecided: bool,
     },
     Measured(Value),
-    TooLong(Value),
+    Undecided(Value),
 }
 
 /// Puts the rows of all cores in order.
@@ -348,13 +369,13 @@ impl RowQueue<'_, '_> {
             }
         };
         self.undecided +=
-            u64::from(matches!(row, Row::TooLong(_) | Row::Existing { too_long: true }));
+            u64::from(matches!(row, Row::Undecided(_) | Row::Existing { is_undecided: true }));
         self.waiting.insert(number, row);
         while let Some(row) = self.waiting.remove(&self.next) {
             self.next += 1;
             let written = match row {
                 Row::Existing { .. } => Ok(()),
-                Row::Measured(row) | Row::TooLong(row) => self.rows.write(&row),
+                Row::Measured(row) | Row::Undecided(row) => self.rows.write(&row),
             };
             if let Err(error) = written {
                 self.error.get_or_insert(error);

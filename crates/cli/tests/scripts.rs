@@ -24,10 +24,22 @@ fn the_exit_code_says_whether_the_script_holds() {
 }
 
 #[test]
-fn a_script_is_not_run_under_other_settings_than_its_own() {
+fn run_takes_the_seed_of_a_script_from_its_text() {
     let said = faultline(&["run", "#script=raft+3;n1+times+out", "--seed", "7"]);
     assert!(said.code == 2 && said.stderr.contains("seed 7"), "{}", said.stderr);
     assert!(said.stdout.is_empty());
+}
+
+#[test]
+fn sweep_and_check_play_the_text_for_each_seed() {
+    let gossip = "#script=gossip+30;spread+a+rumour+at+n1;8+rounds";
+    let said = faultline(&["sweep", gossip, "--seeds", "4", "--metrics", "residue"]);
+    assert!(said.code == 0 && said.stdout.contains("\"residue\":0}"), "{}", said.stdout);
+    let lucky = "#script=gossip+3;spread+a+rumour+at+n1;1+round;n2+tells+n3";
+    for command in [&["check"][..], &["sweep", "--metrics", "residue"]] {
+        let said = faultline(&[command, &[lucky, "--seeds", "1..10"]].concat());
+        assert!(said.code == 3 && said.stdout.contains("be played: line 4"), "{}", said.stdout);
+    }
 }
 
 #[test]

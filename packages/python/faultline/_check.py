@@ -49,7 +49,7 @@ class CheckResult:
     failure: Failure | None
     """That of the lowest seed."""
     undecided_seed: int | None
-    """The first seed, before any failure, whose run was too long to be checked."""
+    """The first seed, before any failure, whose run was too long or could not be played."""
 
 
 def check(

@@ -272,7 +272,7 @@ impl ManyRunsPanel {
                         </button>
                     </figcaption>
                     <>{ for axis.map(|axis| histogram(ctx, place, sorted, axis, unit)) }</>
-                    { summary(ctx, place, runs.played(), sorted, unit) }
+                    { summary(ctx, place, runs, sorted, unit) }
                 </figure>
             }
         };
@@ -346,16 +346,20 @@ fn histogram(
 fn summary(
     ctx: &Context<ManyRunsPanel>,
     place: usize,
-    played: usize,
+    runs: &ManyRuns,
     sorted: &SortedRuns,
     unit: &str,
 ) -> Html {
+    let played = runs.played() - runs.unplayable();
     let mut lines = vec![words::say("page-many-runs-count", &[("count", (played as u64).into())])];
     if sorted.len() < played {
         let never = (played - sorted.len()) as u64;
         lines.push(words::say("page-many-runs-never", &[("count", never.into())]));
     }
+    let skipped = [("count", (runs.unplayable() as u64).into())];
+    let skipped = (runs.unplayable() > 0).then(|| words::say("page-many-runs-skipped", &skipped));
     let Some((largest, seed)) = sorted.last().copied() else {
+        lines.extend(skipped);
         return html! { <p role="status">{ lines.join(" ") }</p> };
     };
     let at = |share: usize| rounded(sorted[(sorted.len() * share / 100).min(sorted.len() - 1)].0);
@@ -366,6 +370,7 @@ fn summary(
         ("most", words::with_unit(at(95), unit).into()),
     ];
     lines.push(words::say(word, &arguments));
+    lines.extend(skipped);
     let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Open(place, seed));
     let worst = [("value", words::with_unit(rounded(largest), unit).into())];
     html! {

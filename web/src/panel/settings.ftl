@@ -36,6 +36,7 @@ page-many-runs-count = { $count ->
    *[other] { $count } runs.
 }
 page-many-runs-never = In { $count } of them it never happened.
+page-many-runs-skipped = Runs left out because the script cannot be played with their seeds: { $count }.
 page-many-runs-middle = Half of them are at most { $median }, and 95 % at most { $most }.
 page-many-runs-equal = In all of them it is { $median }.
 page-many-runs-open = Open the run with { $value }

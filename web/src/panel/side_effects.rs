@@ -19,7 +19,9 @@ pub(crate) fn describe(session: &Session, changed: &Scenario, in_sight: &[Settin
     let [knobs, _] = session.knob_settings();
     let moved = knobs.into_iter().filter(|row| !in_sight.contains(&row.setting));
     let lost = session.intervention_count().saturating_sub(changed.inputs.len());
-    let lost = (lost > 0).then(|| words::say("page-settings-removed", &[("count", lost.into())]));
+    // A script is played again, and may then need fewer inputs.
+    let lost = (lost > 0 && changed.script().is_none())
+        .then(|| words::say("page-settings-removed", &[("count", lost.into())]));
     moved.filter_map(sentence).chain(lost).collect()
 }
 

@@ -148,7 +148,7 @@ impl Session {
         let Scenario { config, network, workload, seed, .. } = other.clone();
         let mut changed = Scenario { config, network, workload, seed, ..own };
         // There may be fewer nodes.
-        if changed.adapt_to_settings().is_ok() { changed } else { other }
+        changed.adapt_to_settings().and_then(|()| self.following_script(changed)).unwrap_or(other)
     }
 
     /// The settings in which this run differs from another, as they are read; none if it does not.

@@ -5,6 +5,7 @@ use crate::analysis::metrics::{MeasuredRun, metrics};
 use crate::catalogue::words::{decimal, word};
 use crate::run::causes::is_fault;
 use crate::session::Session;
+use crate::sources::script;
 use crate::{Error, Scenario};
 use faultline_kernel::{NodeId, Span, Time};
 
@@ -30,6 +31,8 @@ pub struct ManyRuns {
     /// The numbers of each run that has been played, in the order of the seeds; none if what is
     /// counted from never happened.
     values: Vec<Vec<Option<f64>>>,
+    /// How many of them have no numbers because a line of the script cannot happen.
+    unplayable: usize,
 }
 
 impl ManyRuns {
@@ -42,10 +45,15 @@ impl ManyRuns {
             return Err(Error::new(format!("1 – {}", LENGTH_MAX.0 / 1_000_000)));
         }
         let mut scenario = session.scenario_of_branch();
-        scenario.remove_descriptions();
+        scenario.remove_story();
         scenario.library_id.clear();
         let play = &session.branch_run().play;
-        let at_leader = faults_at_leader(session.about(), play, &scenario, usize::MAX);
+        let mut at_leader = faults_at_leader(session.about(), play, &scenario, usize::MAX);
+        if scenario.script().is_some() {
+            // A script names its own victims, so only the reader's later faults follow the leader.
+            let last_planned = play.inputs().iter().rposition(|input| input.after.is_none());
+            at_leader.retain(|(index, _)| Some(*index) > last_planned);
+        }
         let mut settings = session.settings_as_text();
         settings.push((word(&["setting", "length"]), format!("{} s", length.0 / 1_000_000)));
         let mut metrics: Vec<String> =
@@ -59,6 +67,7 @@ impl ManyRuns {
             run: None,
             settings,
             values: Vec::new(),
+            unplayable: 0,
         })
     }
 
@@ -70,7 +79,14 @@ impl ManyRuns {
         let run = match &mut self.run {
             Some(run) => run,
             None => {
-                let scenario = self.scenario(self.values.len() as u64 + 1)?;
+                let scenario = match self.scenario(self.values.len() as u64 + 1) {
+                    Err(_) if self.scenario.script().is_some() => {
+                        self.values.push(vec![None; self.metrics.len()]);
+                        self.unplayable += 1;
+                        return Ok(());
+                    }
+                    scenario => scenario?,
+                };
                 self.run.insert(MeasuredRun::begin(&scenario, self.until, &self.metrics)?)
             }
         };
@@ -87,8 +103,13 @@ impl ManyRuns {
     /// # Errors
     /// What is wrong with the scenario.
     pub fn scenario(&self, seed: u64) -> Result<Scenario, Error> {
-        let mut scenario = Scenario { seed, ..self.scenario.clone() };
-        move_to_leader(&mut scenario, &self.at_leader)?;
+        let mut scenario = script::replayed(&Scenario { seed, ..self.scenario.clone() })?;
+        scenario.remove_story();
+        // Under this seed, a script may need more or fewer inputs before those of the reader.
+        let (old, new) = (self.scenario.inputs.len(), scenario.inputs.len());
+        let moved =
+            |&(index, node): &(usize, NodeId)| Some(((index + new).checked_sub(old)?, node));
+        move_to_leader(&mut scenario, &Vec::from_iter(self.at_leader.iter().filter_map(moved)))?;
         let fault = scenario.inputs.iter().find(|scheduled| is_fault(&scheduled.input));
         let opens = fault.map_or(self.until, |fault| fault.at.min(self.until));
         Ok(Scenario { open_us: Some(opens), ..scenario })
@@ -98,6 +119,13 @@ impl ManyRuns {
     #[must_use]
     pub fn played(&self) -> usize {
         self.values.len()
+    }
+
+    /// In how many of them a line of the script cannot happen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unplayable(&self) -> usize {
+        self.unplayable
     }
 
     /// The numbers of a metric in order, with their seeds.

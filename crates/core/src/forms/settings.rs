@@ -18,6 +18,7 @@ pub(super) use planned_inputs::planned_inputs;
 
 use crate::catalogue::words::word;
 use crate::session::Session;
+use crate::sources::script;
 use crate::{Error, Scenario};
 use faultline_kernel::Time;
 use faultline_sim::Workload;
@@ -181,7 +182,22 @@ impl Session {
     pub fn with_setting(&self, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
         let mut scenario = self.scenario_of_branch();
         scenario.set(self.protocol_entry(), row, value)?;
-        Ok(scenario)
+        match row.setting {
+            Setting::Knob(_) | Setting::Seed => self.following_script(scenario),
+            _ => Ok(scenario),
+        }
+    }
+
+    /// Plays this session's script, if it has one, with the seed and the knobs of a changed run.
+    /// A script decides its nodes, so a run with more or fewer of them keeps only its inputs.
+    pub(crate) fn following_script(&self, mut changed: Scenario) -> Result<Scenario, Error> {
+        let (own, protocol) = (self.opened_scenario(), self.protocol_entry());
+        if own.script().is_some() && protocol.members(own)? == protocol.members(&changed)? {
+            changed.staging.script.clone_from(&own.staging.script);
+            changed = script::replayed(&changed)?;
+            changed.remove_story();
+        }
+        Ok(changed)
     }
 
     /// The scenario of the branch that is shown, without the others. The interventions of the user

@@ -271,10 +271,15 @@ impl Scenario {
     /// Removes the story and the expectations, after a change to what the run depends on: they
     /// are about the run as it was.
     pub fn remove_descriptions(&mut self) {
+        self.remove_story();
+        self.staging.script.clear();
+    }
+
+    /// Removes the steps and the expectations, but keeps the script.
+    pub(crate) fn remove_story(&mut self) {
         self.steps.clear();
         self.stage_steps(Vec::new());
         self.expect.clear();
-        self.staging.script.clear();
     }
 
     /// The text of the script that it was made from.

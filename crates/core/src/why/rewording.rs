@@ -22,6 +22,6 @@ impl Session {
             scenario.config.insert(knob.to_owned(), value);
         }
         scenario.adapt_to_settings()?;
-        Ok(scenario)
+        self.following_script(scenario)
     }
 }

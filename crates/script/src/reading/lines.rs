@@ -33,12 +33,16 @@ pub(crate) fn split(text: &str) -> Result<Vec<SourceLine>, Remark> {
     }
 }
 
-/// The same without a limit.
-pub(crate) fn all(text: &str) -> impl Iterator<Item = SourceLine> {
+/// Every line as it is written.
+pub(super) fn verbatim(text: &str) -> impl Iterator<Item = &str> {
     // Word processors end a line with a vertical tab or a separator of Unicode.
     let ends = ['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
-    let lines = text.split('\n').flat_map(move |line| line.trim_end_matches('\r').split(ends));
-    (1..).zip(lines).filter_map(|(number, line)| {
+    text.split('\n').flat_map(move |line| line.trim_end_matches('\r').split(ends))
+}
+
+/// The lines that say something, without a limit.
+pub(crate) fn all(text: &str) -> impl Iterator<Item = SourceLine> {
+    (1..).zip(verbatim(text)).filter_map(|(number, line)| {
         let visible: String = line.chars().filter(|letter| !is_invisible(*letter)).collect();
         let spaces = visible.chars().take_while(|letter| letter.is_whitespace());
         let indent = spaces.map(|space| if space == '\t' { TAB_WIDTH } else { 1 }).sum();

@@ -3,6 +3,7 @@
 mod actions;
 mod actor_lines;
 pub(crate) mod cast;
+mod casting;
 mod clocks;
 pub(crate) mod conditions;
 pub(crate) mod data_tests;
@@ -14,9 +15,10 @@ pub(crate) mod messages;
 pub(crate) mod node_tests;
 pub(crate) mod outline;
 pub(crate) mod patterns;
+mod phrases;
 pub(crate) mod pointing;
 pub(crate) mod prose;
-mod ranges;
+pub(crate) mod ranges;
 pub(crate) mod recognition;
 pub(crate) mod role_line;
 mod role_words;
@@ -26,6 +28,7 @@ pub(crate) mod statement;
 pub(crate) mod story_lines;
 pub(crate) mod task_lines;
 pub(crate) mod values;
+pub(crate) mod variation;
 pub(crate) mod words;
 
 use crate::base::lab::Lab;
@@ -64,10 +67,7 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
         return Err(Remark::error(1, first_line::ADVICE));
     };
     let first = lines.remove(first);
-    let (mut cast, mut warnings) = first_line::read(lab, &first, &lines).or_else(|error| {
-        let with_roles = role_line::read(lab, &first, &lines);
-        with_roles.unwrap_or(Err(error)).map(|cast| (cast, Vec::new()))
-    })?;
+    let (mut cast, mut warnings) = casting::read(lab, &first, &lines)?;
     let mut read = Vec::new();
     for line in &lines {
         let statement = read_statement(&cast, line);

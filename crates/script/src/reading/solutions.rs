@@ -2,6 +2,7 @@
 
 use super::cast::Cast;
 use super::lines::{self, SourceLine};
+use super::variation::Variation;
 use super::{ReadLine, first_line, prose, read_statement, story_lines};
 use crate::base::lab::Lab;
 
@@ -66,17 +67,5 @@ fn setting_of(cast: &mut Cast<'_>, line: &SourceLine) -> Result<Option<(String, 
 
 /// A script with another value of a knob; `None` if its first line is wrong.
 pub fn with_setting(lab: &dyn Lab, text: &str, knob: &str, value: u64) -> Option<String> {
-    let mut script = super::read(lab, text).ok()?;
-    let mut changed = String::new();
-    for line in lines::all(text) {
-        let is_replaced = script.lines.iter().any(|own| own.number == line.number)
-            && setting_of(&mut script.cast, &line).ok().flatten().is_some_and(|it| it.0 == knob);
-        if !is_replaced {
-            changed += &[&" ".repeat(line.indent), &line.text, "\n"].concat();
-        }
-        if line.number == script.first_line {
-            changed += &format!("set {knob} = {value}\n");
-        }
-    }
-    Some(changed)
+    Some(Variation::of(lab, text, None, &[(knob, value)])?.text)
 }

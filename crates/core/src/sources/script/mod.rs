@@ -9,6 +9,7 @@
 //! ```
 
 mod lab;
+mod replay;
 pub(crate) mod stored;
 
 #[doc(hidden)]
@@ -16,6 +17,8 @@ pub use faultline_script::Glossary;
 pub use faultline_script::{BYTES_MAX, Line, Remark, RemarkKind};
 #[doc(hidden)]
 pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_line, title};
+#[doc(hidden)]
+pub use replay::replayed;
 #[doc(hidden)]
 pub use stored::enable_player;
 
@@ -63,8 +66,11 @@ impl Played {
         }
         let of_kind = |kind| self.remarks.iter().filter(move |remark| remark.kind == kind);
         let errors = of_kind(RemarkKind::Error).take(NAMED_ERRORS_MAX).map(Remark::to_string);
-        // An earlier line that does not hold is often the cause.
-        let cause = of_kind(RemarkKind::Fails).next().map(|it| format!("before that, {it}"));
+        // An earlier line that does not hold, or a doubtful first line, is often the cause.
+        let first_line = self.lines.first().map(|line| line.number);
+        let about_nodes = of_kind(RemarkKind::Warning).find(|it| Some(it.line) == first_line);
+        let cause = of_kind(RemarkKind::Fails).next().or(about_nodes);
+        let cause = cause.map(|it| format!("before that, {it}"));
         Err(Error::new(Vec::from_iter(errors.chain(cause)).join("\n")))
     }
 }

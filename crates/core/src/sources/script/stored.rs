@@ -11,7 +11,7 @@ use crate::catalogue::protocol_catalogue::protocol;
 use crate::sources::link;
 use crate::sources::scenario_file::diagrams;
 use crate::{Error, Scenario, Time};
-use faultline_script::Plan;
+use faultline_script::{GESTURE, Plan, Watch};
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value};
 use std::sync::OnceLock;
@@ -34,10 +34,18 @@ pub(crate) struct Player {
     pub(crate) short_json: fn(&Scenario) -> Option<String>,
     /// What a script asks of its reader.
     pub(crate) plan: fn(&str) -> Plan,
-    /// When the run of a scenario reaches the goal in its script, between two times.
-    pub(crate) goal_time: fn(&Scenario, [Time; 2]) -> Option<Time>,
+    /// When the run of a scenario reaches the goal of a step, between two times.
+    pub(crate) goal_time: fn(&Scenario, usize, [Time; 2]) -> Option<Verdict>,
     /// The scenario of a script with another value of a knob.
     pub(crate) with_setting: fn(&str, &str, u64) -> Result<Scenario, Error>,
+    /// The run of a script with the seed and the knobs of a scenario.
+    pub(crate) replay: fn(&str, &Scenario) -> Result<Scenario, Error>,
+}
+
+/// What a script says about an attempt at one of its tasks.
+#[derive(Clone, Copy)]
+pub(crate) struct Verdict {
+    pub(crate) reached_at: Option<Time>,
 }
 
 static PLAYER: Player = Player {
@@ -48,6 +56,7 @@ static PLAYER: Player = Player {
     plan: super::plan,
     goal_time,
     with_setting,
+    replay: super::replay::replay,
 };
 static LOADED: OnceLock<&Player> = OnceLock::new();
 
@@ -60,9 +69,26 @@ fn play(text: &str) -> Result<Scenario, Error> {
     super::play(text).into_scenario()
 }
 
-fn goal_time(scenario: &Scenario, window: [Time; 2]) -> Option<Time> {
+/// `None` if the goal is no longer the script's own, or the run is too long for a script.
+fn goal_time(scenario: &Scenario, step: usize, [last, deadline]: [Time; 2]) -> Option<Verdict> {
+    let (text, is_open) = (scenario.script()?, scenario.has_open_task(step));
+    let keys = |story: &Scenario| {
+        let goals =
+            Vec::from_iter(story.steps.iter().map(|it| Some(it.exercise.as_ref()?.goal.clone())));
+        let rules = story.staging_of(step).map(|it| it.task.clone()).unwrap_or_default();
+        (goals, rules.nodes_max, rules.down, rules.up)
+    };
+    if !is_open && keys(&play(text).ok()?) != keys(scenario) {
+        return None;
+    }
+    let watch = Watch {
+        later_tasks: scenario.steps[step + 1..].iter().filter(|it| it.exercise.is_some()).count(),
+        set_at: scenario.steps[step].at_us,
+        from: if is_open { last + GESTURE } else { last },
+    };
     let run = protocol(&scenario.protocol).ok()?.start(scenario, true).ok()?.run;
-    faultline_script::goal_time(&TheLab, scenario.script()?, run, window)
+    let reached_at = faultline_script::goal_time(&TheLab, text, run, watch, deadline).ok()?;
+    Some(Verdict { reached_at })
 }
 
 fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
@@ -70,6 +96,22 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
 }
 
 impl Scenario {
+    /// The same story with its goals judged by their keys alone, as they were until 0.6.0. `None`
+    /// if it has no script, or the goal of this step has no keys.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn judged_by_keys(&self, step: usize) -> Option<Self> {
+        if self.script().is_none() || self.has_open_task(step) {
+            return None;
+        }
+        let mut story = self.clone();
+        if self.has_open_task(self.steps.len().checked_sub(1)?) {
+            story.steps.last_mut()?.exercise = None;
+        }
+        story.staging.script.clear();
+        Some(story)
+    }
+
     /// Whether a step has a task that a receipt can prove solved. One with a slider is solved in
     /// another run, so it does not count in a course.
     #[doc(hidden)]

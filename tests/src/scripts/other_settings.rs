@@ -1,0 +1,73 @@
+//! Under another seed or knob, a script gives the run that it gives with that line in its text.
+
+use super::given_names::session_at;
+use super::holds;
+use faultline_lab::many_runs::ManyRuns;
+use faultline_lab::metrics::measure;
+use faultline_lab::settings::Setting;
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, script};
+
+fn gossip(settings: &str) -> Scenario {
+    holds(&format!("gossip 30\n{settings}\nspread a rumour at n1\n8 rounds\n> The end."))
+}
+
+fn residue(scenario: &Scenario, until: Time) -> f64 {
+    measure(scenario, until, &["residue".to_owned()]).expect("it is valid")["residue"]
+        .expect("it is measured")
+}
+
+fn changed(session: &Session, setting: Setting, value: u64) -> Scenario {
+    let mut rows = session.knob_settings().concat().into_iter().chain(session.other_settings());
+    let row = rows.find(|row| row.setting == setting).expect("there is such a setting");
+    session.with_setting(&row, value).expect("it can be played")
+}
+
+#[test]
+fn each_seed_plays_the_text_again() {
+    for (seed, uninformed) in [(2, 5.0), (3, 2.0), (4, 0.0)] {
+        let run = script::replayed(&Scenario { seed, ..gossip("seed 9") }).expect("it plays");
+        assert_eq!((residue(&run, run.default_end()) * 30.0).round(), uninformed);
+        assert_eq!(run, gossip(&format!("seed {seed}")));
+    }
+}
+
+#[test]
+fn settings_replay_the_script_and_keep_what_the_reader_did() {
+    let start = gossip("set k = 1");
+    let mut session = session_at(start.clone(), start.default_end() + Span::millis(5));
+    let crash = Input::Crash { node: NodeId(4) };
+    session.apply(Command::Intervene(crash.clone())).expect("it is up");
+    let reseeded = changed(&session, Setting::Seed, 3);
+    let mut run = changed(&session_at(reseeded, Time::ZERO), Setting::Knob("k"), 3);
+    assert_eq!(run.inputs.pop().map(|last| last.input), Some(crash));
+    assert_eq!(run.inputs, gossip("seed 3\nset k = 3").inputs);
+    assert_eq!(run.steps, [], "the captions were about another run");
+}
+
+#[test]
+fn many_runs_replay_the_script_and_count_the_seeds_that_it_does_not_fit() {
+    let text = |seed| format!("gossip 3\nseed {seed}\nspread a rumour at n1\n1 round\nn2 tells n3");
+    let own = |seed| script::play(&text(seed)).into_scenario().ok();
+    let playable: Vec<Scenario> = (1..=10).filter_map(own).collect();
+    assert!((2..10).contains(&playable.len()), "{}", playable.len());
+    let session = session_at(playable[0].clone(), Time::ZERO);
+    let mut runs = ManyRuns::begin(&session, Span::millis(1_000)).expect("it is short");
+    while runs.played() < 10 {
+        runs.step().expect("it goes on");
+    }
+    assert_eq!(runs.unplayable(), 10 - playable.len());
+    assert_eq!(runs.sorted("residue").len(), playable.len());
+    for scenario in &playable[1..] {
+        assert_eq!(runs.scenario(scenario.seed).expect("it plays").inputs, scenario.inputs);
+    }
+}
+
+#[test]
+fn a_line_that_cannot_happen_has_the_number_that_its_author_sees() {
+    let mut scenario = holds("# Comment\nraft A B C\nA times out");
+    scenario.seed = 5;
+    scenario.config.insert("election_max_ms".to_owned(), 400);
+    scenario.config.insert("servers".to_owned(), 4);
+    let error = script::replayed(&scenario).expect_err("the first line has three").to_string();
+    assert!(error.contains("line 2: the first line already decides servers"), "{error}");
+}
