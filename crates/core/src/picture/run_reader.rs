@@ -13,13 +13,14 @@ use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use crate::run::scene_clients::{RequestState, SceneClient, clients_at, clients_in, open_requests};
 use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
-use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Time, Value};
+use faultline_kernel::{Importance, MessageKind, NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_picture::internal::{
     Answer, Argument, Carried, Drawn, Ending, History, Labels, Request, Sending, ShownRun, Source,
     Statement, Violation, complete, lay_out,
 };
 use faultline_picture::{Picture, Point};
-use faultline_sim::{ClientId, EventKind, Input, Log, Party, Record};
+use faultline_sim::internal::Reception;
+use faultline_sim::{ClientId, EventKind, Input, Log, LossReason, Party, Record};
 use std::any::Any;
 use std::cell::{Cell, OnceCell};
 
@@ -37,6 +38,8 @@ pub(crate) struct RunReader<'a> {
     kit: Option<&'static PictureKit>,
     guest_figure: Option<Box<dyn Drawn>>,
     stale_reads: OnceCell<Vec<PastRequest>>,
+    /// The answers that the protocol itself calls wrong.
+    wrong_answers: OnceCell<Vec<(Time, NodeId)>>,
     /// Whether the step hides terms and ballots.
     is_unnumbered: Cell<bool>,
 }
@@ -48,8 +51,8 @@ impl<'a> RunReader<'a> {
         let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
         let guest = play.protocol.hooks();
         let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
-        let (stale_reads, is_unnumbered) = Default::default();
-        Self { play, scene, scenario, kit, guest_figure, stale_reads, is_unnumbered }
+        let (stale_reads, wrong_answers, is_unnumbered) = Default::default();
+        Self { play, scene, scenario, kit, guest_figure, stale_reads, wrong_answers, is_unnumbered }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -69,25 +72,30 @@ impl<'a> RunReader<'a> {
             explanation: direction.explanation(),
             sites: &self.play.sites,
             latency: mean_latency(self.play.network()),
-            direction: direction.for_layout(view, self.scene.nodes.len()),
+            direction: direction.for_layout(view, self.scene.nodes.len(), self.log()),
             source: self,
             labels: Labels::default(),
         };
         if let Some(graph) = &mut run.illustration.graph {
             graph.earlier_columns = direction.earlier_chart();
         }
+        self.wrong_answers.get_or_init(|| std::mem::take(&mut run.illustration.wrong_answers));
         hiding::of_illustration(&mut run.illustration, direction.hidden());
         self.is_unnumbered.set(run.direction.hidden.has("terms"));
         // Between two steps only lanes look at the targets, to give their bars the space.
         let is_asked = run.lanes().is_some() || run.direction.step().is_some();
         run.labels = Labels::new(is_asked && run.direction.needs_labels());
-        let mut broken = violations.iter().filter_map(|event| self.log().get(*event));
-        let last = broken.rfind(|record| run.is_promised(record.time, record.node_id()));
+        let mut broken =
+            violations.iter().filter_map(|event| Some((*event, self.log().get(*event)?)));
+        let last = broken.rfind(|(_, record)| run.is_promised(record.time, record.node_id()));
         run.violation =
-            last.filter(|_| !run.direction.hidden.has("rules")).map(|record| Violation {
+            last.filter(|_| !run.direction.hidden.has("rules")).map(|(event, record)| Violation {
                 property: self.about().properties[usize::from(record.subkind())].id,
                 time: record.time,
                 node: record.node_id(),
+                is_about_earlier_request: self
+                    .play
+                    .is_about_earlier_request(event, self.scene.moment.events),
             });
         run
     }
@@ -260,10 +268,34 @@ impl Source for RunReader<'_> {
         self.sending(Some(record).filter(is_arrival).or_else(cause)?.cause)
     }
 
+    fn cause_of_last_change(&self, first: u32) -> Option<Sending> {
+        let is_change = |record: &Record| match record.kind() {
+            EventKind::Note => {
+                self.about().notes[usize::from(record.subkind())].importance > Importance::Detail
+            }
+            kind => kind == EventKind::Answer,
+        };
+        let end = self.scene.moment.events;
+        let events = (first.max(end.saturating_sub(LOOKBACK))..end).rev();
+        let mut changes = events.filter(|event| self.log().get(*event).is_some_and(is_change));
+        changes.find_map(|event| self.arrival_behind(event))
+    }
+
+    fn waiting(&self) -> Vec<Sending> {
+        let (log, end) = (self.log(), self.scene.moment.events);
+        let waits = |event: &u32| log.reception(*event, end) == Reception::Waiting;
+        let deliveries = log.early_deliveries(end).filter(waits);
+        deliveries.filter_map(|event| self.sending(log.get(event)?.cause)).collect()
+    }
+
     fn ending_of(&self, event: u32) -> Option<Ending> {
         let mut effects = self.events_from(event).filter(|(_, record)| record.cause == event);
-        effects.find_map(|(_, record)| match record.kind() {
-            EventKind::Deliver => Some(Ending::Arrived),
+        effects.find_map(|(event, record)| match record.kind() {
+            EventKind::Deliver => match self.log().reception(event, self.scene.moment.events) {
+                Reception::Received(_) => Some(Ending::Arrived),
+                Reception::Waiting => Some(Ending::Waiting),
+                Reception::Discarded(_) => Some(Ending::Lost(LossReason::Down)),
+            },
             EventKind::Lost => Some(Ending::Lost(record.loss_reason())),
             _ => None,
         })
@@ -314,6 +346,10 @@ impl Source for RunReader<'_> {
         let mut rest = (event..self.log().step_end(event)).filter_map(|it| self.log().get(it));
         let value = self.log().returned(event);
         let is_wrong = rest.any(|record| record.kind() == EventKind::Broken)
+            || self
+                .wrong_answers
+                .get()
+                .is_some_and(|all| all.contains(&(record.time, NodeId(record.node))))
             || self.is_stale_read(record, value);
         Some(Answer { kind, node: NodeId(record.node), value, is_wrong })
     }

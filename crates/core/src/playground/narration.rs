@@ -10,7 +10,7 @@ use crate::base::scene::Moment;
 use crate::picture::Explanation;
 use crate::run::event_text::EventFormatter;
 use crate::{EventRow, HeadlessRun, Input, Session};
-use faultline_kernel::illustration::Argument;
+use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::{Action, Button, Claim, Control, Playground, Sentence, Tone};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{Bandwidth, EventKind, ExtraInput};
@@ -256,7 +256,7 @@ impl RunAt<'_> {
             request: self.request_since_fault().and_then(|event| formatter.row(event)),
             needs_request: offers_work && self.is_idle_since_fault(),
             faults: faults.filter_map(|(event, ..)| formatter.row(*event)).collect(),
-            explanation: of_move.or_else(|| sentences.first().cloned()),
+            explanation: of_move.or_else(|| sentences.first().map(|first| self.dated(first))),
             journal: Arc::default(),
             sentences,
             buttons: buttons.into_iter().filter_map(|button| self.button_row(button)).collect(),
@@ -264,6 +264,19 @@ impl RunAt<'_> {
             goals,
             reached_now: reached,
         })
+    }
+
+    /// Keeps a violation that lay in an earlier answer from being taken for the latest one.
+    fn dated(self, row: &SentenceRow) -> SentenceRow {
+        let is_earlier = |event| self.play.is_about_earlier_request(event, self.moment.events);
+        let mut row = row.clone();
+        if row.tone == Tone::Broken && row.event.is_some_and(is_earlier) {
+            let earlier = Phrase::new("violation").with_phrase("sentence", Phrase::text(row.text));
+            row.text = say(self.play, "earlier", &earlier);
+            (row.short, row.is_old_news) = (None, true);
+            row.nodes.clear();
+        }
+        row
     }
 
     /// A sentence about the present may rest on an event from before the last action. It is still

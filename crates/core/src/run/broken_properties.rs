@@ -3,12 +3,15 @@
 use crate::Error;
 use crate::run::event_text::EventFormatter;
 use crate::run::headless_run::HeadlessRun;
+use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::Time;
 use faultline_sim::{EventKind, Progress};
 use std::ops::Range;
 
 /// How many steps are played between two looks for broken properties.
 const STEPS_PER_CALL: u32 = 100_000;
+/// How many of the latest requests are searched for one that followed a wrong answer.
+const REQUESTS_MAX: usize = 64;
 
 /// A property that broke in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,5 +58,21 @@ impl HeadlessRun {
             let property = self.about.properties[usize::from(record.subkind())].id;
             Some(BrokenProperty { property, at: record.time, event, text })
         })
+    }
+}
+
+impl ScenarioRun {
+    /// Whether a node gave an answer in the step of this event, and was asked again before `end`.
+    /// A mark at that node would then seem to be about the later request.
+    pub(crate) fn is_about_earlier_request(&self, event: u32, end: u32) -> bool {
+        let log = self.run.log();
+        let mut step = (log.step_begin(event)..log.step_end(event)).filter_map(|it| log.get(it));
+        let Some(answer) = step.find(|record| record.kind() == EventKind::Answer) else {
+            return false;
+        };
+        let index = self.log_index();
+        let requests = index.events(EventKind::Request, 0, end).iter().rev().take(REQUESTS_MAX);
+        let mut later = requests.take_while(|request| **request > event);
+        later.any(|request| log.get(*request).is_some_and(|it| it.node == answer.node))
     }
 }

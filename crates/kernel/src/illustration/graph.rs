@@ -72,4 +72,10 @@ pub enum SideCount {
     Quorums(Vec<(Vec<NodeId>, usize)>),
     /// For each node, whether it counts. A side says `counted`.
     Nodes(Vec<bool>),
+    /// Like [`Self::Quorums`], where each node has its own lists. The best informed node comes
+    /// first, and no node votes for a later one. A side has a quorum if one of its nodes has.
+    QuorumsByNode(Vec<(NodeId, VoterLists)>),
 }
+
+/// Lists of voters, each with the number that is needed.
+type VoterLists = Vec<(Vec<NodeId>, usize)>;

@@ -118,7 +118,8 @@ fn name_wall(drawing: &mut Drawing<'_>) {
 fn name_whole(drawing: &mut Drawing<'_>) {
     let run = drawing.run;
     let Some(verdict) = verdict(run, &drawing.places.present) else { return };
-    let is_quorum = matches!(drawing.graph.count, SideCount::Quorums(_));
+    let is_quorum =
+        matches!(drawing.graph.count, SideCount::Quorums(_) | SideCount::QuorumsByNode(_));
     let text = verdict.text(run);
     // A count would only distract from a step about something else, unless the graph alone has to
     // say that a quorum is lacking.
@@ -279,18 +280,19 @@ pub(super) fn says(drawing: &Drawing<'_>, node: NodeId, count: usize, whole: usi
 
 pub(super) fn verdict(run: &ShownRun<'_>, nodes: &[NodeId]) -> Option<Verdict> {
     let runs = |node: &NodeId| run.scene.nodes[node.index()].condition == Condition::Up;
+    let running: Vec<NodeId> = nodes.iter().copied().filter(runs).collect();
     match &run.illustration.graph.as_ref()?.count {
-        SideCount::Quorums(lists) => {
-            let here = |voters: &[NodeId]| {
-                voters.iter().filter(|voter| nodes.contains(voter) && runs(voter)).count()
-            };
-            let lacking = lists.iter().find(|(voters, needed)| here(voters) < *needed);
-            let (id, colour) = match lacking {
-                Some(_) => ("lacks-quorum", Colour::Warning),
-                None => ("has-quorum", Colour::Good),
-            };
-            let (voters, _) = lacking.or(lists.last())?;
-            Some(Verdict { id, count: here(voters), whole: voters.len(), colour })
+        SideCount::Quorums(lists) => count_quorums(lists, &running),
+        SideCount::QuorumsByNode(all) => {
+            let mut own = all.iter().filter(|(node, _)| running.contains(node));
+            let (best_informed, mut willing) = (own.clone().next(), running.clone());
+            let electable = own.find(|(node, lists)| {
+                let wins = lists.iter().all(|(voters, needed)| among(voters, &willing) >= *needed);
+                willing.retain(|other| other != node);
+                wins
+            });
+            let (_, lists) = electable.or(best_informed).or(all.first())?;
+            count_quorums(lists, &running)
         }
         SideCount::Nodes(counts) => {
             let count = nodes.iter().filter(|node| counts[node.index()]).count();
@@ -299,4 +301,18 @@ pub(super) fn verdict(run: &ShownRun<'_>, nodes: &[NodeId]) -> Option<Verdict> {
         }
         _ => None,
     }
+}
+
+fn count_quorums(lists: &[(Vec<NodeId>, usize)], running: &[NodeId]) -> Option<Verdict> {
+    let lacking = lists.iter().find(|(voters, needed)| among(voters, running) < *needed);
+    let (id, colour) = match lacking {
+        Some(_) => ("lacks-quorum", Colour::Warning),
+        None => ("has-quorum", Colour::Good),
+    };
+    let (voters, _) = lacking.or(lists.last())?;
+    Some(Verdict { id, count: among(voters, running), whole: voters.len(), colour })
+}
+
+fn among(voters: &[NodeId], nodes: &[NodeId]) -> usize {
+    voters.iter().filter(|voter| nodes.contains(voter)).count()
 }

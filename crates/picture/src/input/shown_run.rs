@@ -57,6 +57,8 @@ pub struct Violation {
     pub time: Time,
     /// The node at which it showed.
     pub node: Option<NodeId>,
+    /// Whether it lay in an answer of a node that has had another request since.
+    pub is_about_earlier_request: bool,
 }
 
 impl ShownRun<'_> {

@@ -107,7 +107,8 @@ fn leader(banner: Rect, anchor: Rect) -> [Point; 2] {
 
 /// Draws a ring around each node that shows the violation, and returns the rings.
 pub(super) fn draw_rings(canvas: &mut Canvas, run: &ShownRun<'_>) -> Vec<Rect> {
-    if run.marked_violation().is_none_or(|violation| run.was_shown(violation.time)) {
+    if run.marked_violation().is_none_or(|it| it.is_about_earlier_request || run.was_shown(it.time))
+    {
         return Vec::new();
     }
     let witnesses = canvas.nodes.iter().filter(|node| run.scene.nodes[node.id.index()].witness);

@@ -1,8 +1,8 @@
 //! What must hold at every moment, checked whenever a site has changed.
 //!
 //! Only the disks are checked: a site sends a version only after it has written it, and until then
-//! a crash may undo it. Versions that are on the disks when a run begins are accepted, and a site
-//! that has lost its disk starts from nothing.
+//! a crash may undo it. Versions that are on the disks when a run begins count like any others, and
+//! a site that has lost its disk starts from nothing.
 //!
 //! That every version reaches every site in the end cannot be checked at one moment. The
 //! expectations of the scenarios and the tests under random faults check it after the faults are
@@ -44,12 +44,14 @@ impl PropertyChecker<AntiEntropy> for CheckerState {
     ) {
         self.observed.resize(cluster.storages.len(), Rc::default());
         let disk = cluster.disk(changed);
-        if self.observed[changed.index()].revision == disk.revision {
+        // The items with which a run begins are no writes, so the revision alone would miss them.
+        let ObservedNode { revision, items, .. } = &*self.observed[changed.index()];
+        if (*revision, items.len()) == (disk.revision, disk.items.len()) {
             return;
         }
         let observed = Rc::make_mut(&mut self.observed[changed.index()]);
-        if disk.revision < observed.revision {
-            // The disk was lost.
+        if disk.revision <= observed.revision {
+            // The disk is seen for the first time, or was lost.
             *observed = ObservedNode::default();
         }
         observed.compare(changed, disk, violations);

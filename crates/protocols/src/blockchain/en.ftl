@@ -163,6 +163,10 @@ blockchain-picture-focus-network = The chain and the miners
 blockchain-picture-focus-chain = The chain, large
 blockchain-picture-focus-copies = Two copies of the chain
 blockchain-picture-undone = undone: shop not paid
+blockchain-picture-partly-undone = { $count ->
+    [1] undone: coin { $coin }
+   *[other] { $count } payments undone
+    }
 blockchain-picture-spent-twice = the same coin, twice
 blockchain-picture-dropped = Dropped
 blockchain-picture-is-spent = the coin is already spent

@@ -64,7 +64,10 @@ commit-message-inquire = inquiry
 commit-message-report = report
     .article = a
     .meaning = The answer to an inquiry: the state of the transaction at this node.
-    .short = I don’t know
+    .short = { $state ->
+        [precommitted] I have precommitted
+       *[other] I don’t know
+    }
 commit-message-new-ballot = new ballot (1a)
     .article = a
     .meaning = A node that does not know the outcome asks the acceptors for the votes.

@@ -32,6 +32,8 @@ pub struct CheckerState {
     /// The same when a disk was last lost. No hint may be left for versions up to these counters,
     /// and there is none for those with which a run begins.
     without_hints: BTreeMap<NodeId, u64>,
+    /// Whether it has seen the disks with which the run begins.
+    has_begun: bool,
 }
 
 /// What was true when a request began.
@@ -51,6 +53,8 @@ struct VariableHistory {
     writes: VecDeque<(Stamp, Time)>,
     /// Of all writes that are done, the latest moment at which one of them began.
     last_began: Option<Time>,
+    /// What every replica had when the run began, which counts as a write that is done.
+    initial: Versions,
     /// The newest copy that a read has returned.
     returned: Versions,
     /// A copy that not all replicas have yet.
@@ -71,6 +75,9 @@ impl PropertyChecker<Leaderless> for CheckerState {
         cluster: &ClusterState<'_, Leaderless>,
         violations: &mut Violations,
     ) {
+        if !core::mem::replace(&mut self.has_begun, true) {
+            self.begin(cluster);
+        }
         self.observe_disk(changed, cluster.disk(changed));
         let node = cluster.node(changed);
         if let Some(finished) = node.and_then(|node| node.finished.as_ref())
@@ -98,6 +105,15 @@ impl PropertyChecker<Leaderless> for CheckerState {
 }
 
 impl CheckerState {
+    fn begin(&mut self, cluster: &ClusterState<'_, Leaderless>) {
+        let disks = || cluster.config.replicas().map(|replica| cluster.disk(replica));
+        for (key, copy) in disks().flat_map(|disk| &disk.copies) {
+            if disks().all(|disk| disk.copies.get(key).is_some_and(|own| own.covers(copy))) {
+                self.variables.entry(*key).or_default().initial.merge(copy);
+            }
+        }
+    }
+
     fn observe_disk(&mut self, node: NodeId, disk: &Disk) {
         if *disk != Disk::default() {
             self.counters.insert(node, disk.counter);
@@ -147,6 +163,8 @@ fn check_finished(
         if versions.iter().all(is_old) {
             violations.report(property::FRESH_READS, versions.counter(), node, None);
         }
+    } else if !versions.covers(&history.initial) {
+        violations.report(property::FRESH_READS, versions.counter(), node, None);
     }
     if !versions.covers(&open.returned) {
         violations.report(property::READS_GO_FORWARD, versions.counter(), node, None);

@@ -9,8 +9,8 @@
 //! been answered, and what a read has to return, and compares this with the servers; see
 //! `properties/reference_state_machine.rs`. Progress is checked in `properties/progress.rs`.
 //!
-//! The disks with which a run begins are taken to be right. If a disk is lost during the run these
-//! properties can break, because Paxos itself depends on stable storage.
+//! The disks with which a run begins are taken to be right unless they contradict each other. If a
+//! disk is lost these properties can break, because Paxos itself depends on stable storage.
 
 use super::log::Vote;
 use super::node_state::{Node, Role};
@@ -99,6 +99,7 @@ impl PropertyChecker<MultiPaxos> for CheckerState {
             self.promised[changed.index()] = after.disk_promised;
             for (slot, vote) in after.disk_accepted {
                 self.slots.at(slot).mark_wanted(vote.ballot);
+                check.check_starting_vote(slot, vote);
                 check.record_acceptance(slot, vote, self);
             }
             return;
@@ -146,6 +147,21 @@ fn leads(node: Option<&Node>) -> Option<(Ballot, u64)> {
 impl NodeCheck<'_> {
     fn report(&mut self, property: u8, slot: u64, other: Option<NodeId>) {
         self.violations.report(property, slot, self.node, other);
+    }
+
+    /// A vote with which the run begins was proposed earlier, under the same rules.
+    fn check_starting_vote(&mut self, slot: u64, own: Vote) {
+        let storages = (0..).map(NodeId).zip(self.cluster.storages);
+        let votes = storages.filter_map(|(id, storage)| Some((id, storage.disk.log.vote(slot)?)));
+        let quorum = self.cluster.config.phase2_quorum.enough as usize;
+        for (other, vote) in votes.clone().filter(|(_, vote)| vote.command != own.command) {
+            let is_chosen = votes.clone().filter(|(_, same)| *same == vote).count() >= quorum;
+            if vote.ballot == own.ballot {
+                self.report(property::ONE_VALUE_PER_BALLOT, slot, Some(other));
+            } else if vote.ballot < own.ballot && is_chosen {
+                self.report(property::LATER_BALLOTS_AGREE, slot, Some(other));
+            }
+        }
     }
 
     /// A leader proposes one command for each slot of its ballot. If one is already chosen there,

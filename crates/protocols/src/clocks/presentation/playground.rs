@@ -1,16 +1,18 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
+use super::picture::has_chat;
 use super::show;
 use crate::clocks::protocol_info::{note, property, role};
 use crate::clocks::wall_clock_sync::{self, TIME_SERVER};
 use crate::clocks::{Clocks, Disk, Message, Order, Post, Request, post_order};
 use crate::shared::consensus::ballot::Decree;
 use crate::shared::presentation::sentences::{
-    Cause, Outage, naming, newest_first, those, with_knob,
+    Cause, Outage, Outcome, naming, newest_first, outcome, those, with_knob,
 };
 use alloc::vec;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::Phrase;
-use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation};
+use faultline_kernel::playground::{Button, Claim, Control, Playground, Sentence, Situation, Tone};
 use faultline_kernel::{NodeId, Span};
 
 type Now<'a> = Situation<'a, Clocks>;
@@ -18,30 +20,15 @@ type Now<'a> = Situation<'a, Clocks>;
 const TEXTS: [&str; 8] = ["7 pm", "8 pm", "6 pm", "9 pm", "7:30", "8:30", "6:30", "9:30"];
 /// A wall clock counts as wrong from this error on.
 const ERROR_MIN: Span = Span::millis(10);
+const SETTINGS: &[Outcome] = &[
+    (note::SETS_CLOCK, "has-set-clock", Tone::Normal),
+    (note::IGNORES_TIME, "ignored-time", Tone::Normal),
+];
 
 pub(crate) fn playground(now: &Now<'_>) -> Playground {
-    let (servers, order) = (now.node_ids(), now.config.order);
-    let post = last_post(now);
-    let of_post = post.map(|post| [missed(now, &post), place(now, &post)]);
-    let of_request = of_post.into_iter().flatten().flatten().collect();
-    let id = |outage: &Outage| match outage.cause {
-        Cause::Down => "down",
-        Cause::Paused => "paused",
-        Cause::CutOff | Cause::CutOneWay => "cut-off",
-    };
-    let of_outages =
-        Outage::all(now.around, &servers).iter().map(|it| it.sentence(id(it))).collect();
-    let mut sentences = newest_first(now.around, &servers, of_request, of_outages);
-    sentences.extend(violation(now));
-    let rule = Sentence::normal(match order {
-        Order::WallClock => "by-wall",
-        Order::Lamport if now.config.sabotage.ignore_timestamps => "by-own-counter",
-        Order::Lamport => "by-lamport",
-        Order::Vector => "by-vector",
-        Order::Hybrid => "by-hybrid",
-    });
-    sentences.push(with_knob(rule, "order_by", order as u32));
-    sentences.extend(wall_clocks(now, &servers));
+    let servers = now.node_ids();
+    let sentences =
+        if has_chat(now) { about_chat(now, &servers) } else { about_time(now, &servers) };
     let controls = vec![Control::knob("order_by"), Control::slider("sync_ms", 0..=200)];
     let text = Decree::one_of(&TEXTS, now.past.requests().len() as u32);
     let first = now.around.target_among(&servers);
@@ -67,6 +54,39 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         vec![button("post", first), button("reply", second)],
         &goals,
     )
+}
+
+fn about_chat(now: &Now<'_>, servers: &[NodeId]) -> Vec<Sentence> {
+    let order = now.config.order;
+    let post = last_post(now);
+    let of_post = post.map(|post| [missed(now, &post), place(now, &post)]);
+    let of_request = of_post.into_iter().flatten().flatten().collect();
+    let id = |outage: &Outage| match outage.cause {
+        Cause::Down => "down",
+        Cause::Paused => "paused",
+        Cause::CutOff | Cause::CutOneWay => "cut-off",
+    };
+    let of_outages =
+        Outage::all(now.around, servers).iter().map(|it| it.sentence(id(it))).collect();
+    let mut sentences = newest_first(now.around, servers, of_request, of_outages);
+    sentences.extend(violation(now));
+    let rule = Sentence::normal(match order {
+        Order::WallClock => "by-wall",
+        Order::Lamport if now.config.sabotage.ignore_timestamps => "by-own-counter",
+        Order::Lamport => "by-lamport",
+        Order::Vector => "by-vector",
+        Order::Hybrid => "by-hybrid",
+    });
+    sentences.push(with_knob(rule, "order_by", order as u32));
+    sentences.extend(wall_clocks(now, servers));
+    sentences.extend(outcome(now, SETTINGS));
+    sentences
+}
+
+fn about_time(now: &Now<'_>, servers: &[NodeId]) -> Vec<Sentence> {
+    let outages = Outage::all(now.around, servers);
+    let of_outages = outages.iter().map(|outage| outage.sentence("cannot-synchronise"));
+    of_outages.chain(outcome(now, SETTINGS)).chain(wall_clocks(now, servers)).collect()
 }
 
 fn disk<'a>(now: &Now<'a>, server: NodeId) -> &'a Disk {

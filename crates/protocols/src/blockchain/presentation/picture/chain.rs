@@ -2,7 +2,7 @@
 //! of the last payment in it, and of two branches each has its own.
 
 use super::{BLOCKS_MAX, Miner, RIVAL, chip, heading, trunk};
-use crate::blockchain::message::{Block, BlockId};
+use crate::blockchain::message::{Block, BlockId, Payment};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Tree};
@@ -132,15 +132,28 @@ fn branch(miners: &[Miner<'_>], block: &Block, tint: Tint, begins_branch: bool) 
     if let Some(more @ 1..) = block.payments.len().checked_sub(PAYMENTS_MAX) {
         branch.lines.push(Phrase::new("more-payments").with("count", more as u64));
     }
-    let remark = if is_followed {
-        spends_twice(block).then_some("spent-twice")
+    branch.remark = if is_followed {
+        spends_twice(block).then(|| Phrase::new("spent-twice"))
     } else if is_secret {
-        begins_branch.then_some("secret")
-    } else if block.payments.iter().any(|payment| payment.to_shop) {
-        Some("undone")
+        begins_branch.then(|| Phrase::new("secret"))
     } else {
-        begins_branch.then_some("abandoned")
+        undone(miners, block).or_else(|| begins_branch.then(|| Phrase::new("abandoned")))
     };
-    branch.remark = remark.map(Phrase::new);
     branch
+}
+
+/// Says which payments to the shop were lost with an abandoned block. Another block may have some.
+fn undone(miners: &[Miner<'_>], block: &Block) -> Option<Phrase> {
+    let is_lost = |payment: &&Payment| {
+        payment.to_shop
+            && miners.iter().all(|miner| miner.blocks.block_of(miner.tip, **payment).is_none())
+    };
+    let lost: Vec<&Payment> = block.payments.iter().filter(is_lost).collect();
+    match lost[..] {
+        [] => None,
+        _ if lost.len() == block.payments.len() => Some(Phrase::new("undone")),
+        [first, ..] => Some(
+            Phrase::new("partly-undone").with("coin", first.coin).with("count", lost.len() as u64),
+        ),
+    }
 }

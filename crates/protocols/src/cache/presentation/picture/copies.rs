@@ -34,6 +34,18 @@ pub(super) fn last_page(moment: &Moment<'_>) -> Value {
     moment.notes(&uses).pop().map_or(Value::Number(1), |last| last.value("page"))
 }
 
+/// The latest hits that served a version which the origin had replaced.
+pub(super) fn stale_hits(moment: &Moment<'_>) -> Vec<(Time, NodeId)> {
+    let (changes, mut hits) =
+        (moment.latest_notes(&[note::CHANGES]), moment.latest_notes(&[note::HITS]));
+    hits.retain(|hit| {
+        let mut earlier = changes.iter().filter(|change| change.time < hit.time);
+        let last = earlier.rfind(|change| change.value("page") == hit.value("page"));
+        last.is_some_and(|change| change.number("version") > hit.number("version"))
+    });
+    hits.iter().map(|hit| (hit.time, hit.node)).collect()
+}
+
 /// The latest copies of a page. Each begins when a fetch is answered.
 pub(super) fn held(moment: &Moment<'_>, page: Value) -> Vec<Held> {
     let (removals, refusals) = (moment.notes(REMOVING), moment.notes(&[note::LACKS_LEASE]));

@@ -41,6 +41,7 @@ pub(crate) enum View {
 
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = graph::picture(moment);
+    picture.wrong_answers = copies::stale_hits(moment);
     let edges: Vec<NodeId> = moment.config.edge_nodes().collect();
     let shown = moment.subject.choose(&edges, EDGES_SHOWN);
     match moment.view() {

@@ -1,7 +1,7 @@
 //! The graph: the clock of each server, and its newest posts with their timestamps.
 
 use super::stamps::timestamp;
-use super::{Moment, disk, headline};
+use super::{Moment, disk, has_chat, headline, setting};
 use crate::clocks::{Order, Post, post_order, wall_clock_sync};
 use crate::shared::presentation::box_lines::set_box_lines;
 use alloc::vec;
@@ -22,7 +22,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.node_ids().into_iter().map(|server| card(moment, server)).collect();
     picture.has_quiet_clients = true;
-    picture.graph = Some(Graph::of_boxes(2).needing(1, moment.node_ids()));
+    let graph = Graph::of_boxes(2);
+    picture.graph =
+        Some(if has_chat(moment) { graph.needing(1, moment.node_ids()) } else { graph });
     picture
 }
 
@@ -51,13 +53,17 @@ fn card(moment: &Moment<'_>, server: NodeId) -> Card {
 
 /// Adds the newest posts of each server, and says which one it lacks.
 pub(super) fn add_posts(picture: &mut Illustration, moment: &Moment<'_>) {
+    set_box_lines(picture, 1 + POSTS_SHOWN);
+    if !has_chat(moment) {
+        picture.tally = Some(setting::last(moment).unwrap_or_else(|| headline::of(moment)));
+        return;
+    }
     let servers = moment.node_ids();
     let chats = servers.iter().map(|server| disk(moment, *server).posts.as_slice());
     let recent: Vec<&Post> = chats.flat_map(written_last).collect();
     for (card, server) in picture.cards.iter_mut().zip(servers) {
         add_chat(card, moment, server, &recent);
     }
-    set_box_lines(picture, 1 + POSTS_SHOWN);
     picture.tally = Some(headline::of(moment));
 }
 

@@ -62,6 +62,13 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture
 }
 
+/// A run in which servers set their clocks is about those alone, until a client posts.
+pub(super) fn has_chat(moment: &Moment<'_>) -> bool {
+    moment.config.sync_interval.is_none()
+        || !longest_chat(moment).is_empty()
+        || !moment.past.requests().is_empty()
+}
+
 /// Makes the lanes the whole stage.
 fn show_lanes(picture: &mut Illustration, mut lanes: Lanes) {
     set_others_aside(&mut lanes);

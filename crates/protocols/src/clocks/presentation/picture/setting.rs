@@ -44,6 +44,11 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     show_lanes(picture, lanes);
 }
 
+/// How a server has last set its clock.
+pub(super) fn last(moment: &Moment<'_>) -> Option<(Phrase, Tint)> {
+    Some((calculation("has-set", &moment.notes(&[note::SETS_CLOCK]).pop()?), Tint::Plain))
+}
+
 /// Adds the round trips, each with the time that its server has made of it.
 pub(super) fn add_settings(lanes: &mut Lanes, moment: &Moment<'_>) {
     for note in newest(&moment.notes(&[note::SETS_CLOCK, note::IGNORES_TIME]), SETTINGS_MAX) {

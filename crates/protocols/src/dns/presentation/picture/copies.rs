@@ -6,6 +6,7 @@ use crate::dns::{DomainName, Zone};
 use crate::shared::presentation::lane_bars::latest;
 use crate::shared::presentation::lane_marks::LaneMarks;
 use crate::shared::presentation::recent_past::RecentPast;
+use crate::shared::presentation::service_cards::newest;
 use crate::shared::presentation::service_graph::fill_stage;
 use crate::shared::presentation::service_lanes::{Original, bar, next_crash, timeline, to_scale};
 use alloc::vec::Vec;
@@ -15,6 +16,7 @@ use faultline_kernel::illustration::{
 use faultline_kernel::{NodeId, Span, Time, Value};
 
 const RESOLVERS_MAX: usize = 2;
+const ANSWERS_MAX: usize = 16;
 /// The axis is true. It shows at least this time, and at most so many times to live.
 const WINDOW_MIN: Span = Span::millis(200);
 const WINDOW_LIFETIMES: u64 = 5;
@@ -59,6 +61,18 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     to_scale(&mut lanes, (Time::ZERO, moment.now), [WINDOW_MIN, longest]);
     fill_stage(picture, Figure::Lanes(lanes));
     picture.has_quiet_clients = true;
+}
+
+/// The latest answers of resolvers that differed from the owner's address when they were given.
+pub(super) fn wrong_answers(moment: &Moment<'_>) -> Vec<(Time, NodeId)> {
+    let answers = moment.latest_notes(&[LEARNING, REMEMBERING].concat());
+    let is_wrong =
+        |told: &&Noted| !original(moment, told.value("name")).had(told.value("address"), told.time);
+    newest(&answers, ANSWERS_MAX)
+        .iter()
+        .filter(is_wrong)
+        .map(|told| (told.time, told.node))
+        .collect()
 }
 
 /// What a resolver has told a client.

@@ -40,6 +40,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let resolvers: Vec<NodeId> = config.resolver_nodes().collect();
     let resolver = moment.subject.first_of(&resolvers).unwrap_or(resolvers[0]);
     picture.density = Some(Density::Medium);
+    picture.wrong_answers = copies::wrong_answers(moment);
     match (moment.view(), config.stranger()) {
         (View::Graph, _) => picture.density = None,
         (View::Lookup, None) => add_caches(&mut picture, moment),

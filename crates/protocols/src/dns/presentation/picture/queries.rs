@@ -28,7 +28,9 @@ pub(super) fn add_lanes(picture: &mut Illustration, moment: &Moment<'_>, resolve
     lanes.clients_above = 1;
     for found in moment.notes_of(resolver, &[note::LEARNS]) {
         let words = Phrase::new("finds").with("name", found.value("name"));
-        lanes.add_dot(resolver, found.time, words, Tint::Good);
+        let is_wrong = picture.wrong_answers.contains(&(found.time, resolver));
+        let tint = if is_wrong { Tint::Warning } else { Tint::Good };
+        lanes.add_dot(resolver, found.time, words, tint);
     }
     let open = memory(moment, resolver).into_iter().flat_map(|memory| memory.lookups.values());
     let waited = open.map(|lookup| moment.clocks[resolver.index()].since(lookup.since)).max();

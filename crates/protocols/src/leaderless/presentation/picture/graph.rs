@@ -2,7 +2,7 @@
 
 use super::super::show;
 use super::requests::{self, ClientRequest};
-use super::{Moment, quorums, versions};
+use super::{Moment, quorums, versions, waits};
 use crate::leaderless::node_state::{Disk, Node, RequestPhase};
 use crate::leaderless::{Config, Versions};
 use crate::shared::kv::kv_store::Key;
@@ -41,6 +41,8 @@ pub(super) fn picture(moment: &Moment<'_>, requests: &[ClientRequest]) -> Illust
     let needed = config.read_quorum.enough.min(config.write_quorum.enough);
     picture.graph =
         Some(Graph::of_boxes(lines(config)).needing(needed as usize, moment.node_ids()));
+    let old_reads = waits::old_reads(requests);
+    picture.wrong_answers = old_reads.filter_map(|read| Some((read.done?, read.node))).collect();
     picture.structure = Structure::Ring;
     picture.hue_field = Some("copy value");
     picture.has_much_traffic = true;

@@ -37,6 +37,12 @@ pub(super) fn add_requests(picture: &mut Illustration, moment: &Moment<'_>, all:
     add(picture, moment, all, bars);
 }
 
+/// The latest reads that returned an old value, which may be one with which the run began.
+pub(super) fn old_reads(all: &[ClientRequest]) -> impl Iterator<Item = &ClientRequest> {
+    const REQUESTS_MAX: usize = 16;
+    all.iter().rev().take(REQUESTS_MAX).filter(|request| outcome(request, all).0 == "old")
+}
+
 /// What has come of a request. A read is fresh or old if a write was confirmed before it.
 fn outcome(request: &ClientRequest, all: &[ClientRequest]) -> (&'static str, Tint) {
     let Some(answer) = request.answer else { return ("waiting", Tint::Quiet) };

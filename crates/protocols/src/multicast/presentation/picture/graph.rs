@@ -78,9 +78,13 @@ fn lacking(journal: &Journal<'_>, disk: &Disk) -> Option<Row> {
     (!missed.is_empty()).then(|| Row::disk("lacks", cells(shown, missed.len())))
 }
 
-/// The hold-back queue, whose label says what its first message lacks.
+/// The hold-back queue, whose label says what its messages lack if they all lack the same.
 fn waiting(journal: &Journal<'_>, disk: &Disk) -> Option<Row> {
-    let has_place = disk.places.get(disk.held_back.first()?).is_some_and(|place| place.is_final);
+    if disk.held_back.is_empty() {
+        return None;
+    }
+    let has_place =
+        disk.held_back.iter().filter_map(|id| disk.places.get(id)).any(|place| place.is_final);
     let label = match (journal.config.order, has_place) {
         (Order::Sequencer, false) => "no-number",
         (Order::AgreedTimestamps, false) => "not-agreed",

@@ -6,7 +6,7 @@ use super::{Moment, cards, logs};
 use crate::multipaxos::Disk;
 use crate::multipaxos::node_state::{Node, Role};
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::consensus::ballot_picture::ballot_phrase;
+use crate::shared::consensus::ballot_picture::{ballot_phrase, side_count};
 use crate::shared::presentation::picture_parts::labelled;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -56,9 +56,10 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     picture.traces = Some(to_leader.filter(|line| line.from != line.to).collect());
     picture.hue_field = Some("ballot");
 
-    let has_leader = moment.nodes().any(|(_, node, _)| node.and_then(Node::leading).is_some());
-    let quorum = if has_leader { moment.config.phase2_quorum } else { moment.config.phase1_quorum };
-    let mut graph = Graph::of_discs(1 + rows).needing(quorum.enough as usize, moment.node_ids());
+    let quorums = [moment.config.phase1_quorum, moment.config.phase2_quorum];
+    let leaders = moment.nodes().filter_map(|(member, node, _)| node?.leading().map(|_| member.id));
+    let mut graph = Graph::of_discs(1 + rows);
+    graph.count = side_count(&moment.node_ids(), quorums, leaders);
     graph.ring = Some(Phrase::new("election-timer"));
     graph.routine = Some(Phrase::new("heartbeat"));
     picture.graph = Some(graph);

@@ -7,7 +7,7 @@ use crate::paxos::disk::Disk;
 use crate::paxos::node_state::{Node, Phase};
 use crate::shared::consensus::ballot::{Ballot, Vote};
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed};
-use crate::shared::consensus::ballot_picture::{ballot_phrase, fill, name, value};
+use crate::shared::consensus::ballot_picture::{ballot_phrase, fill, name, side_count, value};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
@@ -17,10 +17,14 @@ use faultline_kernel::illustration::{
 
 /// The nodes, and how many acceptors a side of a partition needs.
 pub(super) fn nodes(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
-    let needed = moment.config.phase1_quorum.enough.max(moment.config.phase2_quorum.enough);
+    let quorums = [moment.config.phase1_quorum, moment.config.phase2_quorum];
+    let proposing =
+        moment.nodes().filter_map(|(member, node, _)| node?.proposal().map(|_| member.id));
+    let mut graph = Graph::of_boxes(2);
+    graph.count = side_count(&ballots.acceptors, quorums, proposing);
     let mut picture = Illustration::default();
     picture.cards = moment.members.iter().map(|member| card(moment, ballots, member.id)).collect();
-    picture.graph = Some(Graph::of_boxes(2).needing(needed as usize, ballots.acceptors.clone()));
+    picture.graph = Some(graph);
     picture
 }
 

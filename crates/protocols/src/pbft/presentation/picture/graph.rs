@@ -7,6 +7,7 @@ use crate::pbft::Config;
 use crate::pbft::node_state::{Client, Replica, Slot};
 use crate::shared::consensus::ballot_picture::name;
 use crate::shared::kv::kv_picture;
+use crate::shared::kv::kv_store::Outcome;
 use crate::shared::presentation::picture_parts::labelled;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -139,11 +140,16 @@ fn replies(moment: &Moment<'_>, me: NodeId) -> Row {
     let own = clients(moment).filter(|(id, _)| *id == me);
     let cells = own.flat_map(|(_, Client { replies, .. })| replies).map(|(from, (result, _))| {
         let text = Phrase::new("reply").with("result", show::result(*result));
-        Cell::new(text, reply_tint(moment.config, *from), false)
+        Cell::new(text, reply_tint(moment.config, *from, *result), false)
     });
     Row::memory("replies", Content::Cells(cells.collect(), 0))
 }
 
-pub(super) fn reply_tint(config: &Config, from: NodeId) -> Tint {
-    if config.is_traitor(from) { Tint::Warning } else { Tint::Good }
+/// A traitor falsifies every value that is read, and no other result.
+pub(super) fn is_lie(config: &Config, from: NodeId, result: Outcome) -> bool {
+    config.is_traitor(from) && matches!(result, Outcome::Read(_))
+}
+
+pub(super) fn reply_tint(config: &Config, from: NodeId, result: Outcome) -> Tint {
+    if is_lie(config, from, result) { Tint::Warning } else { Tint::Good }
 }

@@ -35,6 +35,7 @@ pub(crate) enum View {
 
 pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let mut picture = graph::picture(moment);
+    picture.wrong_answers = replies::believed_lies(moment);
     match moment.view() {
         View::Graph => picture.tally = Some((graph::sizes(moment.config), Tint::Plain)),
         View::Timeline => lanes::add_requests(&mut picture, moment),

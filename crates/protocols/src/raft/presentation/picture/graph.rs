@@ -1,11 +1,12 @@
 //! The graph: each server with its role, its term and its election timer. All views start from it.
 
-use super::servers::{self, running};
+use super::servers::{self, Server, running};
 use super::{Moment, cards, log_grid, recent_entries};
 use crate::raft::presentation::{show, spare};
 use crate::raft::quorum::{ServerSet, majority};
-use crate::raft::{Node, Role};
+use crate::raft::{Configuration, Node, Role};
 use alloc::vec;
+use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Tint, Trace,
@@ -21,10 +22,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 /// The servers, with lines for so many rows below their roles.
 pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     let mut graph = Graph::of_discs(1 + rows);
-    let configuration = servers::in_force(moment);
-    let lists = [configuration.old, configuration.voters].into_iter().filter(|it| !it.is_empty());
-    let quorum = |list: ServerSet| (list.iter().collect(), majority(list.count()) as usize);
-    graph.count = SideCount::Quorums(lists.map(quorum).collect());
+    graph.count = quorums(moment);
     graph.ring = Some(Phrase::new("election-timer"));
     graph.routine = Some(Phrase::new("heartbeat"));
 
@@ -35,6 +33,25 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     picture.hue_field = Some("term");
     picture.graph = Some(graph);
     picture
+}
+
+/// Each server counts by the last configuration in its own log (§6).
+fn quorums(moment: &Moment<'_>) -> SideCount {
+    let lists = |configuration: Configuration| {
+        let quorum = |list: ServerSet| (list.iter().collect(), majority(list.count()) as usize);
+        let lists = [configuration.old, configuration.voters].into_iter();
+        lists.filter(|list| !list.is_empty()).map(quorum).collect()
+    };
+    let in_force = servers::in_force(moment);
+    if running(moment).all(|server| server.node.configuration() == in_force) {
+        return SideCount::Quorums(lists(in_force));
+    }
+    let mut ranked: Vec<Server<'_>> = Vec::new();
+    for server in running(moment) {
+        ranked.insert(ranked.partition_point(|other| other.rank() > server.rank()), server);
+    }
+    let with_lists = |server: &Server<'_>| (server.id, lists(server.node.configuration()));
+    SideCount::QuorumsByNode(ranked.iter().map(with_lists).collect())
 }
 
 fn card(moment: &Moment<'_>, me: NodeId) -> Card {

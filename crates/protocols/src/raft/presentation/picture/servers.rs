@@ -17,6 +17,11 @@ impl Server<'_> {
         self.node.leader_state().is_some()
     }
 
+    /// Leaders rank highest, and then the servers whose logs are most up to date.
+    pub(super) fn rank(self) -> (bool, u32, u64) {
+        (self.leads(), self.node.log.last_term(), self.node.log.last_index())
+    }
+
     pub(super) fn is_candidate(self) -> bool {
         matches!(self.node.role, Role::Candidate(_))
     }
@@ -49,9 +54,7 @@ pub(super) fn running<'a>(moment: &Moment<'a>) -> impl Iterator<Item = Server<'a
 
 /// The latest leader, or else the running server whose log is most up to date.
 pub(super) fn foremost<'a>(moment: &Moment<'a>) -> Option<Server<'a>> {
-    running(moment).max_by_key(|server| {
-        (server.leads(), server.node.log.last_term(), server.node.log.last_index())
-    })
+    running(moment).max_by_key(|server| server.rank())
 }
 
 /// The latest leader.

@@ -86,11 +86,13 @@ pub(super) fn restart(now: &Now<'_>, leaders: &[Server<'_>]) -> Option<Sentence>
         .then(|| Sentence::normal("restarted").reporting(last))
 }
 
-/// About a server that lacks committed entries.
+/// About a member of the leader's configuration that lacks committed entries.
 pub(super) fn falling_behind(now: &Now<'_>, (leader, memory): Server<'_>) -> Option<Sentence> {
     let length_of = |(id, _): &Server<'_>| now.storages[id.index()].disk.log.last_index();
     let behind @ (id, _) = servers(now).into_iter().find(|server @ (id, _)| {
-        !now.around.connected(leader, *id) && length_of(server) < memory.commit_index
+        memory.configuration().members().contains(*id)
+            && !now.around.connected(leader, *id)
+            && length_of(server) < memory.commit_index
     })?;
     let sentence = Sentence::trouble("falls-behind")
         .about(id)
