@@ -39,7 +39,8 @@ struct Vocabulary {
 struct Phrasebook {
     roles: Vec<Role>,
     actions: BTreeMap<String, String>,
-    conditions: BTreeMap<String, String>,
+    conditions: BTreeMap<Period, BTreeMap<String, String>>,
+    request: Option<String>,
     states: BTreeMap<String, serde_json::Value>,
     messages: BTreeMap<String, Vec<String>>,
     message_includes: BTreeMap<String, Vec<String>>,
@@ -48,6 +49,8 @@ struct Phrasebook {
     fields: BTreeMap<String, String>,
     data: Option<String>,
     clock: Option<[String; 3]>,
+    rank: Option<[String; 2]>,
+    position: Option<[String; 2]>,
     notes: Vec<String>,
 }
 
@@ -58,6 +61,15 @@ struct Role {
     class: String,
     is_single: bool,
     defaults: BTreeMap<String, u64>,
+}
+
+/// See `faultline_script::Period`.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Period {
+    Now,
+    SoFar,
+    LatestRequest,
 }
 
 /// With [`Shown`], see `faultline_script::Declarations`.
@@ -157,7 +169,12 @@ fn source(id: &str, vocabulary: &Vocabulary) -> String {
 }
 
 fn phrasebook_source(phrasebook: &Phrasebook) -> String {
-    let Phrasebook { data, clock, notes, .. } = phrasebook;
+    let Phrasebook { data, clock, rank, position, notes, request, .. } = phrasebook;
+    let (mut conditions, mut periods) = (BTreeMap::new(), BTreeMap::new());
+    for (period, forms) in &phrasebook.conditions {
+        conditions.extend(forms.clone());
+        periods.extend(forms.keys().map(|form| (form.clone(), period)));
+    }
     let texts = |table| pairs(table, |text: &String| format!("{text:?}"));
     let lists = |table| pairs(table, |list: &Vec<String>| format!("&{list:?}"));
     let role = |Role { names, class, is_single, defaults }: &Role| {
@@ -169,11 +186,13 @@ fn phrasebook_source(phrasebook: &Phrasebook) -> String {
     };
     format!(
         "faultline_script::Phrasebook {{ data: {data:?}, clock: {clock:?}, notes: &{notes:?}, \
-         roles: &[{}], actions: {}, conditions: {}, states: {}, messages: {}, \
-         message_includes: {}, settings: {}, asked: {}, fields: {} }}",
+         rank: {rank:?}, position: {position:?}, \
+         roles: &[{}], actions: {}, conditions: {}, periods: {}, states: {}, messages: {}, \
+         message_includes: {}, settings: {}, asked: {}, fields: {}, request: {request:?} }}",
         Vec::from_iter(phrasebook.roles.iter().map(role)).join(", "),
         texts(&phrasebook.actions),
-        texts(&phrasebook.conditions),
+        texts(&conditions),
+        pairs(&periods, |period| format!("faultline_script::Period::{period:?}")),
         pairs(&phrasebook.states, |disk| format!("{:?}", disk.to_string())),
         lists(&phrasebook.messages),
         lists(&phrasebook.message_includes),

@@ -1,6 +1,6 @@
 //! The two ways in which a reader acts in a script: `your move`, and open tasks.
 
-use super::{holds, only_remark};
+use super::{holds, only_remark, unsolved};
 use crate::support::random_commands::{open, settle};
 use crate::support::reading::{at_step, intervene, state, watch};
 use faultline_kernel::NodeId;
@@ -96,27 +96,30 @@ fn a_solution_is_checked_against_the_goal_and_the_rules() {
         ("solution RequestVote is lost", Error, 10, "on its way"),
         ("solution\n  crash B C\n  expect B is up", Fails, 12, "in fact"),
         ("crash B", Error, 5, "has to come last"),
-        ("goal x=9 is committed", Fails, 10, "cannot be checked"),
     ] {
         let text = only_remark(&format!("{TASK}{lines}"), kind, line);
         assert!(text.contains(cause), "{lines}: {text}");
     }
-    assert!(
-        only_remark(&TASK.replace("not committed for 30ms", "committed"), Warning, 6)
-            .contains("nothing")
+    let remarks = faultline_lab::script::play(&format!("{TASK}goal x=9 is committed")).remarks;
+    assert_eq!(
+        Vec::from_iter(remarks.iter().map(|it| (it.kind, it.line))),
+        [(Warning, 5), (Fails, 10)]
     );
+    assert!(remarks[1].text.contains("cannot be checked"));
+    let needless = TASK.replace("not committed for 30ms", "committed") + "solution crash B";
+    assert!(only_remark(&needless, Warning, 6).contains("nothing"));
 }
 
 #[test]
 fn a_node_can_still_be_called_like_the_new_words() {
     let text = "raft your move solution\ntask Go.\ngoal 2 leaders\nsolution times out\n\
                 expect solution is leader\nyour move time out";
-    assert!(!holds(text).to_json().contains("your_move"));
+    assert!(!unsolved(text).to_json().contains("your_move"));
 }
 
 #[test]
 fn a_task_can_be_tried_any_number_of_times_and_its_solution_can_be_replayed() {
-    let scenario = holds(TASK);
+    let scenario = unsolved(TASK);
     let mut session = at_step(&scenario, 0);
     for _ in 0..300 {
         intervene(&mut session, crash(1));
@@ -175,7 +178,7 @@ fn a_slider_plays_the_script_again_and_the_story_keeps_its_own_run() {
 
 #[test]
 fn a_file_cannot_have_its_script_played_for_many_tasks() {
-    let mut file: serde_json::Value = serde_json::from_str(&holds(TASK).to_json()).unwrap();
+    let mut file: serde_json::Value = serde_json::from_str(&unsolved(TASK).to_json()).unwrap();
     file["steps"] = vec![file["steps"][0].clone(); 2].into();
     assert!(Scenario::from_json(&file.to_string()).is_err());
 }

@@ -13,13 +13,13 @@ fn play(text: &str) -> Played {
 }
 
 #[track_caller]
-fn holds(text: &str) -> Scenario {
+pub(super) fn holds(text: &str) -> Scenario {
     super::holds(&text.replace("; ", "\n"))
 }
 
 /// The only remark of a script that is not a success.
 #[track_caller]
-fn complaint(text: &str) -> Remark {
+pub(super) fn complaint(text: &str) -> Remark {
     let mut remarks = play(text).remarks;
     remarks.retain(|remark| remark.kind != RemarkKind::Holds);
     assert_eq!(remarks.len(), 1, "{text}: {remarks:?}");
@@ -28,7 +28,7 @@ fn complaint(text: &str) -> Remark {
 
 /// Checks conditions that are true after a script, and some that are false.
 #[track_caller]
-fn check(start: &str, true_ones: &[&str], false_ones: &[&str]) {
+pub(super) fn check(start: &str, true_ones: &[&str], false_ones: &[&str]) {
     for condition in true_ones {
         holds(&format!("{start}; expect {condition}"));
     }

@@ -77,7 +77,7 @@ fn the_run_decides_a_question() {
 
 #[test]
 fn a_task_is_solved_with_the_timers_running() {
-    let scenario = holds(
+    let scenario = super::unsolved(
         "raft A B C\nA times out\n> A leads.\ntask Make two leaders.\n  goal 2 leaders\n  \
          using partitions\n  within 1 move\n  hint Cut A off.",
     );
@@ -95,7 +95,8 @@ fn a_task_is_solved_with_the_timers_running() {
 
 #[test]
 fn the_goal_no_leader_is_reached_only_when_no_running_server_leads() {
-    let scenario = holds("raft A B C\nA times out\ntask Get rid of the leader.\n  goal no leader");
+    let scenario =
+        super::unsolved("raft A B C\nA times out\ntask Get rid of the leader.\n  goal no leader");
     for (crashed, is_solved) in [(1, false), (0, true)] {
         let mut session = at_step(&scenario, 0);
         for command in [Command::Intervene(Input::Crash { node: NodeId(crashed) }), Command::Play] {

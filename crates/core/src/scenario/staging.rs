@@ -49,10 +49,14 @@ pub struct Staging {
     pub(crate) premise: Vec<String>,
     /// The title by which courses know the story; empty if that is its own.
     pub(crate) known_as: String,
-    /// The script that the scenario was made from, if any. It is kept only to be edited.
+    /// The script that the scenario was made from, if any. It also judges the goals of tasks.
     pub(crate) script: String,
     /// Some of [`HIDDEN_PARTS`], which are left out where no step decides. Files do not have it.
     pub(crate) hide: Vec<String>,
+    /// Whether a tour tells the story, whose steps show no past messages but those that they name.
+    /// Files do not have it.
+    #[doc(hidden)]
+    pub is_in_tour: bool,
 }
 
 /// The time of a step, and how many steps before it have that time too.

@@ -163,7 +163,7 @@ impl faultline_kernel::Protocol for MultiPaxos {
         _: &NodeSpec,
         id: &str,
     ) -> Option<Vec<WholeValue>> {
-        show::whole_field(storage.node.as_ref()?, id)
+        show::whole_field(storage.node.as_ref(), &storage.disk, id)
     }
 
     fn log_indexes(storage: &NodeStorage<Self>) -> Range<u64> {

@@ -41,8 +41,11 @@ pub use node_state::{
 pub use properties::CheckerState;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
+use faultline_kernel::inspection::WholeValue;
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -115,5 +118,15 @@ impl faultline_kernel::Protocol for RemoteCalls {
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(node, disk, member)
+    }
+
+    fn whole_field(
+        _: &Config,
+        storage: &NodeStorage<Self>,
+        _: &NodeSpec,
+        id: &str,
+    ) -> Option<alloc::vec::Vec<WholeValue>> {
+        let orders = storage.disk.payments.iter().map(|key| WholeValue::new([key.order]));
+        (id == "paid-orders").then(|| orders.collect())
     }
 }

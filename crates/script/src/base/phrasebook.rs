@@ -17,6 +17,10 @@ pub struct Phrasebook {
     pub actions: Forms,
     /// What a condition can say about a node.
     pub conditions: Forms,
+    /// The same forms, each with the time that it is about.
+    pub periods: &'static [(&'static str, Period)],
+    /// The field of nodes and messages that says which request they are about.
+    pub request: Option<&'static str>,
     /// The parts of a starting state, each with a part of the disk as JSON.
     pub states: Forms,
     /// Other names of messages, each with its ids.
@@ -33,8 +37,36 @@ pub struct Phrasebook {
     pub data: Option<&'static str>,
     /// The fields with the last reading of the clock, and with how far it was set forward and back.
     pub clock: Option<[&'static str; 3]>,
+    /// The field that ranks the nodes, and what to do if the numbers in their names disagree.
+    pub rank: Option<[&'static str; 2]>,
+    /// The same for a field whose exact value matters.
+    pub position: Option<[&'static str; 2]>,
     /// What authors have to know, for the manual.
     pub notes: &'static [&'static str],
+}
+
+/// The time that a condition is about.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Period {
+    /// The moment at which it is checked.
+    Now,
+    /// That moment and all earlier ones.
+    SoFar,
+    /// The request that the protocol has begun last.
+    LatestRequest,
+}
+
+impl Period {
+    /// What the manual calls it.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Now => "now",
+            Self::SoFar => "any time so far",
+            Self::LatestRequest => "the latest request",
+        }
+    }
 }
 
 /// A role in the first line.

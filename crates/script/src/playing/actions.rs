@@ -1,6 +1,7 @@
 //! Turns an action into inputs, unless it cannot happen, and plays it.
 
 use super::effects::Effect;
+use super::judging::Tense;
 use super::stage::{PAUSE, Stage, timers};
 use super::traffic::Traffic;
 use super::{actor_lines, judging};
@@ -172,8 +173,9 @@ fn wait_until(
     condition: &Condition,
 ) -> Result<(), Remark> {
     let (start, mut has_waited) = (stage.now + PAUSE, false);
-    while let Some(truth) = judging::objection(stage, condition, judging::Tense::Present)
-        .map_err(|it| traffic.error(it))?
+    let tense = if line < stage.plain_waits_from { Tense::Present } else { Tense::SoFar };
+    while let Some(truth) =
+        judging::objection(stage, condition, tense).map_err(|it| traffic.error(it))?
     {
         if !std::mem::replace(&mut has_waited, true) {
             traffic.schedule(start, timers(true));
@@ -192,6 +194,10 @@ fn wait_until(
     match judging::doubt(stage, condition) {
         Some(reason) => stage.verdicts.push(judging::uncheckable(line, &reason)),
         None => judging::warn(stage, line, condition),
+    }
+    if let Ok(Some(truth)) = judging::objection(stage, condition, Tense::SoFar) {
+        let text = ["the wait ends here because it goes by what the nodes show, but ", &truth];
+        stage.verdicts.push(Remark::new(line, RemarkKind::Warning, text.concat()));
     }
     if has_waited {
         traffic.schedule(stage.now + Span(1), timers(false));

@@ -1,11 +1,13 @@
-//! Watches a run for the goal of an open task. A reader's run and an author's solution are
+//! Watches a run for the goal of a task. A reader's run and an author's solution are
 //! checked by this same code.
 
 use super::judging::{self, Tense};
 use super::stage::Stage;
 use super::start;
+use super::task_draft::TaskDraft;
 use crate::base::lab::Lab;
 use crate::base::plan::GESTURE;
+use crate::reading::conditions::Claim;
 use crate::reading::statement::{Statement, StoryLine};
 use crate::reading::task_lines::Goal;
 use crate::reading::{self, Script};
@@ -18,34 +20,57 @@ pub(super) struct Attempt<'a> {
     pub(super) stage: Stage<'a>,
     /// The parts of the goal, each with the time since which it has held.
     goals: Vec<(&'a Goal, Option<Time>)>,
+    /// From when on the run is the reader's doing. A slider changes all of it.
+    begins: Time,
+    /// See [`TaskDraft::horizon`].
+    pub(super) horizon: Span,
     /// What is true instead of the goal; `None` once that is reached.
     pub(super) lacks: Option<String>,
 }
 
-/// The lines below the last task, each with its number.
-pub(super) fn task_lines<'a>(script: &'a Script<'_>) -> Vec<(usize, &'a StoryLine)> {
-    let mut lines = Vec::new();
-    for line in &script.lines {
-        match &line.statement {
-            Ok(Statement::Story(StoryLine::Task(_))) => lines.clear(),
-            Ok(Statement::Story(told)) => lines.push((line.number, told)),
-            _ => {}
-        }
-    }
-    lines
+/// Which task is watched, and when.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct Watch {
+    /// How many tasks come after it.
+    pub later_tasks: usize,
+    /// When it is set.
+    pub set_at: Time,
+    /// From when on its goal counts.
+    pub from: Time,
+}
+
+/// The lines below the task that so many others follow, each with its number.
+pub(super) fn task_lines<'a>(
+    script: &'a Script<'_>,
+    later_tasks: usize,
+) -> Vec<(usize, &'a StoryLine)> {
+    let told = Vec::from_iter(script.lines.iter().filter_map(|line| match &line.statement {
+        Ok(Statement::Story(told)) => Some((line.number, told)),
+        _ => None,
+    }));
+    let mut tasks = told.rsplit(|(_, line)| matches!(line, StoryLine::Task(_)));
+    tasks.nth(later_tasks).unwrap_or_default().to_vec()
 }
 
 impl<'a> Attempt<'a> {
-    /// Plays a run up to a time. It starts anew, because conditions also ask about the past.
-    pub(super) fn new(script: &'a Script<'a>, run: Run, until: Time) -> Result<Self, String> {
+    /// Plays a run until it is watched. It starts anew, because conditions also ask about the past.
+    pub(super) fn new(script: &'a Script<'a>, run: Run, watch: Watch) -> Result<Self, String> {
         let (_, mut stage) = start::start(script, &script.lines).map_err(|error| error.text)?;
         stage.run = run;
-        stage.play_until(until)?;
-        let goals = task_lines(script).into_iter().filter_map(|(_, line)| match line {
-            StoryLine::Goal(goal) => Some((goal, None)),
-            _ => None,
-        });
-        Ok(Self { stage, goals: goals.collect(), lacks: Some("it makes no move".to_owned()) })
+        stage.play_until(watch.from)?;
+        let (mut goals, mut begins) = (Vec::new(), watch.set_at);
+        let mut draft = TaskDraft::new(0, "");
+        for (_, line) in task_lines(script, watch.later_tasks) {
+            draft.add(line)?;
+            match line {
+                StoryLine::Goal(goal) => goals.push((goal, None)),
+                StoryLine::Slider(_) => begins = Time::ZERO,
+                _ => {}
+            }
+        }
+        let horizon = draft.horizon();
+        Ok(Self { stage, goals, begins, horizon, lacks: Some("it makes no move".to_owned()) })
     }
 
     /// Makes a move at this moment.
@@ -74,16 +99,23 @@ impl<'a> Attempt<'a> {
         }
     }
 
+    /// Plays on after the goal was reached. If that stops holding by a time, returns what is true
+    /// instead.
+    pub(super) fn relapse(&mut self, until: Time) -> Option<String> {
+        while self.lacks.is_none() {
+            let next = self.stage.next_due().filter(|next| *next <= until)?;
+            self.stage.play_until(next.max(self.stage.now + Span(1))).ok()?;
+            self.check().ok()?;
+        }
+        self.lacks.clone()
+    }
+
     /// Checks the goal. If it only has to last, returns when it will have lasted long enough.
     fn check(&mut self) -> Result<Option<Time>, String> {
         let (now, mut due) = (self.stage.now, self.stage.now);
         self.lacks = None;
         for (goal, since) in &mut self.goals {
-            let objection = match judging::doubt(&self.stage, &goal.condition) {
-                None => judging::objection(&mut self.stage, &goal.condition, Tense::SoFar)?,
-                doubt => doubt,
-            };
-            match objection {
+            match objection(&mut self.stage, goal, self.begins)? {
                 Some(truth) => (*since, self.lacks) = (None, Some(truth)),
                 None => due = due.max(*since.get_or_insert(now) + goal.lasts),
             }
@@ -96,11 +128,37 @@ impl<'a> Attempt<'a> {
     }
 }
 
-/// When a run reaches the goal of a script's last task, between the reader's last move and a
-/// deadline. The run has the reader's inputs, and has not been played yet.
-pub fn goal_time(lab: &dyn Lab, text: &str, run: Run, [last, deadline]: [Time; 2]) -> Option<Time> {
-    let script = reading::read(lab, text).ok()?;
-    let mut attempt = Attempt::new(&script, run, last + GESTURE).ok()?;
-    attempt.watch(deadline).ok()?;
-    (attempt.lacks.is_none() && !attempt.goals.is_empty()).then_some(attempt.stage.now)
+/// What is true instead of a part of the goal, in an attempt that begins at this time.
+fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<String>, String> {
+    let Goal { condition, lasts, .. } = goal;
+    if let doubt @ Some(_) = judging::doubt(stage, condition) {
+        return Ok(doubt);
+    }
+    let objection = judging::objection(stage, condition, Tense::SoFar)?;
+    if matches!(condition.claim, Claim::Answer(_))
+        && judging::answered_at(stage).is_some_and(|time| time < begins)
+    {
+        // Only a goal that keeps an answer away for some time needs no new one.
+        let needs_answer = condition.is_wanted || lasts.0 == 0;
+        return Ok(needs_answer.then(|| "no client has got an answer since the task began".into()));
+    }
+    Ok(objection)
+}
+
+/// When a run reaches the goal of a script's task, by a deadline or within its horizon. The run has
+/// the reader's inputs, and has not been played yet.
+///
+/// # Errors
+/// If the script cannot be read, or the run is too long for it.
+pub fn goal_time(
+    lab: &dyn Lab,
+    text: &str,
+    run: Run,
+    watch: Watch,
+    deadline: Time,
+) -> Result<Option<Time>, String> {
+    let script = reading::read(lab, text).map_err(|error| error.text)?;
+    let mut attempt = Attempt::new(&script, run, watch)?;
+    attempt.watch(deadline.max(watch.from + attempt.horizon))?;
+    Ok((attempt.lacks.is_none() && !attempt.goals.is_empty()).then_some(attempt.stage.now))
 }

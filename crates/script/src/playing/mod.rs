@@ -9,6 +9,7 @@ mod effects;
 mod emphasis;
 mod history;
 mod judging;
+mod past;
 mod pointing;
 mod reader_moves;
 mod selecting;
@@ -27,7 +28,7 @@ use crate::reading::conditions::{Claim, Condition};
 use crate::reading::statement::{Action, Statement};
 use crate::reading::{self, ReadLine, Script, solutions};
 use actions::Move;
-pub use attempt::goal_time;
+pub use attempt::{Watch, goal_time};
 use faultline_kernel::Time;
 use serde_json::{Value, json};
 use stage::Stage;
@@ -61,6 +62,7 @@ pub fn plan(lab: &dyn Lab, text: &str) -> Plan {
 
 /// Checks the open task of a script that was played to its end, if it has one.
 fn check_task(script: &Script<'_>, outcome: &mut Outcome, plan: &mut Plan) {
+    add_in_order(&mut outcome.remarks, solving::unsolved_tasks(script));
     let task = outcome.scenario.as_ref().and_then(|scenario| solving::Task::of(script, scenario));
     let Some(task) = task else {
         let stray = script.solutions.iter().map(|it| Remark::error(it.line, solutions::MISPLACED));
@@ -125,8 +127,27 @@ struct Player<'a> {
 impl<'a> Player<'a> {
     /// Plays so many lines after the first.
     fn play(script: &'a Script<'a>, length: usize) -> Result<(Outcome, Plan), Remark> {
+        // A stored script waits until the nodes show a condition. If they never do, it can still
+        // be true: a server that is shown as head and tail is the tail.
+        Self::play_with(script, length, usize::MAX).or_else(|error| {
+            let line = script.lines.iter().find(|line| line.number == error.line);
+            match line.map(|line| &line.statement) {
+                Some(Ok(Statement::Action(Action::WaitUntil(_)))) => {
+                    Self::play_with(script, length, error.line)
+                }
+                _ => Err(error),
+            }
+        })
+    }
+
+    fn play_with(
+        script: &'a Script<'a>,
+        length: usize,
+        plain_waits_from: usize,
+    ) -> Result<(Outcome, Plan), Remark> {
         let mut lines = &script.lines[..length];
-        let (mut scenario, stage) = start::start(script, lines)?;
+        let (mut scenario, mut stage) = start::start(script, lines)?;
+        stage.plain_waits_from = plain_waits_from;
         let (story, remarks, surprises) = (Story::new(&script.cast), Vec::new(), Vec::new());
         let mut player = Self {
             script,
@@ -152,7 +173,7 @@ impl<'a> Player<'a> {
             lines = player.follow(line, rest)?;
         }
         if let Some(task) = &mut player.story.task {
-            task.is_open |= !script.solutions.is_empty();
+            task.has_solution = !script.solutions.is_empty();
         }
         let plan = std::mem::take(&mut player.plan);
         Ok((player.finish(&mut scenario, opens_at)?, plan))

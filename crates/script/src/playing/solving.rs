@@ -1,6 +1,7 @@
 //! Checks an open task: each solution is done as a reader would do it, and has to reach the goal.
 
-use super::attempt::{Attempt, task_lines};
+use super::attempt::{Attempt, Watch, task_lines};
+use super::judging::Tense;
 use super::selecting::{self, Sending};
 use super::stage::{Stage, timers};
 use super::{Player, actions, actor_lines, judging, reader_moves};
@@ -33,6 +34,17 @@ struct Solver<'a> {
     moves: Vec<(Time, Input<Value>)>,
 }
 
+/// A warning for each task that has no solution.
+pub(super) fn unsolved_tasks(script: &Script<'_>) -> Vec<Remark> {
+    const TEXT: &str = "nothing checks that this task can be solved; for that it needs a \
+                        “solution”, and has to end the script";
+    let is_task =
+        |line: &&ReadLine| matches!(line.statement, Ok(Statement::Story(StoryLine::Task(_))));
+    let tasks = script.lines.iter().rev().filter(is_task);
+    let unsolved = tasks.skip(usize::from(!script.solutions.is_empty()));
+    unsolved.map(|line| Remark::new(line.number, RemarkKind::Warning, TEXT.to_owned())).collect()
+}
+
 impl<'a> Task<'a> {
     pub(super) fn of(script: &'a Script<'a>, scenario: &'a Value) -> Option<Self> {
         let mut steps = scenario["steps"].as_array()?.iter();
@@ -44,7 +56,7 @@ impl<'a> Task<'a> {
     /// Adds the solutions that hold to the plan, and returns what there is to say about all.
     pub(super) fn check(&self, plan: &mut Plan) -> Vec<Remark> {
         let mut remarks = Vec::from_iter(self.doubt());
-        plan.slider = task_lines(self.script).into_iter().find_map(|(_, line)| match line {
+        plan.slider = task_lines(self.script, 0).into_iter().find_map(|(_, line)| match line {
             StoryLine::Slider(slider) => Some(slider.clone()),
             _ => None,
         });
@@ -65,7 +77,7 @@ impl<'a> Task<'a> {
 
     /// Finds a goal that cannot be checked, or that needs no reader.
     fn doubt(&self) -> Option<Remark> {
-        let lines = task_lines(self.script);
+        let lines = task_lines(self.script, 0);
         let number = lines.first()?.0;
         let idle = match self.start(true).and_then(|mut idle| idle.watch().map(|()| idle)) {
             Ok(idle) => idle.attempt,
@@ -78,8 +90,22 @@ impl<'a> Task<'a> {
                 return Some(judging::uncheckable(number, &reason));
             }
         }
+        if idle.lacks.is_some() {
+            return self.part_met_by_past();
+        }
         let text = "the run reaches this goal even if the reader changes nothing".to_owned();
-        idle.lacks.is_none().then(|| Remark::new(number, RemarkKind::Warning, text))
+        Some(Remark::new(number, RemarkKind::Warning, text))
+    }
+
+    /// Finds a part of the goal that asks for something that a node has done before the task.
+    fn part_met_by_past(&self) -> Option<Remark> {
+        let mut stage = self.start(false).ok()?.attempt.stage;
+        let (number, _) = task_lines(self.script, 0).into_iter().find(|(_, line)| {
+            matches!(line, StoryLine::Goal(goal) if goal.condition.is_about_event()
+                && judging::objection(&mut stage, &goal.condition, Tense::SoFar) == Ok(None))
+        })?;
+        let text = "this has happened before the task, so it asks nothing of the reader";
+        Some(Remark::new(number, RemarkKind::Warning, text.to_owned()))
     }
 
     /// The run at the task. If it `runs_alone`, its only move is to let the timers run.
@@ -88,7 +114,8 @@ impl<'a> Task<'a> {
         if let Some(inputs) = scenario["inputs"].as_array_mut() {
             inputs.retain(|input| input["at_us"].as_u64() <= Some(self.at.0));
         }
-        let attempt = Attempt::new(self.script, self.script.cast.lab.start(&scenario)?, self.at)?;
+        let watch = Watch { later_tasks: 0, set_at: self.at, from: self.at };
+        let attempt = Attempt::new(self.script, self.script.cast.lab.start(&scenario)?, watch)?;
         let mut solver = Solver { task: self, attempt, moves: Vec::new() };
         if runs_alone {
             solver.intervene(timers(true))?;
@@ -117,8 +144,16 @@ impl<'a> Task<'a> {
             }
         }
         solver.watch().map_err(refuse)?;
-        let Some(truth) = solver.attempt.lacks else { return Ok(solver.moves) };
-        let text = ["this does not reach the goal: ", &truth].concat();
+        if let Some(&(last, _)) = solver.moves.last() {
+            solver.attempt.watch(last + solver.attempt.horizon).map_err(refuse)?;
+        }
+        let Some(truth) = &solver.attempt.lacks else {
+            remarks.extend(
+                solver.relapse().map(|it| Remark::new(solution.line, RemarkKind::Warning, it)),
+            );
+            return Ok(solver.moves);
+        };
+        let text = ["this does not reach the goal: ", truth].concat();
         Err(Remark::new(solution.line, RemarkKind::Fails, text))
     }
 
@@ -192,6 +227,17 @@ impl Solver<'_> {
 
     fn deadline(&self) -> Option<Time> {
         self.moves.last().map(|(at, _)| *at + self.task.watched)
+    }
+
+    /// A warning if the goal that was just reached stops holding while the run is watched.
+    fn relapse(&mut self) -> Option<String> {
+        let (reached, deadline) = (self.attempt.stage.now, self.deadline()?);
+        let truth = self.attempt.relapse(deadline)?;
+        let millis = self.attempt.stage.now.since(reached).0.div_ceil(1_000);
+        Some(format!(
+            "this reaches the goal, but {millis} ms later {truth}; say how long the goal has to \
+             hold, as in “goal … for 200ms”, or shorten the time after “within”"
+        ))
     }
 
     /// What *Run and watch* does.

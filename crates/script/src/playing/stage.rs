@@ -5,6 +5,7 @@
 
 use super::ballots::Ballots;
 use super::history::LogHistory;
+use super::past::Past;
 use crate::base::limits::{INPUTS_MAX, WORK_MAX};
 use crate::base::report::Remark;
 use crate::reading::cast::{Cast, Who};
@@ -37,6 +38,9 @@ pub(super) struct Stage<'a> {
     pub(super) texts: Vec<String>,
     pub(super) ballots: Ballots,
     pub(super) logs: LogHistory,
+    pub(super) past: Past,
+    /// From this line on, `wait until` takes its condition exactly as `expect` does.
+    pub(super) plain_waits_from: usize,
     /// What the checker has remarked on conditions, beside the result of an `expect`.
     pub(super) verdicts: Vec<Remark>,
     /// The properties that have broken, in their order.
@@ -80,6 +84,8 @@ impl<'a> Stage<'a> {
             texts: Vec::new(),
             ballots,
             logs: LogHistory::default(),
+            past: Past::default(),
+            plain_waits_from: usize::MAX,
             verdicts: Vec::new(),
             violations,
             last_traffic: 0,
@@ -194,6 +200,7 @@ impl<'a> Stage<'a> {
     /// Notes what conditions may ask later about the step that began with this event.
     pub(super) fn observe(&mut self, first_event: u32) {
         self.note_violations(first_event);
+        self.work += self.past.observe(&self.run, first_event) as u64;
         self.ballots.observe(self.cast, self.run.head());
         if self.cast.vocabulary.has_logs {
             self.logs.observe(self.cast, self.run.head());

@@ -1,5 +1,6 @@
 //! The scenario with which a script starts: its settings, names and disks.
 
+use super::past::Past;
 use super::stage::Stage;
 use crate::base::report::Remark;
 use crate::reading::cast::Cast;
@@ -44,6 +45,7 @@ pub(super) fn start<'a>(
         run = start(&scenario, line.number)?;
     }
     let mut stage = Stage::new(cast, run, labels, highest_ballot);
+    stage.past = Past::for_script(script);
     stage.note_texts(&disks.into());
     // An expectation may speak of a value before the line that requests it.
     for line in script.lines.iter().chain(script.solutions.iter().flat_map(|it| &it.lines)) {

@@ -1,4 +1,7 @@
 //! Collects the lines of a task into the table that its scenario has.
+//!
+//! The script judges every goal. Where the scenario has keys for a goal, they are written all the
+//! same, because progress is stored under their digest, and a story without its script needs them.
 
 use crate::base::report::Remark;
 use crate::reading::statement::StoryLine;
@@ -10,20 +13,29 @@ use serde_json::{Value, json};
 /// least.
 const WATCHED: Span = Span::seconds(1);
 const WATCHED_MIN: Span = Span::millis(1);
+/// The default for a goal that has keys, as in any story.
+const WATCHED_WITH_KEYS: Span = Span::seconds(3);
 const REPEATED: &str = "the task has such a line already";
 
 pub(super) struct TaskDraft {
     line: usize,
     table: Value,
-    /// Whether the scenario's own keys cannot express it, so that the script has to check it.
-    pub(super) is_open: bool,
+    /// Whether the scenario's own keys cannot express it.
+    is_open: bool,
+    pub(super) has_solution: bool,
     /// The longest time for which a part of its goal has to hold; `None` without a goal.
     lasts: Option<Span>,
 }
 
 impl TaskDraft {
     pub(super) fn new(line: usize, text: &str) -> Self {
-        Self { line, table: json!({ "text": text }), is_open: false, lasts: None }
+        Self {
+            line,
+            table: json!({ "text": text }),
+            is_open: false,
+            has_solution: false,
+            lasts: None,
+        }
     }
 
     pub(super) fn add(&mut self, line: &StoryLine) -> Result<(), &'static str> {
@@ -57,13 +69,32 @@ impl TaskDraft {
         }
     }
 
+    fn has_keys(&self) -> bool {
+        let has_key = |key: &str| !self.table["goal"][key].is_null();
+        !self.is_open && ["broken", "role", "waiting_us"].into_iter().any(has_key)
+    }
+
+    /// How long after the last move its goal counts at least. With a solution, a run that fails is
+    /// shown for a shorter time, which must not change the verdict.
+    pub(super) fn horizon(&self) -> Span {
+        match self.lasts {
+            Some(lasts) if self.has_keys() && self.table["within_us"].is_null() => {
+                lasts + WATCHED_WITH_KEYS
+            }
+            _ => Span(0),
+        }
+    }
+
     pub(super) fn finish(mut self, ends_script: bool) -> Result<Value, Remark> {
         let refuse = |text: &str| Err(Remark::error(self.line, text));
         let Some(lasts) = self.lasts else {
             return refuse("a task needs a goal below it, as in “goal 2 leaders”");
         };
-        let has_key = |key: &str| !self.table["goal"][key].is_null();
-        if !self.is_open && ["broken", "role", "waiting_us"].into_iter().any(has_key) {
+        let given = self.table["within_us"].as_u64().map(|us| Span(us).max(lasts + WATCHED_MIN));
+        if self.has_keys() && !self.has_solution {
+            if let Some(watched) = given {
+                self.table["within_us"] = watched.0.into();
+            }
             return Ok(self.table);
         }
         if !ends_script {
@@ -71,8 +102,7 @@ impl TaskDraft {
                 "the run goes on from the reader's moves, so this task has to come last",
             );
         }
-        let watched = self.table["within_us"].as_u64().map_or(lasts + WATCHED, Span);
-        self.table["within_us"] = watched.max(lasts + WATCHED_MIN).0.into();
+        self.table["within_us"] = given.unwrap_or(lasts + WATCHED).0.into();
         self.table["goal"] = json!({ "in_script": true });
         Ok(self.table)
     }

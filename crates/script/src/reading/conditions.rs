@@ -1,6 +1,7 @@
 //! Reads what follows `expect`, `wait until` or `if`.
 
 use super::cast::{Cast, Who};
+use super::data_tests::{DataTest, Qualifier};
 pub(crate) use super::node_tests::NodeTest;
 use super::node_tests::{self, whole_role};
 use super::words::{Word, Words};
@@ -11,6 +12,15 @@ pub(crate) struct Condition {
     pub(crate) claim: Claim,
     /// Whether the claim is to be true. About several nodes, `false` means of none of them.
     pub(crate) is_wanted: bool,
+}
+
+impl Condition {
+    /// Whether it says that nodes have done something, which then stays true.
+    pub(crate) fn is_about_event(&self) -> bool {
+        let Claim::Nodes(_, NodeTest::Data(test)) = &self.claim else { return false };
+        self.is_wanted
+            && matches!(test, DataTest::Messages(_) | DataTest::Qualified(Qualifier::Ever, _))
+    }
 }
 
 pub(crate) enum Claim {

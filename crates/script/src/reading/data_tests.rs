@@ -1,11 +1,10 @@
-//! Reads what a condition says about the data, the messages or the clock of a node, and the
-//! conditions of a phrasebook, such as `has delivered m1 m2`.
+//! Reads what a condition says about the data, the messages or the clock of a node.
 
 use super::cast::{Cast, Who};
 use super::node_tests::{self, NodeTest};
 use super::values::{ListTest, Wanted};
-use super::words::{self, Word, Words};
-use super::{forms, messages};
+use super::words::{Word, Words};
+use super::{messages, phrases};
 use faultline_kernel::NodeId;
 
 pub(crate) enum DataTest {
@@ -17,46 +16,56 @@ pub(crate) enum DataTest {
         index: Option<u64>,
         progress: EntryProgress,
     },
-    /// It has sent such a message to each of these peers, or received one from each.
-    Messages {
-        name: &'static str,
-        kinds: Vec<u8>,
-        is_sent: bool,
-        peers: Vec<Who>,
-    },
+    Messages(MessageTest),
     /// Its clock is so many microseconds ahead of the true time, or of another node's clock.
     Clock(i64, Option<NodeId>),
+    /// This field of some node names it.
+    ListedIn(&'static str),
+    /// This field has the latest request so many times.
+    Times(&'static str, u64),
     All(Vec<NodeTest>),
     Any(Vec<NodeTest>),
+    Qualified(Qualifier, Box<NodeTest>),
+}
+
+/// Changes when a node passes a test.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Qualifier {
+    /// It is enough that it has passed at some time.
+    Ever,
+    /// Only what belongs to the latest request counts.
+    LatestRequest,
+    /// It has to pass only if a line waits for that.
+    InWait,
+    Not,
+}
+
+/// A node has sent such a message to each of these peers, or received one from each.
+pub(crate) struct MessageTest {
+    pub(crate) name: String,
+    /// `None` stands for all kinds.
+    pub(crate) kinds: Option<Vec<u8>>,
+    /// The value that the message carries.
+    pub(crate) label: Option<String>,
+    pub(crate) is_sent: bool,
+    pub(crate) peers: Vec<Who>,
 }
 
 /// Reads words without a denial; `None` if they have none of these forms.
 ///
 /// A denial about several values is about each of them, so for it one value is enough to pass.
 pub(super) fn read(cast: &Cast<'_>, words: Words<'_>, is_denied: bool) -> Option<NodeTest> {
-    let of_phrasebook =
-        cast.declared().phrasebook.conditions.iter().filter_map(|(form, meaning)| {
-            let slots = forms::read_all(cast, form, words)?;
-            let read = |part: &str| {
-                let words = words::split(&slots.fill(part)).ok()?;
-                let released = || node_tests::read_general(cast, Words(&words)).ok();
-                read_general(cast, Words(&words), is_denied).or_else(released)
-            };
-            let all = |parts: &str| combined(parts.split("; ").map(read), DataTest::All);
-            combined(meaning.split(" or ").map(all), DataTest::Any)
-        });
-    let mut test = read_general(cast, words, is_denied)
-        .or_else(|| of_phrasebook.min_by_key(|test| matches!(test, NodeTest::Senseless(_))))?;
-    if let NodeTest::Field(field) = &mut test
-        && let [Wanted::List(_, list @ ListTest::Has)] = &mut field.readings[..]
-        && is_denied
-    {
-        *list = ListTest::HasAny;
+    let of_phrasebook = || phrases::read(cast, words, is_denied);
+    match read_general(cast, words, is_denied) {
+        // A protocol may have its own idea of receiving a value.
+        test @ Some(NodeTest::Data(DataTest::Messages(MessageTest { kinds: None, .. }))) => {
+            of_phrasebook().or(test)
+        }
+        test => test.or_else(of_phrasebook),
     }
-    Some(test)
 }
 
-fn combined(
+pub(super) fn combined(
     tests: impl Iterator<Item = Option<NodeTest>>,
     combine: fn(Vec<NodeTest>) -> DataTest,
 ) -> Option<NodeTest> {
@@ -65,7 +74,11 @@ fn combined(
 }
 
 /// Reads the forms that every protocol has.
-fn read_general(cast: &Cast<'_>, mut words: Words<'_>, is_denied: bool) -> Option<NodeTest> {
+pub(super) fn read_general(
+    cast: &Cast<'_>,
+    mut words: Words<'_>,
+    is_denied: bool,
+) -> Option<NodeTest> {
     if let Some(clock) = read_clock(cast, words) {
         return Some(NodeTest::Data(clock));
     }
@@ -77,9 +90,16 @@ fn read_general(cast: &Cast<'_>, mut words: Words<'_>, is_denied: bool) -> Optio
         return None;
     }
     let variables = words.0.iter().map(|word| read_variable(cast, word).map(NodeTest::Data));
-    combined(variables, if is_denied { DataTest::Any } else { DataTest::All })
-        .or_else(|| read_entry(cast, words).map(NodeTest::Data))
-        .or_else(|| read_field(cast, words))
+    let mut test = combined(variables, if is_denied { DataTest::Any } else { DataTest::All })
+        .or_else(|| read_entry(cast, words))
+        .or_else(|| read_field(cast, words))?;
+    if let NodeTest::Field(field) = &mut test
+        && let [Wanted::List(_, list @ ListTest::Has)] = &mut field.readings[..]
+        && is_denied
+    {
+        *list = ListTest::HasAny;
+    }
+    Some(test)
 }
 
 /// The field whose values are like `x=1`.
@@ -99,7 +119,7 @@ fn read_variable(cast: &Cast<'_>, word: &Word) -> Option<DataTest> {
 }
 
 /// How far a node has got with an entry of its log.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum EntryProgress {
     Stored,
     Committed,
@@ -108,7 +128,7 @@ pub(crate) enum EntryProgress {
 }
 
 /// Reads `x=1 in its log`, `applied x=1` or `accepted x=1 in slot 2`.
-fn read_entry(cast: &Cast<'_>, mut words: Words<'_>) -> Option<DataTest> {
+fn read_entry(cast: &Cast<'_>, mut words: Words<'_>) -> Option<NodeTest> {
     let progress = if words.take("applied|executed") {
         EntryProgress::Applied
     } else if words.take("committed|learned") {
@@ -116,8 +136,8 @@ fn read_entry(cast: &Cast<'_>, mut words: Words<'_>) -> Option<DataTest> {
     } else {
         EntryProgress::Stored
     };
-    let has_verb =
-        progress != EntryProgress::Stored || words.take("accepted|appended|logged|entry|the entry");
+    let is_past = progress != EntryProgress::Stored || words.take("accepted|appended|logged");
+    let has_verb = is_past || words.take("entry|the entry");
     words.take("a");
     let command = words.next()?.text.clone();
     let index = match words.take("at index|in slot|at slot|for slot") {
@@ -126,7 +146,9 @@ fn read_entry(cast: &Cast<'_>, mut words: Words<'_>) -> Option<DataTest> {
     };
     let names_log = words.take("in its log|in their logs|in the log");
     let is_entry = cast.vocabulary.has_logs && (has_verb || names_log || index.is_some());
-    (is_entry && words.is_empty()).then_some(DataTest::Entry { command, index, progress })
+    let test = NodeTest::Data(DataTest::Entry { command, index, progress });
+    let test = if is_past { test.qualified(Qualifier::Ever) } else { test };
+    (is_entry && words.is_empty()).then_some(test)
 }
 
 /// Reads `2 payments`, or a field that only the phrasebook has.
@@ -149,17 +171,35 @@ fn read_field(cast: &Cast<'_>, words: Words<'_>) -> Option<NodeTest> {
     node_tests::check_field(cast, ids[index], of, Words(&value)).ok().map(NodeTest::Field)
 }
 
-/// Reads `sent Commit to A` or `received a Marker from Q`.
+/// Reads `sent Commit to A`, `received x=1` or `received a Marker from Q`.
 fn read_messages(cast: &Cast<'_>, mut words: Words<'_>, is_past: bool) -> Option<DataTest> {
     let is_sent = words.take(if is_past { "sent" } else { "sent|send" });
     (is_sent || words.take(if is_past { "received" } else { "received|receive" })).then_some(())?;
     words.take("a|an|the|its|any");
-    let (name, kinds) = messages::take_any_name(cast, &mut words)?;
+    let (kind, kinds) = messages::take_any_name(cast, &mut words).unzip();
+    let label = take_label(cast, &mut words);
+    let name = match &label {
+        Some(label) => [kind.unwrap_or("message"), " with ", label].concat(),
+        None => kind?.to_owned(),
+    };
     let peers = match words.take(if is_sent { "to" } else { "from" }) {
         true => cast.only_nodes(words).ok()?,
         false => words.is_empty().then(Vec::new)?,
     };
-    Some(DataTest::Messages { name, kinds, is_sent, peers })
+    Some(DataTest::Messages(MessageTest { name, kinds, label, is_sent, peers }))
+}
+
+/// Reads the value that a message carries. A write may be one that only a later line requests.
+fn take_label(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<String> {
+    let mut rest = *words;
+    rest.take("message|messages");
+    rest.take("with|of|for");
+    let label = &rest.next().filter(|word| !word.is("from") && !word.is("to"))?.text;
+    if !label.contains('=') && !cast.labels.contains(label) {
+        return None;
+    }
+    *words = rest;
+    Some(label.clone())
 }
 
 /// Reads `has clock 10ms ahead`, `is 10ms behind S` or `has the right time`.

@@ -1,7 +1,8 @@
 //! Reads what a condition says about nodes: `is leader`, `does not have term 3`.
 
 use super::cast::{Cast, Who};
-use super::data_tests::{self, DataTest};
+use super::data_tests::{self, DataTest, Qualifier};
+use super::phrases;
 use super::values::{self, Wanted};
 use super::words::{Word, Words};
 use crate::base::declarations::look_up;
@@ -27,6 +28,31 @@ pub(crate) struct FieldTest {
     pub(crate) readings: Vec<Wanted>,
 }
 
+impl NodeTest {
+    pub(super) fn qualified(self, qualifier: Qualifier) -> Self {
+        match self {
+            Self::Senseless(_) => self,
+            _ => Self::Data(DataTest::Qualified(qualifier, Box::new(self))),
+        }
+    }
+
+    pub(super) fn unqualified(&self) -> &Self {
+        match self {
+            Self::Data(DataTest::Qualified(_, test)) => test.unqualified(),
+            _ => self,
+        }
+    }
+
+    /// The same test, for which the past does not count.
+    fn at_present(self) -> Self {
+        match self {
+            Self::Data(DataTest::Qualified(Qualifier::Ever, test)) => *test,
+            Self::Data(DataTest::Qualified(other, test)) => test.at_present().qualified(other),
+            _ => self,
+        }
+    }
+}
+
 const HEALTH: [(&str, Health); 3] =
     [("up|running", Health::Up), ("down|crashed", Health::Down), ("paused", Health::Paused)];
 
@@ -35,6 +61,15 @@ const ONE_THING: &str = "a condition checks one thing; write a line for each";
 
 /// Reads a test in general words or in a phrase of the protocol, and whether nodes are to pass it.
 pub(super) fn read(cast: &Cast<'_>, words: Words<'_>) -> Result<(NodeTest, bool), String> {
+    let (test, is_wanted) = read_in_own_tense(cast, words)?;
+    let mut start = words;
+    start.take(VERBS);
+    let is_present =
+        start.take("still|now|no longer|does not have|do not have") && !start.take("not");
+    Ok((if is_present { test.at_present() } else { test }, is_wanted))
+}
+
+fn read_in_own_tense(cast: &Cast<'_>, words: Words<'_>) -> Result<(NodeTest, bool), String> {
     let read = read_role_or_field(cast, words);
     if matches!(read, Err(_) | Ok((NodeTest::Senseless(_), _))) {
         let mut words = words;
@@ -53,7 +88,28 @@ pub(super) fn read(cast: &Cast<'_>, words: Words<'_>) -> Result<(NodeTest, bool)
             return Ok((test, false));
         }
     }
-    read
+    let (test, is_wanted) = read?;
+    Ok((in_time_of_phrase(cast, words, &test, is_wanted).unwrap_or(test), is_wanted))
+}
+
+/// Words such as `has accepted x` name a field or a role, but the phrasebook knows their time.
+fn in_time_of_phrase(
+    cast: &Cast<'_>,
+    mut words: Words<'_>,
+    general: &NodeTest,
+    is_wanted: bool,
+) -> Option<NodeTest> {
+    words.take_end("yet");
+    let (plain, is_affirmed) = without_denial(words);
+    let phrase = phrases::read(cast, Words(&plain), !is_affirmed)?;
+    let is_same = match (general, phrase.unqualified()) {
+        (NodeTest::Field(one), NodeTest::Field(other)) => one.id == other.id,
+        (NodeTest::Role(one), NodeTest::Role(other)) => one == other,
+        _ => false,
+    };
+    // The denial can be a part of the general test, as in `has not heard`.
+    is_same
+        .then(|| if is_affirmed == is_wanted { phrase } else { phrase.qualified(Qualifier::Not) })
 }
 
 /// The words without "not", and whether they had none.

@@ -92,17 +92,24 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
         Claim::Violation(Some(property)) => {
             Some(json!({ "broken": about.properties[usize::from(*property)].id }))
         }
-        Claim::Count { count: 0, is_exact: true, test: NodeTest::Role(role) } => {
-            Some(json!({ "role": about.roles[usize::from(*role)].id, "nodes": 0, "nodes_max": 0 }))
-        }
-        Claim::Count { count: count @ 1.., is_exact, test: NodeTest::Role(role) } => {
-            // More nodes in the role also reach a goal.
-            *is_exact = false;
-            Some(json!({ "role": about.roles[usize::from(*role)].id, "nodes": 1_000.min(*count) }))
+        Claim::Count { count, is_exact, test } if role_of(cast, test).is_some() => {
+            let role = role_of(cast, test);
+            if *count == 0 {
+                is_exact.then(|| json!({ "role": role, "nodes": 0, "nodes_max": 0 }))
+            } else {
+                // More nodes in the role also reach a goal.
+                *is_exact = false;
+                Some(json!({ "role": role, "nodes": 1_000.min(*count) }))
+            }
         }
         claim => health_keys(claim),
     };
     Ok(StoryLine::Goal(Goal { condition, lasts, keys: if lasts.0 == 0 { keys } else { None } }))
+}
+
+fn role_of(cast: &Cast<'_>, test: &NodeTest) -> Option<&'static str> {
+    let NodeTest::Role(role) = test.unqualified() else { return None };
+    Some(cast.about().roles[usize::from(*role)].id)
 }
 
 /// The keys for `3 nodes are down` or `A is up`.

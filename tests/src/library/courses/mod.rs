@@ -1,5 +1,6 @@
 //! Courses with stories of Raft: their files and links, a student's progress, and grading.
 
+mod corrected_goals;
 mod editions;
 mod files;
 mod grading;

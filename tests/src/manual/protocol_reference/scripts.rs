@@ -16,7 +16,8 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
     let groups = messages.iter().filter(|(name, ids)| ids[..] != [*name]).map(|(name, ids)| {
         format!("{} ({})", code(name), ids.iter().map(code).collect::<Vec<_>>().join(", "))
     });
-    let phrases = phrases.iter().map(|(phrase, meaning)| format!("`{phrase}` for `{meaning}`"));
+    let actions = phrases.iter().filter(|(_, meaning)| !is_condition(meaning));
+    let phrases = actions.map(|(phrase, meaning)| format!("`{phrase}` for `{meaning}`"));
     let includes = declarations.role_includes.iter().map(|(role, others)| {
         format!("{} ({})", code(role), others.iter().map(code).collect::<Vec<_>>().join(", "))
     });
@@ -59,20 +60,35 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
         by_values.entry(values).or_default().push(code(id));
     }
     let rows = by_values.into_iter().map(|(values, ids)| [ids.join(", "), values.to_string()]);
-    page.table(["after `has`", "value"], rows);
+    page.table(["after `has`", "its value now"], rows);
+}
+
+fn is_condition(meaning: &str) -> bool {
+    meaning.starts_with("has ") || meaning.starts_with("is ")
 }
 
 /// The tables of what can follow a node.
-fn write_forms(page: &mut Markdown, Glossary { phrasebook, .. }: &Glossary) {
+fn write_forms(page: &mut Markdown, Glossary { phrasebook, phrases, .. }: &Glossary) {
+    let spellings = |form: &str| {
+        Vec::from_iter(form.replace("FIRST", "NODE").split(" | ").map(code)).join(", ")
+    };
     let tables = [
         ("what a node can do", phrasebook.actions),
         ("starting states, after `A:`", phrasebook.states),
-        ("conditions, after `expect A`", phrasebook.conditions),
     ];
     for (heading, forms) in tables.into_iter().filter(|(_, forms)| !forms.is_empty()) {
-        let spellings = |form: &str| {
-            Vec::from_iter(form.replace("FIRST", "NODE").split(" | ").map(code)).join(", ")
-        };
         page.table([heading], forms.iter().map(|(form, _)| [spellings(form)]));
+    }
+    // Another name of a field or a role is about now, unless the phrasebook has it too.
+    let others = phrases.iter().filter(|(phrase, meaning)| {
+        is_condition(meaning) && phrasebook.periods.iter().all(|(form, _)| !form.contains(phrase))
+    });
+    let others =
+        others.map(|(phrase, meaning)| [format!("`{phrase}` for `{meaning}`"), "now".to_owned()]);
+    let own =
+        phrasebook.periods.iter().map(|(form, period)| [spellings(form), period.name().to_owned()]);
+    let rows = Vec::from_iter(others.chain(own));
+    if !rows.is_empty() {
+        page.table(["conditions, after `expect A`", "about"], rows);
     }
 }

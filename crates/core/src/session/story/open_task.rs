@@ -6,7 +6,7 @@ use crate::catalogue::words::{plain, say_if_known, say_parts};
 use crate::run::input_sentences::input_text;
 use crate::scenario::TIME_MAX;
 use crate::session::{Session, TICK_EVENTS};
-use crate::sources::script::stored;
+use crate::sources::script::stored::{self, Verdict};
 use crate::{Command, Error, Input, Scenario};
 use faultline_kernel::{NodeId, Time, Unit};
 use faultline_script::{GESTURE, Plan};
@@ -14,8 +14,8 @@ use faultline_sim::internal::Intervention;
 use faultline_sim::{ExtraInput, ScheduledInput};
 use serde_json::Value;
 
-/// The inputs of the run that was checked last, and the time at which it reaches the goal.
-pub(in crate::session) type CheckedRun = (Vec<ScheduledInput<Value>>, Option<Time>);
+/// The inputs of the run that was checked last, and what the script says about it.
+pub(in crate::session) type CheckedRun = (Vec<ScheduledInput<Value>>, Option<Verdict>);
 
 /// The slider of a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -115,14 +115,17 @@ impl Session {
         if self.is_in_open_task() { self.plan() } else { None }
     }
 
-    /// When the run reaches the goal, between the last move so far and the deadline.
-    pub(super) fn goal_time(&self, window: [Time; 2]) -> Option<Time> {
-        let (player, inputs) = (stored::player().ok()?, self.inputs_until_now());
+    /// What the script says about the run between the last move so far and the deadline. Without
+    /// that, the keys of the step's goal decide.
+    pub(super) fn verdict(&self, step: usize, window: [Time; 2]) -> Option<Verdict> {
         let mut checked = self.checked.borrow_mut();
-        if checked.0 != inputs {
-            *checked = (inputs, (player.goal_time)(&self.scenario_until_now(), window));
+        if let Some((_, player)) = self.scenario.script().zip(stored::player().ok())
+            && let inputs = self.inputs_until_now()
+            && checked.0 != inputs
+        {
+            *checked = (inputs, (player.goal_time)(&self.scenario_until_now(), step, window));
         }
-        checked.1
+        checked.1.or(self.scenario.has_open_task(step).then_some(Verdict { reached_at: None }))
     }
 
     /// The time of the task's step, as long as only the reader's gestures have taken any time.
@@ -135,7 +138,7 @@ impl Session {
     /// Lets a move have its immediate effect.
     pub(in crate::session) fn finish_gesture(&mut self) {
         self.story.shows_solution = false;
-        if self.is_in_open_task() {
+        if self.is_in_open_task() && !self.story.is_replayed {
             self.advance_to(self.cursor.time + GESTURE);
         }
     }

@@ -50,6 +50,8 @@ pub(crate) struct StoryProgress {
     pub(crate) shows_solution: bool,
     /// Whether an attempt at the open task has failed, so that its hint stays for the next.
     pub(crate) has_missed_task: bool,
+    /// Whether the interventions come from a receipt, which has their exact times.
+    pub(crate) is_replayed: bool,
 }
 
 /// What became of a question.
@@ -85,6 +87,7 @@ impl StoryProgress {
             gestures_made: Vec::new(),
             shows_solution: false,
             has_missed_task: false,
+            is_replayed: false,
         }
     }
 

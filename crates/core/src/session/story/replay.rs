@@ -85,6 +85,7 @@ impl Session {
     fn replay(&mut self, solution: &Solution, step: usize) -> Result<bool, String> {
         while self.work(TICK_EVENTS) {}
         self.story.tell();
+        self.story.is_replayed = true;
         self.skip_story_until(TIME_MAX);
         // A task may start before its step, but only for a reader who has been there.
         let set_at = self.story.steps[step].at_us;
@@ -103,6 +104,10 @@ impl Session {
             earliest = self.branch_run().play.stored(Counting::Steps, self.cursor);
         }
         self.replay_to(solution.moment, earliest)?;
+        // The author may since have added a solution, with which a gesture takes some time.
+        if let Some(time) = self.time_of_goal().filter(|time| *time > self.cursor.time) {
+            self.replay_command(Command::RunTo(time))?;
+        }
         self.check_task(step).map(|()| is_timed_by_hand)
     }
 

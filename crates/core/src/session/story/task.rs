@@ -10,6 +10,7 @@ use crate::scenario::TIME_MAX;
 use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::task_rules::TaskRules;
 use crate::session::Session;
+use crate::sources::script::stored::Verdict;
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{Condition, Input};
 use std::sync::LazyLock;
@@ -100,6 +101,7 @@ struct Attempt {
     /// From when on the goal counts, and until when the run is watched for it.
     settled: Time,
     deadline: Time,
+    verdict: Option<Verdict>,
 }
 
 impl Attempt {
@@ -126,7 +128,7 @@ impl Session {
             Some(Attempt { is_too_long: true, .. }) => (TaskState::Failed, plain("task-too-many")),
             // A reader who plays on may still get there.
             Some(it)
-                if self.playing && !self.scenario.has_open_task(task.step)
+                if self.playing && it.verdict.is_none()
                     || (self.cursor.time < it.deadline && !self.ended()) =>
             {
                 (TaskState::Watching, String::new())
@@ -181,11 +183,11 @@ impl Session {
         })
     }
 
-    fn attempt(&self, Task { exercise, rules, .. }: Task<'_>) -> Option<Attempt> {
+    fn attempt(&self, Task { step, exercise, rules }: Task<'_>) -> Option<Attempt> {
         let run = &self.branch_run().play.run;
-        let done = (0..).zip(run.inputs()).take(run.view().inputs_done());
-        let mut own = done.filter(|(_, input)| input.after.is_some());
-        let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, self.interventions());
+        let moves = self.readers_moves();
+        let mut own = moves.iter().map(|index| (*index as u32, &run.inputs()[*index]));
+        let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, moves.len());
         let span = |time: Time| time.since(Time::ZERO);
         let settled = last + span(rules.settle_us.unwrap_or_default());
         let usual = settled + span(exercise.goal.waiting_us.unwrap_or_default()) + WATCHED;
@@ -193,28 +195,39 @@ impl Session {
         let allows = |input: &Input<_>| {
             if has_slider { input.switches_timers() } else { rules.allows(input) }
         };
+        let deadline = rules.within_us.map_or(usual, |within| settled.max(last + span(within)));
+        let verdict = self.verdict(step, [settled, deadline]);
         Some(Attempt {
             interventions,
             forbidden: own.find(|(_, it)| !allows(&it.input)).map(|(number, _)| number),
             is_too_long: exercise.interventions_max.is_some_and(|max| interventions > max as usize),
             settled,
-            deadline: rules.within_us.map_or(usual, |within| settled.max(last + span(within))),
+            deadline: deadline.max(verdict.and_then(|it| it.reached_at).unwrap_or_default()),
+            verdict,
         })
+    }
+
+    /// When the moves so far reach the goal, if a script judges it.
+    pub(super) fn time_of_goal(&self) -> Option<Time> {
+        self.attempt(self.current_task()?)?.verdict?.reached_at
     }
 
     /// What the goal lacks at this moment, in sentences.
     fn lacks(&self, task: Task<'_>) -> Vec<String> {
-        let Task { step, exercise, rules } = task;
-        if self.scenario.has_open_task(step) {
-            let time = self.attempt(task).and_then(|it| self.goal_time([it.settled, it.deadline]));
-            let is_reached = time.is_some_and(|time| time <= self.cursor.time);
-            return if is_reached { Vec::new() } else { vec![plain("task-not-reached")] };
+        let Task { exercise, rules, .. } = task;
+        let mut lacks = Vec::new();
+        if let Some(Verdict { reached_at }) = self.attempt(task).and_then(|it| it.verdict) {
+            if reached_at.is_some_and(|time| time <= self.cursor.time) {
+                return lacks;
+            }
+            lacks.push(plain("task-not-reached"));
+        } else {
+            lacks = self.goal_lacks(&exercise.goal);
+            if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
+                lacks.extend(self.surplus_in_role(role, max));
+            }
         }
         let world = self.branch_run().play.run.view();
-        let mut lacks = self.goal_lacks(&exercise.goal);
-        if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
-            lacks.extend(self.surplus_in_role(role, max));
-        }
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
         let down = world.members().iter().map(|member| member.id).filter(is_down).count();
         if let Some(wanted) = rules.down.filter(|wanted| *wanted != down) {
@@ -259,7 +272,10 @@ impl Session {
 
     /// Stops the run when the exercise is done.
     pub(in crate::session) fn mark_exercise(&mut self) {
-        let Some(task) = self.current_task().filter(|_| !self.story.exercise_done) else { return };
+        if self.story.exercise_done || self.story.is_replayed {
+            return;
+        }
+        let Some(task) = self.current_task() else { return };
         let counts = |it: Attempt| it.counts() && it.settled <= self.cursor.time;
         if self.attempt(task).is_some_and(counts) && self.lacks(task).is_empty() {
             if !self.story.shows_solution {
@@ -298,10 +314,11 @@ impl Session {
     /// While a run is watched: the next time at which the goal can be reached, and the deadline.
     pub(in crate::session) fn next_check(&self) -> Option<(Time, Time)> {
         let task = self.current_task().filter(|_| !self.story.exercise_done)?;
-        let Attempt { settled, deadline, .. } = self.attempt(task).filter(Attempt::counts)?;
+        let Attempt { settled, deadline, verdict, .. } =
+            self.attempt(task).filter(Attempt::counts)?;
         let now = self.cursor.time;
-        if self.scenario.has_open_task(task.step) {
-            let check = self.goal_time([settled, deadline]).unwrap_or(deadline);
+        if let Some(Verdict { reached_at }) = verdict {
+            let check = reached_at.unwrap_or(deadline);
             // A solution that is shown has further moves, after which the goal is checked anew.
             let run = &self.branch_run().play.run;
             let next = run.inputs().get(run.view().inputs_done()).map_or(TIME_MAX, |it| it.at);

@@ -66,8 +66,12 @@ pub(crate) fn markers(local: &LocalSnapshot, me: NodeId) -> Option<VoteCount> {
     (!local.is_complete()).then_some(VoteCount { yes, no: Vec::new(), of, enough: of })
 }
 
-/// What is recorded for each channel. One that is still open and empty has no value yet.
+/// The last snapshot, and what it has for each channel. An open and empty one has no value yet.
 pub(crate) fn whole_field(disk: &Disk, me: NodeId, id: &str) -> Option<Vec<WholeValue>> {
+    if id == "last-snapshot" {
+        let ids = disk.snapshots.last().into_iter().map(|local| local.snapshot);
+        return Some(ids.map(|id| WholeValue::new([id.initiator.0, id.number])).collect());
+    }
     let all = disk.snapshots.last().into_iter().flat_map(channels);
     let recorded = all.filter(|(from, it)| *from != me && (!it.is_open || it.on_the_way > 0));
     let values = recorded.map(|(from, it)| WholeValue::new([it.on_the_way]).about(from));

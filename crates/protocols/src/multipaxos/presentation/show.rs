@@ -108,8 +108,24 @@ fn fields(node: Option<&Node>, disk: &Disk) -> Vec<Field> {
     fields
 }
 
-pub(crate) fn whole_field(node: &Node, id: &str) -> Option<Vec<WholeValue>> {
-    (id == "variables").then(|| node.store.whole_values())
+pub(crate) fn whole_field(node: Option<&Node>, disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    match id {
+        "variables" => Some(node?.store.whole_values()),
+        "newest" => Some(newest_values(node, disk)),
+        _ => None,
+    }
+}
+
+/// The variables after all accepted commands, chosen or not.
+fn newest_values(node: Option<&Node>, disk: &Disk) -> Vec<WholeValue> {
+    let (mut store, log, applied) = match node {
+        Some(node) => (node.store.clone(), &node.log, node.log.chosen()),
+        None => ((*disk.store).clone(), &disk.log, disk.log.collected()),
+    };
+    for vote in (applied + 1..=log.last()).filter_map(|slot| log.vote(slot)) {
+        store.apply(vote.command, true);
+    }
+    store.whole_values()
 }
 
 pub(crate) fn log_indexes(node: Option<&Node>, disk: &Disk) -> Range<u64> {

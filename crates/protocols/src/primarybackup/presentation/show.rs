@@ -3,7 +3,7 @@
 use crate::primarybackup::node_state::{Node, Primary, Server};
 use crate::primarybackup::protocol_info::role;
 use crate::primarybackup::{Disk, ServerStatus, ViewService};
-use crate::shared::replication::replica::{cells_on_disk, variables};
+use crate::shared::replication::replica::{Replica, cells_on_disk, variables};
 use crate::shared::replication::replica_group::names;
 use alloc::vec::Vec;
 use faultline_kernel::inspection::WholeValue;
@@ -99,6 +99,10 @@ pub(crate) fn whole_field(
     let value = match (id, node) {
         ("variables", Some(Node::Server(server))) => {
             return Some(server.replica.store.whole_values());
+        }
+        ("newest", _) => {
+            let disk = node.and_then(Node::server).map_or(disk, |server| &server.replica.durable);
+            return Some(Replica::of(disk.clone()).store.whole_values());
         }
         ("updates", None) if is_server => WholeValue::new([disk.log.len()]),
         ("primary", None) if !is_server => WholeValue::new(disk.view.first()),

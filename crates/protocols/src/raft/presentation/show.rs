@@ -187,18 +187,38 @@ fn machine_fields(machine: &StateMachine, fields: &mut Vec<Field>) {
     }
 }
 
-/// The voters. A joint configuration has the old ones before an arrow, and learners follow a plus.
-pub(crate) fn whole_field(node: &Node, id: &str) -> Option<Vec<WholeValue>> {
-    if id != "group" {
-        return None;
+pub(crate) fn whole_field(node: Option<&Node>, disk: &Disk, id: &str) -> Option<Vec<WholeValue>> {
+    match id {
+        "group" => Some([whole_group(node?)].into()),
+        "newest" => Some(newest_values(node, disk)),
+        _ => None,
     }
+}
+
+/// The variables after the whole log, committed or not.
+fn newest_values(node: Option<&Node>, disk: &Disk) -> Vec<WholeValue> {
+    let (mut machine, applied) = match (node, &disk.snapshot) {
+        (Some(node), _) => (StateMachine::clone(&node.machine), node.last_applied),
+        (None, Some(snapshot)) => (snapshot.machine.clone(), snapshot.index),
+        (None, None) => (StateMachine::default(), 0),
+    };
+    let log = node.map_or(&disk.log, |node| &node.log);
+    for (index, entry) in (applied + 1..).zip(log.iter_from(applied + 1)) {
+        machine.apply(index, &entry);
+    }
+    let text = |(key, value)| ShortText::format(format_args!("{key}={value}"));
+    machine.variables.iter().map(|variable| WholeValue::new([text(variable)])).collect()
+}
+
+/// The voters. A joint configuration has the old ones before an arrow, and learners follow a plus.
+fn whole_group(node: &Node) -> WholeValue {
     let Configuration { voters, old, learners } = node.configuration();
     let mut parts = Vec::from_iter(old.iter().map(Value::Node));
     parts.extend((!old.is_empty()).then_some(Value::Word("→")));
     parts.extend(voters.iter().map(Value::Node));
     parts.extend((!learners.is_empty()).then_some(Value::Word("+")));
     parts.extend(learners.iter().map(Value::Node));
-    Some([WholeValue::new(parts)].into())
+    WholeValue::new(parts)
 }
 
 pub(crate) fn log_indexes(node: Option<&Node>, disk: &Disk) -> Range<u64> {

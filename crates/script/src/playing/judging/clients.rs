@@ -6,7 +6,7 @@ use crate::base::wording::{is_same_name, quoted};
 use crate::reading::values::{self, Wanted};
 use crate::reading::words::{Word, Words};
 use faultline_kernel::inspection::WholeValue;
-use faultline_kernel::{AnswerKind, Value};
+use faultline_kernel::{AnswerKind, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Record, RequestFate};
 
 fn is_heard(record: &Record) -> bool {
@@ -60,6 +60,11 @@ fn last_answer<'s>(stage: &'s Stage<'_>) -> Option<Answer<'s>> {
     let (event, record) = (0..).zip(log.iter_from(0)).filter(|(_, it)| is_heard(it)).last()?;
     let kind = stage.cast.about().answers[usize::from(record.subkind())];
     Some(Answer { event, record, kind, value: log.returned(event) })
+}
+
+/// The time of the last answer.
+pub(crate) fn answered_at(stage: &Stage<'_>) -> Option<Time> {
+    last_answer(stage).map(|answer| answer.record.time)
 }
 
 /// Whether there is an answer, but the latest request still waits for its own.

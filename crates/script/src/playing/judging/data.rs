@@ -1,12 +1,11 @@
-//! Checks the data, the messages and the clock of a node.
+//! Checks the data and the clock of a node.
 
-use super::{Finding, Stage, fields, logs};
-use crate::base::wording::{list, quoted};
+use super::{Finding, Stage, fields, logs, messages};
+use crate::base::wording::quoted;
 use crate::reading::cast::Who;
 use crate::reading::data_tests::{DataTest, data_field};
 use faultline_kernel::inspection::LogCommand;
 use faultline_kernel::{NodeId, Span, Value};
-use faultline_sim::EventKind;
 
 /// The value of an item that is deleted.
 const DELETED: &str = "†";
@@ -16,11 +15,9 @@ pub(super) fn doubt(stage: &Stage<'_>, nodes: &[Who], test: &DataTest) -> Option
     match test {
         DataTest::Variable(key, value) => doubt_about_variable(stage, *key, value.as_deref()),
         DataTest::Entry { command, .. } => logs::doubt_about_write(stage, Some(command)),
-        DataTest::Messages { peers, .. } => {
-            let is_missing = peers.contains(&Who::Leader) && stage.leader().is_none();
-            is_missing.then(|| "there is no leader at this point".to_owned())
-        }
-        DataTest::Clock(..) => None,
+        DataTest::Messages(test) => messages::doubt(stage, nodes, test),
+        DataTest::Clock(..) | DataTest::ListedIn(_) | DataTest::Times(..) => None,
+        DataTest::Qualified(_, test) => super::doubt_about_nodes(stage, nodes, test),
         DataTest::All(tests) | DataTest::Any(tests) => {
             tests.iter().find_map(|test| super::doubt_about_nodes(stage, nodes, test))
         }
@@ -42,7 +39,10 @@ fn doubt_about_variable(stage: &Stage<'_>, key: char, value: Option<&str>) -> Op
 /// The newest value that a node stores for a variable, committed or not. Siblings are several.
 fn newest(stage: &Stage<'_>, node: NodeId, key: char) -> Vec<String> {
     let world = stage.world();
-    let entries = world.log_indexes(node).rev().filter_map(|index| world.log_entry(node, index));
+    // A field that the phrasebook names has taken the log into account.
+    let has_all = stage.cast.declared().phrasebook.data.is_some();
+    let indexes = if has_all { 0..0 } else { world.log_indexes(node) };
+    let entries = indexes.rev().filter_map(|index| world.log_entry(node, index));
     for entry in entries {
         match entry.command {
             LogCommand::Write(written, value) if written == key => return vec![value.to_string()],
@@ -84,39 +84,6 @@ pub(super) fn has_variable(
         DELETED => (passes, format!("has deleted {key}")),
         values => (passes, format!("has {key}={values}")),
     }
-}
-
-/// Whether a node has exchanged such a message with each of some peers, or with one of them.
-pub(super) fn has_messages(
-    stage: &mut Stage<'_>,
-    node: NodeId,
-    (name, kinds, is_sent): (&str, &[u8], bool),
-    peers: &[Who],
-    is_one_enough: bool,
-) -> Result<Finding, String> {
-    stage.spend(stage.run.log().len() as usize / 64)?;
-    let mut peers = stage.nodes(peers)?;
-    if peers.len() > 1 {
-        peers.retain(|peer| *peer != node);
-    }
-    let (event, verb, preposition) = match is_sent {
-        true => (EventKind::Send, "sent", "to"),
-        false => (EventKind::Deliver, "received", "from"),
-    };
-    let mut found = Vec::new();
-    for record in stage.run.log().iter_from(0).filter(|it| it.kind() == event && it.node == node.0)
-    {
-        if kinds.contains(&record.subkind()) && !found.contains(&NodeId(record.other)) {
-            found.push(NodeId(record.other));
-        }
-    }
-    if found.is_empty() {
-        return Ok((false, format!("has {verb} no {name}")));
-    }
-    let has = |peer| found.contains(peer);
-    let passes = peers.iter().all(has) || is_one_enough && peers.iter().any(has);
-    let names = list(&stage.cast.names_of(&found));
-    Ok((passes, format!("has {verb} {name} {preposition} {names}")))
 }
 
 /// The time that a node takes it to be, in microseconds.

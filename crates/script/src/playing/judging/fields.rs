@@ -74,10 +74,7 @@ pub(super) fn has_value(
         is_among(stage, &test.readings, &Vec::from_iter(values.map(|value| &value.parts[..])))
     };
     let passes = about.iter().any(has_it) && (is_one_enough || about.iter().all(has_it));
-    let describe = |value: &WholeValue| match value.of {
-        Some(peer) => [&written(stage, &value.parts), " for ", stage.cast.name(peer)].concat(),
-        None => written(stage, &value.parts),
-    };
+    let describe = |value| described(stage, value);
     let (all, id) = (list(&Vec::from_iter(values.iter().map(describe))), test.id.replace('-', " "));
     (passes, if all.is_empty() { format!("has no {id}") } else { format!("has {id} {all}") })
 }
@@ -123,4 +120,31 @@ pub(super) fn written(stage: &Stage<'_>, parts: &[Value]) -> String {
     let Some(first) = parts.first() else { return stage.written(Value::Nothing) };
     let separator = if matches!(first, Value::Label(_)) { "" } else { " " };
     Vec::from_iter(parts.iter().map(|part| stage.written(*part))).join(separator)
+}
+
+/// A value with the peer that it is about.
+pub(super) fn described(stage: &Stage<'_>, value: &WholeValue) -> String {
+    match value.of {
+        Some(peer) => [&written(stage, &value.parts), " for ", stage.cast.name(peer)].concat(),
+        None => written(stage, &value.parts),
+    }
+}
+
+/// Whether a node is named in a field that only one node has.
+pub(super) fn is_listed(stage: &Stage<'_>, node: NodeId, id: &str) -> Finding {
+    let mut values = stage.cast.nodes().flat_map(|owner| stage.world().whole_field(owner, id));
+    let Some(WholeValue { parts, .. }) = values.next() else {
+        return (false, format!("is not among the {id}"));
+    };
+    let is_listed = parts.contains(&Value::Node(node));
+    let verb = if is_listed { "is" } else { "is not" };
+    (is_listed, format!("{verb} among the {id} {}", written(stage, &parts)))
+}
+
+/// Whether a field has the latest request so many times.
+pub(super) fn has_request(stage: &Stage<'_>, node: NodeId, id: &str, wanted: u64) -> Finding {
+    let (values, latest) = (stage.world().whole_field(node, id), stage.past.requests.last());
+    let count = values.iter().filter(|value| Some(&value.parts) == latest).count() as u64;
+    let times = if count == 1 { "once".to_owned() } else { format!("{count} times") };
+    (count == wanted, format!("has the latest request {times} among its {}", id.replace('-', " ")))
 }

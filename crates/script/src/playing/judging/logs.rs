@@ -25,7 +25,7 @@ fn read_write(word: &str) -> Option<LogCommand> {
     Some(LogCommand::Write(key.parse::<char>().ok()?.to_ascii_lowercase(), value.parse().ok()?))
 }
 
-fn is_called(command: LogCommand, word: &str) -> bool {
+pub(super) fn is_called(command: LogCommand, word: &str) -> bool {
     match command {
         LogCommand::Write(..) => read_write(word) == Some(command),
         LogCommand::Configuration(members) if members.as_str() == word => true,

@@ -5,8 +5,10 @@
 
 mod clients;
 mod data;
+mod earlier;
 mod fields;
 mod logs;
+mod messages;
 mod nodes;
 mod single_decree;
 
@@ -15,7 +17,7 @@ use crate::base::report::{Remark, RemarkKind};
 use crate::base::wording::{list_with, quoted};
 use crate::reading::cast::Who;
 use crate::reading::conditions::{Claim, Condition, NodeTest};
-pub(super) use clients::{refusal, refused};
+pub(super) use clients::{answered_at, refusal, refused};
 use faultline_kernel::NodeId;
 pub(super) use nodes::health_word;
 

@@ -1,11 +1,12 @@
 //! Checks what a condition says about some nodes, or about their number.
 
-use super::{Finding, Stage, Tense, data, fields, logs};
+use super::earlier::Earlier;
+use super::{Finding, Stage, Tense, data, fields, logs, messages};
 use crate::base::declarations::look_up;
 use crate::base::wording::{list, list_with};
 use crate::reading::cast::Who;
 use crate::reading::conditions::NodeTest;
-use crate::reading::data_tests::DataTest;
+use crate::reading::data_tests::{DataTest, Qualifier};
 use faultline_kernel::{NodeId, Value};
 use faultline_sim::Condition as Health;
 
@@ -18,11 +19,21 @@ struct Sense {
     /// Whether the protocol's `role_field` counts. A wait reads it only for nodes that are to reach
     /// a role, because a count or a denial would stop elsewhere than in a stored script.
     reads_role_field: bool,
+    /// Whether it is enough that the node has passed at some time.
+    is_ever: bool,
+    /// Whether only the latest request counts.
+    is_latest: bool,
 }
 
 impl Sense {
     fn new(tense: Tense, is_denied: bool) -> Self {
-        Self { tense, is_denied, reads_role_field: tense == Tense::SoFar }
+        Self {
+            tense,
+            is_denied,
+            reads_role_field: tense == Tense::SoFar,
+            is_ever: false,
+            is_latest: false,
+        }
     }
 }
 
@@ -113,14 +124,55 @@ fn test_one(
 ) -> Result<Finding, String> {
     let health = stage.world().condition(node);
     let is_one_enough = sense.is_denied && sense.tense == Tense::SoFar;
-    Ok(match test {
+    let own = &stage.past.nodes[node.index()];
+    let (is_behind, remembered) =
+        (own.furthest_request != stage.past.latest_request(), own.held.len());
+    let (passes, fact) = match test {
+        NodeTest::Role(_) | NodeTest::Field(_) if sense.is_latest && is_behind => {
+            (false, "knows nothing of the latest request".to_owned())
+        }
         NodeTest::Health(wanted) => (health == *wanted, ["is ", health_word(health)].concat()),
         NodeTest::Role(role) => has_role(stage, node, *role, sense),
         NodeTest::Log(wanted) => logs::has_log(stage, node, wanted)?,
         NodeTest::Field(test) => fields::has_value(stage, node, test, peers, is_one_enough),
         NodeTest::Data(test) => test_data(stage, node, test, sense)?,
         NodeTest::Senseless(_) => (false, String::new()),
-    })
+    };
+    if passes || !sense.is_ever {
+        return Ok((passes, fact));
+    }
+    stage.spend(remembered / 64)?;
+    let earlier = Earlier { stage, node, is_latest: sense.is_latest };
+    Ok(earlier.fact(test, peers, is_one_enough).map_or((false, fact), |fact| (true, fact)))
+}
+
+fn test_part(
+    stage: &mut Stage<'_>,
+    node: NodeId,
+    part: &NodeTest,
+    sense: Sense,
+) -> Result<Finding, String> {
+    let peers = stage.nodes(if let NodeTest::Field(field) = part { &field.of } else { &[] })?;
+    test_one(stage, node, part, &peers, sense)
+}
+
+fn test_qualified(
+    stage: &mut Stage<'_>,
+    node: NodeId,
+    qualifier: Qualifier,
+    test: &NodeTest,
+    mut sense: Sense,
+) -> Result<Finding, String> {
+    match qualifier {
+        Qualifier::Ever => sense.is_ever = sense.tense == Tense::SoFar,
+        Qualifier::LatestRequest => sense.is_latest = true,
+        Qualifier::InWait if sense.tense == Tense::SoFar || sense.is_denied => {
+            return Ok((true, String::new()));
+        }
+        Qualifier::InWait | Qualifier::Not => {}
+    }
+    let (passes, fact) = test_part(stage, node, test, sense)?;
+    Ok((passes != (qualifier == Qualifier::Not), fact))
 }
 
 fn test_data(
@@ -129,24 +181,29 @@ fn test_data(
     test: &DataTest,
     sense: Sense,
 ) -> Result<Finding, String> {
-    stage.spend(1 + stage.world().log_indexes(node).count() / 4)?;
+    if !matches!(test, DataTest::Qualified(..)) {
+        stage.spend(1 + stage.world().log_indexes(node).count() / 4)?;
+    }
     Ok(match test {
         DataTest::Variable(key, value) => data::has_variable(stage, node, *key, value.as_deref()),
         DataTest::Entry { command, index, progress } => {
             logs::has_entry(stage, node, command, *index, *progress)?
         }
-        DataTest::Messages { name, kinds, is_sent, peers } => {
-            data::has_messages(stage, node, (name, kinds, *is_sent), peers, sense.is_denied)?
+        DataTest::Messages(test) => {
+            messages::has_messages(stage, node, test, sense.is_denied, sense.is_latest)?
+        }
+        DataTest::ListedIn(id) => fields::is_listed(stage, node, id),
+        DataTest::Times(id, count) => fields::has_request(stage, node, id, *count),
+        DataTest::Qualified(qualifier, test) => {
+            test_qualified(stage, node, *qualifier, test, sense)?
         }
         DataTest::Clock(offset, other) => data::has_clock(stage, node, *offset, *other),
         DataTest::All(parts) | DataTest::Any(parts) => {
             let (mut passed, mut facts) = (0, Vec::new());
             for part in parts {
-                let of = if let NodeTest::Field(field) = part { &field.of[..] } else { &[] };
-                let peers = stage.nodes(of)?;
-                let (passes, fact) = test_one(stage, node, part, &peers, sense)?;
+                let (passes, fact) = test_part(stage, node, part, sense)?;
                 passed += usize::from(passes);
-                if !facts.contains(&fact) {
+                if !fact.is_empty() && !facts.contains(&fact) {
                     facts.push(fact);
                 }
             }

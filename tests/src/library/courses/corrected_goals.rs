@@ -1,0 +1,47 @@
+//! Solutions of scripts' tasks that an earlier release has accepted.
+
+use super::super::receipts::{claim, claiming, course_of, forged, grade, progress_of, receipt};
+use crate::support::reading::{at_step, intervene};
+use faultline_lab::{Input, NodeId, Scenario, script};
+use serde_json::json;
+
+const NO_LEADER: &str = "raft A B C\nA times out\ntask Go.\ngoal no leader\nwithin 50ms\n";
+const CRASH: Input = Input::Crash { node: NodeId(0) };
+
+fn story(text: &str) -> Scenario {
+    script::play(text).into_scenario().expect("it plays")
+}
+
+/// How many solutions count, fail and are unmatched: in a receipt of 0.6.0, and in one of today.
+fn marks(text: &str, input: Input) -> [[usize; 3]; 2] {
+    let (course, mut session) = (course_of(&story(text)), at_step(&story(text), 0));
+    intervene(&mut session, input);
+    let edition = session.story_result().expect("it has a story").identity.editions.remove(0);
+    [&edition[..8], &edition].map(|edition| {
+        let mut solution = claim(&session);
+        solution["edition"] = json!(edition);
+        let graded = grade(&course, &forged(&course, &claiming(&course, &solution)));
+        [graded.score, graded.failed, graded.unmatched]
+    })
+}
+
+#[test]
+fn an_earlier_solution_counts_or_is_unmatched_but_is_never_wrong() {
+    let [counts, fails, unmatched] = [[1, 0, 0], [0, 1, 0], [0, 0, 1]];
+    assert_eq!(marks(NO_LEADER, CRASH), [counts, counts]);
+    assert_eq!(marks(NO_LEADER, Input::Pause { node: NodeId(0) }), [counts, fails]);
+    assert_eq!(marks(NO_LEADER, Input::Crash { node: NodeId(1) }), [fails, fails]);
+    let read = "quorum A B C\nall: y=4\nread y at A\ntask Read.\ngoal A is down\n";
+    assert_eq!(marks(read, CRASH), [counts, counts]);
+    assert_eq!(marks(&format!("{read}goal the answer is 4"), CRASH), [unmatched, fails]);
+}
+
+#[test]
+fn a_receipt_still_counts_when_the_author_adds_a_solution() {
+    let mut session = at_step(&story(NO_LEADER), 0);
+    intervene(&mut session, Input::Crash { node: NodeId(1) });
+    intervene(&mut session, CRASH);
+    let handed_in = receipt(&course_of(&story(NO_LEADER)), "Ann", &progress_of(&session));
+    let graded = grade(&course_of(&story(&format!("{NO_LEADER}solution crash A"))), &handed_in);
+    assert_eq!((graded.score, graded.notes), (1, Vec::new()));
+}
