@@ -10,6 +10,7 @@ picture-figure = the figure
 picture-lost = lost
 picture-partition = partition
 picture-held = held: { $words }
+picture-in-line = waits: { $words }
 picture-was-lost = lost: { $words }
 picture-messages = { $count ->
     [1] { $words }

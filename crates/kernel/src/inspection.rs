@@ -39,6 +39,18 @@ pub struct WholeValue {
     pub parts: Vec<Value>,
 }
 
+/// What has become of a message that the network has brought to the end of an ordered channel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Turn {
+    /// It waits for an earlier message.
+    Waiting,
+    /// The node has received it.
+    Taken,
+    /// The node no longer has it, as after a crash.
+    Missed,
+}
+
 impl LogEntry {
     /// An entry with these fields.
     #[must_use]

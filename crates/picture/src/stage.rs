@@ -87,6 +87,9 @@ pub fn lay_out<'a>(run: &'a ShownRun<'a>, figure: Option<&dyn Drawn>, size: Poin
     let network = paint_network(&mut drawing, &mut composition);
     write_words(&mut drawing, &composition, network.as_ref(), whole);
     pointing::outline(&mut drawing.canvas, run, composition.figure);
+    if let Some(Network { flights, .. }) = &network {
+        graph::accept_shared_labels(&mut drawing, flights);
+    }
     if run.direction.view == sequence::VIEW {
         // It has no cards, so a step points at the whole node, and a message may be out of sight.
         drawing.canvas.picture.left_out.retain(|text| !text.starts_with('→'));

@@ -3,7 +3,7 @@
 //!
 //! The rest of the simulator is not generic, so another protocol adds little code to the page.
 
-use crate::erased_cx::ErasedCx;
+use crate::erased_cx::{ErasedCx, Recorder};
 use crate::messages_in_flight::FlightView;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustration, Surroundings};
@@ -43,7 +43,7 @@ pub(crate) trait DynProtocol: Any {
     /// Applies its first `writes` writes, and sends what waited for them, up to the next write.
     fn complete_writes(&mut self, writes: usize, effects: &mut ErasedCx<'_, '_>);
     /// Removes the memory of a node and its unfinished writes.
-    fn crash(&mut self, node: NodeId);
+    fn crash(&mut self, node: NodeId, event: u32, recorder: &mut Recorder<'_>);
     /// Whether this timer has a [`faultline_kernel::Protocol::skipped_wait`].
     fn depends_on_wait(&self, key: u32) -> bool;
     /// Changes the memory of a node as if it had waited for this timer.

@@ -4,9 +4,10 @@
 use crate::assert_ignores;
 use crate::disk_queue::DiskQueueItem;
 use crate::dyn_protocol::{DynProtocol, ErasedValue};
-use crate::erased_cx::ErasedCx;
+use crate::erased_cx::{ErasedCx, Recorder};
 use crate::messages_in_flight::FlightView;
 use crate::node_cx::NodeCx;
+use crate::ordered_channels::EarlyMessage;
 use crate::world::Environment;
 use faultline_kernel::illustration::{Illustrated, Illustration, Surroundings};
 use faultline_kernel::inspection::{LogEntry, WholeValue};
@@ -27,6 +28,7 @@ pub(crate) struct ProtocolInstance<P: Protocol> {
     pub(crate) storages: Vec<NodeStorage<P>>,
     pub(crate) payloads: Payloads<P>,
     pub(crate) checker: P::CheckerState,
+    pub(crate) early: Vec<EarlyMessage<P::Message>>,
 }
 
 /// The contents of messages, writes, answers and requests that are under way. The simulator refers
@@ -70,6 +72,7 @@ impl<P: Protocol> ProtocolInstance<P> {
                 requests: VecDeque::new(),
             },
             checker: P::CheckerState::default(),
+            early: Vec::new(),
         }
     }
 
@@ -114,6 +117,7 @@ impl<P: Protocol> ProtocolInstance<P> {
             P::role(node),
             self.payloads.messages.iter().flatten(),
         );
+        self.end_waits(effects.me, effects.cause, effects.recorder);
     }
 }
 
@@ -164,6 +168,7 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
                 requests: self.payloads.requests.clone(),
             },
             checker: self.checker.clone(),
+            early: self.early.clone(),
         })
     }
 
@@ -183,10 +188,12 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
             &mut NodeCx { config, disk, payloads, effects, is_dry_run: false },
         );
         storage.node = Some(node);
+        self.end_waits(effects.me, effects.cause, effects.recorder);
     }
 
     fn deliver(&mut self, slot: u32, from: NodeId, effects: &mut ErasedCx<'_, '_>) {
         let message = self.payloads.take(slot);
+        let copy = P::HAS_ORDERED_CHANNELS.then(|| message.clone());
         self.handle(effects, |node, cx| {
             #[cfg(debug_assertions)]
             if P::ignores(cx.config, P::role(node), &message) {
@@ -194,6 +201,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
             }
             P::on_message(node, from, message, cx);
         });
+        if let Some(content) = copy {
+            let (delivery, way) = (effects.cause, [from, effects.me]);
+            self.begin_wait(EarlyMessage { delivery, way, content }, effects.recorder);
+        }
     }
 
     fn change_members(&mut self, count: u32, effects: &mut ErasedCx<'_, '_>) {
@@ -232,9 +243,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         }
     }
 
-    fn crash(&mut self, node: NodeId) {
+    fn crash(&mut self, node: NodeId, event: u32, recorder: &mut Recorder<'_>) {
         self.storages[node.index()].node = None;
         self.payloads.waiting[node.index()].clear();
+        self.end_waits(node, event, recorder);
     }
 
     fn depends_on_wait(&self, key: u32) -> bool {

@@ -6,8 +6,8 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
-use faultline_lab::Scenario;
 use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, script};
 
 /// A label that is further from an arrow cannot be taken for its words.
 const REACH: f32 = 120.0;
@@ -121,6 +121,17 @@ fn in_a_tour_every_label_is_nearest_to_its_own_arrow() {
     );
     let (count, flaws) = survey(&all, &[&STAGES[..], &[tours::STAGE]].concat());
     assert!(count > 17 * (tours().len() - 1) && flaws.is_empty(), "of {count} labels: {flaws:#?}");
+}
+
+#[test]
+fn in_the_panels_of_a_script_every_label_is_nearest_to_its_own_arrow() {
+    let fan =
+        "paxos proposers P Q, acceptors A B C\nP proposes red\n  Accept only to A\n> A has it.";
+    let all = script::examples().iter().copied().chain([("fan", fan)]);
+    let all =
+        all.map(|(name, text)| (name.to_owned(), script::play(text).into_scenario().unwrap()));
+    let (count, flaws) = survey(&Vec::from_iter(all), &[Point::new(560.0, 400.0)]);
+    assert!(count > 200 && flaws.is_empty(), "of {count} labels: {flaws:#?}");
 }
 
 #[test]

@@ -48,7 +48,8 @@ pub(super) async fn open(request: &mut ScenarioRequest) -> LoadOutcome {
 }
 
 /// What a script does before its first caption only sets the scene, so that is not shown.
-fn opened_at(scenario: Scenario, place: TourPlace) -> Scenario {
+fn opened_at(mut scenario: Scenario, place: TourPlace) -> Scenario {
+    scenario.staging.is_in_tour = true;
     let step = scenario.steps.get(place.step).or(scenario.steps.last());
     Scenario { open_us: step.map(|step| step.at_us), ..scenario }
 }

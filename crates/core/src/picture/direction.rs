@@ -10,6 +10,7 @@ use faultline_kernel::illustration::Bars;
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Explanation;
 use faultline_picture::internal::{self as layout, Hidden, StoryPosition};
+use faultline_sim::Log;
 use std::cell::Cell;
 
 /// What a sentence points at, and where the layout last put its words.
@@ -55,8 +56,8 @@ pub(crate) struct Direction<'a> {
     selected: Option<NodeId>,
     /// What the playground points at.
     remark: Option<&'a Remark>,
-    /// The event from which on a panel of a strip shows the messages.
-    recap_from: Option<u32>,
+    /// The time after which a panel of a strip shows the messages.
+    panel_since: Option<Time>,
 }
 
 impl<'a> Direction<'a> {
@@ -72,7 +73,7 @@ impl<'a> Direction<'a> {
             view,
             selected: None,
             remark: None,
-            recap_from: None,
+            panel_since: None,
         }
     }
 
@@ -121,9 +122,20 @@ impl<'a> Direction<'a> {
         Self { scenario, view, ..self }
     }
 
-    /// The same for a panel of a strip, which also shows the messages from this event on.
-    pub(crate) fn with_recap(self, recap_from: u32) -> Self {
-        Self { recap_from: Some(recap_from), ..self }
+    /// The same for a panel of a strip, which also shows the messages after this time.
+    pub(crate) fn with_recap(self, since: Time) -> Self {
+        Self { panel_since: Some(since), ..self }
+    }
+
+    /// The time after which the graph shows the past messages. A step of a script has those of its
+    /// panel in a strip. In other stories, the author has chosen what each step shows.
+    fn recap_since(self) -> Option<Time> {
+        self.panel_since.or_else(|| {
+            let story = self.story.filter(|it| it.script().is_some() && !it.staging.is_in_tour)?;
+            let StoryPosition::Step(step) = self.position()? else { return None };
+            let before = story.steps[..step].last().map(|step| step.at_us);
+            Some(before.or(story.story_begin()).unwrap_or_default())
+        })
     }
 
     /// The same for a reader who has selected this node, and whose playground points at this.
@@ -187,8 +199,14 @@ impl<'a> Direction<'a> {
     }
 
     /// The same as plain data, for a run with so many nodes.
-    pub(super) fn for_layout(self, view: &'a str, nodes: usize) -> layout::Direction<'a> {
+    pub(super) fn for_layout(
+        self,
+        view: &'a str,
+        nodes: usize,
+        log: &Log,
+    ) -> layout::Direction<'a> {
         let scenario = self.scenario;
+        let recap_since = if view.is_empty() { self.recap_since() } else { None };
         let plain_step = |(index, step): (usize, &Step)| {
             let pointer = self.pointer(index);
             layout::Step {
@@ -206,7 +224,7 @@ impl<'a> Direction<'a> {
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
             steps: self.steps().iter().enumerate().map(plain_step).collect(),
             position: self.position(),
-            recap_from: self.recap_from,
+            recap_from: recap_since.map(|time| log.count_until(time)),
             remark: self.remark.map(|Remark { place, .. }| layout::Remark { place }),
         }
     }

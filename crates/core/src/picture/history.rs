@@ -1,6 +1,7 @@
 //! Reads from a run the recent past that lanes and boxes show.
 
 use super::run_reader::RunReader;
+use crate::run::scene_clients::request_number;
 use crate::run::space_time::{self, Arrow, SpaceTime};
 use crate::run::view_subject::{self, EVENTS_READ_MAX};
 use faultline_kernel::{NodeId, Time, Value};
@@ -77,6 +78,13 @@ impl History for RunReader<'_> {
         handler.map_or(arrow.sent, |record| record.time)
     }
 
+    fn waited_since(&self, arrow: &Arrow) -> Option<Time> {
+        let early = self.log().early_deliveries(self.scene.moment.events);
+        let mut later =
+            early.take_while(|it| *it > arrow.event).filter_map(|it| self.log().get(it));
+        later.find(|record| record.cause == arrow.event).map(|record| record.time)
+    }
+
     fn flights(&self) -> Vec<FlightView> {
         self.play.messages()
     }
@@ -113,7 +121,7 @@ impl History for RunReader<'_> {
                 _ => ClientEventKind::Timeout,
             };
             let event = ClientEvent { event, time: record.time, node: NodeId(record.node), kind };
-            let number = log.note(record).map_or(record.other.into(), |note| note.args[0]);
+            let number = request_number(log, record);
             match all.iter_mut().rev().take(count_max).find(|(known, _)| *known == number) {
                 Some((_, exchange)) => exchange.events.push(event),
                 None if record.kind() == EventKind::Request => {

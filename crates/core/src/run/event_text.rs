@@ -7,6 +7,7 @@ use crate::run::input_sentences::input_text;
 use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, Note, ProtocolInfo, Value};
+use faultline_sim::internal::Reception;
 use faultline_sim::{AnswerFate, EventKind, LossReason, Record, RequestFate};
 
 /// Turns the events of a run into text.
@@ -73,7 +74,10 @@ impl EventFormatter<'_> {
             EventKind::Request => return self.request(record),
             EventKind::ClientTimeout => return self.client_timeout(record),
             EventKind::Boot => self.own(self.boot_message_id(record)),
-            EventKind::Deliver => "event-deliver",
+            EventKind::Deliver => match self.play.run.log().reception(event, event + 1) {
+                Reception::Waiting => "event-deliver-early",
+                _ => "event-deliver",
+            },
             EventKind::Timer => {
                 let timer = self.about.timers[usize::from(record.subkind())].id;
                 words::id(&[self.about.id, "timer", timer, "event"]).unwrap_or("event-timer")

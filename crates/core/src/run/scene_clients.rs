@@ -2,7 +2,7 @@
 
 use faultline_kernel::{NodeId, Value};
 pub use faultline_picture::internal::{RequestState, SceneClient};
-use faultline_sim::{AnswerFate, EventKind, Log, RequestFate};
+use faultline_sim::{AnswerFate, EventKind, Log, Record, RequestFate};
 
 /// How many events are searched for requests.
 const LOOKBACK: u32 = 2_000;
@@ -37,11 +37,20 @@ pub(crate) fn clients_in(log: &Log, events: &mut dyn Iterator<Item = u32>) -> Ve
             EventKind::ClientTimeout => RequestState::GivenUp,
             _ => continue,
         };
-        if let Ok(place) = place {
+        // An earlier request of the same client may end only now, or be answered a second time.
+        if let Ok(place) = place
+            && let Some(request) = log.get(clients[place].request)
+            && request_number(log, request) == request_number(log, record)
+        {
             clients[place].state = changed;
         }
     }
     clients
+}
+
+/// The number of the request that is made, answered or given up in an event.
+pub(crate) fn request_number(log: &Log, record: &Record) -> Value {
+    log.note(record).map_or(record.other.into(), |note| note.args[0])
 }
 
 /// The requests of shortly before this event that wait for an answer, the oldest first. Under a
@@ -57,7 +66,7 @@ pub(crate) fn open_requests(log: &Log, events: u32) -> Vec<SceneClient> {
             EventKind::Answer => record.answer_fate() != AnswerFate::Heard,
             _ => false,
         };
-        let number = log.note(record).map_or(record.other.into(), |note| note.args[0]);
+        let number = request_number(log, record);
         open.retain(|(other, _)| is_ignored || *other != number);
         if kind == EventKind::Request && !is_ignored && fate != RequestFate::NodeDown {
             let (node, asked_at, state) = (NodeId(record.node), record.time, RequestState::Waiting);

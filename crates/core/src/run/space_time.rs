@@ -5,8 +5,11 @@ use crate::base::scene::{Condition, Scene};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, ProtocolInfo, Time};
 pub use faultline_picture::internal::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
-use faultline_sim::internal::Intervention;
+use faultline_sim::internal::{Intervention, Reception};
 use faultline_sim::{EventKind, Log, NO_EVENT, Record, World};
+
+/// The share of its way at which a message waits on an ordered channel.
+const WAITING_AT: f32 = 0.9;
 
 /// The run from a time up to the moment of a scene.
 pub(crate) fn since(
@@ -164,7 +167,14 @@ fn arrows(
                 arrows.push(arrow(*event, record, ArrowEnd::UnderWay(progress(record))));
                 continue;
             }
-            EventKind::Deliver => ArrowEnd::Arrived(record.time),
+            EventKind::Deliver => {
+                let time = |event| log.get(event).unwrap_or(record).time;
+                match log.reception(*event, scene.moment.events) {
+                    Reception::Received(event) => ArrowEnd::Arrived(time(event)),
+                    Reception::Waiting => ArrowEnd::UnderWay(waiting_at(scene, record)),
+                    Reception::Discarded(event) => ArrowEnd::Lost(time(event), WAITING_AT),
+                }
+            }
             EventKind::Lost => ArrowEnd::Lost(record.time, f32::from(record.progress()) / 255.0),
             _ => continue,
         };
@@ -181,6 +191,16 @@ fn arrows(
     }
     earlier.append(&mut arrows);
     earlier
+}
+
+/// The share of its way at which a delivered message waits: behind those in flight on its link.
+fn waiting_at(scene: &Scene, delivery: &Record) -> f32 {
+    let way = (NodeId(delivery.other), NodeId(delivery.node));
+    let ahead = scene
+        .messages
+        .iter()
+        .filter(|it| (it.name.from, it.name.to) == way && it.name.sent_us < delivery.time);
+    WAITING_AT * ahead.map(|message| message.progress).fold(1.0, f32::min)
 }
 
 fn mark(

@@ -69,7 +69,7 @@ impl Session {
     pub(crate) fn panel_since(&self, time: Time, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        let direction = self.direction().with_recap(play.run.log().count_until(time));
+        let direction = self.direction().with_recap(time);
         picture::lay_out(play, &self.scene(), &violations, size, direction)
     }
 

@@ -6,6 +6,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::leader;
 use crate::base::shapes::{Colour, Paint, Subject};
 use faultline_kernel::NodeId;
 
@@ -110,28 +111,23 @@ fn offer(
     }
 }
 
-/// The shortest line from a label to its anchor.
-fn leader(rect: Rect, anchor: Rect) -> [Point; 2] {
-    let start = rect.nearest_to(anchor.centre());
-    let radius = anchor.size().x.min(anchor.size().y) / 2.0;
-    let core = anchor.grown(-radius).nearest_to(start);
-    [start, core + (start - core).unit() * radius]
-}
-
 /// Whether something else lies between a label and its anchor.
 fn is_behind(canvas: &Canvas, rect: Rect, anchor: Rect) -> bool {
-    let [start, end] = leader(rect, anchor);
+    let [start, end] = leader::straight(rect, anchor);
     canvas.taken.iter().any(|it| it.is_crossed(start, end) && it.gap_to(anchor) > 0.0)
 }
 
-/// Joins a label to its anchor, unless it is near enough, or the line would cross something.
-/// Returns whether it has.
-pub(super) fn join(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) -> bool {
-    let is_joined = rect.gap_to(anchor) > NEAR && !is_behind(canvas, rect, anchor);
-    if is_joined {
-        canvas.path(leader(rect, anchor), paint);
+/// Joins a label to its anchor, unless it is right beside that and nearer to no other node.
+pub(super) fn join(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) {
+    let gap = rect.gap_to(anchor);
+    if gap > NEAR || canvas.areas.iter().any(|node| node.gap_to(rect) < gap) {
+        draw_leader(canvas, rect, anchor, paint);
     }
-    is_joined
+}
+
+/// Draws a line from a label to its anchor, around all that lies between them.
+pub(super) fn draw_leader(canvas: &mut Canvas, rect: Rect, anchor: Rect, paint: Paint) {
+    canvas.path(leader::around(rect, anchor, &canvas.taken, canvas.picture.size), paint);
 }
 
 /// Joins a label to a node, however near it is. If the node's own texts lie between, which are
@@ -148,13 +144,15 @@ pub(super) fn join_to_node(
     let detour = detour(canvas, rect, outline, texts.clone().fold(outline, Rect::joined));
     let nearest = texts.filter(is_open).min_by(|a, b| a.gap_to(rect).total_cmp(&b.gap_to(rect)));
     if is_open(&outline) {
-        canvas.path(leader(rect, outline), paint);
+        canvas.path(leader::straight(rect, outline), paint);
     } else if let Some(points) = detour {
         canvas.path(points, paint);
         canvas.keep_clear(&points);
     } else if let Some(text) = nearest {
         let start = rect.nearest_to(text.centre());
         canvas.path([start, text.nearest_to(start)], paint);
+    } else {
+        draw_leader(canvas, rect, outline, paint);
     }
 }
 

@@ -3,6 +3,7 @@
 //! While the run moves, messages that say the same share one label, which stays beside their route.
 //! At a step, a label is on its arrow, or beside one that is short or has an oncoming one. Three or
 //! more equal messages from or to one node share a label, unless the step names each.
+//! A label that would be nearer to another arrow is left out, unless the step names its message.
 
 use super::nearest_arrow::Arrow;
 use super::placement::MANY;
@@ -22,6 +23,11 @@ use faultline_kernel::ExchangeRole;
 const SHIFTS: [f32; 11] = [0., -12., 12., -26., 26., -42., 42., -62., 62., -90., 90.];
 const GAPS: [f32; 6] = [4.0, 16.0, 32.0, 52.0, 76.0, 104.0];
 const NEAR: f32 = 12.0;
+/// The step of the search around a crowded arrow, and how many it takes in each direction.
+const GRID: f32 = 6.0;
+const GRID_STEPS: i8 = 20;
+/// The share of an arrow at which the line from a distant label ends. Arrows begin close together.
+const JOINED_AT: f32 = 0.7;
 /// So much of an arrow stays in sight, or its words stand beside it.
 const SHAFT_MIN: f32 = 96.0;
 /// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
@@ -53,11 +59,13 @@ struct Label<'a> {
 }
 
 /// A place for a label.
+#[derive(Clone, Copy)]
 struct Place<'a> {
     label: &'a Label<'a>,
     rect: Rect,
     /// The point of the way to which it belongs.
     on_way: Point,
+    font: Font,
 }
 
 /// Writes one label for each text: first those that the explanation needs.
@@ -105,8 +113,16 @@ pub(super) fn draw_at_step(drawing: &mut Drawing<'_>, flights: &[Flight], are_po
             let is_done =
                 fan.iter().any(|it| drawn.iter().any(|done| std::ptr::eq(*done, it.flight)));
             let mut same = drawn.iter().filter(|it| says_same(run, it, flight));
+            // Among many nodes, one label stands for all past messages that say the same.
+            let is_one_enough =
+                flight.is_explained && !flight.is_needed && drawing.places.count() >= MANY;
+            let is_done = is_done || (is_one_enough && same.clone().next().is_some());
             let is_said = same.any(|it| it.way.0 == flight.way.0 || it.way.1 == flight.way.1);
             if is_said == is_repeated && !is_done {
+                // Of two equal messages from one node, that with more space gets its label first.
+                if fan.len() == 1 && !is_said && run.direction.recap_from.is_some() {
+                    fan = labels.iter().filter(|it| it.flight.way.0 == flight.way.0).collect();
+                }
                 fan.retain(|it| it.text == *text);
                 let limit = cost_max(flight, is_said);
                 drawn.extend(write(drawing, &fan, font, limit, flights));
@@ -123,38 +139,90 @@ fn write<'a>(
     limit: f32,
     flights: &[Flight],
 ) -> Option<&'a Flight> {
-    let still = if drawing.run.is_at_step() { flights } else { &[] };
+    let still = if drawing.is_still() { flights } else { &[] };
     let arrows = traces::arrows_with(drawing, flights);
     let (canvas, area) = (&mut drawing.canvas, drawing.places.nodes.area);
     let mut best = Cheapest::below(limit);
     for label in choices {
         search(&mut best, canvas, label, font, area, still, &arrows);
     }
-    // The words of an explained message are needed, wherever they find space.
-    let anywhere = || {
-        let label = *choices.first().filter(|_| limit == f32::MAX)?;
-        let on_way = label.flight.route.at(MOVING_SHARE * label.flight.end);
-        let rect = labels::anywhere(canvas, Rect::of(on_way), label.size(font), area).found?;
-        Some(Place { label, rect, on_way })
+    let misleads = |place: &Place<'_>| {
+        place.label.flight.arrow(!still.is_empty()).confusion(place.rect, &arrows).is_some()
     };
-    let Place { label, rect, on_way } = best.found.or_else(anywhere)?;
-    canvas.begin(label.flight.subject);
-    let end = rect.grown(-8.0).nearest_to(on_way);
-    let is_between = |it: &Rect| it.is_crossed(on_way, end) && !it.contains(on_way);
-    if !(rect.grown(NEAR).contains(on_way) || canvas.taken.iter().any(is_between)) {
-        canvas.path([on_way, end], Paint::line(label.flight.colour, 0.8));
+    let mut found = best.found;
+    if limit == f32::MAX && found.as_ref().is_none_or(misleads) {
+        let mut clear = Cheapest::below(f32::MAX);
+        for label in if still.is_empty() { &[] } else { choices } {
+            search_widely(&mut clear, canvas, label, area, &arrows);
+        }
+        // The words of a message that is named are needed, wherever they find space.
+        let anywhere = || {
+            let label = *choices.iter().find(|label| label.flight.is_needed)?;
+            let on_way = label.flight.route.at(MOVING_SHARE * label.flight.end);
+            let search = || labels::anywhere(canvas, Rect::of(on_way), label.size(font), area);
+            found.or_else(|| Some(Place { label, rect: search().found?, on_way, font }))
+        };
+        found = clear.found.or_else(anywhere);
+    }
+    let place @ Place { label, rect, mut on_way, font } = found?;
+    let flight = label.flight;
+    if !still.is_empty() && misleads(&place) {
+        on_way = flight.route.at(flight.share * JOINED_AT);
+    }
+    canvas.begin(flight.subject);
+    if !rect.grown(NEAR).contains(on_way) {
+        let colour = if flight.fate == Fate::Lost { Colour::Warning } else { flight.colour };
+        labels::draw_leader(canvas, rect.grown(-8.0), Rect::of(on_way), Paint::line(colour, 0.8));
+        if !still.is_empty() {
+            canvas.keep_clear(&[rect.nearest_to(on_way), on_way]);
+        }
     }
     draw_pill(canvas, label, font, rect);
-    Some(label.flight)
+    Some(flight)
+}
+
+/// Offers all free places around an arrow at which small words are nearest to it. Needed words
+/// may also stand apart from all other arrows, where their line says to which they belong.
+fn search_widely<'a>(
+    best: &mut Cheapest<Place<'a>>,
+    canvas: &Canvas,
+    label: &'a Label<'a>,
+    area: Rect,
+    arrows: &[Arrow],
+) {
+    let (flight, font) = (label.flight, Font::SMALL_BOLD);
+    let (arrow, size) = (flight.arrow(true), label.size(font));
+    let (on_way, own) = (flight.route.at(flight.share * JOINED_AT), flight.route.until(flight.end));
+    let steps = || (-GRID_STEPS..=GRID_STEPS).map(|step| f32::from(step) * GRID);
+    for shift in steps().flat_map(|y| steps().map(move |x| Point::new(x, y))) {
+        let rect = Rect::around(on_way + shift, size);
+        let distance = (rect.nearest_to(on_way) - on_way).length() + 0.1 * shift.length();
+        let hides_head =
+            |it: &Arrow| it.line.last().is_some_and(|it| rect.grown(8.0).contains(*it));
+        if distance < best.cost
+            && area.encloses(rect)
+            && canvas.is_free(rect)
+            && !arrows.iter().any(hides_head)
+        {
+            let misleads = arrow.confusion(rect, arrows).is_some();
+            if misleads && !(flight.is_needed && canvas.hidden(rect.grown(NEAR), &own) == 0.0) {
+                continue;
+            }
+            let distance = distance + if misleads { 2.0 * MISLEADING_COST } else { 0.0 };
+            let hidden = canvas.hidden(rect, &own) + canvas.hidden(rect, &[]);
+            best.offer(distance + HIDING_COST / 2.0 * hidden, Place { label, rect, on_way, font });
+        }
+    }
 }
 
 /// Whether the label of one message can stand for another. A step that names the way of a message
-/// wants its words on that way.
+/// wants its words on that way, unless all past messages compete for the space.
 fn says_same(run: &ShownRun<'_>, one: &Flight, other: &Flight) -> bool {
     let mut named =
         run.targets().filter(|it| matches!(it.part, Part::Way(_)) && it.place.is_some());
     one.words == other.words
-        && named.all(|target| target.part.has_way(one.way) == target.part.has_way(other.way))
+        && (run.direction.recap_from.is_some()
+            || named.all(|target| target.part.has_way(one.way) == target.part.has_way(other.way)))
 }
 
 /// The labels that say the same from the same sender, or else to the same receiver. If these are
@@ -273,7 +341,7 @@ fn search<'a>(
             let cost = cost + confusion.map_or(0.0, |pixels| MISLEADING_COST + pixels);
             // Words that touch the line need none to it.
             let on_way = if (1..5).contains(&step) { rect.centre() } else { on_way };
-            best.offer(cost, Place { label, rect, on_way });
+            best.offer(cost, Place { label, rect, on_way, font });
         }
     }
 }

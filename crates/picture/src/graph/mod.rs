@@ -73,6 +73,13 @@ impl Drawing<'_> {
         node.index() < self.run.scene.nodes.len() && self.run.is_present(node)
     }
 
+    /// Whether messages are drawn for a picture at rest: at a step that points, or at one that
+    /// shows the past messages of a few nodes.
+    fn is_still(&self) -> bool {
+        let has_past = self.run.direction.recap_from.is_some();
+        self.run.is_at_step() || (has_past && self.places.count() < placement::MANY)
+    }
+
     fn route(&self, way: (NodeId, NodeId)) -> Route {
         let Placement { nodes, walls, is_crowded, .. } = &self.places;
         if *is_crowded {
@@ -132,9 +139,24 @@ pub(crate) fn annotate(drawing: &mut Drawing<'_>) {
 /// Labels the messages that a step points at. They are what it is about, so they come before its
 /// callout. While the run moves they come after it, or it would jump whenever one passes.
 pub(crate) fn name_pointed(drawing: &mut Drawing<'_>, flights: &[Flight]) {
-    if drawing.run.is_at_step() {
+    if drawing.is_still() {
         message_labels::draw_at_step(drawing, flights, true);
         traces::name(drawing, flights, true);
+    }
+}
+
+/// Where named messages share their labels, a target that has its arrow is not left out.
+pub(crate) fn accept_shared_labels(drawing: &mut Drawing<'_>, flights: &[Flight]) {
+    let run = drawing.run;
+    if run.direction.recap_from.is_none() {
+        return;
+    }
+    for target in run.targets() {
+        let on_way = flights.iter().filter(|flight| target.part.has_way(flight.way));
+        if on_way.flat_map(|flight| &flight.words).any(|it| run.is_named(&target, it, true)) {
+            let missed = format!("→ {target}");
+            drawing.canvas.picture.left_out.retain(|text| *text != missed);
+        }
     }
 }
 
@@ -144,7 +166,7 @@ pub(crate) fn name_lines(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[
         obstacle.name(drawing);
     }
     links::name_cuts(drawing, &ground.cuts);
-    if drawing.run.is_at_step() {
+    if drawing.is_still() {
         message_labels::draw_at_step(drawing, flights, false);
         traces::name(drawing, flights, false);
     } else {

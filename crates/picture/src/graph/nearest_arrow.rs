@@ -18,7 +18,8 @@ impl Arrow {
     pub(super) fn confusion(&self, label: Rect, all: &[Self]) -> Option<f32> {
         let [left, right, ..] = label.grown(-label.size().y / 2.0).corners();
         let distance_to = |arrow: &Self| distance([left, right], &arrow.line);
-        let others = all.iter().filter(|it| it.way != self.way && it.words != self.words);
+        let is_apart = |it: &Self| it.way != self.way || it.line.first() != self.line.first();
+        let others = all.iter().filter(|it| is_apart(it) && it.words != self.words);
         let nearest = others.map(distance_to).reduce(f32::min)?;
         Some(distance_to(self) + LEAD_MIN - nearest).filter(|excess| *excess > 0.0)
     }

@@ -1,6 +1,6 @@
 //! The few messages that the graph still shows after they have arrived or were lost: those that a
-//! step names, the one that led to what a sentence reports, and in a strip those since the panel
-//! before.
+//! step names, the one that led to what a sentence reports, and in a script or a strip those
+//! since the step before.
 
 use super::message_words::of_sending;
 use super::network::is_severed;
@@ -15,8 +15,10 @@ use faultline_sim::LossReason;
 
 /// How many past messages are read for a target.
 const READ_MAX: usize = 96;
-/// With more links than these that have had messages, a panel of a strip shows none of them.
+/// With more links than these that have had messages, a step shows none of them.
 const RECAP_MAX: usize = 48;
+/// How many of the messages that wait on ordered channels are shown: the latest.
+const WAITING_MAX: usize = 6;
 
 /// A message as it ended; `None` while it is in flight.
 fn ended(
@@ -31,12 +33,19 @@ fn ended(
     }
     let mut flight = Flight::new(drawing, Subject::Link(way.0, way.1), way, kind);
     (flight.fate, flight.is_explained, flight.is_arrow) = (Fate::Arrived(None), true, true);
-    if let Ending::Lost(reason) = run.source.ending_of(event)? {
-        flight.is_in_vain = reason == LossReason::Down;
-        (flight.fate, flight.progress) = (Fate::Lost, if flight.is_in_vain { 1.0 } else { 0.6 });
-        words = run.shared("picture-was-lost", &[("words", words.into())]);
+    match run.source.ending_of(event)? {
+        Ending::Arrived => {}
+        Ending::Waiting => {
+            flight.fate = Fate::Held;
+            words = run.shared("picture-in-line", &[("words", words.into())]);
+        }
+        Ending::Lost(reason) => {
+            (flight.fate, flight.is_in_vain) = (Fate::Lost, reason == LossReason::Down);
+            flight.progress = if flight.is_in_vain { 1.0 } else { 0.6 };
+            words = run.shared("picture-was-lost", &[("words", words.into())]);
+        }
     }
-    Some(Flight { words: Some(words), colour, ..flight })
+    Some(Flight { words: Some(words), colour, sent: Some(event), ..flight })
 }
 
 /// For each target with a text, the last message on each of its ways that has this text, unless it
@@ -61,7 +70,7 @@ pub(super) fn of_step(drawing: &Drawing<'_>) -> Vec<Flight> {
         for (sending, label) in found {
             flights.extend(ended(drawing, sending, label).map(|flight| (first, flight)));
         }
-        let arrived = flights[before..].iter().find(|it| it.1.fate != Fate::Lost);
+        let arrived = flights[before..].iter().find(|it| it.1.has_arrived());
         if let Some((_, flight)) = arrived {
             let place = firsts.partition_point(|it| it.0 < first);
             firsts.insert(place, (first, flight.words.clone()));
@@ -70,21 +79,49 @@ pub(super) fn of_step(drawing: &Drawing<'_>) -> Vec<Flight> {
     // Targets that say the same one after the other, such as votes for a candidate, are one stage.
     firsts.dedup_by(|later, earlier| later.1 == earlier.1);
     let numbered = |(first, mut flight): (u32, Flight)| {
-        if flight.fate != Fate::Lost && firsts.len() > 1 {
+        if flight.has_arrived() && firsts.len() > 1 {
             flight.fate = Fate::Arrived(Some(firsts.iter().filter(|it| it.0 <= first).count()));
         }
-        flight
+        Flight { is_needed: true, ..flight }
     };
     flights.into_iter().map(numbered).collect()
 }
 
-/// In a strip, one message for each link that has no arrow yet: the last request with news since
-/// the panel before, or else the last reply.
-pub(super) fn since_last_panel(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec<Flight> {
+/// Adds the messages that wait on ordered channels. Copies of one message share an arrow.
+pub(super) fn add_waiting(drawing: &Drawing<'_>, flights: &mut Vec<Flight>) {
+    for sending in drawing.run.source.waiting().into_iter().take(WAITING_MAX).rev() {
+        let flight = with_words(drawing, sending).filter(|flight| is_new(flight, flights));
+        let is_explained = drawing.run.direction.recap_from.is_some();
+        flights.extend(flight.map(|flight| Flight { is_explained, ..flight }));
+    }
+}
+
+fn with_words(drawing: &Drawing<'_>, sending: Sending) -> Option<Flight> {
+    ended(drawing, sending, of_sending(drawing.run, sending.event)?)
+}
+
+fn is_new(flight: &Flight, flights: &[Flight]) -> bool {
+    flights.iter().all(|other| other.way != flight.way || other.words != flight.words)
+}
+
+/// Adds the messages since the step before. The one that has caused the last change is among them
+/// even if it is routine, and comes first, so that its label has the first choice of a place.
+pub(super) fn add_since_last_step(drawing: &Drawing<'_>, flights: &mut Vec<Flight>) {
+    let Some(first) = drawing.run.direction.recap_from else { return };
+    let others = one_for_each_link(drawing, flights, first);
+    let cause = drawing.run.source.cause_of_last_change(first);
+    let cause = cause.filter(|it| !traces::tells_of(drawing.run, it.way));
+    for flight in cause.and_then(|it| with_words(drawing, it)).into_iter().chain(others) {
+        if is_new(&flight, flights) {
+            flights.push(flight);
+        }
+    }
+}
+
+/// One message for each link that has no arrow yet: the last request with news from the event
+/// `first` on, or else the last reply. A lost message does not stand for a later request.
+fn one_for_each_link(drawing: &Drawing<'_>, flights: &[Flight], first: u32) -> Vec<Flight> {
     let run = drawing.run;
-    let Some(first) = run.direction.recap_from.filter(|_| run.direction.view.is_empty()) else {
-        return Vec::new();
-    };
     let mut chosen: Vec<Sending> = Vec::new();
     for is_request in [true, false] {
         for sending in run.source.sendings().into_iter().rev().take_while(|it| it.event >= first) {
@@ -95,8 +132,12 @@ pub(super) fn since_last_panel(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec
             let is_wanted =
                 !is_left_out && (sending.kind.exchange_role == ExchangeRole::Request) == is_request;
             let is_occupied = || {
+                let stands_for_it = |it: &Flight| {
+                    let is_earlier = it.sent.is_some_and(|sent| sent < sending.event);
+                    !(it.fate == Fate::Lost && is_request && is_earlier)
+                };
                 chosen.iter().any(is_taken)
-                    || has_arrow_between(flights, sending.way)
+                    || flights.iter().any(|it| it.joins(sending.way) && stands_for_it(it))
                     || traces::has_words_between(run, sending.way)
             };
             if is_wanted && !is_occupied() {
@@ -107,8 +148,8 @@ pub(super) fn since_last_panel(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec
     if chosen.len() > RECAP_MAX {
         return Vec::new();
     }
-    let flight = |sending: Sending| ended(drawing, sending, of_sending(run, sending.event)?);
-    chosen.into_iter().rev().filter_map(flight).collect()
+    let all = chosen.into_iter().rev().filter_map(|sending| with_words(drawing, sending));
+    all.filter(|it| it.has_arrived() || !has_arrow_between(flights, it.way)).collect()
 }
 
 /// The message with news whose arrival caused the event of a sentence. It gives way to one that is
@@ -128,7 +169,7 @@ pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<F
     {
         return None;
     }
-    let flight = ended(drawing, sending, of_sending(run, sending.event)?)?;
+    let flight = with_words(drawing, sending)?;
     Some(Flight { is_explained: false, ..flight })
 }
 

@@ -70,6 +70,12 @@ pub(super) fn has_words_between(run: &ShownRun<'_>, (one, other): (NodeId, NodeI
     worded.any(|it| [(one, other), (other, one)].contains(&(it.from, it.to)))
 }
 
+/// Whether an arrow with words tells of what has gone this way.
+pub(super) fn tells_of(run: &ShownRun<'_>, way: (NodeId, NodeId)) -> bool {
+    let mut traces = run.illustration.traces.iter().flatten();
+    traces.any(|it| it.is_arrow && it.words.is_some() && (it.from, it.to) == way)
+}
+
 fn colour(trace: &Trace) -> Option<Colour> {
     colour_of(trace.tint).filter(|colour| *colour != Colour::Quiet)
 }
@@ -156,7 +162,8 @@ fn is_replaced(drawing: &Drawing<'_>, flights: &[Flight], trace: &Trace) -> bool
     let stands_for_it = |flight: &Flight| {
         let says_more = !trace.is_arrow && colour(trace).is_some();
         let is_past = matches!(flight.subject, Subject::Link(..));
-        is_past || (trace.words.is_none() && !says_more)
+        // A step keeps what a trace says, unless it names the message.
+        if trace.words.is_some() { is_past && flight.is_needed } else { is_past || !says_more }
     };
     let way = (trace.from, trace.to);
     drawing.run.is_at_step() && flights.iter().any(|it| it.joins(way) && stands_for_it(it))
@@ -169,7 +176,7 @@ fn arrow(drawing: &Drawing<'_>, trace: &Trace) -> Arrow {
 
 /// The arrows of these messages, and at a step also the traces that have words.
 pub(super) fn arrows_with(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec<Arrow> {
-    let is_still = drawing.run.is_at_step();
+    let is_still = drawing.is_still();
     let mut arrows =
         Vec::from_iter(flights.iter().filter(|it| it.is_arrow).map(|it| it.arrow(is_still)));
     if is_still {
@@ -188,7 +195,7 @@ pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: boo
     let run = drawing.run;
     let font = Font { size: labels::font(drawing, false).size.min(13.0), is_bold: false };
     // While the run moves, the words would jump whenever a message passes.
-    let arrows = if run.is_at_step() { arrows_with(drawing, flights) } else { Vec::new() };
+    let arrows = if drawing.is_still() { arrows_with(drawing, flights) } else { Vec::new() };
     for (trace, holds) in shown(drawing) {
         let Some(words) = trace.words.as_ref().filter(|_| holds) else { continue };
         let (words, way) = (run.say(words), (trace.from, trace.to));

@@ -45,6 +45,8 @@ pub(crate) struct Flight {
     pub(super) way: (NodeId, NodeId),
     pub(super) kind: &'static MessageKind,
     pub(super) fate: Fate,
+    /// The event in which a past message was sent.
+    pub(super) sent: Option<u32>,
     pub(super) route: Route,
     /// The share of its time that has passed.
     pub(super) progress: f32,
@@ -58,6 +60,8 @@ pub(crate) struct Flight {
     pub(super) colour: Colour,
     /// Whether a step or a sentence is about it.
     pub(super) is_explained: bool,
+    /// Whether they name it, so that it needs its words even where these have no clear place.
+    pub(super) is_needed: bool,
     /// Whether it is an arrow, and not only a dot.
     pub(super) is_arrow: bool,
 }
@@ -75,6 +79,7 @@ impl Flight {
             way,
             kind,
             fate: Fate::Flying,
+            sent: None,
             route: drawing.route(way),
             progress: 1.0,
             share: 1.0,
@@ -84,8 +89,13 @@ impl Flight {
             words: None,
             colour: Colour::Quiet,
             is_explained: false,
+            is_needed: false,
             is_arrow: false,
         }
+    }
+
+    pub(super) fn has_arrived(&self) -> bool {
+        matches!(self.fate, Fate::Arrived(_))
     }
 
     /// Whether its arrow joins these nodes, in either direction.
@@ -124,7 +134,7 @@ impl Flight {
         self.share = self.end
             * match self.fate {
                 Fate::Held if self.is_arrow => WAITING_AT - QUEUE_STEP * float(ahead.min(4)),
-                Fate::Flying if self.is_arrow && drawing.run.is_at_step() => {
+                Fate::Flying if self.is_arrow && drawing.is_still() => {
                     least + (most - least) * time
                 }
                 Fate::Flying if self.is_arrow => HEAD_START + (1.0 - HEAD_START) * time,
@@ -183,7 +193,8 @@ pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
     }
     drop_stale_crosses(&mut flights, is_swarming);
     flights.extend(past_messages::of_sentence(drawing, &flights));
-    flights.extend(past_messages::since_last_panel(drawing, &flights));
+    past_messages::add_since_last_step(drawing, &mut flights);
+    past_messages::add_waiting(drawing, &mut flights);
     for index in 0..flights.len() {
         if flights[index].is_arrow {
             let (distance, way) =
@@ -195,6 +206,10 @@ pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
         let ahead =
             if is_held { earlier.iter().filter(|it| it.way == flight.way).count() } else { 0 };
         flight.locate(drawing, ahead);
+        // On an ordered channel, a message waits behind those that are under way.
+        if is_held && matches!(flight.subject, Subject::Link(..)) {
+            flight.share = flight.share.min(flight.end * (STEP_SHARES[0] - QUEUE_STEP));
+        }
     }
     flights
 }
@@ -238,6 +253,7 @@ fn in_flight(
     }
     let mut flight = Flight::new(drawing, Subject::Message(message.name), way, message.kind);
     (flight.fate, flight.progress, flight.is_explained) = (fate, message.progress, is_explained);
+    flight.is_needed = is_explained;
     flight.is_in_vain = run.scene.is_down(way.1) && (fate != Fate::Lost || message.progress > 0.99);
     if let Some((words, colour)) = label.filter(|_| is_explained || is_wanted) {
         (flight.words, flight.colour, flight.is_arrow) = (words, colour, true);
@@ -264,7 +280,7 @@ fn drop_stale_crosses(flights: &mut Vec<Flight>, is_swarming: bool) {
 /// that with the earlier message is read first, or else that with the question.
 fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -> f32 {
     let (scene, Flight { way, route, fate, kind, .. }) = (drawing.run.scene, &flights[index]);
-    if !drawing.run.is_at_step() {
+    if !drawing.is_still() {
         let is_reply = kind.exchange_role != ExchangeRole::Request && *fate != Fate::Lost;
         return if is_reply { REPLY_ASIDE } else { 0.0 };
     }
@@ -275,8 +291,15 @@ fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -
     let on = |way| flights.iter().filter(|it| it.is_arrow && it.way == way).map(turn).min();
     let passes =
         matches!(fate, Fate::Arrived(_)) || obstacle(drawing.run, &[], *way, route).is_none();
+    // The arrow of a message that has arrived must not run through the cross of another.
+    let has_both = flights.iter().any(|it| it.way == *way && it.has_arrived())
+        && flights.iter().any(|it| it.way == *way && it.is_arrow && it.fate == Fate::Lost);
+    let is_outer = has_both && *fate == Fate::Lost;
     match on(*way).zip(on((way.1, way.0))) {
-        Some((own, oncoming)) => APART * route.side(own < oncoming),
+        Some((own, oncoming)) => {
+            route.side(own < oncoming) * if is_outer { APART + BESIDE_CUT } else { APART }
+        }
+        None if has_both => APART * route.side(is_outer),
         None if passes && is_cut(scene, *way) && !scene.is_partitioned(way.0, way.1) => BESIDE_CUT,
         None => 0.0,
     }
@@ -296,7 +319,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
         let needs_track = match flight.fate {
             Fate::Arrived(_) => false,
             // It says for whom the message was meant.
-            Fate::Lost => flight.is_explained && drawing.run.is_at_step() && !flight.is_blocked,
+            Fate::Lost => flight.is_explained && drawing.is_still() && !flight.is_blocked,
             _ if flight.is_arrow => drawing.run.is_at_step() || !has_link(drawing),
             _ if is_swarming => false,
             _ => flight.is_blocked || (drawing.graph.box_lines.is_some() && !has_link(drawing)),
@@ -324,7 +347,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
 }
 
 fn draw_arrow(drawing: &mut Drawing<'_>, flight: &Flight, is_swarming: bool) {
-    let (is_at_step, canvas) = (drawing.run.is_at_step(), &mut drawing.canvas);
+    let (is_at_step, canvas) = (drawing.is_still(), &mut drawing.canvas);
     let come = flight.route.until(flight.share);
     let is_request = flight.kind.exchange_role == ExchangeRole::Request;
     match flight.fate {

@@ -29,7 +29,7 @@ pub struct Direction<'a> {
     pub position: Option<StoryPosition>,
     /// The sentence of a playground, or of a story between two steps.
     pub remark: Option<Remark<'a>>,
-    /// In a panel of a strip: the first event that the panel before it does not show.
+    /// If the graph shows the messages since the step before: the first event after that step.
     pub recap_from: Option<u32>,
 }
 

@@ -36,6 +36,10 @@ pub trait Source {
     fn sendings(&self) -> Vec<Sending>;
     /// The message whose arrival began the step to which an event belongs.
     fn arrival_behind(&self, event: u32) -> Option<Sending>;
+    /// The message behind the last change that a node has noted or answered from this event on.
+    fn cause_of_last_change(&self, first: u32) -> Option<Sending>;
+    /// The messages that wait on ordered channels, the latest first.
+    fn waiting(&self) -> Vec<Sending>;
     /// What became of the message that was sent in an event, unless it is still in flight.
     fn ending_of(&self, event: u32) -> Option<Ending>;
 
@@ -75,6 +79,8 @@ pub trait History {
     fn since(&self, from: Time) -> SpaceTime;
     /// When the handler ran that sent a message. The message may have waited for the disk.
     fn handled_at(&self, arrow: &Arrow) -> Time;
+    /// When a message began to wait on an ordered channel, if it had to.
+    fn waited_since(&self, arrow: &Arrow) -> Option<Time>;
     /// The messages in flight.
     fn flights(&self) -> Vec<FlightView>;
     /// Those of them that were sent by the handler to which an event belongs.
@@ -184,6 +190,8 @@ pub struct Sending {
 pub enum Ending {
     /// It arrived.
     Arrived,
+    /// It waits for an earlier one on an ordered channel.
+    Waiting,
     /// It was lost.
     Lost(LossReason),
 }

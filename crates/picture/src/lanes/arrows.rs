@@ -54,7 +54,11 @@ pub(super) fn past_words(run: &ShownRun<'_>, lanes: &Lanes, arrow: &Arrow) -> St
 
 /// The arrows that are in sight: the past ones, those in flight, and then these of clients.
 pub(super) fn of(diagram: &Diagram<'_>) -> Vec<Way> {
-    let past = diagram.past.arrows.iter().filter_map(|arrow| past(diagram, arrow));
+    let past = diagram
+        .past
+        .arrows
+        .iter()
+        .filter_map(|it| past(diagram, it).or_else(|| waiting(diagram, it)));
     let messages = diagram.run.scene.messages.iter().take(ARROWS_MAX);
     let has_flights = diagram.is_alone || diagram.lanes.messages != LaneMessages::None;
     let has_flights = has_flights || !diagram.past.arrows.is_empty();
@@ -194,6 +198,28 @@ fn past(diagram: &Diagram<'_>, arrow: &Arrow) -> Option<Way> {
     in_sight(diagram, Way { words, kind: Some(arrow.kind), is_pointed, ..way })
 }
 
+/// A message that waits on an ordered channel ends behind all that are in flight.
+fn waiting(diagram: &Diagram<'_>, arrow: &Arrow) -> Option<Way> {
+    let run = diagram.run;
+    if ended(arrow).is_some() || history(run).waited_since(arrow).is_none() {
+        return None;
+    }
+    let start = anchor(diagram, arrow.from, arrow.sent, arrow.to)?;
+    let present = anchor(diagram, arrow.to, diagram.now, arrow.from)?;
+    let short = (diagram.rows.pitch / 4.0).min(2.0 * SHORT_OF_LANE).copysign(start.y - present.y);
+    let end = present + Point::new(space_ahead(diagram, present), short);
+    let (words, colour) = of_sending(run, arrow.event)?;
+    let words = vec![run.shared("picture-in-line", &[("words", words.into())])];
+    let state = State::Flying { now: present.x, has_arrow: true, has_dot: false, is_held: true };
+    let way = Way::new(Subject::Link(arrow.from, arrow.to), [start, end], colour, state);
+    in_sight(diagram, Way { words, kind: Some(arrow.kind), ..way })
+}
+
+/// How far an arrow may reach beyond a point of the line "now".
+fn space_ahead(diagram: &Diagram<'_>, present: Point) -> f32 {
+    (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX)
+}
+
 fn flying(
     diagram: &Diagram<'_>,
     message: &SceneMessage,
@@ -219,7 +245,7 @@ fn flying(
     let start = anchor(diagram, name.from, name.sent_us, name.to)?;
     let present = anchor(diagram, name.to, diagram.now, name.from)?;
     let least = if run.is_at_step() { AHEAD_MIN } else { 0.0 };
-    let space = (diagram.rows.area.right - present.x - 12.0).min(AHEAD_MAX) - least;
+    let space = space_ahead(diagram, present) - least;
     let ahead = least
         + match is_held || run.scene.holding {
             true => space * (1.0 - message.progress * HELD_AT),

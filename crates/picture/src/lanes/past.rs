@@ -65,13 +65,15 @@ pub(super) fn described<'a>(
     arrow: &Arrow,
 ) -> Option<&'a LaneArrow> {
     let handled = history(run).handled_at(arrow);
+    // Messages that have waited are received together, so that time would not tell them apart.
+    let reached = history(run).waited_since(arrow).map_or(arrow.end, ArrowEnd::Arrived);
     latest(&lanes.arrows, 2 * ARROWS_MAX).iter().rev().find(|it| {
         let (node, peer, is_then) = match it.is_sent {
             true => (arrow.from, arrow.to, it.time == handled),
             false if it.time == LaneArrow::NOT_YET => {
                 (arrow.to, arrow.from, matches!(arrow.end, ArrowEnd::UnderWay(_)))
             }
-            false => (arrow.to, arrow.from, arrow.end == ArrowEnd::Arrived(it.time)),
+            false => (arrow.to, arrow.from, reached == ArrowEnd::Arrived(it.time)),
         };
         is_then && it.node == node && it.peer.is_none_or(|it| it == peer)
     })

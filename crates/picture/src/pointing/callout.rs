@@ -175,13 +175,7 @@ pub(super) fn draw(
         mark.shapes.retain(|it| !(it.role() == Role::EmptyCell && is_hit(it)));
     }
     canvas.begin(Subject::Pointer);
-    // No line is better than one through a thing or a text: outline and box have the same colour.
-    if let Some(line @ [from, to]) = reach(rect, &aims).1.filter(|it| !obstacles.is_blocked(*it)) {
-        canvas.path(line, Paint::line(Colour::Pointer, 1.5));
-        // A knob says where it ends, among other lines.
-        canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 5.5));
-        canvas.keep_clear(&line);
-    }
+    draw_line(canvas, rect, &aims, &obstacles);
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
     let (Lettering { font, line_height, .. }, lines) = match form.checked_sub(usual.len()) {
         None => (USUAL, usual.swap_remove(form)),
@@ -189,6 +183,26 @@ pub(super) fn draw(
     };
     canvas.paragraph(rect.centre(), Align::Middle, &lines, font, line_height, Colour::Paper);
     canvas.taken.push(rect);
+}
+
+/// The line to a node goes around what is in its way, or the words would seem to be about a nearer
+/// node. In a figure, no line is better than one through a text: outline and box have one colour.
+fn draw_line(canvas: &mut Canvas, rect: Rect, aims: &[Aim], obstacles: &Obstacles) {
+    let Some(straight @ [_, end]) = reach(rect, aims).1 else { return };
+    let mut line = straight.to_vec();
+    if obstacles.is_blocked(straight) {
+        let is_its_node = |Aim { whole, .. }: &&Aim| {
+            matches!(canvas.picture.marks[whole.mark].subject, Subject::Node(_))
+                && whole.rect.grown(1.0).contains(end)
+        };
+        let Some(aim) = aims.iter().find(is_its_node) else { return };
+        line = obstacles.detour(rect, aim.whole.rect, canvas.picture.size);
+    }
+    let [.., from, to] = line[..] else { return };
+    canvas.keep_clear(&line);
+    canvas.path(line, Paint::line(Colour::Pointer, 1.5));
+    // A knob says where it ends, among other lines.
+    canvas.path([to + (from - to).unit() * 0.1, to], Paint::line(Colour::Pointer, 5.5));
 }
 
 #[cfg(test)]

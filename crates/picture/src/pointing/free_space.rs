@@ -5,6 +5,7 @@ use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::cheapest::Cheapest;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::leader;
 use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
 
 /// The free space around a box.
@@ -157,6 +158,11 @@ impl Obstacles {
     pub(super) fn is_blocked(&self, [from, to]: [Point; 2]) -> bool {
         self.solid.iter().any(|it| it.is_crossed(from, to) && !it.grown(3.0).contains(to))
             || self.texts.iter().any(|it| it.is_crossed(from, to))
+    }
+
+    /// A line from a box to a thing, around all others.
+    pub(super) fn detour(&self, rect: Rect, aim: Rect, stage: Point) -> Vec<Point> {
+        leader::around(rect, aim, &self.solid, stage)
     }
 
     /// What a free place costs among these solid things. It stops counting at `limit`.

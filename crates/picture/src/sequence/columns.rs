@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct Columns {
     pub(super) count: usize,
     of_events: BTreeMap<At, usize>,
-    /// The index of the arrow that ends in an event.
+    /// The index of the arrow that ends in an event; of several, the one that was sent last.
     pub(super) endings: BTreeMap<At, usize>,
 }
 

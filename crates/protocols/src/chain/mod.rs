@@ -53,7 +53,7 @@ use crate::shared::replication::replica_group::{GroupNotes, GroupProperties, Rep
 use crate::shared::replication::view_service;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::inspection::WholeValue;
+use faultline_kernel::inspection::{Turn, WholeValue};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Cx, KeyedRng, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
@@ -110,6 +110,7 @@ impl faultline_kernel::Protocol for Chain {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const VIEWS: &'static [&'static str] = <picture::View as faultline_kernel::Choice>::NAMES;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
+    const HAS_ORDERED_CHANNELS: bool = true;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
@@ -191,6 +192,12 @@ impl faultline_kernel::Protocol for Chain {
 
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(node, disk, member)
+    }
+
+    fn turn(_: &Config, storage: &NodeStorage<Self>, _: NodeId, message: &Message) -> Turn {
+        let Message::Update { view, number, .. } = *message else { return Turn::Taken };
+        let replica = storage.node.as_ref().and_then(Self::replica);
+        replica.map_or(Turn::Missed, |replica| replica.turn(view, number))
     }
 
     fn whole_field(

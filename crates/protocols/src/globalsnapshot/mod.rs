@@ -44,7 +44,7 @@ pub use properties::CheckerState;
 pub use reliable_channel::ReliableChannel;
 
 use faultline_kernel::illustration::{Illustrated, Illustration};
-use faultline_kernel::inspection::WholeValue;
+use faultline_kernel::inspection::{Turn, WholeValue};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
@@ -62,6 +62,7 @@ impl faultline_kernel::Protocol for GlobalSnapshot {
     const INFO: ProtocolInfo = protocol_info::INFO;
     const METRICS: &'static [Metric] = protocol_info::METRICS;
     const VIEWS: &'static [&'static str] = <picture::View as Choice>::NAMES;
+    const HAS_ORDERED_CHANNELS: bool = true;
     type Config = Config;
     type Node = Node;
     type Disk = Disk;
@@ -122,6 +123,17 @@ impl faultline_kernel::Protocol for GlobalSnapshot {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node.map_or(disk, |node| &node.durable), member.id)
+    }
+
+    fn turn(config: &Config, storage: &NodeStorage<Self>, from: NodeId, message: &Message) -> Turn {
+        let Message::InOrder { number, .. } = *message else { return Turn::Taken };
+        let disk = storage.node.as_ref().map_or(&storage.disk, |node| &node.durable);
+        match disk.channels.get(from.index()) {
+            _ if config.sabotage.ignore_order => Turn::Taken,
+            Some(channel) if number <= channel.received => Turn::Taken,
+            Some(channel) if channel.early.contains_key(&number) => Turn::Waiting,
+            _ => Turn::Missed,
+        }
     }
 
     fn whole_field(

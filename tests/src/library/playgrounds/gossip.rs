@@ -1,10 +1,10 @@
 //! In the playground of gossip, the reader says when and where a rumour starts.
 
-use crate::library::pictures::{go_to, texts};
+use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::course::Progress;
-use faultline_lab::picture::{Point, Subject};
+use faultline_lab::picture::{Point, Rect, Shape, Subject};
 use faultline_lab::playground::{Follower, buttons_at, fresh_start, start_scene, with_size};
 use faultline_lab::{Command, Condition, Input, Scenario, Session, library_scenario};
 
@@ -55,6 +55,39 @@ fn a_new_rumour_starts_at_the_same_source_and_meets_the_same_faults() {
     act(&mut again, [faults, vec![tell.input]].concat());
     assert_eq!((spreaders(&again), &again.scene().sides[0]), (vec![SOURCE], &side));
     assert_eq!(again.scene().nodes[2].condition, Condition::Down);
+}
+
+#[test]
+fn on_a_phone_a_label_touches_its_node_or_has_a_line_to_it() {
+    for node in [8, 15, 20, 29].map(NodeId) {
+        let mut session = open(&start());
+        for (time, input) in
+            [(100_000, Input::request(node, None)), (101_000, Input::Crash { node })]
+        {
+            go_to(&mut session, Time(time));
+            act(&mut session, vec![input]);
+            session.point_at_narration();
+            let picture = session.picture(Point::new(390.0, 400.0));
+            let outline = outlines(&picture).iter().find(|it| it.0 == node).expect("it is drawn").1;
+            let subjects = [Subject::Pointer, Subject::Node(node)];
+            let marks = picture.marks.iter().filter(|mark| subjects.contains(&mark.subject));
+            let shapes = Vec::from_iter(marks.flat_map(|mark| &mark.shapes));
+            let labels = Vec::from_iter(shapes.iter().filter_map(|shape| match shape {
+                Shape::Text(rect, ..) if rect.gap_to(outline) > 0.0 => Some(rect.grown(24.0)),
+                _ => None,
+            }));
+            let has = |rect: Rect, point: Point| rect.nearest_to(point) == point;
+            let joins = |label: Rect, shape: &Shape| {
+                let Shape::Path(line, _) = shape else { return false };
+                has(label, line[0]) && has(outline.grown(8.0), line[line.len() - 1])
+            };
+            assert!(!labels.is_empty(), "{node} at {time}");
+            for label in labels {
+                let is_joined = shapes.iter().any(|shape| joins(label, shape));
+                assert!(is_joined || label.gap_to(outline) < 0.0, "{node} at {time}: {label:?}");
+            }
+        }
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@ event-boot = { $node } starts for the first time. Its disk is empty.
 event-boot-with-disk = { $node } starts, and reads its state from its disk.
 event-boot-again = { $node } starts again and reads its disk.
 event-deliver = { $node } receives { $message } from { $other }.
+event-deliver-early = { $node } cannot receive { $message } from { $other } yet, because an earlier message is missing.
 event-timer = { $node }'s { $timer } timer runs out.
 event-request-down = { $request } But { $node } is down.
 event-request-unreachable = { $request } But a partition separates { $client } from { $node }.

@@ -7,6 +7,7 @@ use super::traffic::Message;
 use crate::picture::Colour;
 use faultline_kernel::ExchangeRole;
 use faultline_picture::sequence::{self, Arrow, End, EventKind, Sequence};
+use faultline_sim::internal::Reception;
 
 /// The colours that tell a few senders apart, where messages have none of their own.
 const SENDER_COLOURS: [Colour; 4] =
@@ -63,7 +64,11 @@ impl Past<'_> {
             Some(event) if self.is(event, faultline_sim::EventKind::Lost) => {
                 End::Lost(self.at(event))
             }
-            Some(event) => End::Delivered(self.at(event)),
+            Some(event) => match self.log.reception(event, self.end) {
+                Reception::Received(handler) => End::Delivered(self.at(handler)),
+                Reception::Waiting => End::InFlight,
+                Reception::Discarded(_) => End::Lost(self.at(event)),
+            },
             None => End::InFlight,
         }
     }

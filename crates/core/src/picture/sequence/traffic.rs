@@ -7,7 +7,7 @@ use super::pseudocode::has;
 use crate::picture::Direction;
 use faultline_kernel::{ExchangeRole, Importance, NodeId, Time};
 use faultline_picture::internal::{Part, Place};
-use faultline_sim::internal::Intervention;
+use faultline_sim::internal::{Intervention, Reception};
 use faultline_sim::{EventKind, MessageId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -254,7 +254,10 @@ impl Traffic {
         self.messages.retain_mut(|message| {
             message.ending.take_if(|ending| *ending >= end);
             // A script opens when the messages of the nodes' start have arrived.
-            let is_late = |ending: u32| ending >= start && past.record(ending).time > from;
+            let is_late = |ending: u32| {
+                (ending >= start && past.record(ending).time > from)
+                    || past.log.reception(ending, start) == Reception::Waiting
+            };
             let is_under_way = message.send >= start || message.ending.is_none_or(is_late);
             message.is_drawn && message.event < end && is_under_way
         });

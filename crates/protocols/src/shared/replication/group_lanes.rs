@@ -52,7 +52,8 @@ pub(crate) fn stored<P: Protocol<Disk = Disk>>(
     }
     for node in group.servers() {
         for arrival in newest(&moment.arrived(node, &["update", "copy"]), ARRIVALS_MAX) {
-            let (time, field) = (arrival.time, |id| moment.carried_field(node, arrival.time, id));
+            let time = arrival.time;
+            let field = |id| moment.carried_field(node, arrival.reached, id);
             let is_copy = P::INFO.messages[usize::from(arrival.kind)].id == "copy";
             let number = field(if is_copy { "updates" } else { "number" });
             let copied_from = is_copy.then_some(arrival.from);

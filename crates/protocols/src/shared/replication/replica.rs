@@ -6,6 +6,7 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
+use faultline_kernel::inspection::Turn;
 use faultline_kernel::{CellState, CowVec, Cx, NodeId, Note, RequestId, ShortText, StripCell};
 
 /// How many clients of a server may wait, for updates and for reads.
@@ -201,6 +202,19 @@ impl Replica {
             self.early.insert(number, update);
         }
         self.status == ServerStatus::UpToDate && self.take_early()
+    }
+
+    /// What has become of the update with this number, which another server has sent in a view.
+    pub(crate) fn turn(&self, view: u64, number: u64) -> Turn {
+        if view != self.durable.view.number {
+            Turn::Missed
+        } else if number <= self.durable.log.len() {
+            Turn::Taken
+        } else if self.early.contains_key(&number) {
+            Turn::Waiting
+        } else {
+            Turn::Missed
+        }
     }
 
     fn take_early(&mut self) -> bool {

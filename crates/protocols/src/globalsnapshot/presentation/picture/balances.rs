@@ -52,7 +52,7 @@ pub(super) fn of_pair(moment: &Moment<'_>, count: &Count<'_>) -> Lanes {
 }
 
 /// The balances follow from the payments that have left and arrived. A server gets none unless they
-/// lead to what it has now, which money that arrives twice or too early prevents.
+/// lead to what it has now, which money that arrives twice prevents.
 fn bars(moment: &Moment<'_>, count: &Count<'_>, server: NodeId) -> Vec<Bar> {
     let first = count.payments.first().map(|payment| payment.time).into_iter().chain(count.began());
     let Some(first) = first.min().filter(|_| count.payments.len() <= PAYMENTS_MAX) else {
@@ -62,7 +62,7 @@ fn bars(moment: &Moment<'_>, count: &Count<'_>, server: NodeId) -> Vec<Bar> {
     let mut changes: Vec<(Time, i64)> =
         paid.map(|it| (it.time, -it.amount.cast_signed())).collect();
     for money in arrived(moment.past, &INFO, server, "money").iter().take(PAYMENTS_MAX) {
-        let amount = number(&moment.past.carried(server, money.time), "amount");
+        let amount = number(&moment.past.carried(server, money.reached), "amount");
         changes.extend(amount.map(|amount| (money.time, amount.cast_signed())));
     }
     changes.sort_unstable();

@@ -40,7 +40,8 @@ pub(super) fn course(moment: &Moment<'_>, count: &Count<'_>) -> Lanes {
         let reports = arrived(moment.past, &INFO, total.node, "report");
         if let Some(last) = reports.iter().rfind(|report| report.time <= total.time) {
             let words = Some(Phrase::new("sent-report"));
-            lanes.arrows.push(LaneArrow::received(total.node, last.time, words, tint).stressed());
+            let arrow = LaneArrow::received(total.node, last.reached, words, tint);
+            lanes.arrows.push(arrow.stressed());
         }
     }
     lanes
@@ -89,7 +90,8 @@ fn add_decisive(lanes: &mut Lanes, moment: &Moment<'_>, count: &Count<'_>) {
         let Some(part) = counted.part else { continue };
         for marker in received(moment, counted) {
             if marker.time == counted.time || part.channels[marker.from.index()].on_the_way > 0 {
-                let arrow = LaneArrow::received(counted.node, marker.time, words(moment), MARKER);
+                let arrow =
+                    LaneArrow::received(counted.node, marker.reached, words(moment), MARKER);
                 lanes.arrows.push(arrow.stressed());
             }
         }

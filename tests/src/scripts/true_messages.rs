@@ -1,0 +1,112 @@
+//! The messages and answers in the pictures of a script are those of its run.
+
+use super::given_names::{drawn, session_at};
+use super::holds;
+use faultline_lab::drawing::{StoryDrawing, StoryOptions, Theme};
+use faultline_lab::picture::{Paint, Picture, Point, Shape, Subject};
+use faultline_lab::{NodeId, Scenario, Session};
+
+const STAGE: Point = Point::new(840.0, 500.0);
+const MARKER_WAITS: &str = "chandy-lamport P Q;Q sends 7 to P;  money is late;P starts a snapshot";
+
+/// A script whose lines are separated by semicolons.
+fn script(lines: &str) -> Scenario {
+    holds(&(lines.replace(';', "\n") + "\n> The end."))
+}
+
+fn at_step(scenario: &Scenario, step: usize) -> Session {
+    let mut session = session_at(scenario.clone(), scenario.steps[step].at_us);
+    session.tell_story();
+    session
+}
+
+fn picture(lines: &str, view: &str) -> Picture {
+    let mut session = at_step(&script(lines), 0);
+    session.set_focus(view);
+    session.picture(Point::new(1_600.0, 500.0))
+}
+
+fn strip(scenario: &Scenario) -> String {
+    let mut options = StoryOptions::default();
+    options.size = Some(STAGE);
+    let svg = StoryDrawing::draw(scenario, options).unwrap().svg(Theme::Light.into());
+    let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next());
+    texts.collect::<Vec<_>>().join("|")
+}
+
+#[test]
+fn a_second_answer_to_an_earlier_request_does_not_end_the_next_one() {
+    let story = script(
+        "chain servers A B C, master M;write y=4;  Ack is lost;write y=5;  everything is lost;\
+         crash C;M removes C;  update is lost",
+    );
+    let texts = strip(&story);
+    assert!(texts.contains("write y=5|wait") && !texts.contains("done"), "{texts}");
+    assert_eq!(at_step(&story, 0).latest_requests(1)[0].answer, "");
+}
+
+#[test]
+fn a_message_that_waits_on_an_ordered_channel_is_not_received() {
+    let updates = "write x=1;  update is late;write x=2";
+    for (start, node, kind) in [
+        (MARKER_WAITS.to_owned(), "P", "Marker"),
+        (format!("{MARKER_WAITS};crash P;restart P"), "P", "Marker"),
+        (format!("chain servers A B, master M;{updates}"), "B", "update"),
+        (format!("primarybackup A B M;{updates}"), "B", "update"),
+    ] {
+        let before = format!("{start};expect {node} has not received {kind}");
+        let after = format!("{start};deliver;expect {node} has received {kind}");
+        let waits = |lines| drawn(picture(lines, "")).iter().any(|it| it.starts_with("waits: "));
+        assert!(waits(&before) && !waits(&after), "{start}");
+    }
+    let lanes = drawn(picture(&format!("chain A B M;{updates}"), "history"));
+    assert!(lanes.iter().any(|text| text == "waits: x=2"), "{lanes:?}");
+    let unordered = MARKER_WAITS.replacen(';', ";set ignore_order;", 1);
+    script(&format!("{unordered};expect P has received Marker;expect a violation"));
+    script(&format!("chain A B M;{updates};crash B;restart B;expect B has not received update"));
+}
+
+#[test]
+fn in_a_sequence_diagram_no_marker_arrives_before_the_money_ahead_of_it() {
+    // The tips of the arrows from Q to P, the earliest first.
+    let tips = |lines: &str| {
+        let marks = picture(lines, "sequence").marks.into_iter().rev();
+        let own = marks.filter(|mark| mark.subject == Subject::Link(NodeId(1), NodeId(0)));
+        Vec::from_iter(own.flat_map(|mark| mark.shapes).filter_map(|shape| match shape {
+            Shape::Path(points, Paint { fill: Some(_), .. }) => Some(points[0]),
+            _ => None,
+        }))
+    };
+    let (waiting, received) = (tips(MARKER_WAITS), tips(&format!("{MARKER_WAITS};deliver")));
+    assert!(received.len() == 3 && received.is_sorted_by_key(|tip| tip.x), "{received:?}");
+    assert!(waiting.len() == 3 && waiting.iter().all(|tip| tip.y > received[0].y), "{waiting:?}");
+}
+
+#[test]
+fn a_step_shows_the_message_that_caused_its_last_change() {
+    let refutes =
+        "swim A B C;cut off C;A pings C;A ping times out;A suspects C;heal;begin;A pings C";
+    let texts = strip(&script(refutes));
+    assert!(texts.contains("Ping: C suspected") && texts.contains("Ack: C alive"), "{texts}");
+}
+
+#[test]
+fn equal_messages_that_a_step_names_share_a_label_and_are_not_missed() {
+    let session = at_step(&script("raft A B C D;A times out;  RequestVote is lost"), 0);
+    let texts = drawn(session.picture(STAGE));
+    assert_eq!(texts.iter().filter(|text| text.starts_with("lost")).count(), 1, "{texts:?}");
+    assert_eq!(session.target_warnings(STAGE), [""; 0]);
+}
+
+#[test]
+fn a_live_step_has_the_messages_of_its_panel_in_a_strip() {
+    let story = script(
+        "paxos proposers P Q, acceptors A B C;P proposes red;  Accept only to A;> A has red.;\
+         Q proposes blue;  Prepare only to B C;  Accept only to A C",
+    );
+    let printed = strip(&story);
+    for (step, lost) in ["lost: Accept 1: red", "lost: Accept 2: blue"].into_iter().enumerate() {
+        let live = drawn(at_step(&story, step).picture(STAGE)).join("|");
+        assert!(live.contains(lost) && printed.contains(&live), "{live}\n{printed}");
+    }
+}
