@@ -7,8 +7,11 @@
 use crate::base::lab::Lab;
 use crate::base::report::{Remark, RemarkKind};
 use crate::helping::nearest_line::Teacher;
+use crate::helping::{numbered_names, stopped_timers};
 use crate::playing::{self, Outcome};
+use crate::reading::conditions::Claim;
 use crate::reading::lines::{self, SourceLine};
+use crate::reading::node_tests::NodeTest;
 use crate::reading::patterns::as_word;
 use crate::reading::statement::Statement;
 use crate::reading::{self, ReadLine, Script, prose};
@@ -30,17 +33,51 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
     };
     let mut outcome = playing::play(&script);
     let duration = outcome.lines.last().map_or(0, |line| line.at.0);
+    let mut advised_line = None;
     if duration * script.cast.names.len() as u64 <= NODE_MICROSECONDS_MAX
         && let Some(remark) = outcome.remarks.iter_mut().find(|it| may_need_heartbeats(&script, it))
+        && let Some(advice) = missing_heartbeats(&script, text, remark.line)
     {
-        remark.text.extend(missing_heartbeats(&script, text, remark.line));
+        remark.text += &advice;
+        advised_line = Some(remark.line);
     }
+    add_stopped_timers(&script, &mut outcome, advised_line);
     add_nearest_lines(&script, text, &mut outcome.remarks);
-    for warning in script.warnings {
+    let numbers = numbered_names::warning(&script.cast);
+    let numbers = numbers.map(|text| Remark::new(script.first_line, RemarkKind::Warning, text));
+    for warning in script.warnings.into_iter().chain(numbers) {
         let index = outcome.remarks.partition_point(|remark| remark.line < warning.line);
         outcome.remarks.insert(index, warning);
     }
     outcome
+}
+
+/// Plays the scenario once more, and looks at the timers wherever a line has failed.
+fn add_stopped_timers(script: &Script<'_>, outcome: &mut Outcome, advised_line: Option<usize>) {
+    let Outcome { scenario: Some(scenario), lines, remarks } = outcome else { return };
+    let needs_advice = |it: &&mut Remark| Some(it.line) != advised_line && may_wait(script, it);
+    let mut remarks = remarks.iter_mut().filter(needs_advice).peekable();
+    let Some(Ok(mut run)) = remarks.peek().map(|_| script.cast.lab.start(scenario)) else { return };
+    for remark in remarks {
+        let before = lines.iter().take_while(|line| line.number <= remark.line);
+        run.advance(before.map(|line| line.at).max().unwrap_or_default(), u32::MAX);
+        remark.text.extend(stopped_timers::advice(&script.cast, run.head()));
+    }
+}
+
+/// Whether a timer could bring about what a line misses.
+fn may_wait(script: &Script<'_>, remark: &Remark) -> bool {
+    let line = script.lines.iter().find(|line| line.number == remark.line);
+    match line.map(|line| &line.statement) {
+        Some(Ok(Statement::Expect(condition))) => {
+            remark.text.starts_with("in fact")
+                && !matches!(condition.claim, Claim::Nodes(_, NodeTest::Health(_)))
+        }
+        Some(Ok(Statement::Fate(_))) => {
+            remark.kind == RemarkKind::Warning && remark.text.starts_with("no ")
+        }
+        _ => false,
+    }
 }
 
 fn add_nearest_lines(script: &Script<'_>, text: &str, remarks: &mut [Remark]) {

@@ -5,7 +5,7 @@ use faultline_lab::script::RemarkKind::{Error, Warning};
 use serde_json::Value;
 
 #[track_caller]
-fn names(text: &str) -> String {
+pub(super) fn names(text: &str) -> String {
     let scenario: Value = serde_json::from_str(&holds(text).to_json()).expect("it is JSON");
     Vec::from_iter((1..).map_while(|it| scenario["names"][format!("n{it}")].as_str())).join(" ")
 }

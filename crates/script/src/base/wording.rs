@@ -51,3 +51,26 @@ pub(crate) fn is_shown_as(written: &str, name: &str) -> bool {
     let plain = |text: &str| text.replace(" and ", " ").replace(['(', ')', ',', '?'], "");
     is_name_or_plural(&plain(written), &plain(name))
 }
+
+/// Whether the words differ by one slip: a letter more, less or changed, or two that are swapped.
+/// Long words may differ by two.
+pub(crate) fn is_misspelling(written: &str, known: &str) -> bool {
+    let (one, other) = (Vec::from_iter(written.chars()), Vec::from_iter(known.chars()));
+    let slips = match one.len().max(other.len()) {
+        0..=3 => 0,
+        4..=7 => 1,
+        _ => 2,
+    };
+    is_within(&one, &other, slips)
+}
+
+fn is_within(one: &[char], other: &[char], slips: usize) -> bool {
+    let common = one.iter().zip(other).take_while(|(a, b)| a == b).count();
+    let (one, other) = (&one[common..], &other[common..]);
+    if one.is_empty() || other.is_empty() {
+        return one.len() + other.len() <= slips;
+    }
+    let is_swap = matches!((one, other), ([a, b, ..], [c, d, ..]) if a == d && b == c);
+    let skips = [(1, 1), (1, 0), (0, 1)].into_iter().chain(is_swap.then_some((2, 2)));
+    slips > 0 && { skips }.any(|(a, b)| is_within(&one[a..], &other[b..], slips - 1))
+}

@@ -1,12 +1,14 @@
 //! How alike two words are.
 
+use crate::base::wording::is_misspelling;
+
 /// The likeness of a word to itself.
 pub(super) const SAME: i32 = 10;
 const SAME_STEM: i32 = 8;
 const MISSPELT: i32 = 6;
 
 /// General words that authors write, each after the one that scripts have for it.
-const SYNONYMS: [(&str, &str); 15] = [
+const SYNONYMS: [(&str, &str); 17] = [
     ("lost", "drop dropped drops lose loses fails missing"),
     ("late", "delay delayed delays held hold slow postponed"),
     ("duplicated", "twice repeated copied"),
@@ -22,6 +24,8 @@ const SYNONYMS: [(&str, &str); 15] = [
     ("write", "put puts store stores"),
     ("chosen", "decided agreed"),
     ("times", "timeout timer expires"),
+    ("behind", "late back slower"),
+    ("ahead", "early forward faster"),
 ];
 
 /// From 0, if a word of the author has nothing to do with a known one, to [`SAME`].
@@ -51,29 +55,6 @@ fn stem(word: &str) -> &str {
     let endings = ["ing", "ed", "es", "s", "e"];
     let short = endings.iter().find_map(|it| word.strip_suffix(it).filter(|stem| stem.len() > 2));
     short.unwrap_or(word)
-}
-
-/// Whether the words differ by one slip: a letter more, less or changed, or two that are swapped.
-/// Long words may differ by two.
-fn is_misspelling(written: &str, known: &str) -> bool {
-    let (one, other) = (Vec::from_iter(written.chars()), Vec::from_iter(known.chars()));
-    let slips = match one.len().max(other.len()) {
-        0..=3 => 0,
-        4..=7 => 1,
-        _ => 2,
-    };
-    is_within(&one, &other, slips)
-}
-
-fn is_within(one: &[char], other: &[char], slips: usize) -> bool {
-    let common = one.iter().zip(other).take_while(|(a, b)| a == b).count();
-    let (one, other) = (&one[common..], &other[common..]);
-    if one.is_empty() || other.is_empty() {
-        return one.len() + other.len() <= slips;
-    }
-    let is_swap = matches!((one, other), ([a, b, ..], [c, d, ..]) if a == d && b == c);
-    let skips = [(1, 1), (1, 0), (0, 1)].into_iter().chain(is_swap.then_some((2, 2)));
-    slips > 0 && { skips }.any(|(a, b)| is_within(&one[a..], &other[b..], slips - 1))
 }
 
 #[cfg(test)]

@@ -5,3 +5,5 @@ pub(crate) mod completion;
 pub(crate) mod forms;
 pub(crate) mod nearest_line;
 mod likeness;
+pub(crate) mod numbered_names;
+pub(crate) mod stopped_timers;

@@ -119,7 +119,7 @@ impl<'a> Teacher<'a> {
                 (Slot::Node, if first.is("the") { 2 } else { 1 })
             } else if messages::take_any_name(cast, &mut after_kind).is_some() {
                 (Slot::Kind, words.0.len() - after_kind.0.len())
-            } else if let Some(length) = [1, 2].into_iter().find(is_span) {
+            } else if let Some(length) = [1, 2, 3].into_iter().find(is_span) {
                 (Slot::Time, length)
             } else {
                 for part in first.text.split('=').filter(|part| !["", ":"].contains(part)) {
@@ -130,14 +130,21 @@ impl<'a> Teacher<'a> {
                 continue;
             };
             let (own, rest) = words.0.split_at(length.min(words.0.len()));
-            add(&if length == 1 { as_word(&first.text) } else { Words(own).text() }, slot, false);
+            let text = match own {
+                [_] => as_word(&first.text),
+                [_, part, ..] if slot == Slot::Time && part.text.starts_with(char::is_numeric) => {
+                    Words(own).text().replacen(' ', ".", 1)
+                }
+                _ => Words(own).text(),
+            };
+            add(&text, slot, false);
             words.0 = rest;
         }
         Some(pieces)
     }
 
-    /// The line with `expect` before it, with one word replaced by a similar one, or without one
-    /// unknown word, if that is valid.
+    /// The line with `expect` before it, with one word replaced by a similar one, with a number
+    /// written as a duration, or without one unknown word, if that is valid.
     fn corrected(&self, text: &str, pieces: &[Piece]) -> Option<String> {
         let written = Vec::from_iter(text.split(' ').take_while(|it| !it.starts_with('#')));
         let with = |index: usize, word: Option<&str>| {
@@ -160,7 +167,12 @@ impl<'a> Teacher<'a> {
                 && pieces.iter().any(|piece| piece.is_unknown() && piece.text == word)
         };
         let spare = (0..written.len()).filter(|index| is_spare(written[*index]));
+        let numbers = written.iter().enumerate().filter(|(_, it)| it.starts_with(char::is_numeric));
+        let durations = numbers.flat_map(|(index, number)| {
+            [number.replace(',', ""), [number, "ms"].concat()].map(|it| with(index, Some(&it)))
+        });
         std::iter::once(["expect ", &written.join(" ")].concat())
+            .chain(durations.filter(|line| line != text))
             .chain(replacements.into_iter().map(|(_, index, word)| with(index, Some(word))))
             .chain(spare.map(|index| with(index, None)))
             .take(TRIES_MAX)

@@ -1,7 +1,7 @@
 //! The protocol and the nodes of a script, and how its lines name them.
 
 use super::ranges::{Range, numbered};
-use super::words::{Word, Words};
+use super::words::{Gap, Word, Words};
 use crate::base::declarations::Declarations;
 use crate::base::lab::{Lab, ProtocolFacts};
 use crate::base::phrasebook::Role;
@@ -190,6 +190,18 @@ impl Cast<'_> {
     pub(crate) fn span(&self, words: Words<'_>) -> Result<Span, String> {
         let mut text = words.text();
         text.make_ascii_lowercase();
+        if let [whole, part, ..] = words.0
+            && whole.number().is_some()
+            && part.gap == Gap::Comma
+            && let digits @ 1.. = part.text.bytes().take_while(u8::is_ascii_digit).count()
+        {
+            // Before three digits, the comma may also separate thousands.
+            if digits == 3 {
+                let [large, small] = ["", "."].map(|mark| quoted(&text.replacen(' ', mark, 1)));
+                return Err(format!("this comma has two meanings; write {large} or {small}"));
+            }
+            text = text.replacen(' ', ".", 1);
+        }
         let units = [("milliseconds", "ms"), ("seconds", "s"), ("second", "s")];
         let short = units.iter().find_map(|(long, unit)| Some([text.strip_suffix(long)?, unit]));
         let span = self.lab.span(&short.map_or(text.clone(), |parts| parts.concat()));

@@ -2,7 +2,7 @@
 
 use super::cast::{Cast, Who};
 use super::statement::Statement;
-use super::words::Words;
+use super::words::{Word, Words};
 use crate::base::limits::CLOCK_OFFSET_MAX;
 
 const CLOCK: &str = "clock is|clocks are|clock|clocks";
@@ -24,8 +24,16 @@ pub(super) fn has_offset(words: Words<'_>) -> bool {
 
 /// `None` if the line is about something else.
 pub(super) fn read(cast: &Cast<'_>, words: Words<'_>) -> Option<Result<Statement, String>> {
-    let (nodes, duration, sign) = split(words)?;
+    let Some((nodes, duration, sign)) = split(words) else {
+        let (_, mut rest) = words.split_at(":")?;
+        let is_offset = rest.take(CLOCK) && rest.0.iter().any(|it| is_duration(cast, it));
+        return is_offset.then(|| Err("say whether the clock is “behind” or “ahead”".to_owned()));
+    };
     Some(read_parts(cast, nodes, duration, sign))
+}
+
+fn is_duration(cast: &Cast<'_>, word: &Word) -> bool {
+    word.is("ms") || word.is("s") || cast.lab.span(word.text.trim_matches(['+', '-'])).is_some()
 }
 
 fn read_parts(

@@ -104,7 +104,7 @@ pub(crate) fn name_of(cast: &Cast<'_>, kind: u8) -> &'static str {
 pub(super) fn has_fate(mut words: Words<'_>) -> bool {
     let is_duration = |(_, rest): (Words<'_>, Words<'_>)| {
         let text = rest.text().to_ascii_lowercase();
-        let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || it == '.');
+        let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || ". ".contains(it));
         unit.len() < text.len()
             && "us µs ms s milliseconds second seconds".split(' ').any(|it| it == unit.trim())
     };
@@ -126,7 +126,10 @@ pub(crate) fn read_fate(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<
     } else {
         let (before, duration) = words.split_at(TAKES)?;
         words = before;
-        FateKind::Takes(cast.span(duration).ok()?)
+        match cast.span(duration) {
+            Ok(span) => FateKind::Takes(span),
+            Err(error) => return read_selection(cast, words).ok().map(|_| Err(error)),
+        }
     };
     Some(read_selection(cast, words).and_then(|selection| checked(Fate { selection, kind })))
 }

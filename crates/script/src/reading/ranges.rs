@@ -70,7 +70,7 @@ fn is_mark(letter: char) -> bool {
 }
 
 /// What comes before the number at the end of a name, and that number.
-pub(super) fn numbered(name: &str) -> Option<(&str, u32)> {
+pub(crate) fn numbered(name: &str) -> Option<(&str, u32)> {
     let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
     Some((stem, name[stem.len()..].parse().ok()?))
 }

@@ -86,6 +86,14 @@ pub(crate) fn roles(cast: &Cast<'_>) -> Vec<Role> {
     roles
 }
 
+/// Every name of a role that the first line takes.
+pub(super) fn names(cast: &Cast<'_>) -> Vec<&'static str> {
+    match cast.vocabulary.groups {
+        [] => roles(cast).iter().flat_map(|role| role.names.split('|')).collect(),
+        groups => groups.to_vec(),
+    }
+}
+
 /// Reads the name of a role, and returns its index.
 pub(super) fn take_role(roles: &[Role], words: &mut Words<'_>) -> Option<usize> {
     words.0.first()?.unquoted()?;

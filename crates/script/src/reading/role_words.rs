@@ -3,7 +3,8 @@
 
 use super::cast::Cast;
 use super::lines::SourceLine;
-use super::words::{self, Gap, Word};
+use super::role_line;
+use super::words::{self, Gap, Word, Words};
 use crate::base::wording::{is_name_or_plural, list, quoted};
 
 /// What the field calls kinds of nodes. A word that is added here refuses scripts that played.
@@ -49,7 +50,7 @@ pub(super) fn heads(head: &Word, names: &[Word]) -> bool {
 }
 
 /// Whether a later line uses a word, spelled exactly like this, where a node belongs.
-fn is_used_as_node(name: &Word, lines: &[SourceLine]) -> bool {
+pub(super) fn is_used_as_node(name: &Word, lines: &[SourceLine]) -> bool {
     let lines = lines.iter().filter(|it| it.caption().is_none() && it.text.contains(&name.text));
     lines.filter_map(|line| words::split(&line.text).ok()).any(|words| {
         let names_it = |pair: &[Word]| {
@@ -75,6 +76,12 @@ pub(super) fn check(
     if groups.len() > 1
         && let Some(group) = groups.iter().find(|group| is_headed(group))
     {
+        // The protocol may well have the first role, and lack a later one.
+        let roles = role_line::roles(cast);
+        let is_unknown = |group: &&&[Word]| {
+            is_headed(group) && role_line::take_role(&roles, &mut Words(group)).is_none()
+        };
+        let group = groups.iter().find(is_unknown).unwrap_or(group);
         return Err(refusal(cast, protocol, &group[0]));
     }
     let looks_like_role = |pair: &&[Word]| {
@@ -107,7 +114,7 @@ fn refusal(cast: &Cast<'_>, protocol: &str, role: &Word) -> String {
 /// The usual nodes of the protocol with their roles, such as `origin Origin, edges Edge1-Edge3`.
 /// If all have the same role, these are only their names.
 fn usual_nodes(cast: &Cast<'_>) -> Vec<String> {
-    let all = super::role_line::classes(cast).unwrap_or_default();
+    let all = role_line::classes(cast).unwrap_or_default();
     let mut classes = Vec::<&str>::new();
     for class in &all {
         if !classes.contains(class) {
