@@ -10,6 +10,8 @@ mod english;
 mod key;
 #[path = "src/message_format.rs"]
 mod message_format;
+#[path = "src/pack_entries.rs"]
+mod pack_entries;
 #[path = "src/po.rs"]
 mod po;
 #[path = "src/po_parser.rs"]

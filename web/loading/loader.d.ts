@@ -31,6 +31,8 @@ interface Loader {
   reloadIfUpdated(fragment: string): unknown;
   /** How much is kept for offline use; nothing where that cannot be done. `true` asks for all. */
   offline(wantsEverything: boolean): Promise<OfflineStatus | undefined>;
+  /** Shows what is wrong in edited texts. Only the page of `cargo xtask serve` has this. */
+  showMistakes?(text: string): void;
   /** Replaces the page by a message. */
   stop(title: string, text: string, ...details: Node[]): void;
 }

@@ -17,7 +17,7 @@
   /** How long the single file may take. The server writes it after each build. */
   const SINGLE_FILE_MS = 120_000;
 
-  const ownVersion = document.currentScript?.dataset.version;
+  const { version: ownVersion, firstScreen } = document.currentScript?.dataset ?? {};
   const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
 
   const notice = document.createElement("pre");
@@ -27,17 +27,20 @@
   Object.assign(notice.style, {
     position: "fixed", zIndex: "1000", bottom: "0", left: "0", boxSizing: "border-box",
     maxWidth: "100%", maxHeight: "70%", overflow: "auto", margin: "0", padding: "0.5rem 1rem",
-    font: "0.875rem/1.4 monospace", color: "white",
+    font: "0.875rem/1.4 monospace", color: "white", whiteSpace: "pre-wrap",
   });
 
   /** Changed rules of a sheet inside the program apply at once, on top of its old ones. */
   const preview = new CSSStyleSheet();
 
+  /** What the program has found wrong in the texts that were edited. */
+  let mistakes = "";
+
   /** @type {(status: BuildStatus) => void} */
   function showNotice({ state, text }) {
-    if (state === "ready") return notice.remove();
-    notice.textContent = state === "failed" ? text : "Building the page…";
-    notice.style.background = state === "failed" ? "darkred" : "black";
+    notice.textContent = { building: "Building the page…", failed: text, ready: mistakes }[state];
+    if (!notice.textContent) return notice.remove();
+    notice.style.background = state === "building" ? "black" : "darkred";
     // The program replaces all that is in the body.
     document.documentElement.append(notice);
   }
@@ -59,9 +62,9 @@
     let shown = "";
     for (;; await pause()) {
       const status = await readStatus();
-      if (!status || JSON.stringify(status) === shown) continue;
+      if (!status || JSON.stringify(status) + mistakes === shown) continue;
       if (status.version !== ownVersion) return location.reload();
-      shown = JSON.stringify(status);
+      shown = JSON.stringify(status) + mistakes;
       showNotice(status);
       showStyles(status);
     }
@@ -76,7 +79,12 @@
     throw new Error("faultline.html was not written");
   }
 
+  /** @type {(text: string) => void} */
+  const showMistakes = (text) => { mistakes = text; };
+
   // `boot.js` may run before or after this script.
-  Object.assign(globalThis.faultlineLoader ??= {}, { singleFile });
+  Object.assign(globalThis.faultlineLoader ??= {}, { singleFile, showMistakes });
+  // Without the protocol of the first screen, the empty address opens the first story.
+  if (firstScreen === "false") globalThis.faultlineLoader.hasFirstScreen = () => false;
   watch();
 })();

@@ -52,6 +52,7 @@ fn main() {
         // If the error screen is missing, there is no other way to report the panic.
         let _ = show_panic(&panic.to_string());
     }));
+    browser::edits::apply();
     browser::composition::ignore_its_keys();
     actions::focus_keeper::start();
     spawn_local(pages::open_from_address::open_initial_scenario());

@@ -16,9 +16,10 @@ pub(crate) fn write(catalogue: &Catalogue, protocols: &Path, write: impl Fn(&str
     let (mut featured, mut groups, mut topics) = (Vec::new(), String::new(), String::new());
     // A table of messages must be sorted by id.
     let (mut descriptions, mut thumbnails) = (BTreeMap::new(), BTreeMap::new());
+    let is_selection = catalogue.selected().count() < catalogue.entries().len();
     for (entry, listing) in catalogue.selected_listings() {
         let (id, folder) = (&entry.id, protocols.join(&entry.id));
-        if listing.is_featured {
+        if listing.is_featured || is_selection {
             featured.push(id);
         }
         let path = folder.join(FILE);

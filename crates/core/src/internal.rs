@@ -7,9 +7,9 @@ pub use crate::explore::trial::{Method, Trial};
 pub use crate::export::handout::html::paragraphs;
 pub use crate::run::stored_values;
 pub use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
-pub use crate::sources::library;
 pub use crate::sources::scenario_file::plain_key;
 pub use crate::sources::scenario_file::values::{switch, whole_number};
+pub use crate::sources::{edits, library};
 
 use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;

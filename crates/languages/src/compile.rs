@@ -1,14 +1,12 @@
 //! Checks translations, and compiles them into a pack.
 
-use crate::key::{self, CATEGORIES, KEY_DIGITS, PLURAL_NUMBERS};
-use crate::message_format;
+pub use crate::pack_entries::translation;
+
+use crate::key::{KEY_DIGITS, PLURAL_NUMBERS};
 use crate::po::Entry;
 use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
 use std::collections::BTreeMap;
 use unic_langid::LanguageIdentifier;
-
-/// The argument with the article of a message's name. A language may use it or do without it.
-const ARTICLE: &str = "article";
 
 /// The messages that become the titles of scenarios, and so are looked up as texts too.
 const TITLES: [&str; 3] = ["lab-no-story", "diagram-untitled", "code-title"];
@@ -37,31 +35,6 @@ pub fn pack(tag: &str, entries: &[Entry], english: &[Entry]) -> Result<String, S
         }
     }
     Ok(text)
-}
-
-/// The key of an entry, and its translation as a pack has it.
-///
-/// # Errors
-/// If a message is not in ICU MessageFormat, or its arguments are not those of the English.
-pub fn translation(entry: &Entry) -> Result<(u64, String), String> {
-    if !entry.is_message() {
-        return Ok((key::of_text(&entry.english), entry.translation.trim().to_owned()));
-    }
-    let english = message_format::read(&entry.english)?;
-    let own = message_format::read(&entry.translation)?;
-    if let Some(name) = own.arguments.difference(&english.arguments).find(|it| *it != ARTICLE) {
-        return Err(format!("the English text has no argument {{{name}}}"));
-    }
-    if let Some(name) = english.shown.difference(&own.arguments).find(|it| *it != ARTICLE) {
-        return Err(format!("the translation lacks the argument {{{name}}}"));
-    }
-    let is_general =
-        |key: &str| key == "none" || CATEGORIES.contains(&key) || key.parse::<u64>().is_ok();
-    let mut new_cases = own.cases.difference(&english.cases);
-    if let Some((name, key)) = new_cases.find(|(name, key)| name != ARTICLE && !is_general(key)) {
-        return Err(format!("{{{name}}} has no case “{key}”; cases keep their English names"));
-    }
-    Ok((key::of_message(&entry.context, &english.pattern), own.pattern))
 }
 
 /// For each small number the place of its category in `CATEGORIES`, as a digit.

@@ -16,6 +16,7 @@ pub mod english;
 mod key;
 pub mod message_format;
 mod pack;
+mod pack_entries;
 pub mod po;
 mod po_parser;
 pub mod progress;
@@ -24,6 +25,8 @@ pub mod story;
 pub mod tag;
 
 pub use pack::Pack;
+#[doc(hidden)]
+pub use pack_entries::pack_appendix;
 
 /// The pack of Spanish.
 pub const SPANISH: &str = include_str!(concat!(env!("OUT_DIR"), "/es.pack"));

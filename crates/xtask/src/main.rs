@@ -50,6 +50,7 @@ cargo xtask <command>
 
   serve [--port N]       build the page quickly, serve it on this machine, and reload it whenever
                          a file changes
+  serve --protocol NAME  the same with only this protocol, which compiles sooner
   serve --release [--port N]
                          serve dist/, after building it if needed
   build [--debug-names]  build the page into dist/

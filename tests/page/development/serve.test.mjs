@@ -2,9 +2,11 @@
 // this. The tests change files of the checkout, put them back, and print how long each change took.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { launch, openMonitoredPage } from "../harness.mjs";
+import { ROOT } from "../manual-pages.mjs";
 import { emptyFolder } from "../packages/installed.mjs";
 import { PageUser } from "../page-object.mjs";
 import { BUILD, change, freePort, start, useEveryPart, waitForProbe } from "./server.mjs";
@@ -102,6 +104,35 @@ test("a changed story shows at the same address, also behind a service worker", 
   assert.equal(user.page.url(), address);
 });
 
+/** Where each kind of text is shown, an edit that shows "Edited", and a line with a mistake. */
+const TEXTS = [
+  { path: `${RAFT}/scenarios/first-leader.toml`, fragment: "p=raft&scene=first-leader",
+    edit: (text) => text.replace('title = "', "$&Edited "), mistake: "colour = 1" },
+  { path: `examples/tours/raft/${readdirSync(`${ROOT}/examples/tours/raft`).sort()[0]}`,
+    fragment: "tour=raft", edit: (text) => text.replace(/^> /m, "$&Edited "), mistake: "crash Z" },
+  { path: `${RAFT}/en.ftl`, fragment: "p=raft&scene=first-leader",
+    edit: (text) => text.replace("raft-title = ", "$&Edited "), mistake: "raft-open = {" },
+  { path: "crates/languages/texts/es/raft.po", fragment: "p=raft", query: "?lang=es",
+    edit: (text) => text.replace(/"raft-title"\n.*\nmsgstr "/, "$&Edited "), mistake: "wrong" },
+];
+
+for (const { path, fragment, query = "", edit, mistake } of TEXTS) {
+  test(`${path} shows without compiling, and so does the line of a mistake`, async (t) => {
+    const { page } = await open(t);
+    await page.goto(`${site}${query}#${fragment}`);
+    const before = server.output().length;
+    const shown = () => page.getByText(/Edited/).filter({ visible: true }).first().waitFor(BUILD);
+    (await timedChange(t, path, edit, shown))();
+    const line = readFileSync(`${ROOT}/${path}`, "utf8").split("\n").length;
+    const mend = change(t, path, (text) => `${text}${mistake}\n`);
+    const notice = page.locator("#build-notice");
+    await notice.getByText(`${path}: line ${line}`).waitFor();
+    mend();
+    await notice.waitFor({ state: "detached" });
+    assert.doesNotMatch(server.output().slice(before), /Compiling/);
+  });
+}
+
 test("a compile error shows in the page and in the terminal, until it is mended", async (t) => {
   const user = await open(t);
   const notice = user.page.locator("#build-notice");
@@ -122,4 +153,20 @@ test("a change to a protocol reloads the page", async (t) => {
     await user.heading(/The first leader/).waitFor(BUILD);
   };
   await timedChange(t, `${RAFT}/mod.rs`, addLine, shown);
+});
+
+test("one protocol is served alone, and a change to it reloads the page", async (t) => {
+  server.stop();
+  const port = await freePort();
+  site = `http://127.0.0.1:${port}/`;
+  const options = ["--port", String(port), "--protocol", "paxos"];
+  server = await start("cargo", ["xtask", "serve", ...options], "Faultline is at");
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  const isShown = () => page.getByRole("heading", { level: 1, name: /Paxos/ }).waitFor(BUILD);
+  await page.goto(site);
+  await isShown();
+  assert.doesNotMatch(await page.locator("header").first().innerText(), /Raft/);
+  const reloads = () => page.waitForEvent("load", BUILD).then(isShown);
+  await timedChange(t, "crates/protocols/src/paxos/mod.rs", (source) => `\n${source}`, reloads);
+  assert.deepEqual(pageErrors, []);
 });

@@ -7,6 +7,7 @@ pub(crate) mod chunk;
 pub(crate) mod clock;
 pub(crate) mod composition;
 pub(crate) mod download_notice;
+pub(crate) mod edits;
 pub(crate) mod engine;
 pub(crate) mod full_screen;
 pub(crate) mod live_region;

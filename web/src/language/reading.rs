@@ -2,8 +2,8 @@
 
 use super::{chinese, english_marks, spanish};
 use crate::base::lab::read_json;
-use crate::browser::loader;
 use crate::browser::mount_page::add_styles;
+use crate::browser::{edits, loader};
 use faultline_lab::words::{self, Language};
 use faultline_languages::{Pack, prose};
 use gloo::utils::{document, document_element};
@@ -11,7 +11,8 @@ use serde_json::Value;
 
 /// See [`super::Switch`].
 pub(super) async fn switch_to(entry: String) -> bool {
-    let Some(pack) = fetch(&entry).await.and_then(Pack::read) else { return false };
+    let text = fetch(&entry).await.map(edits::with_translations);
+    let Some(pack) = text.and_then(Pack::read) else { return false };
     let pack: &'static Pack<'_> = Box::leak(Box::new(pack));
     words::set_language(Some(pack));
     loader::TRANSLATE_JSON.set(Some(translate_json));

@@ -49,6 +49,7 @@ pub(crate) struct ProtocolBundle {
 }
 
 /// A scenario of the library.
+#[derive(Clone, Copy)]
 pub(crate) struct BundledScenario {
     pub(crate) id: &'static str,
     /// Whether a reader is led to it from the story before.
@@ -92,6 +93,14 @@ impl LoadableProtocol {
     /// What belongs to the protocol, if it is loaded.
     pub(crate) fn bundle(&self) -> Option<&'static ProtocolBundle> {
         self.loaded.get().copied().or(self.included)
+    }
+
+    /// Gives a protocol that the program had from the start other scenarios. This works once.
+    pub(crate) fn replace_scenarios(&self, scenarios: &'static [BundledScenario]) {
+        if let Some(included) = self.included {
+            self.loaded
+                .get_or_init(|| Box::leak(Box::new(ProtocolBundle { scenarios, ..*included })));
+        }
     }
 
     /// Whether all is there that the scenario with this id needs; without an id, the first one.

@@ -12,7 +12,7 @@ use faultline_kernel::{Span, Time, Value};
 #[doc(hidden)]
 pub use faultline_picture::internal::is_ideographic;
 pub(crate) use faultline_picture::internal::{count_words, decimal};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 // What commit 2356e37d calls them, for programs that were written against it.
 #[doc(hidden)]
@@ -31,6 +31,10 @@ const LEVEL_MAX: u8 = 7;
 /// loaded with it, and their ids begin with its id.
 static WORDS: LazyLock<MessageTable> =
     LazyLock::new(|| table(include_str!(concat!(env!("OUT_DIR"), "/words.txt"))));
+
+/// The messages that were reworded after the program was compiled: for each its id, its compiled
+/// pattern and its new one.
+pub(crate) static REWORDED: OnceLock<Vec<[String; 3]>> = OnceLock::new();
 
 /// Splits a text that a build script has compiled into its messages.
 #[must_use]
@@ -239,6 +243,9 @@ pub(crate) fn in_language(
     (id, english): (&str, &str),
     arguments: &[(&str, TextArgument)],
 ) -> String {
+    let mut reworded = REWORDED.get().into_iter().flatten();
+    let edit = reworded.find(|[known, compiled, _]| known == id && compiled == english);
+    let english = edit.map_or(english, |[.., pattern]| pattern);
     let Some(language) = language() else { return written(english, arguments) };
     if let Some(pattern) = language.message(id, english) {
         return language.finish(written(pattern, arguments));

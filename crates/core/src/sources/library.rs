@@ -21,7 +21,8 @@ pub fn rows() -> Vec<LibraryRow> {
         let (entry, id) = (protocol_catalogue::entry(parts.next()?)?, parts.next()?);
         let in_path = parts.next()? == "true";
         let loaded = entry.bundle().and_then(|all| all.scenarios.iter().find(|it| it.id == id));
-        let (title, listed) = (parts.next()?.to_owned(), parts.next()?);
+        let (title, listed) = (parts.next()?, parts.next()?);
+        let title = loaded.map_or(title, |it| it.title).to_owned();
         let summary = loaded.map(|it| it.summary).filter(|it| !it.is_empty()).unwrap_or(listed);
         Some(LibraryRow { protocol: entry.id, id, title, summary: summary.to_owned(), in_path })
     };

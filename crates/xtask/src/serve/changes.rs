@@ -88,7 +88,7 @@ fn is_style_sheet(file: &Path) -> bool {
 }
 
 /// With `/` on every system.
-fn path_in_repo(file: &Path) -> String {
+pub(super) fn path_in_repo(file: &Path) -> String {
     paths::relative_path(file).replace('\\', "/")
 }
 

@@ -1,13 +1,16 @@
-//! The page of `cargo xtask serve`: one program with every protocol, compiled in the profile
-//! `quick`, and neither split nor made small. It lies in cargo's target folder, never in `dist/`.
+//! The page of `cargo xtask serve`: one program, compiled in the profile `quick`, and
+//! neither split nor made small. It lies in cargo's target folder, never in `dist/`.
 //!
 //! Beside it lies `build.json`, from which `web/loading/watch.js` learns what the build is doing.
 
+use super::bindgen::Bindgen;
 use super::changes::{self, Step};
-use super::reporting;
+use super::edits::Edits;
+use super::{Selection, reporting};
 use crate::page_files::{self, ProgramNames, WasmProgramFiles};
 use crate::{build, manual, paths, setup, shell};
 use anyhow::{Context, Result};
+use faultline_catalogue::SELECTION_VARIABLE;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
@@ -38,7 +41,12 @@ pub(super) struct QuickPage {
     folder: PathBuf,
     /// What wasm-bindgen writes.
     bound: PathBuf,
+    bindgen: Bindgen,
+    /// `None` if it has all.
+    protocols: Option<Selection>,
     program: Option<Program>,
+    /// The element with the edited texts.
+    edits: String,
     /// A browser reloads when this differs from what its page says.
     version: String,
     /// The name of the style sheet, which a browser exchanges without reloading.
@@ -52,11 +60,14 @@ pub(super) struct QuickPage {
 
 impl QuickPage {
     /// Begins with a page that waits for the first build.
-    pub(super) fn begin(home: &Path) -> Result<Self> {
+    pub(super) fn begin(home: &Path, protocols: Option<Selection>) -> Result<Self> {
         let page = Self {
             folder: home.join("page"),
             bound: home.join("bound"),
+            bindgen: Bindgen::default(),
+            protocols,
             program: None,
+            edits: String::new(),
             version: new_version(),
             sheet: String::new(),
             needs_reload: false,
@@ -64,7 +75,7 @@ impl QuickPage {
             manual_writer: None,
         };
         page_files::make_empty(&page.folder)?;
-        let script = add_watch_script(&page.folder, &page.version)?;
+        let script = page.add_watch_script(&page.version)?;
         fs::write(page.folder.join("index.html"), [WAITING_PAGE, &script].concat())?;
         Ok(page)
     }
@@ -75,15 +86,29 @@ impl QuickPage {
 
     /// Does these steps after these files have changed. If one fails, the page stays as it was, and
     /// shows the error.
-    pub(super) fn build(&mut self, steps: &BTreeSet<Step>, changed: &[PathBuf]) -> Result<()> {
+    pub(super) fn build(
+        &mut self,
+        steps: &BTreeSet<Step>,
+        changed: &[PathBuf],
+        edits: &mut Edits,
+    ) -> Result<()> {
         self.discard_single_file();
         self.write_status("building", &sheets_of_program(changed))?;
-        let built = self.run_steps(steps).and_then(|()| self.publish());
+        if steps.contains(&Step::Program) {
+            edits.note_compilation();
+        }
+        let built = edits.element().and_then(|element| {
+            self.needs_reload |= element != self.edits;
+            self.edits = element;
+            self.run_steps(steps)?;
+            self.publish()
+        });
         match &built {
             Ok(()) => self.write_status("ready", "")?,
             Err(error) => self.write_status("failed", &format!("{error:#}"))?,
         }
         built?;
+        self.bindgen.optimise()?;
         if steps.contains(&Step::Manual) {
             self.begin_manual()?;
         }
@@ -102,7 +127,8 @@ impl QuickPage {
                 if_wanted(Step::Concepts, self.concepts_writer(), "writing the concepts")?;
                 if_wanted(Step::Editor, self.pack(shell::command, "editor"), "bundling the editor")
             });
-            let program = if_wanted(Step::Program, cargo_for_program(), "compiling the page");
+            let cargo = cargo_for_program(self.protocols.as_ref());
+            let program = if_wanted(Step::Program, cargo, "compiling the page");
             program.and(tools.join().expect("it returns errors, and does not panic"))
         })?;
         self.needs_reload |= steps.contains(&Step::Reload);
@@ -133,7 +159,10 @@ impl QuickPage {
         if is_same && !has_new_tools {
             return Ok(());
         }
-        let mut bindgen = build::tool(build::QUICK_BINDGEN);
+        if has_new_tools {
+            self.bindgen.discard_optimised();
+        }
+        let mut bindgen = self.bindgen.command();
         reporting::run(bindgen.arg(compiled).arg(&self.bound).arg("page"), "wasm-bindgen")?;
         // The single file takes every program that it finds.
         if let Some(old) = self.program.take() {
@@ -151,11 +180,19 @@ impl QuickPage {
     fn publish(&mut self) -> Result<()> {
         let program = self.program.as_ref().context("the page has no program")?;
         let version = if self.needs_reload { new_version() } else { self.version.clone() };
-        let script = add_watch_script(&self.folder, &version)?;
+        let script = self.add_watch_script(&version)? + &self.edits;
         self.sheet = page_files::write_index(&self.folder, &program.names, &script)?;
         self.version = version;
         self.needs_reload = false;
         Ok(())
+    }
+
+    /// Copies the script that reloads the page, and gives its element.
+    fn add_watch_script(&self, version: &str) -> Result<String> {
+        fs::copy(paths::in_repo("web/loading/watch.js"), self.folder.join("watch.js"))?;
+        let has_home = self.protocols.as_ref().is_none_or(|selection| selection.has_first);
+        let data = format!("data-version=\"{version}\" data-first-screen=\"{has_home}\"");
+        Ok(format!("<script src=\"./watch.js\" {data}></script>"))
     }
 
     /// `text` is the error of a build that has failed, or the styles that a build is compiling.
@@ -192,12 +229,6 @@ impl QuickPage {
     }
 }
 
-/// Copies the script that reloads the page, and gives its element.
-fn add_watch_script(folder: &Path, version: &str) -> Result<String> {
-    fs::copy(paths::in_repo("web/loading/watch.js"), folder.join("watch.js"))?;
-    Ok(format!("<script src=\"./watch.js\" data-version=\"{version}\"></script>"))
-}
-
 /// It also differs from the versions of an earlier server, so that an open page follows a restart.
 fn new_version() -> String {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos().to_string()
@@ -213,10 +244,13 @@ fn cargo_for_tools() -> Command {
 }
 
 /// Trunk runs the same, so the two share what is compiled.
-fn cargo_for_program() -> Command {
+fn cargo_for_program(protocols: Option<&Selection>) -> Command {
     let mut cargo = shell::command("cargo");
     cargo.args(["build", "--color=never", "--profile", PROFILE, "--target", setup::WASM_TARGET]);
     cargo.args(["--package", build::PAGE, "--bin", build::PAGE]);
+    if let Some(Selection { ids, .. }) = protocols {
+        cargo.args(["--features", "selection"]).env(SELECTION_VARIABLE, ids);
+    }
     cargo
 }
 
