@@ -42,11 +42,14 @@ pub(crate) fn write(root: &Path, out: &Path) {
     write_table("tour_subjects.rs", |Tour { systems, concepts, .. }| {
         format!("Subjects {{ systems: &{systems:?}, concepts: &{concepts:?} }}")
     });
-    write_table("tours.rs", |Tour { id, playground, stories, former_chapters, scripts, .. }| {
-        let former = format!("former_chapters: &{former_chapters:?}");
-        let lists = format!("stories: &{stories:?}, scripts: &{scripts:?}");
-        format!("Tour {{ id: {id:?}, playground: {playground:?}, {former}, {lists} }}")
-    });
+    write_table(
+        "tours.rs",
+        |Tour { id, playground, stories, former_chapters, scripts, .. }| {
+            let former = format!("former_chapters: &{former_chapters:?}");
+            let lists = format!("stories: &{stories:?}, scripts: &{scripts:?}");
+            format!("Tour {{ id: {id:?}, playground: {playground:?}, {former}, {lists} }}")
+        },
+    );
 }
 
 fn read(root: &Path) -> Vec<Tour> {

@@ -285,7 +285,6 @@ pub trait Cx<P: Protocol> {
     fn note(&mut self, note: impl FnOnce() -> Note);
     /// Adds a note whose first duration is the length of the timer that has just run out. The log
     /// gets the time that has really passed, because a timer can be stopped or fired early.
-    #[doc(hidden)]
     fn note_timeout(&mut self, note: Note) {
         self.note(|| note);
     }

@@ -71,7 +71,13 @@ fn may_wait(script: &Script<'_>, remark: &Remark) -> bool {
     match line.map(|line| &line.statement) {
         Some(Ok(Statement::Expect(condition))) => {
             remark.text.starts_with("in fact")
-                && !matches!(condition.claim, Claim::Nodes(_, NodeTest::Health(_)))
+                && match &condition.claim {
+                    Claim::Nodes(_, NodeTest::Health(_)) => false,
+                    Claim::ClientWaits => !condition.is_wanted,
+                    Claim::Nodes(_, NodeTest::Role(_)) => true,
+                    // What has happened is seldom undone by waiting.
+                    _ => condition.is_wanted,
+                }
         }
         Some(Ok(Statement::Fate(_))) => {
             remark.kind == RemarkKind::Warning && remark.text.starts_with("no ")

@@ -71,12 +71,8 @@ fn the_number_of_nodes_changes_only_a_knob_that_counts_nodes() {
         let rest = if about.id == "paxos" { "\nset shared" } else { "" };
         let plain = holds(&[about.id, rest].concat());
         let usual = members(&plain);
-        assert_eq!(
-            holds(&format!("{} X1-X{usual}", about.id)).config,
-            plain.config,
-            "{}",
-            about.id
-        );
+        let names: String = (1..=usual).map(|number| format!(" X{number}x")).collect();
+        assert_eq!(holds(&[about.id, &names].concat()).config, plain.config, "{}", about.id);
 
         let sized = |count| script::play(&format!("{} {count}", about.id)).into_scenario().ok();
         let others = (1..=usual + 3).filter(|count| *count != usual);

@@ -1,4 +1,4 @@
-//! One judge decides all goals of scripts, and warns of those that prove little.
+//! One checker decides all goals of scripts, and warns of those that prove little.
 
 use super::{holds, only_remark, unsolved};
 use crate::support::reading::{at_step, intervene, watch};

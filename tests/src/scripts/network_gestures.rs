@@ -38,7 +38,7 @@ fn awaiting(before: &str, action: &str) -> Session {
 }
 
 #[test]
-fn a_move_is_judged_by_the_network_that_it_leads_to() {
+fn a_move_is_checked_by_the_network_that_it_leads_to() {
     let (two, three) = ("cut off A", "partition A | B | C D E");
     let cases: [(&str, &str, &[(&str, Reaction)]); 9] = [
         (two, three, &[("A|C|BDE", Wrong), ("B|A|CDE", Complete)]),

@@ -34,8 +34,8 @@ fn a_misspelt_role_is_named_with_the_corrected_line() {
 fn a_role_that_the_protocol_lacks_is_the_word_that_is_blamed() {
     let said = only_remark("2pc coordinator TC, witnesses A B", Error, 1);
     assert!(said.starts_with("2pc has no “witnesses”"), "{said}");
-    let said = only_remark("2pc boss TC, participants A B", Warning, 1);
-    assert!(said.starts_with("“boss” is the name of a node"), "{said}");
+    let said = only_remark("2pc chief TC, participants A B", Warning, 1);
+    assert!(said.starts_with("“chief” is the name of a node"), "{said}");
     holds("2pc coordinator bank, participants alice bob");
     holds("gossip Peter Bob Noah");
 }
@@ -69,7 +69,7 @@ fn a_suggested_line_keeps_the_duration_of_the_author() {
 fn numbers_in_names_that_the_protocol_does_not_go_by_get_a_warning() {
     for (text, words) in [
         ("bully P1 P2 P3 P4 P5", "P1 has number 5; list the names"),
-        ("election 3 7 5\nset order = rising", "7 has number 2"),
+        ("election 3 7 5\nset order = rising", "5 has number 3"),
         ("chord N1 N8 N14 N21", "cannot be set"),
     ] {
         let said = only_remark(text, Warning, 1);

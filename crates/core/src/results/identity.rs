@@ -16,7 +16,7 @@ pub const MOMENT_PARAMETERS: [&str; 3] = ["t", "e", "steps"];
 const RUN_PARAMETERS: [&str; 5] = ["s1", "p", "scene", "n", "seed"];
 
 /// Ends the edition of a script's task. It changes when a correction refuses earlier solutions.
-pub const JUDGE_REVISION: &str = ".2";
+pub const CHECKER_REVISION: &str = ".2";
 
 pub fn of_course(keys: &[&str]) -> String {
     format!("{:016x}", of_text(&keys.join(" ")))
@@ -57,7 +57,7 @@ pub struct StoryIdentity {
     /// For each question the numbers under which its answers are stored: their places in the order
     /// of their digests, which stay when the answers change places.
     pub numbers: Vec<Vec<usize>>,
-    /// For each task a digest of the times that bound a solution, and any [`JUDGE_REVISION`].
+    /// For each task a digest of the times that bound a solution, and any [`CHECKER_REVISION`].
     pub editions: Vec<String>,
     /// The version of the protocol that plays it.
     pub version: u32,
@@ -84,7 +84,7 @@ impl StoryIdentity {
             let times = [start, &step["at_us"], &next["at_us"], &value["until_us"]];
             Some(
                 outline::short(&times.map(of_value))
-                    + scenario.script().map_or("", |_| JUDGE_REVISION),
+                    + scenario.script().map_or("", |_| CHECKER_REVISION),
             )
         };
         let protocol = protocol_catalogue::protocol(&scenario.protocol);

@@ -49,7 +49,7 @@ pub struct Staging {
     pub(crate) premise: Vec<String>,
     /// The title by which courses know the story; empty if that is its own.
     pub(crate) known_as: String,
-    /// The script that the scenario was made from, if any. It also judges the goals of tasks.
+    /// The script that the scenario was made from, if any. It also checks the goals of tasks.
     pub(crate) script: String,
     /// Some of [`HIDDEN_PARTS`], which are left out where no step decides. Files do not have it.
     pub(crate) hide: Vec<String>,

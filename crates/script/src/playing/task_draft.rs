@@ -1,6 +1,6 @@
 //! Collects the lines of a task into the table that its scenario has.
 //!
-//! The script judges every goal. Where the scenario has keys for a goal, they are written all the
+//! The script checks every goal. Where the scenario has keys for a goal, they are written all the
 //! same, because progress is stored under their digest, and a story without its script needs them.
 
 use crate::base::report::Remark;

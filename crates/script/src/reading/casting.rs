@@ -89,7 +89,7 @@ fn misspelt_role(lab: &dyn Lab, first: &SourceLine, others: &[SourceLine]) -> Op
     Some(format!("{word} is not a role; did you mean “{}”?", meant.text))
 }
 
-/// The warning for `boss T, participants A B`, which has a node called "boss".
+/// The warning for `chief T, participants A B`, which has a node called "chief".
 fn unknown_role(cast: &Cast<'_>, first: &SourceLine, others: &[SourceLine]) -> Option<String> {
     let words = first_line::split(first).ok().filter(|_| cast.has_roles)?;
     let is_node =

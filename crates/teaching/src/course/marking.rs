@@ -204,14 +204,14 @@ impl Marking<'_> {
         let [own_times, times] =
             [&stored.edition, &identity.editions[task]].map(|edition| edition.split('.').next());
         let has_changed = !stored.edition.is_empty() && own_times != times;
-        let is_corrected = story.script().is_some() && !stored.has_current_judge();
+        let is_corrected = story.script().is_some() && !stored.has_current_checker();
         let next = task_steps[task] + 1;
         // The time of a task ends at the next step, and the student may not have had that step.
         let is_late =
             has_changed && story.steps.get(next).is_some_and(|it| it.at_us.0 <= begins_us);
         let steps = if is_late { &story.steps[..next] } else { &story.steps };
         let told = Scenario { steps: steps.to_vec(), ..story.clone() };
-        let former = is_corrected.then(|| told.judged_by_keys(task_steps[task])).flatten();
+        let former = is_corrected.then(|| told.checked_by_keys(task_steps[task])).flatten();
         let Err(reason) = self.replay(stored, former.as_ref().unwrap_or(&told), task) else {
             if is_late {
                 self.note("the story has changed; the solution counts, but would now be too late.");

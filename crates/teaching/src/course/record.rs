@@ -1,6 +1,6 @@
 //! What is stored of one item, in the browser and in receipts, and how two such records merge.
 
-use super::identity::JUDGE_REVISION;
+use super::identity::CHECKER_REVISION;
 use super::outline::Outline;
 use super::problem_answers::ProblemAnswer;
 use super::reached_goal::ReachedGoal;
@@ -137,8 +137,8 @@ impl StoredSolution {
     }
 
     /// Whether it solves a script's task, and was found since the last correction of their checks.
-    pub(super) fn has_current_judge(&self) -> bool {
-        self.edition.ends_with(JUDGE_REVISION)
+    pub(super) fn has_current_checker(&self) -> bool {
+        self.edition.ends_with(CHECKER_REVISION)
     }
 
     /// The time of its first intervention; `None` if it was not kept.
@@ -202,7 +202,8 @@ impl Record {
         for (id, other) in &other.solutions {
             let own = self.solutions.entry(id.clone()).or_default();
             // The solution that begins later is the one that holds if the task was moved.
-            let worth = |it: &StoredSolution| (it.version, it.has_current_judge(), it.begins_us());
+            let worth =
+                |it: &StoredSolution| (it.version, it.has_current_checker(), it.begins_us());
             if other.len() > 0 && (is_of_reader || worth(other) > worth(own)) {
                 own.clone_from(other);
             }

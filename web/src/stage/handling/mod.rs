@@ -362,7 +362,7 @@ impl HandlingProps {
         self.scene.cast()
     }
 
-    /// Whether a story waits for a move. It then judges each gesture itself, by its effect.
+    /// Whether a story waits for a move. It then checks each gesture itself, by its effect.
     fn awaits_move(&self) -> bool {
         self.stage.allowed.is_invited
             && self.stage.lab.read(|session| faultline_lab::moves::awaited(session).is_some())

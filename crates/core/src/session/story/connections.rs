@@ -1,4 +1,4 @@
-//! Which nodes reach each other, so that a gesture is judged by the network that it leads to.
+//! Which nodes reach each other, so that a gesture is checked by the network that it leads to.
 
 use crate::Input;
 use crate::session::Session;

@@ -107,7 +107,7 @@ pub fn perform(session: &mut Session, given: &[Input]) -> Option<Reaction> {
     Some(reaction)
 }
 
-/// Judges a gesture by the network that it leads to. A stroke removes no wall, and *Heal* removes
+/// Checks a gesture by the network that it leads to. A stroke removes no wall, and *Heal* removes
 /// only its own, so a move is complete once its new walls are drawn: the story repairs the rest.
 fn on_network(session: &Session, given: &[Input]) -> Reaction {
     let asked = session.inputs_of_move();

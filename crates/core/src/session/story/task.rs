@@ -207,7 +207,7 @@ impl Session {
         })
     }
 
-    /// When the moves so far reach the goal, if a script judges it.
+    /// When the moves so far reach the goal, if a script checks it.
     pub(super) fn time_of_goal(&self) -> Option<Time> {
         self.attempt(self.current_task()?)?.verdict?.reached_at
     }

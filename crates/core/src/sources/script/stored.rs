@@ -96,11 +96,11 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
 }
 
 impl Scenario {
-    /// The same story with its goals judged by their keys alone, as they were until 0.6.0. `None`
+    /// The same story with its goals checked by their keys alone, as they were until 0.6.0. `None`
     /// if it has no script, or the goal of this step has no keys.
     #[doc(hidden)]
     #[must_use]
-    pub fn judged_by_keys(&self, step: usize) -> Option<Self> {
+    pub fn checked_by_keys(&self, step: usize) -> Option<Self> {
         if self.script().is_none() || self.has_open_task(step) {
             return None;
         }

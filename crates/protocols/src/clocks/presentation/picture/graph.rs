@@ -22,9 +22,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.node_ids().into_iter().map(|server| card(moment, server)).collect();
     picture.has_quiet_clients = true;
-    let graph = Graph::of_boxes(2);
-    picture.graph =
-        Some(if has_chat(moment) { graph.needing(1, moment.node_ids()) } else { graph });
+    // The heading of a side is about posts. If it came with the first one, the nodes would move.
+    let (graph, sets_clocks) = (Graph::of_boxes(2), moment.config.sync_interval.is_some());
+    picture.graph = Some(if sets_clocks { graph } else { graph.needing(1, moment.node_ids()) });
     picture
 }
 
