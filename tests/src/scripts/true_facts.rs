@@ -143,3 +143,25 @@ fn a_wrong_read_leaves_no_mark_on_the_right_one_after_it() {
     // The banner stays, and the ring around the client goes.
     assert_eq!([look(fooled), look(&then_right)], [(false, true, 2), (true, false, 1)]);
 }
+
+#[test]
+fn a_cut_link_is_explained_with_its_directions() {
+    let both = ["so are those in the other direction"];
+    assert_says("raft A-E;A times out;cut C from D", "", &both, &[]);
+    assert_says("raft A-E;A times out;cut C to D", "", &["from C to D are being lost."], &both);
+}
+
+#[test]
+fn a_partition_mentions_the_side_that_it_does_not_list() {
+    for (sides, has_rest) in [("A | B C", true), ("A | B C D", false), ("A B", false)] {
+        let events = super::run(&holds(&format!("raft A-D\npartition {sides}"))).transcript();
+        assert_eq!(events.contains("one more side"), has_rest, "{events}");
+    }
+}
+
+#[test]
+fn no_countdown_runs_after_a_general_has_decided() {
+    let plan = "generals East West;East sends the plan";
+    assert_says(plan, "", &["until the attack"], &[]);
+    assert_says(&[plan, ";East West decide"].concat(), "", &["has come"], &["until the attack"]);
+}

@@ -3,7 +3,7 @@
 use super::given_names::{drawn, session_at};
 use super::holds;
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, Theme};
-use faultline_lab::picture::{Paint, Picture, Point, Shape, Subject};
+use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
 use faultline_lab::{NodeId, Scenario, Session};
 
 const STAGE: Point = Point::new(840.0, 500.0);
@@ -109,4 +109,24 @@ fn a_live_step_has_the_messages_of_its_panel_in_a_strip() {
         let live = drawn(at_step(&story, step).picture(STAGE)).join("|");
         assert!(live.contains(lost) && printed.contains(&live), "{live}\n{printed}");
     }
+}
+
+#[test]
+fn the_cross_of_a_lost_message_lies_on_no_other_arrow() {
+    let text = include_str!("../../../examples/scripts/raft/unreliable-network.txt");
+    let marks = at_step(&holds(text), 1).picture(STAGE).marks.into_iter();
+    let traffic = marks.filter(|it| matches!(it.subject, Subject::Link(..) | Subject::Message(_)));
+    let (mut crosses, mut arrows) = (Vec::new(), Vec::new());
+    for shape in traffic.flat_map(|mark| mark.shapes) {
+        match shape {
+            Shape::Box(disc, _, paint) if paint.fill == Some(Colour::Warning) => crosses.push(disc),
+            Shape::Path(line, paint) if matches!(paint.stroke, Some((Colour::Hue(_), 2.0..))) => {
+                arrows.push(line);
+            }
+            _ => {}
+        }
+    }
+    assert!(crosses.len() == 1 && !arrows.is_empty(), "{crosses:?} {arrows:?}");
+    let mut pieces = arrows.iter().flat_map(|line| line.windows(2));
+    assert!(!pieces.any(|ends| crosses[0].grown(-3.0).is_crossed(ends[0], ends[1])));
 }

@@ -56,7 +56,10 @@ fn a_node_that_holds_a_deleted_value_is_out_of_date() {
         ("delete a at A;write a=blue at B;B tells A", 2),
         ("write a=blue at A;crash A;A loses its disk", 0),
     ] {
-        assert_shows(&end_of(&format!("{start};{lines}")), &format!("{count} of 3 up to date"));
+        assert_shows(
+            &end_of(&format!("{start};{lines}")),
+            &format!("{count} of 3 current on this key"),
+        );
     }
     let cut_off = all_texts(&end_of(&format!("{start};delete a at A;partition A | B C")));
     assert!(!cut_off.concat().contains("lacks the newest"));

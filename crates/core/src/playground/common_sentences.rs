@@ -158,7 +158,8 @@ fn unexplained_cut(run: RunAt<'_>) -> Option<Sentence> {
     let node = nodes().take(SEARCHED_MAX).max_by_key(|node| beyond(*node).count())?;
     let others: Vec<_> = beyond(node).collect();
     let sentence = Sentence::trouble("cut-loses-messages").about(node);
-    let sentence = sentence.with_nodes("others", &others);
+    let is_both_ways = others.iter().all(|other| world.network().is_cut(*other, node));
+    let sentence = sentence.with_nodes("others", &others).with("ways", 1 + u64::from(is_both_ways));
     (!others.is_empty()).then(|| sentence.claim_each(&others, &|other| Claim::Cut(node, other)))
 }
 

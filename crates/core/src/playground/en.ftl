@@ -23,7 +23,10 @@ says-write-is-in-doubt = The client of { $node } may never get an answer. That s
 says-restarted-with-empty-disk = { $node } restarted with an empty disk. Whatever it had stored before the crash is gone.
     .short = lost its disk
     .concept = crash-recovery
-says-cut-loses-messages = Messages from { $node } to { $others } are now lost. The network reports no error, so a node can only notice that it hears nothing.
+says-cut-loses-messages = Messages from { $node } to { $others } { $ways ->
+        [2] are being lost, and so are those in the other direction
+       *[other] are being lost
+    }. The network reports no error, so a node can only notice that it hears nothing.
     .concept = partition
 says-link-overflows = The link from { $node } to { $to } is overloaded. It carries only { $kbps } kbit/s, and has dropped messages for which its queue had no space.
     .concept = fallacies

@@ -194,20 +194,25 @@ pub(crate) fn percent(ppm: u32) -> String {
     }
 }
 
-/// A partition. If only one side is given, all other nodes are on the other.
+/// A partition. The nodes that it does not list form one more side.
 fn cut_message(
     names: &NodeNames,
     groups: &[Vec<Party>],
 ) -> (&'static str, Vec<(&'static str, TextArgument)>) {
     let sides: Vec<String> = groups.iter().map(|group| node_list(names, group)).collect();
-    match &sides[..] {
-        [one] => ("input-cut-off", vec![("one", (&**one).into())]),
+    let (id, arguments) = match &sides[..] {
+        [one] => return ("input-cut-off", vec![("one", (&**one).into())]),
         [one, other] => ("input-cut", vec![("one", (&**one).into()), ("other", (&**other).into())]),
         _ => {
             let count = sides.len() as u64;
             ("input-cut-many", vec![("count", count.into()), ("sides", sides.join("; ").into())])
         }
+    };
+    let listed = groups.iter().flatten().filter(|party| matches!(party, Party::Node(_))).count();
+    if listed < names.all().len() {
+        return ("input-cut-with-rest", vec![("split", say(id, &arguments).into())]);
     }
+    (id, arguments)
 }
 
 /// Nodes as a list: "n1, n2 and n3".

@@ -195,6 +195,12 @@ pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
     flights.extend(past_messages::of_sentence(drawing, &flights));
     past_messages::add_since_last_step(drawing, &mut flights);
     past_messages::add_waiting(drawing, &mut flights);
+    // A cross on the link would lie on the arrow there, so it gets a line of its own.
+    for index in 0..flights.len() {
+        if drawing.is_still() && flights[index].fate == Fate::Lost {
+            flights[index].is_arrow = has_arrow_between(&flights, flights[index].way);
+        }
+    }
     for index in 0..flights.len() {
         if flights[index].is_arrow {
             let (distance, way) =
@@ -291,8 +297,8 @@ fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -
     let on = |way| flights.iter().filter(|it| it.is_arrow && it.way == way).map(turn).min();
     let passes =
         matches!(fate, Fate::Arrived(_)) || obstacle(drawing.run, &[], *way, route).is_none();
-    // The arrow of a message that has arrived must not run through the cross of another.
-    let has_both = flights.iter().any(|it| it.way == *way && it.has_arrived())
+    // The arrow of one message must not run through the cross of another.
+    let has_both = flights.iter().any(|it| it.way == *way && it.is_arrow && it.fate != Fate::Lost)
         && flights.iter().any(|it| it.way == *way && it.is_arrow && it.fate == Fate::Lost);
     let is_outer = has_both && *fate == Fate::Lost;
     match on(*way).zip(on((way.1, way.0))) {

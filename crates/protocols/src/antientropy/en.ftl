@@ -170,5 +170,5 @@ antientropy-picture-key = key { $key }
 antientropy-picture-marked-deleted = † deleted
 antientropy-picture-is-dormant = † dormant
 antientropy-picture-written-by = by { $site } at
-antientropy-picture-counted = { $count } of { $whole } up to date
+antientropy-picture-counted = { $count } of { $whole } current on this key
 antientropy-picture-routine = two nodes compare their data

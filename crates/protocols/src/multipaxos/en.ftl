@@ -78,7 +78,7 @@ multipaxos-field-slot = slot
 multipaxos-field-command = command
 multipaxos-word-no-op = a no-op
 
-multipaxos-note-hears-nothing = { $node } has waited { $waited } without hearing from a leader.
+multipaxos-note-hears-nothing = { $node } has waited { $waited } without a heartbeat from a leader.
 multipaxos-note-insists = { $node } was preempted, and now tries again with a higher ballot.
 multipaxos-note-lacks-promises = { $node } has waited { $waited } and does not have enough promises for ballot { $ballot }.
 multipaxos-note-lacks-slots = { $node } is the leader with ballot { $ballot }, but for { $waited } it has been missing slots that another server knows to be chosen. It abandons this ballot.
@@ -294,7 +294,7 @@ multipaxos-picture-focus-timeline = Timeline
 multipaxos-picture-focus-reads = Reads and leases
 multipaxos-picture-ballot = ballot { $ballot }
 multipaxos-picture-promises = promises
-multipaxos-picture-accepted = replies
+multipaxos-picture-accepted = confirmed
     .short = replies
 multipaxos-picture-log = log
 multipaxos-picture-own-lease = lease

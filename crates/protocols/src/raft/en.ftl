@@ -455,6 +455,7 @@ raft-badge = term { $number }
 
 ## The pictures
 
+raft-picture-old-entry = old
 raft-picture-focus = Graph
 raft-picture-focus-overview = Servers and logs
 raft-picture-focus-votes = Who voted for whom

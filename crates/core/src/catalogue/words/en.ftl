@@ -48,6 +48,7 @@ word-itself = itself
 word-range = { $min } to { $max }
 input-cut = The network splits: { $one } on one side, { $other } on the other.
 input-cut-off = The network splits: { $one } on one side, all other nodes on the other.
+input-cut-with-rest = { $split } Any other nodes form one more side.
 input-cut-many = The network splits into { $count } parts: { $sides }.
 input-heal = The network heals: every link works again.
 input-cut-link = The link from { $from } to { $to } is cut.

@@ -26,7 +26,7 @@ pub(crate) struct Deleted {
     pub(crate) time: Time,
     pub(crate) index: u64,
     pub(crate) term: Option<u32>,
-    /// Its command, or a question mark if that is not known.
+    /// Its command, or the word for an entry that is older than the notes.
     pub(crate) label: Phrase,
     /// The note with which a leader created it. An entry that a scenario puts on a disk has none.
     pub(crate) origin: Option<Noted>,
@@ -49,7 +49,7 @@ pub(crate) fn deleted_entries(moment: &Illustrated<'_, Raft>) -> Vec<Deleted> {
         for index in (first..first + number(&noted, "count").min(TRACED_AT_ONCE_MAX)).rev() {
             let origin = origin(&notes, node, index);
             let term = origin.and_then(|origin| u32::try_from(number(&origin, "term")).ok());
-            let label = origin.map_or_else(|| Phrase::text("?".into()), |origin| label(&origin));
+            let label = origin.map_or_else(|| Phrase::new("old-entry"), |origin| label(&origin));
             deleted.push(Deleted { node, time, index, term, label, origin });
         }
     }

@@ -3,6 +3,7 @@
 use super::messengers::{Sending, latest_sendings};
 use super::{Moment, newest_plan, other};
 use alloc::vec;
+use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint,
@@ -20,9 +21,15 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 
 /// How long it is until the attack.
 pub(super) fn countdown(moment: &Moment<'_>) -> Phrase {
-    match moment.node_ids().into_iter().find_map(|me| newest_plan(moment, me)) {
+    let plans =
+        Vec::from_iter(moment.node_ids().into_iter().filter_map(|me| newest_plan(moment, me)));
+    // A script or the reader can let a general's timer run out early.
+    let is_decided = |time| plans.iter().any(|it| it.attack_at == time && it.attacked.is_some());
+    match plans.first() {
         None => Phrase::new("nothing-planned"),
-        Some(plan) if plan.attack_at <= moment.now => Phrase::new("time-is-up"),
+        Some(plan) if plan.attack_at <= moment.now || is_decided(plan.attack_at) => {
+            Phrase::new("time-is-up")
+        }
         Some(plan) => Phrase::new("attack-in")
             .with("count", plan.attack_at.since(moment.now).0.div_ceil(1_000)),
     }
