@@ -111,9 +111,9 @@ const TEXTS = [
   { path: `examples/tours/raft/${readdirSync(`${ROOT}/examples/tours/raft`).sort()[0]}`,
     fragment: "tour=raft", edit: (text) => text.replace(/^> /m, "$&Edited "), mistake: "crash Z" },
   { path: `${RAFT}/en.ftl`, fragment: "p=raft&scene=first-leader",
-    edit: (text) => text.replace("raft-title = ", "$&Edited "), mistake: "raft-open = {" },
+    edit: (text) => text.replaceAll("= follower", "= Edited"), mistake: "raft-open = {" },
   { path: "crates/languages/texts/es/raft.po", fragment: "p=raft", query: "?lang=es",
-    edit: (text) => text.replace(/"raft-title"\n.*\nmsgstr "/, "$&Edited "), mistake: "wrong" },
+    edit: (text) => text.replaceAll('msgstr "seguidor', 'msgstr "Edited'), mistake: "wrong" },
 ];
 
 for (const { path, fragment, query = "", edit, mistake } of TEXTS) {
