@@ -26,7 +26,7 @@ pub use base::report::{Line, Remark, RemarkKind};
 pub use base::vocabulary::{Ballots, Request, Vocabulary};
 pub use editing::{Glossary, glossary, line_for, line_forms};
 pub use helping::completion::suggestions;
-pub use playing::{Outcome, Watch, goal_time, plan};
+pub use playing::{Outcome, Watch, goal_time, plan, watch_goal};
 pub use reading::outline::{Continuation, LineKind, OutlineLine};
 pub use reading::outline::{continuation, first_line, outline, title};
 pub use reading::recognition::{is_script, is_script_in, protocol_name};

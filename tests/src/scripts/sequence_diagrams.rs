@@ -87,7 +87,8 @@ fn a_silence_has_its_length_only_if_that_time_has_passed() {
     let told = transcript(&format!("{start};M removes A"));
     assert!(told.contains("M stops waiting to hear from A") && !told.contains("350 ms"), "{told}");
     let told = transcript(&format!("{start};wait 1s"));
-    assert!(told.contains("M has heard nothing from A for 350 ms"), "{told}");
+    // The timer of 350 ms stood still for the first 10.
+    assert!(told.contains("M has heard nothing from A for 360 ms"), "{told}");
 }
 
 #[test]

@@ -71,6 +71,7 @@ fn numbers_in_names_that_the_protocol_does_not_go_by_get_a_warning() {
         ("bully P1 P2 P3 P4 P5", "P1 has number 5; list the names"),
         ("election 3 7 5\nset order = rising", "5 has number 3"),
         ("chord N1 N8 N14 N21", "cannot be set"),
+        ("canbus Bus U9 U4 U7", "U4 has id 2"),
     ] {
         let said = only_remark(text, Warning, 1);
         assert!(said.contains(words), "{said}");

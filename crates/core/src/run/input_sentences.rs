@@ -209,7 +209,7 @@ fn cut_message(
         }
     };
     let listed = groups.iter().flatten().filter(|party| matches!(party, Party::Node(_))).count();
-    if listed < names.all().len() {
+    if listed < names.separable {
         return ("input-cut-with-rest", vec![("split", say(id, &arguments).into())]);
     }
     (id, arguments)

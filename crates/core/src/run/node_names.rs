@@ -15,6 +15,8 @@ pub(crate) struct NodeNames {
     english: Vec<String>,
     /// Whether each name comes from the scenario.
     is_given: Vec<bool>,
+    /// How many of the members a partition can cut off.
+    pub(crate) separable: usize,
 }
 
 impl NodeNames {
@@ -24,7 +26,9 @@ impl NodeNames {
         let names = || Self::names(protocol, world, staging);
         let english = words::language().map(|_| words::in_english(names));
         let is_given = world.members().iter().map(|it| staging.name(it.id).is_some()).collect();
-        Self { shown: names(), english: english.unwrap_or_default(), is_given }
+        let separable =
+            world.members().iter().filter(|it| !world.network().is_bystander(it.id)).count();
+        Self { shown: names(), english: english.unwrap_or_default(), is_given, separable }
     }
 
     fn names(protocol: &str, world: &World, staging: &Staging) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use crate::reading::cast::Cast;
 use crate::reading::ranges::numbered;
-use faultline_kernel::{NodeId, Value};
+use faultline_kernel::{NodeId, Time, Value};
 
 /// A node whose name ends in a number.
 struct Numbered<'a> {
@@ -15,11 +15,15 @@ struct Numbered<'a> {
 pub(crate) fn warning(cast: &Cast<'_>) -> Option<String> {
     let phrasebook = cast.declared().phrasebook;
     let [field, advice] = phrasebook.rank.or(phrasebook.position)?;
-    let run = cast.lab.start(&cast.bare_scenario()).ok()?;
+    let mut run = cast.lab.start(&cast.bare_scenario()).ok()?;
+    // A node has the fields of its memory once it has started.
+    run.advance(Time::ZERO, u32::MAX);
     let read = |node: NodeId| {
         let (name, view) = (cast.name(node), run.head().node_view(node));
-        let Value::Number(actual) = view.fields.iter().find(|it| it.id == field)?.value else {
-            return None;
+        let actual = match view.fields.iter().find(|it| it.id == field)?.value {
+            Value::Number(number) => number,
+            Value::Label(digits) => digits.as_str().parse().ok()?,
+            _ => return None,
         };
         Some(Numbered { name, written: numbered(name)?.1.into(), actual })
     };

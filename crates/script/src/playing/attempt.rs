@@ -150,7 +150,8 @@ fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<
 ///
 /// # Errors
 /// If the script cannot be read, or the run is too long for it.
-pub fn goal_time(
+#[doc(hidden)]
+pub fn watch_goal(
     lab: &dyn Lab,
     text: &str,
     run: Run,
@@ -161,4 +162,14 @@ pub fn goal_time(
     let mut attempt = Attempt::new(&script, run, watch)?;
     attempt.watch(deadline.max(watch.from + attempt.horizon))?;
     Ok((attempt.lacks.is_none() && !attempt.goals.is_empty()).then_some(attempt.stage.now))
+}
+
+/// When a run reaches the goal of a script's last task, between the reader's last move and a
+/// deadline. The run has the reader's inputs, and has not been played yet.
+pub fn goal_time(lab: &dyn Lab, text: &str, run: Run, [last, deadline]: [Time; 2]) -> Option<Time> {
+    let scenario = super::play(&reading::read(lab, text).ok()?).scenario?;
+    let task = scenario["steps"].as_array()?.iter().rfind(|step| step["exercise"].is_object())?;
+    let set_at = Time(task["at_us"].as_u64()?);
+    let watch = Watch { later_tasks: 0, set_at, from: last + GESTURE };
+    watch_goal(lab, text, run, watch, deadline).ok()?.filter(|time| *time <= deadline)
 }

@@ -28,7 +28,7 @@ use crate::reading::conditions::{Claim, Condition};
 use crate::reading::statement::{Action, Statement};
 use crate::reading::{self, ReadLine, Script, solutions};
 use actions::Move;
-pub use attempt::{Watch, goal_time};
+pub use attempt::{Watch, goal_time, watch_goal};
 use faultline_kernel::Time;
 use serde_json::{Value, json};
 use stage::Stage;

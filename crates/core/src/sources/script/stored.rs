@@ -87,7 +87,7 @@ fn goal_time(scenario: &Scenario, step: usize, [last, deadline]: [Time; 2]) -> O
         from: if is_open { last + GESTURE } else { last },
     };
     let run = protocol(&scenario.protocol).ok()?.start(scenario, true).ok()?.run;
-    let reached_at = faultline_script::goal_time(&TheLab, text, run, watch, deadline).ok()?;
+    let reached_at = faultline_script::watch_goal(&TheLab, text, run, watch, deadline).ok()?;
     Some(Verdict { reached_at })
 }
 
