@@ -48,7 +48,8 @@ test("the picture follows the cursor, and lines show what has become of them", a
   await button(page, "Back").click();
   await cursorAt("B leads five servers.");
   await button(page, "Play").click();
-  await cursorAt("partition A B");
+  // Without motion, the first picture is already past the partition.
+  await cursorAt("write x=3 at B");
   await button(page, "Next").click();
   await cursorAt("B takes a write");
   await button(page, "Play").waitFor();
