@@ -112,7 +112,7 @@ fn a_live_step_has_the_messages_of_its_panel_in_a_strip() {
 }
 
 #[test]
-fn the_cross_of_a_lost_message_lies_on_no_other_arrow() {
+fn a_lost_a_late_and_a_delivered_message_on_one_link_have_their_own_lines() {
     let text = include_str!("../../../examples/scripts/raft/unreliable-network.txt");
     let marks = at_step(&holds(text), 1).picture(STAGE).marks.into_iter();
     let traffic = marks.filter(|it| matches!(it.subject, Subject::Link(..) | Subject::Message(_)));
@@ -129,4 +129,7 @@ fn the_cross_of_a_lost_message_lies_on_no_other_arrow() {
     assert!(crosses.len() == 1 && !arrows.is_empty(), "{crosses:?} {arrows:?}");
     let mut pieces = arrows.iter().flat_map(|line| line.windows(2));
     assert!(!pieces.any(|ends| crosses[0].grown(-3.0).is_crossed(ends[0], ends[1])));
+    for (index, line) in arrows.iter().enumerate() {
+        assert!(arrows[..index].iter().all(|other| other[0] != line[0]), "{arrows:?}");
+    }
 }

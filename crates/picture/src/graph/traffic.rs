@@ -297,15 +297,14 @@ fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -
     let on = |way| flights.iter().filter(|it| it.is_arrow && it.way == way).map(turn).min();
     let passes =
         matches!(fate, Fate::Arrived(_)) || obstacle(drawing.run, &[], *way, route).is_none();
-    // The arrow of one message must not run through the cross of another.
-    let has_both = flights.iter().any(|it| it.way == *way && it.is_arrow && it.fate != Fate::Lost)
-        && flights.iter().any(|it| it.way == *way && it.is_arrow && it.fate == Fate::Lost);
-    let is_outer = has_both && *fate == Fate::Lost;
+    // Messages with different fates have lines of their own, so that none seems to share another's.
+    let rank = |it: &Flight| u8::from(!it.has_arrived()) + u8::from(it.fate == Fate::Lost);
+    let ranks = || flights.iter().filter(|it| it.is_arrow && it.way == *way).map(rank);
+    let own_rank = rank(&flights[index]);
+    let line = float((0..own_rank).filter(|lower| ranks().any(|it| it == *lower)).count());
     match on(*way).zip(on((way.1, way.0))) {
-        Some((own, oncoming)) => {
-            route.side(own < oncoming) * if is_outer { APART + BESIDE_CUT } else { APART }
-        }
-        None if has_both => APART * route.side(is_outer),
+        Some((own, oncoming)) => route.side(own < oncoming) * (APART + line * BESIDE_CUT),
+        None if ranks().any(|it| it != own_rank) => route.side(true) * APART * (2.0 * line - 1.0),
         None if passes && is_cut(scene, *way) && !scene.is_partitioned(way.0, way.1) => BESIDE_CUT,
         None => 0.0,
     }

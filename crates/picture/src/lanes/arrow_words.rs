@@ -185,8 +185,12 @@ fn write_lost(canvas: &mut Canvas, places: &Places<'_>) {
         let off = size * 0.5 + Point::new(LOSS_RADIUS + 5.0, LOSS_RADIUS + 5.0);
         let back = 8.0_f32.copysign(way.ends[0].y - cross.y);
         let sides = [(off.x, 0.0), (off.x, back), (-off.x, 0.0), (0.0, off.y), (0.0, -off.y)];
-        let rects = sides.into_iter().map(|(x, y)| Rect::around(cross + Point::new(x, y), size));
+        let sides = sides.into_iter().chain([(off.x, -back), (-off.x, -back)]);
+        let rects = sides.map(|(x, y)| Rect::around(cross + Point::new(x, y), size));
         let free = rects.filter(|it| rows.area.encloses(*it) && canvas.is_free(*it));
+        // On the arrow of a message that is not lost, the word would be false.
+        let others = || places.diagram.ways.iter().filter(|other| !other.is_lost());
+        let free = free.filter(|rect| !others().any(|other| other.crosses(*rect)));
         let own = |rect| if way.crosses(rect) { ON_STRANGER } else { 0.0 };
         let costs = free.map(|rect| (places.covering(way, rect, false) + own(rect), rect));
         let best = costs.min_by(|(one, _), (other, _)| one.total_cmp(other));
