@@ -11,6 +11,7 @@ const ARTICLE: &str = "article";
 ///
 /// # Errors
 /// If a message is not in ICU MessageFormat, or its arguments are not those of the English.
+#[cfg_attr(target_family = "wasm", expect(unreachable_pub, reason = "`compile` exports it"))]
 pub fn translation(entry: &Entry) -> Result<(u64, String), String> {
     if !entry.is_message() {
         return Ok((key::of_text(&entry.english), entry.translation.trim().to_owned()));

@@ -40,7 +40,8 @@ fn awaiting(before: &str, action: &str) -> Session {
 #[test]
 fn a_move_is_checked_by_the_network_that_it_leads_to() {
     let (two, three) = ("cut off A", "partition A | B | C D E");
-    let cases: [(&str, &str, &[(&str, Reaction)]); 9] = [
+    type Gestures<'a> = &'a [(&'a str, Reaction)];
+    let cases: [(&str, &str, Gestures<'_>); 9] = [
         (two, three, &[("A|C|BDE", Wrong), ("B|A|CDE", Complete)]),
         (two, "partition A B | C D E", &[("AC|BDE", Wrong), ("AB|CDE", Complete)]),
         // The stroke along the new wall leaves the old one.

@@ -70,7 +70,8 @@ impl Tree {
         while let Some(Ok(token)) = tokens.next() {
             match token {
                 Token::StartTag(tag) => {
-                    if tree.start(&tag, [tag.span.start, tag.span.end].map(line)) {
+                    let lines = [tag.span.start, tag.span.end].map(line);
+                    if tree.start(&tag, lines) {
                         tokens.set_state(State::Data);
                     }
                 }
