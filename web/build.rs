@@ -12,8 +12,7 @@ fn main() {
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets this variable"));
     let files = [here.join("src/base/page.ftl")];
     // What a part of the page needs that is loaded later stands in a file of its own.
-    let settings =
-        ["settings.ftl", "story_editor/editor.ftl"].map(|file| here.join("src/panel").join(file));
+    let settings = [here.join("src/panel/settings.ftl")];
     let lower_view = [here.join("src/views/lower_view.ftl")];
     let dialogs = [here.join("src/dialog/dialogs.ftl")];
     let handling = [here.join("src/stage/handling/handling.ftl")];

@@ -159,13 +159,10 @@ slowTest("a course is saved as a package, a handout and a page that opens from d
 slowTest("the editor takes drafts and links, and two tabs do not overwrite a course", async (t) => {
   const browser = await ownBrowser(t);
   const site = await servePage(t);
-  const run = "p=raft&scene=none&seed=9&t=200000";
-  const { page, pageErrors } = await visit(t, browser, site, run);
-  await button(page, "All settings").click();
-  await button(page, "Story").click();
-  await page.getByLabel("Title").fill("My draft");
-  await button(page, "Add a step at this moment").click();
-  await page.keyboard.type("Look at this.");
+  const { page, pageErrors } = await visit(t, browser, site, "write");
+  await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
+  await page.keyboard.insertText("title My draft\nraft A B C\n> Look at this.");
+  await page.getByRole("region", { name: "Caption" }).getByText("Look at this.").waitFor();
   await button(page, /^Find/).click();
   await page.getByRole("combobox", { name: /^Find/ }).fill("homework");
   await page.getByRole("option", { name: /^Courses/ }).click();

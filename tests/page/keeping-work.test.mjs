@@ -150,19 +150,3 @@ test("no key of a composition opens a result, closes a dialog or submits an answ
   await page.keyboard.press("Enter");
   await page.getByRole("dialog").waitFor({ state: "detached" });
 });
-
-slowTest("a field keeps the focus while a draft replaces the story beside it", async (t) => {
-  const { page, pageErrors } = await visit(t, browser, await servePage(t), "p=raft&scene=figure-7");
-  await page.getByRole("button", { name: /^Find/ }).click();
-  await page.getByRole("dialog").getByRole("combobox").fill("Write a story about this run");
-  await page.keyboard.press("Enter");
-  const text = page.locator(".story-editor ol textarea").first();
-  await text.press("Control+A");
-  await page.keyboard.type("My own words.");
-  assert.equal(await text.inputValue(), "My own words.");
-  assert.equal(await button(page, "Continue").count(), 0);
-  await page.locator(".story-editor .primary-button").last().click();
-  await page.getByRole("region", { name: "Story" }).getByText("My own words.").waitFor();
-  await button(page, "Continue").waitFor();
-  assert.deepEqual(pageErrors, []);
-});

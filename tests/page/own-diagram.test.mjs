@@ -27,7 +27,7 @@ test("a diagram is drawn, kept, saved, asked as a question and embedded", async 
   await link(page, "Draw your own space-time diagram").click();
   const [text, findings] = [page.getByRole("textbox"), page.locator(".diagram-findings")];
   await button(page, "Create").click();
-  await page.getByText("Write your own story").waitFor();
+  await page.getByText("Write a script").waitFor();
   await page.keyboard.press("Escape");
   await button(page, "Clear").click();
   await page.mouse.click(...await onLine(page, 0, 0.11));

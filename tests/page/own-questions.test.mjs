@@ -9,35 +9,17 @@ import { browser } from "./shared-browser.mjs";
 /** @type {import("playwright-core").Browser} */
 test("a question gets five answers, and its reader sees marks but no HTML", async (t) => {
   const site = await servePage(t);
-  const fragment = `${scenarioFragment("none")}&t=100000`;
-  const query = "autoplay=0&speed=1&until=650";
-  const user = await PageUser.open(t, browser, site, { fragment, query });
-  const editor = user.page.getByRole("region", { name: "Story", exact: true });
-  await user.press("Story");
-  await user.press("Add a step at this moment");
-  await editor.getByLabel("What there is to say")
-    .fill("No *majority* yet: 2*3*4, n1>* and a_b_c.\n\n<b>Not bold</b>, `n4 <i>`.");
-  await user.press("Ask a question");
-  await editor.getByLabel("Question", { exact: true }).fill("What comes *next*?");
-  await editor.getByLabel("Why it is so").fill("One.\n\n*Two*.");
-  for (const answer of ["Wrongly added", "`third`", "Fourth", "Fifth"]) {
-    await user.press("Add another answer");
-    await user.page.keyboard.type(answer);
-    if (answer === "`third`") await user.press("Remove answer 3");
-  }
-  assert.equal(await user.button("Add another answer").isVisible(), false);
-  await user.press("Play");
-  await user.waitUntilStill();
-  const conditions = editor.getByLabel("is right if");
-  await conditions.first().selectOption({ label: "never: it is a wrong answer" });
-  await conditions.nth(2).focus();
-  await conditions.nth(2).selectOption({ label: "at least one node is leader" });
-  await user.press("Share it");
-  const link = await user.page.getByRole("textbox", { name: "Link" }).inputValue();
-
-  const viewport = { width: 390, height: 844 };
+  const [never, leads] = [9, 1].map((nodes) => ({ at_us: 650_000, role: "leader", nodes }));
+  const choices = [["Yes", never], ["No", never], ["`third`", leads], ["Fourth", never], ["Fifth"]];
+  const question = { text: "What comes *next*?", because: "One.\n\n*Two*.",
+    answers: choices.map(([text, condition]) => ({ text, if: condition })) };
+  const text = "No *majority* yet: 2*3*4, n1>* and a_b_c.\n\n<b>Not bold</b>, `n4 <i>`.";
+  const steps = [{ at_us: 100_000, text, question }];
+  const [fragment, viewport] = [scenarioFragment("none"), { width: 390, height: 844 }];
   const reader = await PageUser.open(t, browser, site,
-    { fragment: new URL(link).hash.slice(1), query: "speed=1", story: true, viewport });
+    { fragment, query: "speed=1", story: true, viewport });
+  const run = { format: 1, protocol: "raft", version: 3, seed: 1, open_us: 100_000 };
+  await reader.dropFile(JSON.stringify({ ...run, steps }));
   const step = reader.page.locator("[aria-current=step]");
   await step.locator("em").getByRole("button", { name: "majority" }).waitFor();
   assert.equal(await step.locator("> p").innerText(),
@@ -48,7 +30,7 @@ test("a question gets five answers, and its reader sees marks but no HTML", asyn
   await reader.press("third");
   await step.getByText("Right: “third”.").waitFor();
   assert.equal(await step.locator(".verdict").getByRole("paragraph").innerText(), "Two.");
-  assert.deepEqual([...user.pageErrors, ...reader.pageErrors], []);
+  assert.deepEqual(reader.pageErrors, []);
   assert.deepEqual(await axeViolations(reader.page), []);
 });
 

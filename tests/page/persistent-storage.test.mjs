@@ -91,15 +91,18 @@ test("a program asks too, and has its reminder where the browser cannot be asked
     }
   });
 
-test("a draft asks too, and needs no reminder once the browser agrees", async (t) => {
-  const { page } = await open(t, "grants", "p=raft&scene=none");
-  await button(page, "All settings").click();
-  await button(page, "Story").click();
-  await page.getByText(REMINDER).waitFor();
-  await page.getByRole("region", { name: "Story", exact: true }).getByLabel("Title").fill("Mine");
-  await page.getByText(REMINDER).waitFor({ state: "detached" });
-  assert.equal(await requests(page), 1);
-});
+for (const [answer, reminders] of [["grants", 0], ["refuses", 1]]) {
+  test(`a draft asks too, and has ${reminders} reminders if the browser ${answer}`, async (t) => {
+    const { page } = await open(t, answer, "write");
+    await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
+    await page.keyboard.insertText("raft Oslo Lima Pune");
+    await page.locator('.node-button[aria-label^="Oslo"]').waitFor();
+    await button(page, "Create").click();
+    await button(page, /^raft Oslo/).waitFor();
+    await page.getByText(REMINDER).waitFor({ state: reminders ? "visible" : "detached" });
+    assert.equal(await requests(page), 1);
+  });
+}
 
 test("a frame does not ask, and still reminds the reader", async (t) => {
   const site = String(await servePage(t));

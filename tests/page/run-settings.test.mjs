@@ -149,3 +149,15 @@ slowTest("a broken rule is switched on, and a short run is found that shows it",
   await user.page.getByRole("region", { name: "Properties" }).getByText("broken").first().waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("a changed setting says what it does to interventions", async (t) => {
+  const fragment = `${scenarioFragment("first-leader")}&t=300000`;
+  const user = await PageUser.open(t, browser, await servePage(t), { fragment });
+  await user.actOnNode("n5", "Crash");
+  await user.press("Settings");
+  const settings = user.page.getByRole("region", { name: "Settings" });
+  await settings.getByRole("spinbutton", { name: /^n5 crashes/ }).waitFor();
+  await enter(user, "servers", 3);
+  await settings.getByText(/interventions? ha.* been removed/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -1,159 +1,139 @@
-// A story that is being written is never lost.
+// The menu Create lists scripts, and the stories that earlier releases have stored. None is lost.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
-import { axeViolations, servePage, slowTest } from "./harness.mjs";
-import { LAB_PANELS, PageUser, openStory, scenarioFragment } from "./page-object.mjs";
-import { browser, ownBrowser } from "./shared-browser.mjs";
+import { button, link } from "./course-user.mjs";
+import { axeViolations } from "./harness.mjs";
+import { open } from "./script-author.mjs";
+import { openShare } from "./sharing.mjs";
 
-const FRAGMENT = `${scenarioFragment("first-leader")}&t=200000`;
-const editor = (user) => user.page.getByRole("region", { name: "Story", exact: true });
-const title = (user) => editor(user).getByLabel("Title");
-const drafts = (user) => user.page.getByRole("region", { name: "Your drafts" });
+const RELEASES = new URL("../release/", import.meta.url);
+const OF_TAB = "faultline-story-draft";
+const DRAFT = { protocol: "raft", run: "The first leader", title: "Old", summary: "",
+  steps: [{ at_us: 156_000, text: "From last term." }], settings: "" };
+const RUN = { format: 1, protocol: "raft", version: 3, seed: 1 };
 
-async function draftTitles(user) {
-  await drafts(user).waitFor();
-  return drafts(user).locator("b").allInnerTexts();
+const entry = (draft, run) =>
+  JSON.stringify({ format: 1, changed_ms: 1, draft, run: JSON.stringify(run) });
+const drafts = (page) => page.getByRole("region", { name: "Your drafts" });
+
+async function withStorage(t, { local = {}, session = {} }) {
+  const author = await open(t, "p=raft&scene=none&t=1000");
+  await author.page.evaluate(([local, session]) => {
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+  }, [local, session]);
+  return author;
 }
 
-async function open(t, prepare, within = browser) {
-  const site = await servePage(t);
-  return { site, user: await PageUser.open(t, within, site, { fragment: FRAGMENT, prepare }) };
+async function choose(page, name) {
+  await button(page, "Create").click();
+  await page.getByRole("dialog").getByRole("button", { name: new RegExp(`^${name}`) }).click();
 }
 
-/** Another tab of the same browser. */
-async function openTab(user, site, fragment) {
-  const page = await user.page.context().newPage();
-  page.on("pageerror", (error) => user.pageErrors.push(String(error)));
-  await page.goto(`${site}?autoplay=0${LAB_PANELS}#${fragment}`);
-  return new PageUser(page, page, user.pageErrors);
-}
-
-async function reopen(user, name) {
-  await user.press("Create");
-  await drafts(user).getByRole("button", { name: new RegExp(`^${name}`) }).click();
-  await editor(user).waitFor();
-}
-
-async function download(user, name) {
-  const [file] = await Promise.all([user.page.waitForEvent("download"), user.press(name)]);
+async function download(page, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
   return readFile(await file.path(), "utf8");
 }
 
-test("the file, the link and the frame have a story that is not finished", async (t) => {
-  const { site, user } = await open(t);
-  await user.press("Story");
-  await title(user).fill("My lecture");
-  await user.press("Add a step at this moment");
-  await user.page.keyboard.type("n4 leads.");
-  await user.press("Add a step at this moment");
-  await editor(user).getByRole("listitem").nth(2).getByText("Ask a question").click();
-  await user.page.keyboard.type("For how long?");
-  await user.press("Share");
-  const dialog = user.page.getByRole("dialog");
-  await dialog.getByText("Your story is not finished.").waitFor();
-  const saved = JSON.parse(await download(user, "Save as a file"));
-  assert.equal(saved.title, "My lecture");
-  assert.equal(saved.steps[2].text, "n4 leads. For how long? Yes / No");
-  const link = await dialog.getByRole("textbox", { name: /^Link/ }).inputValue();
-  const fragment = link.split("#")[1];
-  await user.press("Embed");
-  assert.ok((await dialog.getByRole("textbox", { name: /^HTML/ }).inputValue()).includes(fragment));
-  const reader = await PageUser.open(t, browser, site, { fragment });
-  await reader.press("Share");
-  assert.deepEqual(JSON.parse(await download(reader, "Save as a file")).steps, saved.steps);
-  assert.deepEqual([...user.pageErrors, ...reader.pageErrors], []);
+/** What the releases have stored, wherever that has the draft of a story. */
+async function releasedDrafts() {
+  const files = (await readdir(RELEASES, { recursive: true })).filter((it) => /page.jsonl/.test(it));
+  const texts = await Promise.all(files.map((file) => readFile(new URL(file, RELEASES), "utf8")));
+  const records = texts.flatMap((text) => text.trim().split("\n")).map((it) => JSON.parse(it));
+  return records.filter(({ name }) => name.startsWith("storage/")).map(({ given }) => {
+    const key = Object.keys(given.local).find((it) => it.startsWith("faultline-draft-"));
+    const draft = key ? JSON.parse(given.local[key]).draft : JSON.parse(given.session[OF_TAB]);
+    return { given, draft };
+  });
+}
+
+test("the drafts of every release open whole, and stay when they are written down", async (t) => {
+  const released = await releasedDrafts();
+  assert.ok(released.length >= 3);
+  for (const { given, draft } of released) {
+    const { page, pageErrors, line } = await withStorage(t, given);
+    await choose(page, draft.title);
+    await page.locator(".story").getByText(draft.steps[0].text).waitFor();
+    await openShare(page, "Files");
+    const { title, summary, steps } = JSON.parse(await download(page, /^Save as a file/));
+    assert.deepEqual([title, summary, steps], [draft.title, draft.summary, draft.steps]);
+    await page.keyboard.press("Escape");
+    await choose(page, "Write this down");
+    await line(draft.steps[0].text).waitFor();
+    const kept = await page.evaluate(() => Object.entries(localStorage));
+    const stories = kept.filter(([key]) => key.startsWith("faultline-draft-"));
+    assert.deepEqual(stories.map(([, text]) => JSON.parse(text).draft.steps), [draft.steps]);
+    assert.deepEqual(pageErrors, []);
+    await page.close();
+  }
 });
 
-test("saving a story about one branch loses no other", async (t) => {
-  const { user } = await open(t);
-  await user.press("One step back");
-  await user.actOnNode("n2", "Crash");
-  await user.press("Story");
-  await title(user).fill("A crash");
-  await user.press("Share");
-  await user.page.getByRole("dialog").getByText("a second file with all branches").waitFor();
-  const isWhole = (file) => file.suggestedFilename().endsWith(".branches.faultline.json");
-  const whole = user.page.waitForEvent("download", isWhole);
-  assert.equal(JSON.parse(await download(user, "Save as a file")).title, "A crash");
-  assert.equal(JSON.parse(await readFile(await (await whole).path(), "utf8")).branches.length, 1);
+test("an unfinished draft opens with all its texts, and its run with all branches", async (t) => {
+  const question = { text: "How long?", because: "", answers: [{ text: "Yes" }, { text: "No" }] };
+  const steps = [{ at_us: 200_000, text: "One leads.", question }];
+  const inputs = [{ at_us: 1000, do: "crash", node: "n2" }];
+  const branches = [{ id: 1, parent: 0, at: { time_us: 0, events: 0 }, inputs }];
+  const local = { "faultline-draft-1": entry({ ...DRAFT, steps }, { ...RUN, branches }) };
+  const { page, pageErrors } = await withStorage(t, { local });
+  await choose(page, "Old");
+  await page.getByText("This story is not finished.").waitFor();
+  await page.locator(".story").getByText("One leads. How long? Yes / No").waitFor();
+  await choose(page, "All branches: Old");
+  await page.locator(".story").waitFor({ state: "detached" });
+  await openShare(page, "Files");
+  const saved = JSON.parse(await download(page, /^Save as a file/));
+  assert.deepEqual(saved.branches[0].inputs, inputs);
+  assert.deepEqual(pageErrors, []);
 });
 
-slowTest("a draft outlives its tab with its run, and two tabs keep both versions", async (t) => {
-  const { site, user } = await open(t, undefined, await ownBrowser(t));
-  await user.press("Story");
-  await title(user).fill("A crash");
-  await user.actOnNode("n2", "Crash");
-  await openStory(user.page, "Raft", "Two candidates at once");
-  await user.heading(/Two candidates/).waitFor();
-  await user.press("Story");
-  await title(user).fill("A tie");
-  const second = await openTab(user, site, scenarioFragment("ten-thousand", "rumour"));
-  await reopen(second, "A tie");
-  await title(second).fill("A tie, second tab");
-  await title(user).fill("A tie, first tab");
-  await editor(user).getByText("Both versions are kept").waitFor();
-  await user.page.close();
-
-  await second.press("Create");
-  assert.deepEqual(await draftTitles(second), ["A tie, first tab", "A tie, second tab", "A crash"]);
-  await second.press("Delete: A tie, first tab");
-  await second.page.setViewportSize({ width: 320, height: 568 });
-  assert.deepEqual(await axeViolations(second.page), []);
-  await second.press("Delete for good: A tie, first tab");
-  assert.deepEqual(await draftTitles(second), ["A tie, second tab", "A crash"]);
-  await second.closeDialog();
-  await reopen(second, "A crash");
-  assert.equal(await title(second).inputValue(), "A crash");
-  assert.equal(await second.page.locator(".node-button[aria-label^='n2, crashed']").count(), 1);
-  assert.deepEqual(user.pageErrors, []);
+test("a damaged draft can be saved, and a script opened and deleted", async (t) => {
+  const local = {
+    "faultline-draft-1": '{"format":1,"draft":{"title":"Cut o',
+    "faultline-draft-2": entry(DRAFT, { ...RUN, protocol: "nothing" }),
+    "faultline-script-3": "5 title Mine\nraft A B C\nB times out",
+  };
+  const { page, pageErrors, line } = await withStorage(t, { local });
+  await choose(page, "Old");
+  await drafts(page).getByRole("alert").getByText(/nothing/).waitFor();
+  assert.equal(await download(page, "Save its text: Old"), local["faultline-draft-2"]);
+  assert.equal(await download(page, /^Save its text: A draft/), local["faultline-draft-1"]);
+  assert.deepEqual(await axeViolations(page), []);
+  await button(page, /^Mine/).click();
+  await line("B times out").waitFor();
+  await choose(page, "Delete: Mine");
+  await button(page, "Delete for good: Mine").click();
+  assert.deepEqual(await drafts(page).locator("b").allInnerTexts(),
+    ["Old", "A draft that cannot be read"]);
+  assert.deepEqual(pageErrors, []);
 });
 
-test("the draft of release 0.1 opens, and a damaged one is listed and left alone", async (t) => {
-  const earlier = { protocol: "raft", run: "The first leader", title: "Old", summary: "",
-    steps: [{ at_us: 156_000, text: "From last term." }], settings: "" };
-  const { user } = await open(t, (page) => page.addInitScript((draft) => {
-    sessionStorage.setItem("faultline-story-draft", draft);
-    sessionStorage.setItem("faultline-open-draft", "1");
-    localStorage.setItem("faultline-draft-1", '{"format":1,"draft":{"title":"Cut o');
-  }, JSON.stringify(earlier)));
-  await user.press("Story");
-  assert.equal(await editor(user).getByLabel("What there is").inputValue(), "From last term.");
-  await title(user).fill("Old and new");
-  await user.press("Create");
-  assert.deepEqual(await draftTitles(user), ["Old and new", "A draft that cannot be read"]);
-  assert.match(await download(user, /^Save its text/), /"Cut o$/);
-  assert.deepEqual(user.pageErrors, []);
-});
-
-const STORAGES = {
-  denied: () => {
-    for (const name of ["localStorage", "sessionStorage"]) {
-      Object.defineProperty(globalThis, name, { get() { throw new DOMException("denied"); } });
-    }
-  },
-  full: () => {
+test("the draft of release 0.1 opens, and stays in its tab, if the storage is full", async (t) => {
+  const { page } = await withStorage(t, { session: { [OF_TAB]: JSON.stringify(DRAFT) } });
+  await page.evaluate(() => {
     for (let size = 1 << 22; size >= 1; size >>= 1) {
       try { localStorage.setItem(size, "x".repeat(size)); } catch { /* A smaller one may fit. */ }
     }
-  },
-};
-for (const [name, script] of Object.entries(STORAGES)) {
-  test(`where storage is ${name} the page says so, and asks before it is left`, async (t) => {
-    const { user } = await open(t, (page) => page.addInitScript(script));
-    await user.press("Story");
-    await title(user).fill("Nowhere");
-    await editor(user).getByRole("alert").getByText(/^Not saved/).waitFor();
-    await openStory(user.page, "Raft", "Two candidates at once");
-    await user.heading(/Two candidates/).waitFor();
-    await reopen(user, "Nowhere.*Not saved");
-    await user.press("Keep it as a file or a link");
-    assert.equal(JSON.parse(await download(user, "Save as a file")).title, "Nowhere");
-    const asked = user.page.waitForEvent("dialog");
-    await user.page.close({ runBeforeUnload: true });
-    assert.equal((await asked).type(), "beforeunload");
-    await (await asked).accept();
-    assert.deepEqual(user.pageErrors, []);
   });
-}
+  await choose(page, "Old.*Not saved");
+  await page.locator(".story").getByText("From last term.").waitFor();
+  assert.deepEqual(await page.evaluate((key) => JSON.parse(sessionStorage[key]), OF_TAB), DRAFT);
+});
+
+test("a course takes both kinds of draft", async (t) => {
+  const script = "5 title Mine\nraft A B C\nB times out\n> B leads.";
+  const local = { "faultline-draft-1": entry(DRAFT, RUN), "faultline-script-2": script };
+  const { page, pageErrors } = await withStorage(t, { local });
+  await choose(page, "Your own course");
+  await button(page, "New course").click();
+  await page.getByLabel("Title", { exact: true }).fill("Week 1");
+  for (const title of ["Old", "Mine"]) {
+    await button(page, `Add: ${title} Your draft`).click();
+    await button(page, new RegExp(`^Remove.*${title}`)).waitFor();
+  }
+  await button(page, "Preview").click();
+  await link(page, "Start: Old").click();
+  await page.locator(".story").getByText("From last term.").waitFor();
+  assert.deepEqual(pageErrors, []);
+});

@@ -30,7 +30,6 @@ pub use crate::input::space_time::{
     Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime, side_after,
 };
 pub use crate::input::target::{Part, Place, Target};
-pub use crate::pointing::columns::{heading_above, heading_label};
 pub use crate::pointing::listing::possible_targets;
 pub use crate::stage::{complete, lay_out};
 

@@ -2,7 +2,6 @@
 
 import { readFileSync } from "node:fs";
 import { visit } from "../../page/course-user.mjs";
-import { LAB_PANELS, PageUser } from "../../page/page-object.mjs";
 
 /** @typedef {[name: string, given: object]} Input */
 /** @typedef {import("playwright-core").Page} Page */
@@ -40,23 +39,6 @@ async function scriptDrafts(page, site) {
     ["screen/open-draft", { session, ...editor }],
     ["screen/unsaved-draft", { session: unsaved, ...editor }],
   ];
-}
-
-/**
- * Writes a story. Returns an input with what the browser and the tab have stored.
- * @param {Page} page
- * @param {string} site
- * @returns {Promise<Input>}
- */
-async function storyDraft(page, site) {
-  const [user, fragment] = [new PageUser(page, page, []), "p=raft&scene=first-leader&t=200000"];
-  await user.visit(`${site}?autoplay=0${LAB_PANELS}#${fragment}`);
-  await user.press("Story");
-  const editor = page.getByRole("region", { name: "Story", exact: true });
-  await editor.getByLabel("What there is to say").first().fill("Welcome to week 6.");
-  await editor.getByLabel("Title").fill("My election");
-  await page.waitForFunction(() => Object.values(localStorage).join().includes("My election"));
-  return ["storage/story-draft", { ...await stored(page), fragment }];
 }
 
 /**
@@ -121,7 +103,7 @@ export async function inputs(t, browser, site) {
   const { page } = await visit(t, browser, site, "map", { reducedMotion: "reduce" });
   page.setDefaultTimeout(120_000);
   const kept =
-    [...await scriptDrafts(page, site), await storyDraft(page, site), ...await tours(page, site)];
+    [...await scriptDrafts(page, site), ...await tours(page, site)];
   await page.goto("about:blank");
   return [...kept, ...hostMessages()];
 }

@@ -1,12 +1,11 @@
-//! An author who goes back and intervenes is told which interventions the story has lost.
+//! A stored draft opens as a story, and says where it may not fit its run.
 
 use super::step_by_step::{act, apply, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::authoring::{
-    has_inputs_on_other_branches, inputs_without_effect, left_out, only_shown_branch,
-    with_left_out_inputs,
+use faultline_lab::authoring::{OpenedDraft, open_draft};
+use faultline_lab::{
+    Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
 };
-use faultline_lab::{Command, Input, Moment, NodeId, Session, StoryDraft, library_scenario};
 
 const LEADER: NodeId = NodeId(0);
 
@@ -30,43 +29,55 @@ fn written() -> (Session, StoryDraft, Vec<Moment>) {
     (session, draft, moments)
 }
 
-fn missing(session: &Session, draft: &StoryDraft) -> Option<(usize, usize)> {
-    left_out(session, draft).map(|it| (it.count, it.step))
+fn reopened(run: &Scenario, draft: &StoryDraft) -> OpenedDraft {
+    let run = Scenario::from_json(&run.to_json()).expect("it was just written");
+    let draft = StoryDraft::from_json(&draft.to_json()).expect("it was just written");
+    open_draft(run, &draft).expect("it opens")
 }
 
 #[test]
-fn interventions_that_a_rewind_leaves_out_are_counted_and_can_be_put_back() {
-    let (mut session, draft, moments) = written();
-    let whole = session.intervention_count();
-    assert_eq!((missing(&session, &draft), has_inputs_on_other_branches(&session)), (None, false));
-    assert_eq!(inputs_without_effect(&session, &draft), []);
-    // The second rewind leaves out two deliveries more, and the write after the first one.
-    for (moment, expected) in [(moments[3], (1, 4)), (moments[1], (4, 2))] {
+fn a_draft_names_the_first_step_that_a_rewind_has_left_behind() {
+    let (mut session, mut draft, moments) = written();
+    assert_eq!(reopened(&session.scenario(), &draft).step_of_other_branch, None);
+    for (moment, step) in [(moments[3], 4), (moments[1], 2)] {
         apply(&mut session, Command::Seek(moment));
         act(&mut session, Input::request(LEADER, None));
-        assert_eq!(missing(&session, &draft), Some(expected));
+        let opened = reopened(&session.scenario(), &draft);
+        assert_eq!((opened.step_of_other_branch, opened.scenario.steps.len()), (Some(step), 5));
     }
-    let restored = open(&with_left_out_inputs(&session).expect("they are few"));
-    assert_eq!((restored.intervention_count(), missing(&restored, &draft)), (whole + 2, None));
-    assert_eq!(inputs_without_effect(&restored, &draft), []);
-    let without = open(&only_shown_branch(&session));
-    assert_eq!((without.intervention_count(), missing(&without, &draft)), (whole - 2, None));
-
-    let mut shorter = draft.clone();
-    shorter.steps.truncate(2);
-    assert_eq!(missing(&session, &shorter), None, "no step comes after them");
-    apply(&mut session, Command::Branch(0));
-    assert_eq!((missing(&session, &draft), has_inputs_on_other_branches(&session)), (None, true));
+    draft.steps.truncate(2);
+    assert_eq!(reopened(&session.scenario(), &draft).step_of_other_branch, None);
 }
 
 #[test]
-fn a_planned_delivery_that_an_earlier_intervention_prevents_is_named() {
-    let (session, draft, moments) = written();
-    let mut told = open(&session.with_story(&draft).expect("it is complete"));
-    act(&mut told, Input::Crash { node: NodeId(3) });
-    assert_eq!((missing(&told, &draft), has_inputs_on_other_branches(&told)), (None, false));
-    let [(time, text)] = &inputs_without_effect(&told, &draft)[..] else { panic!("one fails") };
-    assert!(*time == moments[3].time && text.contains("n4"), "{time} {text}");
+fn a_draft_with_an_empty_step_or_other_settings_opens_and_says_so() {
+    let (session, mut draft, _) = written();
+    let whole = reopened(&session.scenario(), &draft);
+    assert!(whole.unfinished.is_none() && !whole.has_other_settings);
+    assert!(reopened(&Scenario { seed: 99, ..sandbox("raft") }, &draft).has_other_settings);
+    draft.steps[1].text.clear();
+    let opened = reopened(&session.scenario(), &draft);
+    assert!(opened.unfinished.is_some());
+    let texts = Vec::from_iter(opened.scenario.steps.into_iter().map(|step| step.text));
+    assert_eq!(texts, ["Move 0.", "Move 2.", "Move 3.", "Move 4."]);
+}
+
+#[test]
+fn a_draft_of_any_protocol_keeps_its_questions_tasks_and_pointers() {
+    let mut rows = library();
+    rows.dedup_by_key(|row| row.protocol);
+    let stories = rows.iter().map(|row| library_scenario(row.protocol, row.id).expect("listed"));
+    for story in stories.filter(|story| !story.is_swarm()) {
+        let opened = reopened(&story, &open(&story).written_story()).scenario;
+        for (place, (was, is)) in story.steps.iter().zip(&opened.steps).enumerate() {
+            assert_eq!((&is.text, &is.question), (&was.text, &was.question));
+            assert_eq!(
+                (&is.exercise, opened.pointer(place)),
+                (&was.exercise, story.pointer(place))
+            );
+        }
+        assert_eq!(opened.steps.len(), story.steps.len());
+    }
 }
 
 #[test]

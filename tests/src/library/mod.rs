@@ -31,8 +31,6 @@ mod said_is_drawn;
 mod starting_nodes;
 mod stories;
 mod stories_in_motion;
-#[cfg(not(feature = "selection"))]
-mod story_editor;
 mod tasks;
 #[cfg(not(feature = "selection"))]
 mod telling;
@@ -42,5 +40,7 @@ mod tours;
 #[cfg(not(feature = "selection"))]
 mod tour_actions;
 mod views;
+#[cfg(not(feature = "selection"))]
+mod what_ifs;
 #[cfg(not(feature = "selection"))]
 mod why;

@@ -11,13 +11,12 @@ thread_local! {
     static NEXT: Cell<(Option<Dialog>, Option<Tab>)> = const { Cell::new((None, None)) };
 }
 
-/// Keeps the dialog and the panel that the user has opened while the scenario was loading. A draft
-/// opens in the editor.
+/// Keeps the dialog and the panel that the user has opened while the scenario was loading.
 pub(crate) fn keep(dialog: Option<Dialog>, tab: Option<Tab>, request: &ScenarioRequest) {
     // These are about the nodes of another run.
     let dialog = dialog.filter(|dialog| !matches!(dialog, Dialog::Damage(_) | Dialog::Partition));
     UNDO_LINKS.set(request.undo_links.clone());
-    NEXT.set((dialog, request.opens_editor.then_some(Tab::Story).or(tab)));
+    NEXT.set((dialog, tab));
 }
 
 /// Opens them.

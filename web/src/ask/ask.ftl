@@ -9,6 +9,10 @@ page-ask-return = Back to the question
 page-ask-not-loaded = The questions could not be loaded. Check your connection.
 
 page-ask-hint = Click a cell to change it.
+page-ask-is-run = The state of the run at { $time }.
+page-ask-is-start = The state at the start of the run.
+page-ask-is-example = An example: { $title }.
+page-ask-is-own = Your own situation.
 page-ask-keys = Use the arrow keys to move between cells, and type to change one.
 page-ask-append-hint = Add an entry. To remove one, delete its number.
 page-ask-take = Take the current run
@@ -23,7 +27,6 @@ page-ask-searching = Searching…
 page-ask-objection = This situation cannot occur in a correct run. { $reason }
 page-ask-play = Play this run
 page-ask-find = Let me find it myself
-page-ask-write = Make it a story
 
 page-ask-next = What happens next?
 page-ask-next-run = Here is one way in which it can continue.

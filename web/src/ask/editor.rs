@@ -30,8 +30,6 @@ pub(super) struct Props {
     pub(super) editable: bool,
     pub(super) change: Callback<Change>,
     pub(super) play: Callback<Scenario>,
-    /// Opens a run in the story editor.
-    pub(super) write: Callback<Scenario>,
 }
 
 #[derive(Default)]
@@ -174,9 +172,6 @@ impl Editor {
             <>
                 if let Some(run) = &answer.run {
                     { play_button(open(run, &props.play)) }
-                    if props.editable && props.question.is_none() {
-                        { button("page-ask-write", open(run, &props.write)) }
-                    }
                 }
                 if let (true, Some(task)) = (props.editable, &answer.task) {
                     { button("page-ask-find", open(task, &props.play)) }

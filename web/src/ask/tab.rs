@@ -6,14 +6,13 @@ use super::start::has_own_start;
 use super::{Props, keys, question_link, share, table};
 use crate::actions::focus_keeper;
 use crate::actions::keyboard_shortcuts::focus;
-use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
 use crate::answer::{Pane, PaneProps};
-use crate::base::lab::{Scenario, Session, link};
+use crate::base::lab::{Scenario, Session, Time};
 use crate::base::words;
 use crate::browser::tab_title;
 use crate::search::PANES;
-use crate::state::lab_handle::opened_runs;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_lab::ask::{Question, Situation};
@@ -25,8 +24,6 @@ use yew::prelude::*;
 thread_local! {
     /// What the reader has asked about each protocol, while the tab is closed.
     static KEPT: RefCell<Vec<Work>> = const { RefCell::new(Vec::new()) };
-    /// The number of the run that an answer has opened, and its task or question.
-    static PLAYED: RefCell<(u32, String)> = const { RefCell::new((0, String::new())) };
 }
 
 pub(super) struct AskTab {
@@ -42,8 +39,8 @@ struct Work {
     topics: Vec<Topic>,
     chosen: usize,
     draft: Option<Draft>,
-    /// The number of the last run whose start was considered as the situation.
-    run: u32,
+    /// The last situation that a run has brought. The reader's edits stay until there is another.
+    brought: Option<Situation>,
 }
 
 /// A question in the list.
@@ -64,7 +61,7 @@ pub(super) enum Msg {
     Choose(usize),
     Change(Change),
     Detail(String),
-    Play { scenario: Box<Scenario>, opens_editor: bool },
+    Play(Box<Scenario>),
 }
 
 impl Component for AskTab {
@@ -73,7 +70,8 @@ impl Component for AskTab {
 
     fn create(ctx: &Context<Self>) -> Self {
         let _keys = keys::keep_from_run(ctx.link().callback(Msg::Change));
-        let work = ctx.props().lab.read(Work::about);
+        let Props { lab, came_from_run, question, .. } = ctx.props();
+        let work = lab.read(|run| Work::about(run, *came_from_run || question.is_empty()));
         let mut tab = Self { work, main: NodeRef::default(), _keys };
         tab.follow_link(ctx.props());
         tab
@@ -96,15 +94,12 @@ impl Component for AskTab {
             (Msg::Change(change), Subject::Situation(_), Some(draft)) => draft.apply(change),
             (Msg::Detail(new), Subject::Algorithm(_, detail), _) => *detail = new,
             (Msg::Change(_) | Msg::Detail(_), ..) => return false,
-            (Msg::Play { scenario, opens_editor }, ..) => {
-                if !scenario.is_swarm() {
-                    // Without a story, nothing else would tell the reader what to do.
-                    let has_task = scenario.steps.is_empty() && !scenario.summary.is_empty();
-                    let caption = if has_task { &scenario.summary } else { &*title };
-                    PLAYED.set((opened_runs() + 1, words::translated(caption).to_owned()));
-                }
-                let request = ScenarioRequest { opens_editor, ..request_for(&scenario) };
-                ctx.props().send.emit(UserAction::Request(request));
+            (Msg::Play(scenario), ..) => {
+                // Without a story, nothing else would tell the reader what to do.
+                let has_task = scenario.steps.is_empty() && !scenario.summary.is_empty();
+                let caption = words::translated(if has_task { &scenario.summary } else { &*title });
+                let route = Route::Detour([words::plain("page-ask-return"), caption.to_owned()]);
+                ctx.props().send.emit(UserAction::Request(ScenarioRequest::made(&scenario, route)));
             }
         }
         self.write_link(ctx.props());
@@ -175,18 +170,16 @@ impl AskTab {
 
     fn view_topic(&self, ctx: &Context<Self>, topic: &Topic) -> Html {
         let (Props { lab, editable, send, .. }, link) = (ctx.props().clone(), ctx.link());
-        let open = |opens_editor| {
-            link.callback(move |scenario| Msg::Play { scenario: Box::new(scenario), opens_editor })
-        };
+        let play = link.callback(|scenario| Msg::Play(Box::new(scenario)));
         match (&topic.subject, &self.work.draft) {
             (Subject::Situation(question), Some(draft)) => html! {
                 <Editor {lab} draft={draft.clone()} question={*question} {editable}
-                    change={link.callback(Msg::Change)} play={open(false)} write={open(true)} />
+                    change={link.callback(Msg::Change)} {play} />
             },
             (Subject::Situation(_), None) => Html::default(),
             (Subject::Algorithm(pane, detail), _) => {
                 let (detail, on_detail) = (detail.clone(), link.callback(Msg::Detail));
-                let props = PaneProps { lab, detail, on_detail, play: open(false), send };
+                let props = PaneProps { lab, detail, on_detail, play, send };
                 html! { <div key={pane.id} class="ask-pane">{ (pane.view)(props) }</div> }
             }
         }
@@ -235,21 +228,28 @@ impl AskTab {
 }
 
 impl Work {
-    /// What was kept about the run's protocol. A run with a start of its own brings its situation.
-    fn about(session: &Session) -> Self {
+    /// What was kept about the run's protocol. The run brings its state at this moment, or else
+    /// its own start.
+    fn about(session: &Session, is_about_moment: bool) -> Self {
         let kept = KEPT.with_borrow_mut(|kept| {
             let index = kept.iter().position(|work| work.protocol == session.protocol())?;
             Some(kept.swap_remove(index))
         });
         let mut work = kept.unwrap_or_else(|| Self::new(session));
-        let is_new_run = work.run != opened_runs() && played_caption().is_none();
-        work.run = opened_runs();
-        if let Some(draft) = &mut work.draft
-            && is_new_run
-            && has_own_start(session)
+        let Some(draft) = &mut work.draft else { return work };
+        let situation = if is_about_moment && session.moment().time > Time::ZERO {
+            Situation::from_moment(session)
+        } else if has_own_start(session)
+            || is_about_moment && !session.opened_scenario().disks.is_empty()
         {
-            let start = Situation::from_scenario(session.opened_scenario());
-            draft.apply(Change::Replace(start.map_err(|error| error.to_string())));
+            Situation::from_scenario(session.opened_scenario())
+        } else {
+            return work;
+        };
+        match situation {
+            Ok(situation) if work.brought.as_ref() == Some(&situation) => {}
+            Ok(situation) => draft.open(work.brought.insert(situation).clone()),
+            Err(error) => draft.apply(Change::Replace(Err(error.to_string()))),
         }
         work
     }
@@ -315,32 +315,5 @@ impl Work {
 impl Topic {
     fn is_about_situation(&self) -> bool {
         matches!(self.subject, Subject::Situation(_))
-    }
-}
-
-/// A page that is only for watching opens no files, but a long run does not fit into a link.
-fn request_for(scenario: &Scenario) -> ScenarioRequest {
-    let fragment = link::encode(scenario);
-    if fragment.len() > link::READ_CHARS_MAX {
-        return ScenarioRequest::file(scenario.to_json());
-    }
-    ScenarioRequest::link(fragment)
-}
-
-/// The task or question of the run, if an answer has opened it.
-fn played_caption() -> Option<String> {
-    PLAYED.with_borrow(|(run, caption)| (*run == opened_runs()).then(|| caption.clone()))
-}
-
-pub(super) fn return_bar(send: &Callback<UserAction>) -> Html {
-    let Some(caption) = played_caption() else { return Html::default() };
-    html! {
-        <nav class="ask-return" aria-label={words::plain("page-ask-question")}>
-            <button type="button" class="quiet-button"
-                onclick={send.reform(|_| UserAction::Ask(Some(String::new())))}>
-                { icon(Icon::Chevron) }{ words::plain("page-ask-return") }
-            </button>
-            <span title={caption.clone()}>{ &caption }</span>
-        </nav>
     }
 }

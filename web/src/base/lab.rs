@@ -4,8 +4,8 @@ pub(crate) use faultline_lab::{
     ARROWS_MAX, Action, BranchRow, CellState, Command, Condition, EXPORTED_EVENTS_MAX, EventRow,
     FieldRow, Input, LibraryRow, MarkLevel, MessageId, MessageState, NodeId, PropertyRow,
     QuestionView, RequestRow, RequestState, RoleShape, Scenario, Scene, SceneMessage, SceneNode,
-    Session, StepView, StoredIn, StoryDraft, StoryPhase, StoryView, TaskState, TaskView, Tempo,
-    Time, library, link, load_protocol, missing_protocol, protocol_title, read_json,
+    Session, StepView, StoredIn, StoryPhase, StoryView, TaskState, TaskView, Tempo, Time, library,
+    link, load_protocol, missing_protocol, protocol_title, read_json,
 };
 
 /// The id of the protocol that plays recordings.

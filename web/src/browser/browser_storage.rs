@@ -20,8 +20,6 @@ pub(crate) enum StorageKey {
     VisitedConcepts,
     /// A story that release 0.1 has kept for its tab. It is moved to the other drafts.
     StoryDraft,
-    /// The id of the draft that this tab has open.
-    OpenDraft,
     /// The name on the student's receipts.
     StudentName,
     /// The id of the program that this tab had in its editor last.
@@ -37,7 +35,6 @@ impl StorageKey {
             Self::Depth => "faultline-depth",
             Self::VisitedConcepts => "faultline-visited-concepts",
             Self::StoryDraft => "faultline-story-draft",
-            Self::OpenDraft => "faultline-open-draft",
             Self::StudentName => "faultline-student-name",
             Self::OpenProgram => "faultline-open-program",
         }
@@ -46,7 +43,7 @@ impl StorageKey {
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
         let storage = match self {
-            Self::StoryDraft | Self::OpenDraft | Self::OpenProgram => window.session_storage(),
+            Self::StoryDraft | Self::OpenProgram => window.session_storage(),
             _ => window.local_storage(),
         };
         storage.ok()?

@@ -249,7 +249,6 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-find-ask", UserAction::Ask(Some(String::new()))),
         ("page-many-runs", UserAction::OpenTab(Some(Tab::ManyRuns))),
         ("page-find-thousand", UserAction::OpenTab(Some(Tab::ManyRuns))),
-        ("page-find-write", UserAction::OpenTab(Some(Tab::Story))),
         ("page-share-title", UserAction::ShowDialog(Some(Dialog::Share))),
         ("page-present", UserAction::FullScreen),
         ("page-help", UserAction::ShowDialog(Some(Dialog::Help))),
@@ -258,7 +257,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         UserAction::Ask(_) => editable && offers_solver() && !lab.has_program(),
         _ => editable || !action.intervenes(),
     };
-    let unfit = ["page-find-request", "page-logs", "page-find-write"];
+    let unfit = ["page-find-request", "page-logs"];
     let fits = |(word, _): &(&str, UserAction)| !(lab.has_program() && unfit.contains(word));
     let commands = commands.into_iter().filter(allowed).filter(fits);
     let commands = commands.map(|(word, action)| PaletteEntry::new(words::plain(word), action));
@@ -284,6 +283,14 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
     commands.chain(settings).chain(until).chain(nodes).chain(other_pages()).collect()
 }
 
+/// *Write this down*, if it is offered.
+pub(crate) fn write_down_entry() -> Option<PaletteEntry> {
+    let [name, summary] = ["page-script-write-down", "page-find-write"].map(words::plain);
+    let words = Searchable::new("", &name, &summary, "");
+    let entry = PaletteEntry { summary, words, ..PaletteEntry::new(name, UserAction::WriteDown) };
+    super::menus::offers_write_down().then_some(entry)
+}
+
 /// What every page finds: all concepts once the map is there, all scenarios, and the theme.
 pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let texts = TEXTS.get();
@@ -306,6 +313,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         let (name, action) = (protocol_title(protocol), open_playground(protocol));
         // The other names of a protocol, such as “two-phase-commit”, find it too.
         let words = Searchable::new(&name, &title, &aliases(protocol).join(" "), &summary);
+        let words = words.first_for(&names_of(protocol, &name));
         PaletteEntry { words, ..PaletteEntry::in_group(&name, &title, &summary, action) }
     });
     let playgrounds: Vec<_> = playgrounds.collect();
@@ -347,6 +355,15 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         .chain(tours)
         .chain(scenarios)
         .chain([courses, practice, script, own_code, diagram, offline, theme, language])
+}
+
+/// The names of a system. An alias such as “quorum” is left to the concept of that name.
+fn names_of<'a>(protocol: &'a str, title: &'a str) -> Vec<&'a str> {
+    let is_concept = |id: &str| glossary::map().is_none_or(|map| map.get(id).is_some());
+    let mut names = aliases(protocol);
+    names.retain(|alias| !is_concept(alias) && !is_concept(alias.trim_end_matches('s')));
+    names.extend([protocol, title]);
+    names
 }
 
 /// Fetches the concepts and the texts; `false` if that fails. The next palette tries again.

@@ -1,18 +1,15 @@
-//! The stories that the user is writing, at the top of the library.
+//! The user's drafts, in the menu *Create*.
 
 use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::protocol_title;
 use crate::base::words;
+use crate::browser::persistence::UnlessPersistent;
+use crate::opening::drafts::{self, Content, Draft};
 use crate::opening::local_files;
-use crate::state::story_drafts;
-use faultline_lab::{DraftRow, StoryDraft};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
-
-/// How many characters of a title are shown.
-const TITLE_MAX: usize = 200;
 
 /// What the list is given.
 #[derive(Properties, PartialEq)]
@@ -22,7 +19,9 @@ pub(super) struct Props {
 
 /// The list.
 pub(super) struct DraftList {
-    rows: Vec<DraftRow>,
+    rows: Vec<Draft>,
+    /// The id of a draft that could not be opened, and why.
+    failure: Option<(String, String)>,
     /// The id of the draft of which the user is asked whether to delete it.
     deleting: Option<String>,
     /// Where the focus goes, because its button is gone.
@@ -34,12 +33,15 @@ pub(super) struct DraftList {
 
 #[derive(Clone)]
 pub(super) enum Msg {
-    Open(String),
+    Open(Draft),
+    Request(Box<ScenarioRequest>),
+    /// The draft with this id could not be opened, for this reason.
+    Failed(String, String),
     AskToDelete(String),
     Keep,
-    Delete(String),
+    Delete(Draft),
     /// Saves an entry as it is.
-    SaveText(String),
+    SaveText(Draft),
 }
 
 impl Component for DraftList {
@@ -47,9 +49,16 @@ impl Component for DraftList {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        let rows = story_drafts::rows();
+        let rows = drafts::all();
         let is_shown = !rows.is_empty();
-        Self { rows, deleting: None, focus: None, is_shown, section: NodeRef::default() }
+        Self {
+            rows,
+            failure: None,
+            deleting: None,
+            focus: None,
+            is_shown,
+            section: NodeRef::default(),
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -57,27 +66,27 @@ impl Component for DraftList {
         self.deleting = None;
         self.focus = Some(if matches!(msg, Msg::AskToDelete(_)) { ".keep" } else { "h2" });
         match msg {
-            // If another tab has deleted it, it leaves the list.
-            Msg::Open(id) => {
-                story_drafts::reopen(&id)
-                    .into_iter()
-                    .for_each(|it| send.emit(UserAction::Request(it)));
+            Msg::Open(Draft { content: Content::Script(text), .. }) => {
+                send.emit(UserAction::Request(ScenarioRequest::write(Some(text))));
             }
+            Msg::Open(draft) => ctx.link().send_future(async move {
+                match draft.as_story().await {
+                    Ok(request) => Msg::Request(Box::new(request)),
+                    Err(reason) => Msg::Failed(draft.id, reason),
+                }
+            }),
+            Msg::Request(request) => send.emit(UserAction::Request(*request)),
+            Msg::Failed(id, reason) => self.failure = Some((id, reason)),
             Msg::AskToDelete(id) => self.deleting = Some(id),
             Msg::Keep => {}
-            Msg::Delete(id) => {
-                story_drafts::delete(&id);
-                // The editor may be showing it.
-                send.emit(UserAction::OpenTab(None));
-            }
-            Msg::SaveText(id) => {
-                let text = story_drafts::stored_text(&id).unwrap_or_default();
-                if local_files::save("faultline-draft.txt", &text).is_none() {
+            Msg::Delete(draft) => draft.delete(),
+            Msg::SaveText(draft) => {
+                if local_files::save("faultline-draft.txt", &draft.stored_text()).is_none() {
                     send.emit(UserAction::Banner(Some(words::plain("page-cannot-save"))));
                 }
             }
         }
-        self.rows = story_drafts::rows();
+        self.rows = drafts::all();
         true
     }
 
@@ -97,14 +106,17 @@ impl Component for DraftList {
                 <h2 id="drafts-title" tabindex="-1">{ words::plain("page-drafts") }</h2>
                 <p class="secondary-text">{ words::plain(about) }</p>
                 <ul>{ for self.rows.iter().map(|row| self.view_row(ctx, row)) }</ul>
+                <UnlessPersistent>
+                    <p class="warning">{ words::plain("page-drafts-at-risk") }</p>
+                </UnlessPersistent>
             </section>
         }
     }
 }
 
 impl DraftList {
-    fn view_row(&self, ctx: &Context<Self>, row: &DraftRow) -> Html {
-        let title = row.draft.as_ref().map_or_else(|| words::plain("page-drafts-damaged"), title);
+    fn view_row(&self, ctx: &Context<Self>, row: &Draft) -> Html {
+        let title = row.title();
         let onclick = |msg: Msg| ctx.link().callback(move |_: MouseEvent| msg.clone());
         let button = |word: &str, class: &'static str, msg: Msg| {
             let text = words::plain(word);
@@ -115,51 +127,47 @@ impl DraftList {
                 </button>
             }
         };
-        let id = || row.id.clone();
-        let name = match &row.draft {
-            Some(draft) => html! {
-                <button type="button" class="draft" onclick={onclick(Msg::Open(id()))}>
-                    <b>{ &title }</b>
-                    <small>{ details(draft, row.changed_ms) }</small>
-                    <small class="warning" hidden={row.is_saved}>
-                        { words::plain("page-drafts-unsaved") }
-                    </small>
-                </button>
-            },
-            None => html! {
-                <p class="draft">
-                    <b>{ &title }</b><small>{ words::plain("page-drafts-damaged-about") }</small>
-                </p>
-            },
-        };
-        let buttons = match self.deleting.as_ref() == Some(&row.id) {
-            true => vec![
-                button("page-drafts-delete-now", "delete", Msg::Delete(id())),
-                button("page-drafts-keep", "keep", Msg::Keep),
-            ],
-            false => vec![
-                button("page-drafts-save", "", Msg::SaveText(id())),
-                button("page-drafts-delete", "", Msg::AskToDelete(id())),
-            ],
-        };
-        // A draft that can be opened is saved with Share.
-        let skipped = usize::from(row.draft.is_some() && self.deleting.as_ref() != Some(&row.id));
-        html! { <li>{ name }<>{ for buttons.into_iter().skip(skipped) }</></li> }
+        let failure = self.failure.clone().filter(|(id, _)| *id == row.id).map(|(_, why)| why);
+        let is_unreadable = matches!(row.content, Content::Unreadable(_));
+        html! {
+            <li>
+                if is_unreadable {
+                    <p class="draft">
+                        <b>{ &title }</b>
+                        <small>{ words::plain("page-drafts-damaged-about") }</small>
+                    </p>
+                } else {
+                    <button type="button" class="draft" onclick={onclick(Msg::Open(row.clone()))}>
+                        <b>{ &title }</b>
+                        <small>{ date(row.changed_at_ms) }</small>
+                        if row.id.is_empty() {
+                            <small class="warning">{ words::plain("page-drafts-unsaved") }</small>
+                        }
+                    </button>
+                }
+                if let Some(reason) = &failure {
+                    <small class="warning" role="alert">{ reason }</small>
+                }
+                if self.deleting.as_ref() == Some(&row.id) {
+                    { button("page-drafts-delete-now", "delete", Msg::Delete(row.clone())) }
+                    { button("page-drafts-keep", "keep", Msg::Keep) }
+                } else {
+                    // A draft that can be opened is saved with Share.
+                    if is_unreadable || failure.is_some() {
+                        { button("page-drafts-save", "", Msg::SaveText(row.clone())) }
+                    }
+                    if let Some(request) = row.all_branches() {
+                        { button("page-drafts-branches", "", Msg::Request(Box::new(request))) }
+                    }
+                    { button("page-drafts-delete", "", Msg::AskToDelete(row.id.clone())) }
+                }
+            </li>
+        }
     }
 }
 
-fn title(draft: &StoryDraft) -> String {
-    match draft.title.trim() {
-        "" => words::plain("page-drafts-untitled"),
-        title => title.chars().take(TITLE_MAX).collect(),
-    }
-}
-
-/// Its protocol, its length, and when it was changed, as the user's system writes dates.
-fn details(draft: &StoryDraft, changed_ms: u64) -> String {
-    let date = js_sys::Date::new(&JsValue::from_f64(changed_ms as f64));
-    let date = String::from(date.to_locale_string("default", &JsValue::UNDEFINED));
-    let protocol: String = protocol_title(&draft.protocol).chars().take(TITLE_MAX).collect();
-    let steps = words::say("page-drafts-steps", &[("count", draft.steps.len().into())]);
-    [protocol, steps, date].join(" · ")
+/// A time as the user's system writes it.
+fn date(ms: u64) -> String {
+    let date = js_sys::Date::new(&JsValue::from_f64(ms as f64));
+    date.to_locale_string("default", &JsValue::UNDEFINED).into()
 }

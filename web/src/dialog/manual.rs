@@ -12,6 +12,8 @@ use yew::prelude::*;
 
 /// The page about swarms.
 pub(crate) const SWARMS: &str = "manual/page.html#swarms";
+/// The page about figures in Markdown.
+pub(super) const MARKDOWN: &str = "manual/embedding.html#markdown-sites";
 /// The page about scripts.
 pub(crate) const SCRIPTS: &str = "manual/scripts.html";
 
@@ -23,8 +25,6 @@ pub(super) fn page_about(lab: &LabHandle, shows_run: bool) -> &'static str {
         "manual/ask.html"
     } else if shows(".script") {
         SCRIPTS
-    } else if shows(".story-editor") {
-        "manual/stories.html#the-editor"
     } else if shows_run && lab.read(Session::has_program) {
         "manual/own-code.html"
     } else if course.as_deref().is_some_and(|it| it.starts_with(course_place::PRACTICE_LINK)) {

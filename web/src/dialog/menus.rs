@@ -4,19 +4,17 @@ use super::draft_list::DraftList;
 use super::header_menu::HeaderMenu;
 use super::scenario_library::ScenarioLibrary;
 use super::{language_choice, manual, share};
-use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver, offers_writing};
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
-use crate::base::lab::library;
 use crate::base::words;
 use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url;
 use crate::browser::theme::Theme;
 use crate::code;
+use crate::stage::handling::is_in_editor;
 use crate::widgets::playback_controls::selected_index;
-use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::diagram;
-use faultline_lab::link::NO_SCENE;
 use yew::prelude::*;
 
 /// The page below the header.
@@ -72,14 +70,14 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
             // What a wide window has in its header and above its column.
             <div class="menu-group narrow-only">
                 if is_of_library && options.has_playground() {
-                    { item("page-playground", open_playground(page.open_scenario.0)) }
+                    { item("page-playground", UserAction::OpenPlayground) }
                 }
                 if is_of_library && page.editable && offers_solver() {
                     { item("page-ask", UserAction::Ask(Some(String::new()))) }
                 }
                 <div class="of-library">
                     if is_of_library {
-                        { show("page-library", Dialog::Library) }
+                        { item("page-library", UserAction::OpenStories) }
                     }
                     { show("page-all-systems", Dialog::Systems) }
                     { item("page-practise", open_link(PRACTICE_LINK)) }
@@ -99,7 +97,12 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
                         }
                     }
                     if page.subject != Subject::FirstScreen {
-                        { share::file_buttons(page.send) }
+                        <p class="file-row">
+                            <button type="button" onclick={page.send.reform(|_| UserAction::Save)}>
+                                { words::plain("page-share-save") }
+                            </button>
+                            { share::open_button(page.send) }
+                        </p>
                     }
                 </div>
             }
@@ -141,9 +144,13 @@ fn view_create(page: &MenuPage<'_>) -> Html {
     let may_write = page_url::view_options().has_tools();
     html! {
         <>
+            if matches!(page.subject, Subject::Run | Subject::Swarm | Subject::OwnWork)
+                && offers_write_down()
+            {
+                { item("page-script-write-down", "page-find-write", UserAction::WriteDown) }
+            }
             if may_write {
                 { item("page-new-script", "page-new-script-about", open_link(WRITE_LINK)) }
-                { item("page-new-story", "page-new-story-about", new_story(page.open_scenario.0)) }
             }
             { item("page-own-code", "page-own-code-about", open_link(code::LINK)) }
             { item("page-own-diagram", "page-own-diagram-about", open_link(diagram::LINK)) }
@@ -155,12 +162,9 @@ fn view_create(page: &MenuPage<'_>) -> Html {
     }
 }
 
-/// Opens the editor on a new run of this protocol, or of the first one if the library lacks it.
-fn new_story(protocol: &str) -> UserAction {
-    let rows = library();
-    let row = rows.iter().find(|row| row.protocol == protocol).or(rows.first());
-    let request = ScenarioRequest::library(row.map_or(protocol, |row| row.protocol), NO_SCENE);
-    UserAction::Request(ScenarioRequest { opens_editor: true, ..request })
+/// Whether the menus offer *Write this down*. The run in the editor is written down already.
+pub(super) fn offers_write_down() -> bool {
+    offers_writing(&page_url::view_options()) && !is_in_editor()
 }
 
 fn open_link(link: &str) -> UserAction {

@@ -6,14 +6,13 @@ use super::help::Help;
 use super::legend::Legend;
 use super::menus::{self, MenuPage, Subject};
 use super::partition::Partition;
-use super::share::{Share, ShareRecording};
+use super::share::{self, Share, TourTargets};
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use crate::state::story_drafts::scenario_to_save;
 use yew::prelude::*;
 
 /// The page under it.
@@ -25,6 +24,8 @@ pub(crate) struct OverlayProps<'a> {
     /// The protocol whose tour is open. A tour takes none of the lab's commands, and may show a run
     /// of another protocol.
     pub(crate) tour: Option<&'static str>,
+    /// What *Share* offers of that tour.
+    pub(crate) tour_targets: &'a dyn Fn() -> Option<TourTargets>,
     /// Whether the run is the whole page, and not a part of a text.
     pub(crate) is_lab: bool,
     /// Whether it is the first screen.
@@ -48,18 +49,12 @@ pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save };
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
     let (lab, send) = (page.lab.clone(), page.send.clone());
-    if matches!(dialog, Dialog::Share | Dialog::ShareAs(_))
-        && let Some(link) = super::script_link::dialog(&send)
-    {
-        return link;
-    }
     match dialog {
-        Dialog::Share | Dialog::ShareAs(_) if lab.read(Session::is_recording) => {
-            html! { <ShareRecording {lab} {send} /> }
-        }
-        Dialog::Share => html! { <Share key={page.view_version.epoch} {lab} {send} /> },
-        Dialog::ShareAs(form) => {
-            html! { <Share key={page.view_version.epoch} {lab} {send} form={Some(form)} /> }
+        Dialog::Share | Dialog::ShareAs(_) => {
+            let form = if let Dialog::ShareAs(form) = dialog { Some(form) } else { None };
+            let tour = (page.tour_targets)();
+            let subject = Callback::from(move |()| share::Subject::of_session(&lab, tour.clone()));
+            html! { <Share key={page.view_version.epoch} {subject} {form} {send} /> }
         }
         Dialog::Help => html! {
             <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}
@@ -71,9 +66,16 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         },
         Dialog::CommandPalette => {
             let (shows_run, editable) = (page.shows_run && page.tour.is_none(), page.editable);
-            let entries = Callback::from(move |()| match shows_run {
-                true => command_palette::palette_entries(&lab, editable),
-                false => command_palette::other_pages().collect(),
+            let has_run = page.shows_run;
+            let entries = Callback::from(move |()| {
+                let mut entries: Vec<_> = match shows_run {
+                    true => command_palette::palette_entries(&lab, editable),
+                    false => command_palette::other_pages().collect(),
+                };
+                if has_run {
+                    entries.extend(command_palette::write_down_entry());
+                }
+                entries
             });
             html! { <CommandPalette {entries} {send} /> }
         }
@@ -106,16 +108,7 @@ fn save(lab: &LabHandle) -> Result<(), String> {
         let name = lab.read(|session| local_files::file_name(session.title(), ".recording.json"));
         return local_files::save(&name, &json).ok_or_else(|| words::plain("page-cannot-save"));
     }
-    let scenario = scenario_to_save(lab)?;
-    // A story is about one branch: the others get a file of their own.
-    let whole = lab.read(Session::scenario);
-    let rest = (whole.branches.len() > scenario.branches.len()).then_some(whole);
-    let files = [(Some(scenario), ".faultline.json"), (rest, ".branches.faultline.json")];
-    for (scenario, ending) in files {
-        let Some(scenario) = scenario else { continue };
-        let name = local_files::file_name(&scenario.title, ending);
-        local_files::save(&name, &scenario.to_json())
-            .ok_or_else(|| words::plain("page-cannot-save"))?;
-    }
-    Ok(())
+    let scenario = lab.read(Session::scenario);
+    let name = local_files::file_name(&scenario.title, ".faultline.json");
+    local_files::save(&name, &scenario.to_json()).ok_or_else(|| words::plain("page-cannot-save"))
 }

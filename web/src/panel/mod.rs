@@ -15,7 +15,6 @@ pub(crate) mod setting_field;
 pub(crate) mod settings;
 mod settings_navigation;
 pub(crate) mod side_effects;
-mod story_editor;
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::EventRow;

@@ -8,14 +8,12 @@ use super::rule_search::RuleSearch;
 use super::setting_field::SettingField;
 use super::settings_navigation::{back_button, other_tabs, view_group_links};
 use super::side_effects;
-use super::story_editor::StoryEditor;
 use crate::actions::user_actions::{Selection, Tab, UserAction};
-use crate::base::lab::{NodeId, Scenario, Session, link};
+use crate::base::lab::{NodeId, Scenario, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
-use crate::state::lab_handle::{LabHandle, ViewVersion};
-use crate::state::story_drafts;
+use crate::state::lab_handle::LabHandle;
 use faultline_lab::Error;
 use faultline_lab::settings::{Setting, SettingRow, SettingScope};
 use std::sync::Once;
@@ -30,8 +28,6 @@ pub(crate) struct SettingsProps {
     pub(crate) epoch: u32,
     /// How many interventions the run has.
     pub(crate) interventions: usize,
-    /// For the story editor: what the run shows while it is paused.
-    pub(crate) paused_at: Option<ViewVersion>,
     pub(crate) selection: Option<Selection>,
     /// Which of the panels of this chunk is shown.
     pub(crate) tab: Tab,
@@ -41,8 +37,6 @@ pub(crate) struct SettingsProps {
 /// The function that draws the panel.
 pub(crate) struct SettingsChunk {
     pub(crate) view: fn(SettingsProps) -> Html,
-    /// The link to the run with the story that is being written about it, if there is one.
-    pub(crate) link_with_draft: fn(&LabHandle) -> Option<String>,
 }
 
 static SETTINGS: SettingsChunk = SettingsChunk {
@@ -50,11 +44,9 @@ static SETTINGS: SettingsChunk = SettingsChunk {
         add_styles_and_texts();
         match props.tab {
             Tab::ManyRuns => html! { <ManyRunsPanel ..props /> },
-            Tab::Story => html! { <StoryEditor ..props /> },
             _ => html! { <Settings ..props /> },
         }
     },
-    link_with_draft: |lab| Some(link::encode(&story_drafts::shared(lab)?.scenario.ok()?)),
 };
 
 /// Adds what forms for settings need. Whatever shows one calls this before.
@@ -63,7 +55,6 @@ pub(crate) fn add_styles_and_texts() {
     STYLES_AND_TEXTS.call_once(|| {
         // Without them the forms are ugly, and still work.
         let _ = mount_page::add_styles(include_str!("settings.css"));
-        let _ = mount_page::add_styles(include_str!("story-editor.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/settings.txt")));
     });
 }
@@ -144,7 +135,6 @@ impl Component for Settings {
         let group = |id, rows| self.view_group(ctx, &words::plain(id), rows);
         html! {
             <section class="panel settings" aria-label={words::plain("page-settings")}>
-                <div role="status">{ story_drafts::doubt(&props.lab).map(warning) }</div>
                 { other_tabs(props) }
                 { view_group_links() }
                 <>

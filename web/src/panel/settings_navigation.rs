@@ -43,7 +43,6 @@ pub(super) fn other_tabs(props: &SettingsProps) -> Html {
     html! {
         <div class="other-tabs">
             { button(Tab::ManyRuns, "page-many-runs") }
-            <>{ for (!props.lab.has_program()).then(|| button(Tab::Story, "page-write")) }</>
         </div>
     }
 }

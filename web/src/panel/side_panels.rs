@@ -65,8 +65,7 @@ fn SidePanels(props: &Props) -> Html {
         let (lab, send) = (lab.clone(), send.clone());
         let epoch = view_version.epoch;
         let interventions = lab.read(Session::intervention_count);
-        let paused_at = (tab == Tab::Story && !lab.read(Session::playing)).then_some(view_version);
-        (part.view)(SettingsProps { lab, epoch, interventions, paused_at, selection, tab, send })
+        (part.view)(SettingsProps { lab, epoch, interventions, selection, tab, send })
     });
     let settings_shown = settings.is_some().then_some("shown");
     // What waits for each node needs the space.
@@ -147,7 +146,6 @@ fn run_or_settings(props: &Props) -> Html {
             { button(None, "page-run") }
             { button(Some(Tab::Settings), "page-settings") }
             { button(Some(Tab::ManyRuns), "page-many-runs") }
-            <>{ for (!props.lab.has_program()).then(|| button(Some(Tab::Story), "page-write")) }</>
         </div>
     }
 }

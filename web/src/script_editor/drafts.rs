@@ -4,6 +4,8 @@
 use super::examples;
 use crate::actions::scenario_request::WRITE_LINK;
 use crate::browser::browser_storage::{StoredDrafts, tab_storage};
+pub(super) use crate::state::script_drafts::all;
+use crate::state::script_drafts::read;
 use faultline_lab::{DraftStorage, script};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,14 +19,6 @@ thread_local! {
     static OPEN: RefCell<Option<(Rc<str>, bool)>> = const { RefCell::new(None) };
 }
 
-/// A script in the browser's storage. Its entry is the time of its last change, a space and its
-/// text.
-pub(super) struct Draft {
-    id: String,
-    changed_at_ms: u64,
-    pub(super) text: String,
-}
-
 /// The text in the editor, and the draft that it belongs to.
 pub(super) struct OpenDraft {
     /// The text that the editor was opened with. It becomes a draft only when it is changed.
@@ -33,21 +27,6 @@ pub(super) struct OpenDraft {
     id: Option<String>,
     /// Whether the last change could not be stored.
     pub(super) is_unsaved: bool,
-}
-
-/// All drafts, the latest first.
-pub(super) fn all() -> Vec<Draft> {
-    let mut drafts: Vec<Draft> = Vec::new();
-    for draft in StoredDrafts::SCRIPTS.ids().into_iter().filter_map(read) {
-        drafts.insert(drafts.partition_point(|it| it.changed_at_ms > draft.changed_at_ms), draft);
-    }
-    drafts
-}
-
-fn read(id: String) -> Option<Draft> {
-    let entry = StoredDrafts::SCRIPTS.read(&id)?;
-    let (time, text) = entry.split_once(' ')?;
-    Some(Draft { id, changed_at_ms: time.parse().ok()?, text: text.to_owned() })
 }
 
 /// The text with which *Write a script* opens. For a user who comes from a protocol, that is their
@@ -85,6 +64,11 @@ fn keep_in_tab(text: &str, is_unsaved: bool) -> Option<()> {
     storage.set_item(TAB_KEY, text).ok()?;
     if is_unsaved { storage.set_item(UNSAVED_KEY, "") } else { storage.remove_item(UNSAVED_KEY) }
         .ok()
+}
+
+/// The text that the editor has, or had last.
+pub(super) fn open_text() -> Option<Rc<str>> {
+    OPEN.with_borrow(|open| Some(open.as_ref()?.0.clone()))
 }
 
 /// The fragment that leads back to the text. Without storage it has to carry that.

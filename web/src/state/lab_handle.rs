@@ -3,12 +3,10 @@
 mod restarts;
 mod story;
 
-use crate::base::lab::{Command, NodeId, Scenario, Session, StoryDraft};
+use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::node_names::NodeNames;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
-use faultline_lab::Error;
-use faultline_lab::authoring::{self, Presentation};
 use faultline_lab::playground::{Follower, Narration};
 use faultline_wasm::view_options::ViewOptions;
 use std::cell::{Cell, RefCell};
@@ -197,38 +195,31 @@ impl LabHandle {
         self.place_node(node, self.read(|session| session.home_place(node)));
     }
 
-    /// Sets the names, the view and the premise of the run.
-    pub(crate) fn present(&self, presentation: Presentation) -> Result<(), Error> {
-        self.0.has_change.set(true);
-        presentation.apply_to(&mut self.0.session.borrow_mut())
+    /// Replaces the session by that of another scenario, and returns the run that was open.
+    pub(crate) fn replace(&self, session: Session) -> Self {
+        let other = Self::new(session);
+        self.swap(&other);
+        other
     }
 
-    /// Makes the picture follow a draft, or the run's own story again. Returns whether that is new.
-    pub(crate) fn preview(&self, draft: Option<&StoryDraft>) -> bool {
-        if let Some(earlier) = self.0.earlier.borrow_mut().as_mut() {
-            authoring::preview(earlier, None);
-        }
-        authoring::preview(&mut self.0.session.borrow_mut(), draft)
-    }
-
-    /// Makes a step of a draft point at the first of these targets that the picture finds.
-    pub(crate) fn point_at(&self, draft: &mut StoryDraft, step: usize, targets: &[String]) {
-        if let Some(size) = self.with_painter(|painter| painter.viewport.picture_size()) {
-            authoring::point_at(&mut self.0.session.borrow_mut(), draft, step, targets, size);
-        }
-    }
-
-    /// Replaces the session by that of another scenario.
-    pub(crate) fn replace(&self, session: Session) {
+    /// Exchanges the run, with all that can be undone in it, for one that is not shown.
+    pub(crate) fn swap(&self, other: &Self) {
         OPENED.set(OPENED.get().wrapping_add(1));
-        self.0.session.replace(session);
-        self.0.earlier.take();
-        self.0.restarts.take();
-        self.0.is_readers_work.set(false);
-        self.0.keeps_story.set(false);
-        self.0.has_change.set(false);
-        self.0.shows_changed.set(false);
+        let (own, other) = (&self.0, &other.0);
+        own.session.swap(&other.session);
+        own.earlier.swap(&other.earlier);
+        own.planned.swap(&other.planned);
+        own.restarts.swap(&other.restarts);
+        own.is_readers_work.swap(&other.is_readers_work);
+        own.keeps_story.swap(&other.keeps_story);
+        own.shows_changed.swap(&other.shows_changed);
+        own.has_change.set(false);
         self.clear_picture();
+    }
+
+    /// See `Session::inherit_undo`.
+    pub(crate) fn inherit_undo(&self, origin: &Self) {
+        origin.read(|origin| self.0.session.borrow_mut().inherit_undo(origin));
     }
 
     /// Whether there is a run as it was before its settings were changed.
@@ -260,15 +251,7 @@ impl LabHandle {
         true
     }
 
-    /// The story to be written on: that of the run, or of the run as it was.
-    pub(crate) fn written_story(&self) -> StoryDraft {
-        let own = self.read(Session::written_story);
-        let earlier = self.0.earlier.borrow();
-        let earlier = earlier.as_ref().filter(|_| own.steps.is_empty());
-        earlier.map_or(own, Session::written_story)
-    }
-
-    /// Whether there is such a story.
+    /// Whether the run has a story, or had one before its settings were changed.
     pub(crate) fn has_story(&self) -> bool {
         let earlier = self.0.earlier.borrow();
         self.read(Session::has_story) || earlier.as_ref().is_some_and(Session::has_story)

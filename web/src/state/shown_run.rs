@@ -3,7 +3,6 @@
 use crate::actions::course_place;
 use crate::base::lab::{Scenario, Session};
 use crate::state::lab_handle::LabHandle;
-use crate::state::story_drafts::scenario_to_save;
 use faultline_lab::course::{Item, StoryResult};
 use faultline_lab::swarm::SwarmSession;
 use std::cell::RefCell;
@@ -45,10 +44,10 @@ pub(crate) fn result() -> Option<StoryResult> {
     })
 }
 
-/// Its scenario, with the story that is being written about it.
+/// Its scenario, unless it is a recording.
 pub(crate) fn scenario() -> Option<Scenario> {
     match lab() {
-        Some(lab) => scenario_to_save(&lab).ok().filter(|_| !lab.read(Session::is_recording)),
+        Some(lab) => lab.read(|session| (!session.is_recording()).then(|| session.scenario())),
         None => SWARM.with_borrow(|swarm| Some(swarm.as_ref()?.0.clone())),
     }
 }

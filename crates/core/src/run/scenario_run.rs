@@ -87,11 +87,6 @@ impl ScenarioRun {
         names.get_or_init(|| NodeNames::new(self.protocol.about.id, self.run.head(), staging))
     }
 
-    /// Calls the nodes by the names in this staging from now on.
-    pub(crate) fn rename_nodes(&mut self, staging: &Staging) {
-        self.names = Rc::new((staging.without_steps(), OnceCell::new()));
-    }
-
     /// The short name of a node: its id, unless the run has no use for those of the lab.
     pub(crate) fn short_name(&self, node: NodeId) -> String {
         if self.protocol.guest.is_some() { self.names().of(node) } else { node.to_string() }

@@ -83,8 +83,6 @@ pub struct Session {
     selected: Option<NodeId>,
     /// What the playground points at, with the branch and the number of events at which it does.
     remark: Option<(usize, u32, Remark)>,
-    /// The steps that an author is writing. They direct the picture in place of the story.
-    preview: Option<Box<Scenario>>,
     /// What its script asks of the reader, once that was needed.
     plan: OnceCell<faultline_script::Plan>,
     checked: RefCell<story::open_task::CheckedRun>,
@@ -127,7 +125,6 @@ impl Session {
             story,
             selected: None,
             remark: None,
-            preview: None,
             plan: OnceCell::new(),
             checked: RefCell::default(),
             before_slider: None,

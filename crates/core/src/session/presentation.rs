@@ -1,9 +1,8 @@
-//! Which view is shown, and what the author of a story can change without changing the run.
+//! Which view is shown, and what directs the picture.
 
 use super::Session;
 use crate::picture::Direction;
 use crate::scenario::former_focuses;
-use crate::{Error, OpenView, Scenario, Staging};
 use faultline_picture::sequence;
 
 impl Session {
@@ -22,10 +21,7 @@ impl Session {
             return;
         }
         match self.view_of_step() {
-            Some((step, _)) => {
-                let story = self.preview.as_deref_mut().unwrap_or(&mut self.scenario);
-                story.replace_view_of_step(step, former.unwrap_or(id));
-            }
+            Some((step, _)) => self.scenario.replace_view_of_step(step, former.unwrap_or(id)),
             None => self.scenario.staging.focus = self.scenario.focus_for(id),
         }
         self.revision += 1;
@@ -38,62 +34,24 @@ impl Session {
 
     /// The index of the current step and its view, if it has one of its own.
     pub(crate) fn view_of_step(&self) -> Option<(usize, &str)> {
-        let (story, step) = match self.preview.as_deref() {
-            Some(draft) => {
-                let begun = draft.steps.partition_point(|step| step.at_us <= self.cursor.time);
-                (draft, begun.saturating_sub(1))
-            }
-            None if self.has_story() => (&self.scenario, self.current_step()),
-            None => return None,
-        };
-        let focus = story.staging_of(step)?.focus.as_deref()?;
+        let step = self.has_story().then(|| self.current_step())?;
+        let focus = self.scenario.staging_of(step)?.focus.as_deref()?;
         Some((step, former_focuses::read_in_story(self.protocol(), focus)))
     }
 
     pub(super) fn direction(&self) -> Direction<'_> {
         let now = self.cursor.time;
-        let direction = match self.preview.as_deref() {
-            // An author sees each step as a reader will, who has selected nothing.
-            Some(draft) if draft.steps.iter().any(|step| step.at_us == now) => {
-                Direction::of_story(draft, Some(now))
-            }
-            Some(draft) => Direction::of_story(draft, None).with_reader(self.selected, None),
-            None if self.has_story() => {
-                let time =
-                    if self.follows_story() { Some(now) } else { self.time_of_resting_task() };
-                Direction::of_story(&self.scenario, time)
-                    .in_task(self.step_of_task())
-                    .with_reader(self.selected, self.remark())
-            }
-            None => Direction::new(&self.scenario).with_reader(self.selected, self.remark()),
+        let direction = if self.has_story() {
+            let time = if self.follows_story() { Some(now) } else { self.time_of_resting_task() };
+            let is_past_task = self.moves_of_solved_task().is_some();
+            let (time, task) =
+                if is_past_task { (None, None) } else { (time, self.step_of_task()) };
+            Direction::of_story(&self.scenario, time)
+                .in_task(task)
+                .with_reader(self.selected, self.remark())
+        } else {
+            Direction::new(&self.scenario).with_reader(self.selected, self.remark())
         };
         direction.staged_by(&self.scenario, self.focus())
-    }
-
-    /// Lets the steps of this scenario direct the picture. Returns whether that is a change.
-    pub(crate) fn set_preview(&mut self, story: Option<Scenario>) -> bool {
-        let is_new = self.preview.as_deref() != story.as_ref();
-        self.preview = story.map(Box::new);
-        self.revision += u64::from(is_new);
-        is_new
-    }
-
-    /// Presents the run in another way. After an error nothing has changed.
-    pub(crate) fn restage(
-        &mut self,
-        staging: Staging,
-        view: Option<OpenView>,
-    ) -> Result<(), Error> {
-        staging.check(self.nodes())?;
-        staging.check_premise(self.protocol)?;
-        for branch_run in &mut self.branch_runs {
-            branch_run.play.rename_nodes(&staging);
-        }
-        if view != self.scenario.view {
-            self.scenario.library_id.clear();
-        }
-        (self.scenario.staging, self.scenario.view) = (staging, view);
-        self.revision += 1;
-        Ok(())
     }
 }

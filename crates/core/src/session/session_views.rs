@@ -60,7 +60,7 @@ impl Session {
     pub fn picture(&self, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        let remark = self.commentary_remark().filter(|_| self.preview.is_none());
+        let remark = self.commentary_remark();
         let direction = self.direction().with_commentary(remark.as_ref());
         picture::lay_out(play, &self.scene(), &violations, size, direction)
     }

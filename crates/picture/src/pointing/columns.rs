@@ -1,12 +1,10 @@
 //! The target `figure.n1#column(3)`: one cell of a grid, whatever other cells read the same.
 
 use super::extents::{Boxed, as_box};
-use crate::base::geometry::Rect;
 use crate::base::shapes::{Picture, Shape, Subject};
 
 /// The label of the heading within the label of a cell.
-#[must_use]
-pub fn heading_label(label: &str) -> Option<&str> {
+pub(crate) fn heading_label(label: &str) -> Option<&str> {
     label.strip_prefix("column(")?.strip_suffix(')')
 }
 
@@ -18,12 +16,4 @@ pub(super) fn cell_with_heading(picture: &Picture, mark: usize) -> Option<(Boxed
     let Shape::Text(rect, heading, ..) = column.shapes.first()? else { return None };
     let is_above = (cell.rect.left..cell.rect.right).contains(&rect.centre().x);
     is_above.then_some((cell, heading))
-}
-
-/// The heading above the cell of a grid that has a text in this area.
-#[must_use]
-pub fn heading_above(picture: &Picture, subject: Subject, text: Rect) -> Option<&str> {
-    let marks = (0..picture.marks.len()).filter(|mark| picture.marks[*mark].subject == subject);
-    let mut cells = marks.filter_map(|mark| cell_with_heading(picture, mark));
-    cells.find(|(cell, _)| cell.rect.encloses(Rect::of(text.centre()))).map(|(_, heading)| heading)
 }

@@ -4,14 +4,13 @@
 use super::OPEN_RUN;
 use super::adding::view_choice;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::base::lab::{Scenario, Session, protocol_title};
+use crate::base::lab::{Scenario, protocol_title};
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button, typed};
 use crate::glossary;
+use crate::opening::drafts::{self, Content, Draft};
 use crate::opening::scenario_loading::LoadOutcome;
-use crate::state::story_drafts;
-use faultline_lab::DraftRow;
 use faultline_lab::course::Item;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -24,7 +23,7 @@ pub(super) struct Props {
 /// Where a story comes from.
 #[derive(Clone)]
 enum Origin {
-    Draft(Box<DraftRow>),
+    Draft(Draft),
     Run(Box<Scenario>),
     File(NamedFile),
     Link(String),
@@ -89,25 +88,17 @@ pub(super) fn OwnStories(Props { add }: &Props) -> Html {
 
 /// The drafts, and the run that was open, each with a title and details.
 fn choices() -> Vec<(String, String, Origin)> {
-    let choice = |title: &str, word: &str, protocol: &str, origin| {
-        let title = if title.trim().is_empty() {
-            words::plain("page-drafts-untitled")
-        } else {
-            title.to_owned()
-        };
-        (title, [words::plain(word), protocol_title(protocol)].join(" · "), origin)
-    };
-    let drafts = story_drafts::rows().into_iter().filter_map(|row| {
-        let (draft, origin) = (row.draft.clone()?, Origin::Draft(Box::new(row)));
-        Some(choice(&draft.title, "page-course-draft", &draft.protocol, origin))
-    });
+    let drafts =
+        drafts::all().into_iter().filter(|it| !matches!(it.content, Content::Unreadable(_)));
+    let drafts =
+        drafts.map(|it| (it.title(), words::plain("page-course-draft"), Origin::Draft(it)));
     let run = OPEN_RUN.with_borrow(Clone::clone).map(|run| {
-        choice(
-            &run.title,
-            "page-course-open-run",
-            &run.protocol,
-            Origin::Run(Box::new(run.clone())),
-        )
+        let title = match run.title.trim() {
+            "" => words::plain("page-drafts-untitled"),
+            title => title.to_owned(),
+        };
+        let details = [words::plain("page-course-open-run"), protocol_title(&run.protocol)];
+        (title, details.join(" · "), Origin::Run(Box::new(run)))
     });
     drafts.chain(run).collect()
 }
@@ -125,17 +116,15 @@ impl Origin {
                 }
                 read(&request).await?
             }
-            Self::Draft(row) => {
-                let gone = || words::plain("page-drafts-damaged-about");
-                let (draft, run) =
-                    row.draft.as_ref().zip(story_drafts::run_of(row)).ok_or_else(gone)?;
-                let mut session = Session::open(read(&run).await?).map_err(text)?;
-                // Until a long run is open, it shows its trunk and not the branch of the story.
-                while session.work(u32::MAX) {}
-                if let Some(reason) = story_drafts::missing_inputs(&session, draft) {
-                    return Err(reason);
+            Self::Draft(draft) => {
+                let request = draft.as_story().await?;
+                if let Some(reason) = request.warning {
+                    return Err(words::say(
+                        "page-course-check-draft",
+                        &[("reason", reason.into())],
+                    ));
                 }
-                session.with_story(draft).map_err(text)?
+                read(&request).await?
             }
         };
         // An item is stored and opened by its link, so what does not fit into one is refused now.

@@ -14,7 +14,10 @@ use crate::opening::host_page::requested_scenario;
 use crate::opening::warnings::{cannot_open, failed_check_text};
 use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
-use crate::panel::settings::settings;
+use crate::opening::link_writing::fragment_of;
+use crate::pages::left_runs;
+use crate::script_editor::script_editor;
+use crate::tour::tour;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for RunPage {
@@ -29,16 +32,7 @@ impl Page for RunPage {
     }
 
     fn fragment(&self) -> Option<String> {
-        if let Some(editor) = self.script_editor() {
-            return (editor.fragment)();
-        }
-        match &self.screen {
-            // The address stays empty.
-            Screen::First => None,
-            Screen::Place(place) => Some(place.fragment()),
-            Screen::Tour(_) => self.tour().map(|(tour, place)| (tour.fragment)(place)),
-            _ => self.fragment_of_lab(),
-        }
+        self.fragment_of_screen(&self.screen)
     }
 
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
@@ -101,11 +95,6 @@ impl Page for RunPage {
         {
             return MessageToHost::Link { link };
         }
-        // The host is told of a draft only if it was written in its frame, with the settings.
-        let editor = settings::loaded().filter(|_| matches!(request, HostRequest::GetLink));
-        if let Some(link) = editor.and_then(|editor| (editor.link_with_draft)(&self.lab)) {
-            return MessageToHost::Link { link };
-        }
         // The request was read with them.
         let Some(messages) = host_messages::loaded() else { return MessageToHost::Reply };
         self.lab.serve_host(messages.control, request)
@@ -113,15 +102,33 @@ impl Page for RunPage {
 }
 
 impl RunPage {
+    pub(super) fn fragment_of_screen(&self, screen: &Screen) -> Option<String> {
+        match screen {
+            // The address stays empty.
+            Screen::First => None,
+            Screen::Place(place) => Some(place.fragment()),
+            Screen::Tour(place) => Some((tour::loaded()?.fragment)(*place)),
+            Screen::Script(_) => (script_editor::loaded()?.fragment)(),
+            Screen::Ask { question, .. } => self.fragment_of_question(question),
+            Screen::Lab => self.lab.read(fragment_of),
+        }
+    }
+
     fn show_session(&mut self, session: Session) {
         let tempo = self.lab.read(Session::tempo);
-        self.lab.replace(session);
+        self.replaced = Some(self.lab.replace(session));
         // A tour is many runs, and its reader chooses the speed once.
         if self.tour().is_some() && matches!(tempo, Tempo::Scaled(_)) {
             self.command(Command::Tempo(tempo));
         }
+        self.reset_for_run();
+    }
+
+    /// Clears what belonged to the run before.
+    pub(super) fn reset_for_run(&mut self) {
         self.reset_for_scenario();
-        self.is_paused_by_reader = false;
+        (self.is_paused_by_reader, self.plays_after_action) = (false, false);
+        (self.is_resumed, self.carried_as) = (false, None);
         self.lower_view = None;
         self.why = None;
         self.tool = None;
@@ -207,6 +214,9 @@ impl RunPage {
             return Ok(());
         }
         self.show_session(open_session(scenario, view_options)?);
+        // The host decides what its frame shows.
+        self.replaced = None;
+        left_runs::change(Vec::clear);
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
         self.common.banner = request.unknown_part();

@@ -1,14 +1,11 @@
 //! How long a menu, a selection and an answer last, and what Escape closes.
 
 use super::RunPage;
-use crate::actions::user_actions::{Selection, Tab, UserAction};
+use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Command, NodeId};
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page_turn::pass_to_host;
-
-/// Up to this width, in pixels, the style sheets lay an open panel over the picture.
-const NARROW_WIDTH_MAX: i32 = 700;
 
 impl RunPage {
     /// The subject of the open menu, or else what a panel is showing.
@@ -25,10 +22,7 @@ impl RunPage {
         if matches!(selection, None | Some(Selection::Node(_))) {
             self.inspected = selection;
         }
-        // An author keeps clicking on the picture, so the editor closes only where it covers that.
-        let keeps_editor = self.common.open_tab == Some(Tab::Story)
-            && gloo::utils::body().client_width() > NARROW_WIDTH_MAX;
-        if selection.is_none() && !keeps_editor {
+        if selection.is_none() {
             self.common.open_tab = None;
         }
     }

@@ -156,19 +156,6 @@ impl StoryDraft {
         self.kept(place).map(|kept| kept.for_step(&self.steps[place])).unwrap_or_default()
     }
 
-    /// Changes a step together with its staging. Its time and its question must stay the same.
-    pub(super) fn edit_step(
-        &mut self,
-        place: usize,
-        edit: impl FnOnce(&mut Step, &mut StepStaging),
-    ) {
-        let mut steps = self.staged_steps();
-        if let Some((step, staging)) = steps.get_mut(place) {
-            edit(step, staging);
-        }
-        self.set_edited_steps(steps);
-    }
-
     fn kept(&self, place: usize) -> Option<&KeptStaging> {
         let key = key_of(&self.steps, place)?;
         self.staging.0.iter().find(|kept| kept.key == key)

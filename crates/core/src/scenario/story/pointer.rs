@@ -7,9 +7,9 @@ use faultline_picture::internal::{Place, Target};
 use serde::{Deserialize, Serialize};
 
 /// How many things a step may point at.
-pub const TARGETS_MAX: usize = 6;
+pub(crate) const TARGETS_MAX: usize = 6;
 /// How many characters its words have at most, and a text by which it finds a thing.
-pub const WORDS_CHARS_MAX: usize = 48;
+pub(crate) const WORDS_CHARS_MAX: usize = 48;
 const TEXT_CHARS_MAX: usize = 80;
 /// How many characters a label has at most, with its arguments.
 const LABEL_CHARS_MAX: usize = 160;

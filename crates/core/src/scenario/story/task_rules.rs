@@ -11,13 +11,13 @@ use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Input, Override};
 
 /// The kinds of input, as `do` names them.
-pub const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire request \
+pub(crate) const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire request \
 cut heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay hold";
 
 /// The keys that `docs/stories.md` describes under these names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub struct TaskRules {
+pub(crate) struct TaskRules {
     /// The kinds of input that the reader may use; all if it is empty.
     pub using: Vec<String>,
     /// An earlier time to which the reader may go back.
@@ -119,6 +119,7 @@ pub fn input_kind<R>(input: &Input<R>) -> Option<&'static str> {
         // A task that allows holding messages allows the page's tool for it.
         Intervention::Hold { .. } | Intervention::StepByStep => "hold",
         Intervention::Timers { .. } => "timers",
+        Intervention::Yield { .. } => "yield",
         Intervention::Choice { choice: Choice::Partner(_), .. } => "partner",
         Intervention::Choice { choice: Choice::Ballot(_), .. } => "ballot",
     })

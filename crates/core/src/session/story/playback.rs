@@ -21,8 +21,11 @@ impl Session {
     /// When the reader intervened for the first time.
     pub(in crate::session) fn left_story_at(&self) -> Option<Time> {
         let run = &self.branch_run().play.run;
-        let mut done = run.inputs().iter().take(run.view().inputs_done());
-        done.find(|input| input.after.is_some()).map(|input| input.at)
+        let (index, first) = run.inputs().iter().enumerate().find(|(_, it)| it.after.is_some())?;
+        // A tour shows no branches, so its what-if lasts even while *Why?* shows an earlier event.
+        let lasts = self.scenario.staging.is_in_tour
+            && self.story.exercise(self.story.step_at(first.at)).is_none();
+        (lasts || index < run.view().inputs_done()).then_some(first.at)
     }
 
     /// The step that belongs to this moment, or to the one at which the reader left the story. The
@@ -49,16 +52,6 @@ impl Session {
         if !self.pending() {
             self.mark_exercise();
         }
-    }
-
-    /// Stops telling the story if its author has changed the steps, and returns whether it did.
-    pub(crate) fn give_way_to_draft(&mut self, steps: &[Step]) -> bool {
-        let is_replaced = self.has_story() && self.story.steps != steps;
-        if is_replaced {
-            self.story.stop_telling();
-            self.revision += 1;
-        }
-        is_replaced
     }
 
     /// The command with which a run that is playing goes on after a pause.
@@ -195,8 +188,14 @@ impl Session {
         }
     }
 
-    /// Goes back from a branch of the reader to the story, at the moment at which he left it.
+    /// Goes back from a branch of the reader to the story, at the moment at which they left it.
     pub(in crate::session) fn return_to_story(&mut self) {
+        if self.left_story_at().is_some_and(|time| Some(time) <= self.story.last_stop()) {
+            self.story.follow_again();
+        }
+        if self.undo_what_if() {
+            return;
+        }
         if self.before_slider.is_some() || self.left_story_at().is_some() {
             self.discard_attempt();
         }

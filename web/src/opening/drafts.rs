@@ -1,0 +1,138 @@
+//! The user's drafts as one list: scripts, and the stories that releases up to 0.6 have stored.
+//! Such a story is opened or deleted, but never changed.
+
+use super::scenario_loading::LoadOutcome;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::base::lab::{library, link};
+use crate::base::words;
+use crate::browser::browser_storage::{StorageKey, StoredDrafts, load_setting, remove_setting};
+use crate::state::script_drafts;
+use faultline_lab::authoring::{OpenedDraft, open_draft};
+use faultline_lab::{DraftStorage, DraftStore, StoryDraft, script};
+use std::rc::Rc;
+
+/// How many characters of a title are shown.
+const TITLE_CHARS_MAX: usize = 80;
+
+/// An entry of the list.
+#[derive(Clone)]
+pub(crate) struct Draft {
+    /// Empty for a story that only this tab has, because the shared storage has refused it.
+    pub(crate) id: String,
+    /// When it was last changed, in milliseconds since 1970.
+    pub(crate) changed_at_ms: u64,
+    pub(crate) content: Content,
+}
+
+/// What a draft is.
+#[derive(Clone)]
+pub(crate) enum Content {
+    Script(Rc<str>),
+    /// A story, and the JSON of its run, which release 0.1 has not kept.
+    Story(Rc<StoryDraft>, Option<Rc<str>>),
+    /// The text of an entry that is damaged, or that of a later release.
+    Unreadable(Rc<str>),
+}
+
+/// The scripts and then the stories, each with the latest first.
+pub(crate) fn all() -> Vec<Draft> {
+    let mut store = DraftStore::new(StoredDrafts::STORIES);
+    let of_tab =
+        load_setting(StorageKey::StoryDraft).and_then(|it| StoryDraft::from_json(&it).ok());
+    if of_tab.is_some_and(|draft| store.adopt(draft)) {
+        remove_setting(StorageKey::StoryDraft);
+    }
+    let stories = store.rows().into_iter().map(|row| {
+        let content = match store.open(&row.id, None) {
+            Some((story, run)) => Content::Story(story.into(), run.map(Into::into)),
+            None => Content::Unreadable(store.stored_text(&row.id).unwrap_or_default().into()),
+        };
+        let id = if row.is_saved { row.id } else { String::new() };
+        Draft { id, changed_at_ms: row.changed_ms, content }
+    });
+    let scripts = script_drafts::all().into_iter().map(|it| Draft {
+        id: it.id,
+        changed_at_ms: it.changed_at_ms,
+        content: Content::Script(it.text.into()),
+    });
+    scripts.chain(stories).collect()
+}
+
+impl Draft {
+    pub(crate) fn title(&self) -> String {
+        let title = match &self.content {
+            Content::Script(text) => script::title(text).or_else(|| script::first_line(text)),
+            Content::Story(story, _) => Some(story.title.clone()),
+            Content::Unreadable(_) => Some(words::plain("page-drafts-damaged")),
+        };
+        match title.unwrap_or_default().trim() {
+            "" => words::plain("page-drafts-untitled"),
+            title => title.chars().take(TITLE_CHARS_MAX).collect(),
+        }
+    }
+
+    /// The request for a story's run if that has several branches, since a story tells only one.
+    pub(crate) fn all_branches(&self) -> Option<ScenarioRequest> {
+        let Content::Story(_, Some(run)) = &self.content else { return None };
+        run.contains("\"branches\":").then(|| ScenarioRequest::file(run.as_bytes()))
+    }
+
+    /// The request that opens it as a story, or why there is none.
+    pub(crate) async fn as_story(&self) -> Result<ScenarioRequest, String> {
+        let (story, run) = match &self.content {
+            Content::Script(text) => return Ok(ScenarioRequest::file(text.as_bytes())),
+            Content::Story(story, Some(run)) => (story, ScenarioRequest::file(run.as_bytes())),
+            Content::Story(story, None) => (story, run_in_library(story)),
+            Content::Unreadable(_) => return Err(words::plain("page-drafts-damaged-about")),
+        };
+        let LoadOutcome::Scenario(read) = run.load_and_read(|| Box::pin(async { true })).await
+        else {
+            return Err(words::say(
+                "page-not-loaded",
+                &[("protocol", run.protocol_title().into())],
+            ));
+        };
+        let opened = open_draft((*read)?, story).map_err(|error| error.to_string())?;
+        let request = ScenarioRequest::file(opened.scenario.to_json());
+        Ok(ScenarioRequest { warning: warning(&opened), ..request })
+    }
+
+    /// Its text as the browser has it.
+    pub(crate) fn stored_text(&self) -> String {
+        match &self.content {
+            Content::Script(text) | Content::Unreadable(text) => text.to_string(),
+            Content::Story(story, _) => {
+                StoredDrafts::STORIES.read(&self.id).unwrap_or_else(|| story.to_json())
+            }
+        }
+    }
+
+    pub(crate) fn delete(&self) {
+        let mut storage = match self.content {
+            Content::Script(_) => StoredDrafts::SCRIPTS,
+            _ if self.id.is_empty() => {
+                remove_setting(StorageKey::StoryDraft);
+                return;
+            }
+            _ => StoredDrafts::STORIES,
+        };
+        storage.remove(&self.id);
+    }
+}
+
+/// The run for a story that has only the title of its run.
+fn run_in_library(story: &StoryDraft) -> ScenarioRequest {
+    let mut rows = library().into_iter();
+    let row = rows.find(|row| row.protocol == story.protocol && row.title == story.run);
+    ScenarioRequest::library(&story.protocol, row.map_or(link::NO_SCENE, |row| row.id))
+}
+
+fn warning(opened: &OpenedDraft) -> Option<String> {
+    let unfinished = opened.unfinished.as_ref().map(|why| [("reason", why.to_string().into())]);
+    let other_branch = opened.step_of_other_branch.map(|step| [("step", (step + 1).into())]);
+    words::join_sentences([
+        unfinished.map(|reason| words::say("page-drafts-unfinished", &reason)),
+        opened.has_other_settings.then(|| words::plain("page-drafts-other-settings")),
+        other_branch.map(|step| words::say("page-drafts-other-branch", &step)),
+    ])
+}
