@@ -6,6 +6,7 @@ import { deflateRawSync } from "node:zlib";
 import { axeViolations, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare } from "./sharing.mjs";
 
 /** A link as it was first written. Every later release has to open it. */
 const STORED_LINK = "p=raft&ask=safe-entries.2.3&a1=Cza0UjDmCjayUjBWMFYwUShJLcpVMOUKNoYImAIA";
@@ -80,7 +81,7 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   await user.press("Back to the question");
   await isAsLeft();
   await user.press("Let me find it myself");
-  await page.locator(".ask-return").getByText(/entry 4 of term 2 disappear/).waitFor();
+  await page.locator(".way-back").getByText(/entry 4 of term 2 disappear/).waitFor();
   await page.goBack();
   await isAsLeft();
   await page.reload();
@@ -88,8 +89,11 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   await user.press("What happens next?");
   await user.example("Figure 7 of the Raft paper");
   await user.answer(/(is|becomes|now) (the )?leader/);
-  await user.press("Make it a story");
-  await page.locator(".story-editor").waitFor();
+  await user.press(/^Play/);
+  await page.locator(".ask").waitFor({ state: "detached" });
+  await user.press("Create");
+  await page.getByRole("dialog").getByRole("button", { name: /^Write this down/ }).click();
+  await page.locator(".cm-line", { hasText: /^from / }).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -135,7 +139,7 @@ slowTest("a stored link opens and can be embedded, and a broken one says why", a
   const user = await Asker.open(t, STORED_LINK);
   await user.answer("Yes. Entry 3 of term 4 can be lost.");
   assert.ok(await user.page.locator(".banner").isHidden());
-  await user.press("Share");
+  await openShare(user.page, "Embed");
   const html = await user.page.getByRole("textbox", { name: /^HTML that shows/ }).inputValue();
   await user.closeDialog();
   for (const [fragment, cause] of [
@@ -166,6 +170,9 @@ slowTest("a phone asks about Paxos, and takes the current run", async (t) => {
   const user = await Asker.open(t, "p=paxos&scene=playground&t=2000000", phone);
   const { page } = user;
   await user.press("Ask");
+  await page.getByText("The state of the run at 2.000 s.").waitFor();
+  await page.getByText("Examples", { exact: true }).click();
+  await page.locator(".ask-examples button").first().click();
   await user.answer(/blue.*red|red.*blue/);
   const values = () => page.getByRole("textbox", { name: /, value$/ })
     .evaluateAll((cells) => cells.map((cell) => cell.value));
@@ -194,6 +201,7 @@ slowTest("a run warns about an impossible start, and blames it for a violation",
   await user.alert(/This start cannot occur.*index/);
   await user.follow(link({ open_us: 1_000_000 }));
   await user.alert(/not a flaw of the algorithm/);
+  await user.press("Go to the start");
   await user.press("Ask");
   await user.press("Can these logs occur at all?");
   await user.answer("No. These logs cannot occur.");

@@ -6,12 +6,7 @@ import { test } from "node:test";
 import { atNight, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
-
-/** Presses a button of the open share dialog, and returns the name and content of the file. */
-async function download(user, button) {
-  const [file] = await Promise.all([user.page.waitForEvent("download"), user.press(button)]);
-  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
-}
+import { openShare, save, saveFile, savePicture, unfold } from "./sharing.mjs";
 
 /** What a parser of XML finds in a picture: an error, its texts, and its colours. */
 function readSvg(user, bytes) {
@@ -37,18 +32,15 @@ slowTest("whatever the title holds, a picture is XML and has a usable name", asy
   ]) {
     await user.dropFile(JSON.stringify({ format: 1, protocol, version: 1, seed: 1, title }));
     await user.heading(new RegExp(protocol, "i")).waitFor();
-    await user.press("Share");
-    await user.press("Export");
-    const svg = await download(user, "Picture (SVG)");
+    const svg = await savePicture(user.page, "SVG");
     const { error, namespace, texts } = await readSvg(user, svg.bytes);
     assert.deepEqual([svg.name, error], [`${name}.svg`, undefined]);
     assert.equal(namespace, "http://www.w3.org/2000/svg");
     const hasTitle = texts.some((text) => text.replace(/ +/g, " ").includes(shown));
     assert.ok(hasTitle && texts.includes("n1"), texts.join("|"));
-    const png = await download(user, "Picture (PNG)");
+    const png = await savePicture(user.page, "PNG");
     assert.deepEqual([png.name, png.bytes.toString("latin1", 1, 4)], [`${name}.png`, "PNG"]);
-    await user.press("Link");
-    assert.equal((await download(user, "Save as a file")).name, `${name}.faultline.json`);
+    assert.equal((await saveFile(user.page)).name, `${name}.faultline.json`);
     await user.closeDialog();
   }
 });
@@ -57,9 +49,7 @@ slowTest("a picture has only colours that every reader of SVG knows", async (t) 
   const options = { fragment: "p=commit", query: "autoplay=0&t=3000", colorScheme: "dark" };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   await user.waitUntilAfter(2.9);
-  await user.press("Share");
-  await user.press("Export");
-  const { colours } = await readSvg(user, (await download(user, "Picture (SVG)")).bytes);
+  const { colours } = await readSvg(user, (await savePicture(user.page, "SVG")).bytes);
   assert.ok(colours.length > 4);
   assert.deepEqual(colours.filter((colour) => !/^(#[0-9a-f]{6}|none)$/.test(colour)), []);
 });
@@ -69,9 +59,7 @@ for (const colorScheme of [...atNight("light"), "dark"]) {
     const options = { fragment: "p=raft&scene=leader-cut-off&t=545000", colorScheme };
     const user = await PageUser.open(t, browser, await servePage(t), options);
     await user.waitUntilStill();
-    await user.press("Share");
-    await user.press("Export");
-    const { bytes } = await download(user, "Picture (SVG)");
+    const { bytes } = await savePicture(user.page, "SVG");
     const [onStage, inFile] = await user.page.evaluate((file) => {
       const hex = (rgb) => rgb.match(/\d+/g).map((it) => Number(it).toString(16).padStart(2, "0"));
       const parsed = new DOMParser().parseFromString(file, "image/svg+xml");
@@ -105,19 +93,17 @@ test("a film is named after the container that the browser records", async (t) =
       }
     };
   });
-  await user.press("Share");
-  await user.press("Export");
-  const film = await download(user, "Film of what happens next");
+  const pane = await openShare(user.page, "Film");
+  await unfold(pane);
+  const film = await save(pane, "Record a video of what happens next");
   assert.deepEqual([film.name, film.bytes.toString()], ["the-first-leader.mp4", "film"]);
 });
 
 test("a picture can leave out its caption and background, and is also a vector PDF", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
-  await user.press("Share");
-  await user.press("Export");
   const parts = async () => {
-    const svg = (await download(user, "Picture (SVG)")).bytes.toString();
-    const { name, bytes } = await download(user, "Picture (PDF)");
+    const svg = (await savePicture(user.page, "SVG")).bytes.toString();
+    const { name, bytes } = await savePicture(user.page, "PDF");
     const pdf = bytes.toString("latin1");
     assert.equal(name, "the-first-leader.pdf");
     assert.match(pdf, /^%PDF-[^]*\(n5\) Tj/);
@@ -127,6 +113,7 @@ test("a picture can leave out its caption and background, and is also a vector P
     };
   };
   assert.deepEqual(await parts(), { captions: [true, true], backgrounds: [true, true] });
+  await unfold(user.page);
   await user.page.getByRole("checkbox", { name: "Caption" }).uncheck();
   assert.deepEqual(await parts(), { captions: [false, false], backgrounds: [true, true] });
   await user.page.getByRole("checkbox", { name: "Background" }).uncheck();
@@ -138,9 +125,7 @@ slowTest("the page names the characters that a PDF cannot show", async (t) => {
   const title = "Año → 年";
   await user.dropFile(JSON.stringify({ format: 1, protocol: "echo", version: 1, seed: 1, title }));
   await user.heading(/Año/).waitFor();
-  await user.press("Share");
-  await user.press("Export");
-  await download(user, "Picture (PDF)");
+  await savePicture(user.page, "PDF");
   await user.page.getByRole("alert").getByText(/question marks.*\(年\)/).waitFor();
 });
 
@@ -150,9 +135,7 @@ test("a PNG names the characters that no font has, and Hebrew is not stretched",
   await user.heading(/Año/).waitFor();
   const name = user.page.locator(".picture text", { hasText: "אב" }).first();
   assert.equal(await name.getAttribute("textLength"), null);
-  await user.press("Share");
-  await user.press("Export");
-  await download(user, "Picture (PNG)");
+  await savePicture(user.page, "PNG");
   await user.page.getByRole("alert").getByText("device has (\u{10fffd})").waitFor();
 });
 
@@ -161,21 +144,18 @@ test("a story can be saved as a lettered strip and as a sequence diagram", async
   const script = new URL("../../examples/scripts/paxos/chosen-survives.txt", import.meta.url);
   await user.dropFile(await readFile(script, "utf8"));
   await user.heading(/A chosen value survives/).waitFor();
-  await user.press("Share");
-  await user.press("Export");
   const caption = "C reports foo, so P2 has to propose it.";
   for (const [name, expected] of [
-    ["A strip of all steps", ["(a)", "(b)", caption, "foo, ballot 1", "foo, ballot 2"]],
-    ["A sequence diagram of the story", ["(b)", caption, "Prepare 1", "accepts foo", "crashed"]],
+    ["Strip", ["(a)", "(b)", caption, "foo, ballot 1", "foo, ballot 2"]],
+    ["Sequence diagram", ["(b)", caption, "Prepare 1", "accepts foo", "crashed"]],
   ]) {
-    await user.page.getByLabel("What the picture shows").selectOption(String(name));
-    const preview = user.page.getByRole("img", { name: String(name) });
-    await preview.evaluate((image) => /** @type {HTMLImageElement} */ (image).decode());
-    const { error, texts } = await readSvg(user, (await download(user, "Picture (SVG)")).bytes);
+    const { bytes } = await savePicture(user.page, "SVG", String(name));
+    await user.page.locator(".share-preview img").evaluate((image) => image.decode());
+    const { error, texts } = await readSvg(user, bytes);
     assert.equal(error, undefined);
     for (const text of expected) assert.ok(texts.includes(text), `${text}: ${texts.join("|")}`);
   }
-  const pdf = await download(user, "Picture (PDF)");
+  const pdf = await savePicture(user.page, "PDF", "Sequence diagram");
   assert.match(pdf.bytes.toString("latin1"), /\(Prepare 2\) Tj/);
   assert.deepEqual(user.pageErrors, []);
 });

@@ -7,6 +7,7 @@ import {
 } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare, unfold } from "./sharing.mjs";
 
 const EXAMPLES = new URL("../../examples/", import.meta.url).pathname;
 const STORY = "p=raft&scene=leader-cut-off";
@@ -166,16 +167,16 @@ test("a swarm is a figure too", async (t) => {
 test("Share writes a figure with the chosen sliders, as its preview shows", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { fragment: GOSSIP, story: true });
-  await user.press("Share");
-  await user.press("Embed");
+  const pane = await openShare(user.page, "Embed");
   const html = () => user.page.getByRole("textbox", { name: /^HTML/ }).inputValue();
-  const preview = user.page.getByRole("img", { name: /^Preview/ });
-  await preview.locator("img").evaluate((image) => image.decode());
+  const preview = pane.frameLocator("iframe");
+  await preview.locator(".figure-caption").waitFor();
   assert.match(await html(), /\?figure=1#p=rumour&scene=sandbox" title="(Gossip|Rumour)/);
   assert.equal(await preview.locator("[data-control]").count(), 0);
   await user.page.getByRole("checkbox", { name: "Loss" }).check();
   await preview.locator("[data-control=loss]").waitFor();
   const host = await serveHost(t, await html());
+  await unfold(pane);
   await user.page.getByRole("checkbox", { name: "Show it as a figure" }).uncheck();
   assert.match(await html(), /\?embed=1#/);
   assert.deepEqual(user.pageErrors, []);

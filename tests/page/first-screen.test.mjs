@@ -140,15 +140,17 @@ const ROUTES = [
   [["Ask"], "Can this entry be lost", "Is it safe with a changed rule", "Paste logs"],
   [["Stories"], "A leader is cut off", "Playground"],
   [["All systems", "\\d+ stories"], "Two candidates at once", "Playground"],
-  [["Create"], "Write a script", "Write your own story", "Your own code", "Your own diagram"],
+  [["Create"], "Write a script", "Your own code", "Your own diagram"],
   [["Menu"], "Present", "Can this break", "Save as a file", "Open a file", "Help",
     "Open the manual", "Use without a network", "Theme", "Español"],
   [["Menu", "Help"], "Single keys are shortcuts"],
   [["Speed and position"], "Speed$", "Go to the start", "Previous milestone", "Next milestone",
     "Go to the latest moment"],
   [["View"], "Algorithm", "Zoom in"],
-  [["Share"], "QR code", "Web page", "Embed"],
-  [["Share", "Export"], "Picture .PNG", "Events .CSV", "Mermaid", "Save as GIF", "Print"],
+  [["Share"], "QR code", "Embed", "Markdown", "Picture", "Strip", "Sequence diagram"],
+  [["Share", "Film"], "Save as GIF"],
+  [["Share", "Handout"], "Print"],
+  [["Share", "Files"], "Web page", "Events .CSV", "Mermaid"],
   [["Details"], "Settings", "Many runs", "Story$", "Space-time diagram", "Logs", "Clients", "Chart",
     "Two runs", "Play until", "Why", "Step by step"],
   [["Practise"], "Make exam sheets"],
@@ -161,7 +163,8 @@ slowTest("every feature is within three clicks of the first story", async (t) =>
   const [start] = page.url().split("#");
   const control = (pattern) => {
     const name = new RegExp(`^${pattern}`);
-    return ["button", "link", "combobox", "checkbox"].map((role) => page.getByRole(role, { name }))
+    return ["button", "link", "combobox", "checkbox", "radio"]
+      .map((role) => page.getByRole(role, { name }))
       .reduce((all, next) => all.or(next), page.locator("summary", { hasText: name }))
       .first();
   };

@@ -2,7 +2,7 @@
 // programs than those that write them read them here.
 
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -14,6 +14,7 @@ import {
 } from "./harness.mjs";
 import { PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare, save, savePicture, unfold } from "./sharing.mjs";
 
 /** @typedef {import("node:test").TestContext} TestContext */
 
@@ -33,14 +34,6 @@ const open = async (t, fragment, options = {}) =>
 /** @param {PageUser} user */
 const sharedLink = (user) => user.page.getByRole("textbox", { name: /^Link to/ }).inputValue();
 
-/** @type {(user: PageUser, button: string) => Promise<{ name: string, bytes: Buffer }>} */
-async function download(user, button) {
-  const saved = user.page.waitForEvent("download", { timeout: 120_000 });
-  await user.press(button);
-  const file = await saved;
-  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
-}
-
 test("a story of the library has a short link, and a QR code that fills the window", async (t) => {
   const user = await open(t, AT_STEP, { colorScheme: "dark" });
   const { page } = user;
@@ -58,12 +51,13 @@ test("a story of the library has a short link, and a QR code that fills the wind
   const code = await page.getByRole("img", { name: "The link as a QR code" }).boundingBox();
   assert.ok(code.height > 600);
   assert.equal(await scan(user, await page.screenshot(), 400), link);
-  const saved = await download(user, "Save as PNG");
+  const saved = await save(page.locator(".qr-code"), "Save as PNG");
   assert.equal(saved.name, "a-leader-is-cut-off.qr.png");
   assert.equal(await scan(user, saved.bytes, 200), link);
   await page.keyboard.press("Escape");
   await page.locator(".qr-code").waitFor({ state: "detached" });
   assert.equal(await page.locator(":focus").innerText(), "QR code", "Share is still open");
+  await unfold(page);
   await page.getByRole("checkbox", { name: /carries the whole scenario/ }).check();
   await page.getByText(/a phone scans at most 1000/).waitFor();
   assert.equal(await user.button("QR code").isDisabled(), true);
@@ -105,11 +99,10 @@ const pagesOf = (pdf) => Number(pdf.toString("latin1").match(/\/Type \/Page\b/g)
 test("a handout is saved as one file, and is all that the page prints", async (t) => {
   const user = await open(t, STORY);
   const { steps } = await storyProgress(user.page);
-  await user.press("Share");
-  await user.press("Export");
-  assert.doesNotMatch((await download(user, "Save as HTML")).bytes.toString(), /<h2>Answers/);
+  const pane = await openShare(user.page, "Handout");
+  assert.doesNotMatch((await save(pane, "Save as HTML")).bytes.toString(), /<h2>Answers/);
   await user.page.getByRole("checkbox", { name: "Answers at the end" }).check();
-  const { name, bytes } = await download(user, "Save as HTML");
+  const { name, bytes } = await save(pane, "Save as HTML");
   const folder = await mkdtemp(join(tmpdir(), "faultline-handout-"));
   t.after(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, name), bytes);
@@ -125,9 +118,9 @@ test("a handout is saved as one file, and is all that the page prints", async (t
   await user.page.evaluate(() => { globalThis.print = () => { document.title = "Printed"; }; });
   await user.press("Print");
   await user.page.waitForFunction(() => document.title === "Printed");
-  assert.equal(await user.page.locator(".handout").isVisible(), false);
+  assert.equal(await user.page.locator("html > .handout").isVisible(), false);
   assert.equal(pagesOf(await user.page.pdf({ format: "A4" })), pages);
-  await user.page.locator(".handout").waitFor({ state: "detached" });
+  await user.page.locator("html > .handout").waitFor({ state: "detached" });
   assert.deepEqual([...user.pageErrors, ...pageErrors], []);
 });
 
@@ -135,11 +128,11 @@ test("a film has the size of a slide in any window, and rests at its steps", asy
   const user = await open(t, STORY, { viewport: { width: 390, height: 844 } });
   await user.dropFile(JSON.stringify(SHORT_STORY));
   await user.page.locator(".story").getByText("It begins.").waitFor();
-  await user.press("Share");
-  await user.press("Export");
+  const pane = await openShare(user.page, "Film");
+  await unfold(pane);
   for (const [width, height] of [[1280, 720], ...atNight([1920, 1080])]) {
     await user.page.getByLabel("Size of the film").selectOption(`${width} × ${height}`);
-    const { name, bytes } = await download(user, "Save as GIF");
+    const { name, bytes } = await save(pane, "Save as GIF");
     const gif = new GifReader(bytes);
     assert.deepEqual([name, gif.width, gif.height], ["short.gif", width, height]);
     const pixels = new Uint8Array(width * height * 4);
@@ -165,14 +158,13 @@ slowTest("a film shows its progress, and can be cancelled", async (t) => {
   /** @type {string[]} */
   const saved = [];
   user.page.on("download", (file) => saved.push(file.suggestedFilename()));
-  await user.press("Share");
-  await user.press("Export");
+  await openShare(user.page, "Film");
   await user.press("Save as GIF");
-  const progress = user.page.getByRole("progressbar", { name: "Film for slides" });
+  const progress = user.page.getByRole("progressbar", { name: "Film" });
   await progress.waitFor();
   await user.press("Cancel");
   await progress.waitFor({ state: "hidden" });
-  await download(user, "Picture (SVG)");
+  await savePicture(user.page, "SVG");
   assert.deepEqual([saved, user.pageErrors], [["a-leader-is-cut-off.svg"], []]);
 });
 
@@ -183,9 +175,7 @@ slowTest("a picture has the view below the diagram, and the part that is zoomed 
     await user.page.locator(".log-view").waitFor();
     const words = await user.page.locator(".log-view tbody th").allInnerTexts();
     await user.chooseView("Zoom in on the diagram");
-    await user.press("Share");
-    await user.press("Export");
-    const { bytes } = await download(user, "Picture (SVG)");
+    const { bytes } = await savePicture(user.page, "SVG");
     const [stage, below] = await user.page.evaluate((file) => {
       const { documentElement } = new DOMParser().parseFromString(file, "image/svg+xml");
       return [...documentElement.querySelectorAll(":scope > svg")].map((part) => ({
@@ -197,6 +187,6 @@ slowTest("a picture has the view below the diagram, and the part that is zoomed 
     // A crown may stand between the name of a server and its role.
     const isWritten = (heading) => below.text.includes(heading.replace(/\s+/g, " "));
     assert.ok(words.length === 5 && words.every(isWritten), below.text);
-    assert.equal((await download(user, "Picture (PNG)")).bytes.toString("latin1", 1, 4), "PNG");
+    assert.equal((await savePicture(user.page, "PNG")).bytes.toString("latin1", 1, 4), "PNG");
     assert.deepEqual(user.pageErrors, []);
   });

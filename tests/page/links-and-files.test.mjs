@@ -6,6 +6,7 @@ import { deflateRawSync } from "node:zlib";
 import { servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare } from "./sharing.mjs";
 
 /** Goes to another fragment, as a user does who pastes a link into the address bar. */
 const paste = (user, fragment) => user.page.evaluate((it) => { location.hash = it; }, fragment);
@@ -52,7 +53,7 @@ test("the page reads TOML, other encodings, and a file with a link", async (t) =
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site);
   const choose = async (name, buffer) => {
-    await user.press("Share");
+    await openShare(user.scope, "Files");
     await user.scope.locator("input[type=file]").setInputFiles({ name, mimeType: "", buffer });
   };
   const toml = (title) => `format = 1\nprotocol = "Mutex"\nversion = 1\ntitle = "${title}"\n`

@@ -12,6 +12,7 @@ import {
 import { blocks, read } from "./manual-pages.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare } from "./sharing.mjs";
 
 const LECTURES = {
   hugo: "hugo/content/_index.md", mkdocs: "mkdocs/docs/index.md", jekyll: "jekyll/index.md",
@@ -216,14 +217,14 @@ test("Share offers a script as its text, in forms that a page shows", async (t) 
   const script = "raft A B C\nB times out\n> B leads </script>.";
   const fragment = String(new URLSearchParams({ script }));
   const user = await PageUser.open(t, browser, site, { fragment, story: true });
-  await user.press("Share");
-  await user.press("Embed");
+  const pane = await openShare(user.page, "Markdown");
   const text = (name) => user.page.getByRole("textbox", { name }).inputValue();
   const choose = (name) => user.page.getByRole("radio", { name }).check();
   assert.equal(await text(/^Markdown/), `\`\`\`faultline\n${script}\n\`\`\``);
   await choose("GitHub");
   assert.match(await text(/^Markdown/), /```\n\n\[!\[.+\]\(.+\.svg\)\]\(http.+#s1=[\w-]+\)$/);
   await choose("HTML page");
+  await pane.getByText(/^It becomes the figure below/).click();
   const host = await serveHost(t, await text(/^The script tag/) + await text(/^HTML/));
   assert.deepEqual(user.pageErrors, []);
 

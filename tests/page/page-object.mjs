@@ -1,12 +1,12 @@
 // The page as a user sees and operates it. The tests find things by their roles and names only.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { openMonitoredPage } from "./harness.mjs";
 import { isInMenu, press } from "./menus.mjs";
 import { waitForRedraw, waitUntilStill } from "./timing.mjs";
 
 export { choose, clockList, press } from "./menus.mjs";
+import { saveFile } from "./sharing.mjs";
 
 /** The panels of the lab, without a story. */
 export const LAB_PANELS = "&panels=library,inspector,properties,events,sentence";
@@ -185,14 +185,9 @@ export class PageUser {
 
   /** All events so far as lines of CSV, exported with the share dialog. */
   async exportedEvents() {
-    await this.press("Share");
-    await this.press("Export");
-    const [download] = await Promise.all([
-      this.page.waitForEvent("download"),
-      this.press("Events (CSV)"),
-    ]);
+    const { bytes } = await saveFile(this.scope, "Events (CSV)");
     await this.closeDialog();
-    return (await readFile(await download.path(), "utf8")).trimEnd().split("\r\n").slice(1);
+    return String(bytes).trimEnd().split("\r\n").slice(1);
   }
 
   async closeDialog() {

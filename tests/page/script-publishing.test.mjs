@@ -4,9 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import markdownIt from "markdown-it";
 import { programOf, serveChangingSite } from "./changing-site.mjs";
-import { button, download, drop, visit } from "./course-user.mjs";
+import { button, drop, visit } from "./course-user.mjs";
 import { editorOf, open } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare, savePicture, unfold } from "./sharing.mjs";
 
 const fragmentOf = (script) => String(new URLSearchParams({ script }));
 
@@ -16,11 +17,11 @@ test("the picture of a step has the author's caption or question", async (t) => 
     "crash C\nask Is B alone?\n- Yes if A is down\n- No\nwait 1ms\n> It is.");
   const pictureAt = async (text, hasCaption = true) => {
     await line(text).click();
-    await button(page, "Picture").click();
+    await unfold(await openShare(page, "Picture"));
     await page.getByRole("checkbox", { name: "Title and caption" }).setChecked(hasCaption);
-    const { buffer } = await download(page, "Picture (SVG)");
+    const { bytes } = await savePicture(page, "SVG");
     await page.keyboard.press("Escape");
-    return String(buffer);
+    return String(bytes);
   };
   assert.match(await pictureAt("easily"), />B wins easily\.</);
   assert.match(await pictureAt("expect B"), />B wins easily\.</);

@@ -1,13 +1,13 @@
 // Links and files show another user exactly the same run.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { launch, servePage, slowTest } from "./harness.mjs";
 import { VOTE_REQUEST } from "./expected-texts.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { ADDRESS_MS, controlClock } from "./timing.mjs";
+import { openShare, saveFile, savePicture } from "./sharing.mjs";
 
 /** Opens a run with a crash, and goes back from its end. */
 async function openRunWithEvents(t, site, prepare) {
@@ -62,7 +62,7 @@ slowTest("every attempt to open an invalid file shows an error that no dialog co
     const file = (text) =>
       ({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(text) });
     for (const text of ["{", "{", "x".repeat(1_100_000)]) {
-      await user.press("Share");
+      await openShare(user.scope, "Files");
       await user.scope.locator("input[type=file]").setInputFiles(file(text));
       await user.scope.getByRole("dialog").waitFor({ state: "detached" });
       const alert = user.scope.getByRole("alert");
@@ -83,19 +83,15 @@ test("a saved scenario file can be opened with the dialog, and by dropping it on
   async (t) => {
     const site = await servePage(t);
     const sender = await openRunWithEvents(t, site);
-    await sender.press("Share");
-    const [download] = await Promise.all([
-      sender.page.waitForEvent("download"),
-      sender.press("Save as a file"),
-    ]);
-    assert.match(download.suggestedFilename(), /\.json$/);
-    const text = await readFile(await download.path(), "utf8");
+    const { name, bytes } = await saveFile(sender.page);
+    assert.match(name, /\.json$/);
+    const text = String(bytes);
     await sender.page.keyboard.press("Escape");
     const nodes = (await sender.nodes()).length;
 
     const echo = { fragment: scenarioFragment("there-and-back", "echo") };
     const chooser = await PageUser.open(t, browser, site, echo);
-    await chooser.press("Share");
+    await openShare(chooser.scope, "Files");
     const file = { name: "run.json", mimeType: "application/json", buffer: Buffer.from(text) };
     await chooser.scope.locator("input[type=file]").setInputFiles(file);
     await chooser.heading(/The first leader/).waitFor();
@@ -108,7 +104,7 @@ test("a saved scenario file can be opened with the dialog, and by dropping it on
   });
 
 const EXPORTS = [
-  ["Picture (SVG)", /\.svg$/, /^<svg [^]*xmlns="http[^]*>n5</],
+  ["SVG", /\.svg$/, /^<svg [^]*xmlns="http[^]*>n5</],
   ["Events (CSV)", /\.csv$/, /^\ufeffevent,time_us[^]*,"n\d crashes[^"]*",""\r\n$/],
   ["ShiViz log", /\.log$/,
     /^\(\?<host>.*\n\nn\d \{"n\d":1\}\nn\d starts [^]*"n\d":\d+,"n\d":\d+/],
@@ -120,14 +116,9 @@ for (const [name, ending, content] of EXPORTS) {
     const site = await servePage(t);
     const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
     await user.actOnNode(await user.leader(), "Crash");
-    await user.press("Share");
-    await user.press("Export");
-    const [download] = await Promise.all([
-      user.page.waitForEvent("download"),
-      user.press(name),
-    ]);
-    assert.match(download.suggestedFilename(), ending);
-    assert.match(await readFile(await download.path(), "utf8"), content);
+    const file = await (name === "SVG" ? savePicture : saveFile)(user.page, name);
+    assert.match(file.name, ending);
+    assert.match(String(file.bytes), content);
     assert.deepEqual(user.pageErrors, []);
   });
 }

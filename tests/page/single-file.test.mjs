@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -10,6 +10,7 @@ import { pathToFileURL } from "node:url";
 import { DIST, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare, saveFile } from "./sharing.mjs";
 
 const SLOT = '<script id="faultline-opens" type="application/json">';
 const PAXOS = scenarioFragment("two-phases", "paxos");
@@ -35,11 +36,8 @@ async function openFromDisk(t, name, content, address = "") {
 }
 
 async function saveAsWebPage(user) {
-  await user.press("Share");
-  const download = user.page.waitForEvent("download");
-  await user.press("Web page (HTML)");
-  const file = await download;
-  return [file.suggestedFilename(), await readFile(await file.path())];
+  const { name, bytes } = await saveFile(user.scope, "Web page (HTML)");
+  return [name, bytes];
 }
 
 test("the file has all protocols and concepts, and requests nothing", async (t) => {
@@ -110,8 +108,9 @@ slowTest("saving says when the file is slow to arrive, and when the site lacks i
     await user.scope.getByText("when its few megabytes have arrived").waitFor();
     await route.fulfill({ status: 404, body: "no" });
   });
-  await user.press("Share");
-  await user.press("Web page (HTML)");
+  await openShare(user.scope, "Files");
+  await user.scope.getByRole("radio", { name: "Web page (HTML)" }).check();
+  await user.press("Save");
   await user.scope.getByText("faultline.html did not arrive").waitFor();
 });
 

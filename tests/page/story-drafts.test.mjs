@@ -57,7 +57,7 @@ test("the drafts of every release open whole, and stay when they are written dow
     await choose(page, draft.title);
     await page.locator(".story").getByText(draft.steps[0].text).waitFor();
     await openShare(page, "Files");
-    const { title, summary, steps } = JSON.parse(await download(page, /^Save as a file/));
+    const { title, summary, steps } = JSON.parse(await download(page, /^Save$/));
     assert.deepEqual([title, summary, steps], [draft.title, draft.summary, draft.steps]);
     await page.keyboard.press("Escape");
     await choose(page, "Write this down");
@@ -83,7 +83,7 @@ test("an unfinished draft opens with all its texts, and its run with all branche
   await choose(page, "All branches: Old");
   await page.locator(".story").waitFor({ state: "detached" });
   await openShare(page, "Files");
-  const saved = JSON.parse(await download(page, /^Save as a file/));
+  const saved = JSON.parse(await download(page, /^Save$/));
   assert.deepEqual(saved.branches[0].inputs, inputs);
   assert.deepEqual(pageErrors, []);
 });

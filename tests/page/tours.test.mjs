@@ -7,6 +7,7 @@ import { NIGHTLY, atNight, axeViolations, openMonitoredPage, servePage } from ".
 import { tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { waitForRedraw } from "./timing.mjs";
+import { openShare } from "./sharing.mjs";
 
 const MAIN = ".tour .story-controls .story-continue";
 const PHONE = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
@@ -248,15 +249,16 @@ test("a frame shows one chapter, and a wrong link says what is wrong", async (t)
 
 test("Share offers the tour, its chapter, and its script", async (t) => {
   const { page, site } = await open(t, "#tour=paxos&chapter=3");
-  await page.getByRole("button", { name: "Share" }).click();
-  const fields = page.locator("dialog textarea");
-  await fields.first().waitFor();
-  const [link, whole, chapter] = await fields.evaluateAll((all) => all.map((it) => it.value));
-  assert.equal(link, `${site}#tour=paxos&chapter=3`);
-  assert.equal(await page.getByLabel("Link to this chapter").inputValue(), link);
-  assert.match(whole, /embed=1[^"]*#tour=paxos"/);
-  assert.match(chapter, /embed=1[^"]*#tour=paxos&chapter=3"/);
-  await page.getByRole("button", { name: "Edit a copy of this script" }).click();
+  await openShare(page);
+  const text = (name) => page.getByRole("textbox", { name }).inputValue();
+  assert.equal(await text("Link to this chapter"), `${site}#tour=paxos&chapter=3`);
+  await openShare(page, "Embed");
+  assert.match(await text("embeds this chapter"), /embed=1[^"]*#tour=paxos&chapter=3"/);
+  await page.getByRole("radio", { name: "The whole tour" }).check();
+  assert.match(await text("embeds the whole tour"), /embed=1[^"]*#tour=paxos"/);
+  await openShare(page, "Markdown");
+  assert.match(await text("Markdown"), /^title Higher ballots/m);
+  await page.getByRole("button", { name: "Edit the captions" }).click();
   await page.locator(".with-script").getByText("title Higher ballots").waitFor();
 });
 

@@ -26,7 +26,7 @@ test("a log and a history open as recordings, which neither branch nor become li
 
   await button(page, "Share").click();
   await page.getByRole("dialog").getByText("A link cannot carry a recording").waitFor();
-  const saved = await download(page, "Save as a file");
+  const saved = await download(page, "Save");
   assert.equal(JSON.parse(saved.buffer).nodes.length, 3);
   await page.keyboard.press("Escape");
 

@@ -26,7 +26,7 @@ export async function singleFile({ html, names, styles, read, packed }) {
   const icon = `data:image/svg+xml;base64,${read(names.icon).toString("base64")}`;
   let page = allowing(allowing(html, "script", script), "style", styles);
   page = allowing(page, "script", String(read(EDITOR)));
-  page = replaced(page, " connect-src 'self';", "").replaceAll(" 'self'", "");
+  page = replaced(page, " connect-src 'self'; frame-src 'self';", "").replaceAll(" 'self'", "");
   page = replaced(page, `./${names.icon}`, icon);
   page = replaced(page, /<p class="slow-start">.*?<\/p>/, CUT_OFF);
   page = replaced(page, "</head>", `\n${SLOT}\n<style>${styles}</style></head>`);

@@ -10,6 +10,7 @@ import { ROOT } from "../manual-pages.mjs";
 import { emptyFolder } from "../packages/installed.mjs";
 import { PageUser } from "../page-object.mjs";
 import { BUILD, change, freePort, start, useEveryPart, waitForProbe } from "./server.mjs";
+import { openShare } from "../sharing.mjs";
 
 const RAFT = "crates/protocols/src/raft";
 
@@ -59,9 +60,10 @@ test("the page has protocols, dialogs, concepts and the editor", async (t) => {
 
 test("the page can be saved as one file, which opens from a disk", async (t) => {
   const user = await open(t, "p=paxos");
-  await user.press("Share");
+  await openShare(user.page, "Files");
+  await user.page.getByRole("radio", { name: "Web page (HTML)" }).check();
   const download = user.page.waitForEvent("download", BUILD);
-  await user.press("Web page (HTML)");
+  await user.press("Save");
   const file = `${emptyFolder(t)}/saved.html`;
   await (await download).saveAs(file);
   const { page, pageErrors } = await openMonitoredPage(t, browser, ["file:"]);

@@ -67,6 +67,7 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await guide.press("No");
 
   await guide.press("Playground");
+  await guide.press("Fresh playground");
   await guide.see("What happened", "Try next");
   await skipUntil(page, page.locator(LEADER));
   await crash(guide, LEADER);
@@ -141,12 +142,10 @@ async function giveLecture(guide) {
   await guide.press("Back to the story");
   await guide.press("Share");
   await guide.see("QR code");
-  await guide.press("Export");
-  await guide.see("Handout", "Film for slides");
-  await closeDialog(page);
-  // This comes last, because the notice of a slow download closes the dialog.
-  await guide.press("Share");
-  await guide.save("Web page (HTML)");
+  await guide.see("Handout", "Film");
+  await guide.press("Files");
+  await guide.field("Web page (HTML)").check();
+  await guide.save("Save");
   await closeDialog(page);
 }
 

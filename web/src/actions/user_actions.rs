@@ -21,8 +21,6 @@ pub(crate) enum UserAction {
     TurnPage(bool),
     /// Goes on in the story, or else back. Unlike a clicker, it never scrolls or changes the slide.
     TurnStory(bool),
-    /// Takes the run that the reader has changed from its story into the playground.
-    LeaveStory,
     /// The slide that embeds the page is shown, or else left.
     Slide(bool),
     /// Plays faster (1) or slower (-1).
@@ -39,6 +37,8 @@ pub(crate) enum UserAction {
     Say(String),
     /// Adds the line to a script that makes this node time out.
     TimeOut(NodeId),
+    /// Asks the author of a script what this node is called.
+    Rename(NodeId),
     /// Activates a tool, or deactivates the active one.
     PickTool(Option<Tool>),
     /// Opens a dialog, or closes the open one.
@@ -60,14 +60,18 @@ pub(crate) enum UserAction {
     OpenTab(Option<Tab>),
     /// Asks for another scenario, whose protocol may have to be loaded.
     Request(ScenarioRequest),
-    /// Leaves the map, a concept or a course for the playground that suits it.
+    /// Goes to the tab *Playground*, with the run that is shown.
     OpenPlayground,
+    /// Goes to the tab *Stories*: back to the step that was left, or else to the library.
+    OpenStories,
     /// Opens a scenario for which all is loaded, or says why it is invalid.
     Open(ScenarioRequest, Box<Result<Scenario, String>>),
     /// Plays the run with other settings, and keeps it as it was.
     PlayInstead(Box<Scenario>),
     /// Shows the run as it was before its settings were changed, or from there the changed one.
     ShowOtherRun,
+    /// Opens the branch that is shown in the editor of scripts.
+    WriteDown,
     /// The editor of scripts has put another run into the lab.
     RunReplaced,
     /// Shows that a scenario is being loaded, or could not be, or neither.
@@ -144,7 +148,8 @@ impl UserAction {
         let all_controls = view_options.controls == ShownControls::Full;
         let opens_palette = matches!(self, Self::ShowDialog(Some(Dialog::CommandPalette)));
         let may_intervene = all_controls && view_options.editable;
-        (all_controls || !opens_palette) && (may_intervene || !self.intervenes())
+        let edits = self.intervenes() || matches!(self, Self::WriteDown);
+        (all_controls || !opens_palette) && (may_intervene || !edits)
     }
 }
 
@@ -238,14 +243,22 @@ pub(crate) enum Dialog {
 /// The form in which the user wants to publish a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ShareAs {
+    Link,
+    /// HTML for another page.
+    Embed,
+    /// Its script in a fenced block.
+    Markdown,
     /// A picture of this moment.
     Picture,
     /// A lettered strip with a picture for each step.
     Strip,
+    /// The sequence diagram of the whole run.
+    Sequence,
     /// A GIF.
     Film,
-    /// HTML for another page.
-    Embed,
+    Handout,
+    /// Its scenario, a web page, or its events.
+    Files,
 }
 
 /// A panel that opens with a tab on narrow windows.
@@ -260,14 +273,12 @@ pub(crate) enum Tab {
     Settings,
     /// The same run under many seeds.
     ManyRuns,
-    /// A story about the run, to be written.
-    Story,
 }
 
 impl Tab {
     /// Whether it is in the part of the program that changes what the run is like.
     pub(crate) fn is_settings(self) -> bool {
-        matches!(self, Self::Settings | Self::ManyRuns | Self::Story)
+        matches!(self, Self::Settings | Self::ManyRuns)
     }
 }
 
@@ -282,6 +293,7 @@ mod tests {
             UserAction::Do(Command::Undo),
             UserAction::Do(Command::Redo),
             UserAction::DoAll(vec![Input::Heal]),
+            UserAction::WriteDown,
             UserAction::PickTool(Some(Tool::Crash)),
             UserAction::ShowDialog(Some(Dialog::Partition)),
             UserAction::OpenTab(Some(Tab::Settings)),

@@ -8,21 +8,26 @@ use js_sys::{Array, Function, Reflect};
 use std::sync::Once;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// While there is a handout in the document, it is all that is printed, and it is never shown.
+/// While there is a handout beside the body, it is all that is printed, and it is never shown.
 const PRINT_STYLES: &str = "
-@media screen { .handout { display: none; } }
+@media screen { :root > .handout { display: none; } }
 @media print {
   :root:has(> .handout) { height: auto; color-scheme: light; background: #fff; }
   :root:has(> .handout) > body { display: none; }
 }";
 
-/// The page's policy allows no frame with styles of its own, so the page itself is printed.
-pub(crate) fn print(body: &str) -> Result<(), JsValue> {
+/// Adds the styles of the class `handout`.
+pub(crate) fn add_handout_styles() {
     static STYLES: Once = Once::new();
     STYLES.call_once(|| {
         // Without them the handout is ugly, and still says everything.
         let _ = add_styles(&[handout::STYLES, PRINT_STYLES].concat());
     });
+}
+
+/// The page's policy allows no frame with styles of its own, so the page itself is printed.
+pub(crate) fn print(body: &str) -> Result<(), JsValue> {
+    add_handout_styles();
     remove_printed();
     let printed = document().create_element("div")?;
     printed.set_class_name("handout");

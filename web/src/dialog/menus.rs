@@ -72,7 +72,7 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
                 if is_of_library && options.has_playground() {
                     { item("page-playground", UserAction::OpenPlayground) }
                 }
-                if is_of_library && page.editable && offers_solver() {
+                if is_of_library && options.has_tools() && offers_solver() {
                     { item("page-ask", UserAction::Ask(Some(String::new()))) }
                 }
                 <div class="of-library">

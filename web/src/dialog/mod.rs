@@ -7,8 +7,6 @@ pub(crate) mod command_palette;
 mod documents;
 mod damage;
 mod draft_list;
-pub(crate) mod film;
-pub(crate) mod handout;
 mod header_menu;
 pub(crate) mod help;
 mod language_choice;
@@ -23,7 +21,6 @@ mod scenario_library;
 pub(crate) mod script_link;
 pub(crate) mod share;
 mod thumbnails;
-pub(crate) mod web_page;
 pub(crate) mod partition;
 
 use crate::actions::user_actions::{Dialog, UserAction};

@@ -1,15 +1,14 @@
 //! The diagram as a picture for slides, and as a short film of what happens next.
 
-use super::documents;
+use super::documents::call;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, StoryPhase};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::drawing::{STAGE_SIZE, Still, Style, Theme};
+use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
 use js_sys::{Array, Promise};
-use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
@@ -25,14 +24,6 @@ const FILM_SHARPNESS: f64 = 1.0;
 /// How long a film lasts at most, in milliseconds, and the time between two of its pictures.
 const FILM_MS: f64 = 12_000.0;
 const FRAME_MS: i32 = 40;
-
-/// The file format of a picture.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum PictureFormat {
-    Png,
-    Svg,
-    Pdf,
-}
 
 /// The diagram at this moment, with the title of the run and the author's caption. Between the
 /// steps of a story, and without one, the caption says what just happened.
@@ -73,63 +64,27 @@ pub(crate) fn theme() -> Theme {
     if is_dark { Theme::Dark } else { Theme::Light }
 }
 
-/// Saves a picture of the story, or without one what the page shows of the run.
-pub(super) fn save(
-    lab: &LabHandle,
-    of_story: Option<Rc<Still>>,
-    format: PictureFormat,
-    style: Style,
-    send: Callback<UserAction>,
-) {
-    let lab = lab.clone();
-    spawn_local(async move {
-        if let Err(warning) = save_picture(&lab, of_story, format, style).await {
-            send.emit(UserAction::Banner(Some(warning)));
-        }
-    });
-}
-
-async fn save_picture(
-    lab: &LabHandle,
-    of_story: Option<Rc<Still>>,
-    format: PictureFormat,
-    style: Style,
-) -> Result<(), String> {
-    if format == PictureFormat::Pdf {
-        let still = of_story.unwrap_or_else(|| Rc::new(still(lab)));
-        return (documents::load().await?.pdf)(&file_name(lab, ".pdf"), &still, style);
+/// A picture as PNG, less sharp if it is too large for the browser otherwise.
+pub(super) async fn png(svg: &str) -> Option<Blob> {
+    match encode_png(svg, PICTURE_SHARPNESS).await {
+        None => encode_png(svg, 1.0).await,
+        sharp => sharp,
     }
-    let is_zoomed = lab.with_painter(|painter| painter.viewport.zoom > 1.0).unwrap_or_default();
-    let has_view =
-        gloo::utils::document().query_selector(".lower-view").is_ok_and(|it| it.is_some());
-    let svg = if let Some(still) = of_story {
-        still.svg(style)
-    } else if is_zoomed || has_view {
-        (documents::load().await?.shown_view)(lab, style)
-    } else {
-        still(lab).svg(style)
-    };
-    let saved = if format == PictureFormat::Png {
-        save_as_png(&file_name(lab, ".png"), &svg, PICTURE_SHARPNESS).await
-    } else {
-        local_files::save(&file_name(lab, ".svg"), &svg)
-    };
-    saved.ok_or_else(|| words::plain("page-cannot-save"))?;
-    if format == PictureFormat::Png
-        && !svg.is_ascii()
-        && let Ok(documents) = documents::load().await
-    {
-        return (documents.font_warning)(&svg).map_or(Ok(()), Err);
-    }
-    Ok(())
 }
 
 /// Saves a picture as a PNG file, with so many pixels for each of its own.
 pub(crate) async fn save_as_png(name: &str, svg: &str, sharpness: f64) -> Option<()> {
+    local_files::save_blob(name, &encode_png(svg, sharpness).await?)
+}
+
+async fn encode_png(svg: &str, sharpness: f64) -> Option<Blob> {
     let canvas = new_canvas().ok()?;
     draw(svg, &canvas, sharpness).await.ok()?;
-    // A canvas that is too large for the browser gives an empty address.
-    local_files::save_from(name, &canvas.to_data_url().ok().filter(|it| it != "data:,")?)
+    let encoded = Promise::new(&mut |resolve: js_sys::Function, reject: js_sys::Function| {
+        let _ = call(&canvas, "toBlob", &[&resolve]).or_else(|_| reject.call0(&JsValue::NULL));
+    });
+    // A canvas that is too large for the browser gives `null`.
+    JsFuture::from(encoded).await.ok()?.dyn_into().ok()
 }
 
 /// Plays on and saves that as a film, until the run stops or the film is long enough.
@@ -158,15 +113,15 @@ async fn film(lab: &LabHandle, send: &Callback<UserAction>) -> Result<(), JsValu
     send.emit(UserAction::Banner(Some(words::plain("page-film-runs"))));
     send.emit(UserAction::Do(Command::Play));
     // The page has to do that first.
-    wait(FRAME_MS).await?;
+    wait(FRAME_MS).await;
     let began = now_ms();
     while now_ms() - began < FILM_MS && lab.read(Session::playing) {
         draw(&svg(lab), &canvas, FILM_SHARPNESS).await?;
-        wait(FRAME_MS).await?;
+        wait(FRAME_MS).await;
     }
     // The last picture is the one at which the run stopped.
     draw(&svg(lab), &canvas, FILM_SHARPNESS).await?;
-    wait(FRAME_MS * 5).await?;
+    wait(FRAME_MS * 5).await;
     send.emit(UserAction::Do(Command::Pause));
     recorder.stop()?;
     let event: BlobEvent = JsFuture::from(recorded).await?.unchecked_into();
@@ -185,10 +140,6 @@ fn film_ending(media_type: &str) -> &'static str {
         "video/ogg" => ".ogv",
         _ => ".webm",
     }
-}
-
-fn file_name(lab: &LabHandle, ending: &str) -> String {
-    lab.read(|session| local_files::file_name(session.title(), ending))
 }
 
 pub(super) fn new_canvas() -> Result<HtmlCanvasElement, JsValue> {
@@ -223,11 +174,12 @@ async fn draw(svg: &str, canvas: &HtmlCanvasElement, sharpness: f64) -> Result<(
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
 }
 
-async fn wait(milliseconds: i32) -> Result<(), JsValue> {
+pub(super) async fn wait(milliseconds: i32) {
     let mut begin = |resolve: js_sys::Function, _| {
         // If this fails, the film stands still, and nothing else does.
         let _ = gloo::utils::window()
             .set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, milliseconds);
     };
-    JsFuture::from(Promise::new(&mut begin)).await.map(|_| ())
+    // The promise is never rejected.
+    let _ = JsFuture::from(Promise::new(&mut begin)).await;
 }

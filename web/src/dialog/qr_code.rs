@@ -28,7 +28,7 @@ pub(crate) struct Props {
 }
 
 /// Where a link works, if that is not wherever the reader is.
-fn reach(url: &str) -> Option<&'static str> {
+pub(super) fn reach(url: &str) -> Option<&'static str> {
     let Some(address) = url.strip_prefix("https://").or(url.strip_prefix("http://")) else {
         return Some(if url.starts_with("file:") { "page-link-file" } else { "page-link-nowhere" });
     };

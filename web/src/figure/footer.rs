@@ -1,4 +1,4 @@
-//! The caption and the row of controls, for a run, for a swarm and for the preview in *Share*.
+//! The caption and the row of controls, for a run and for a swarm.
 
 use super::presenter::{self, Speed};
 use super::projector::Projector;
@@ -35,8 +35,6 @@ pub(crate) struct Parts {
     pub(crate) timeline: Html,
     /// The buttons of the protocol.
     pub(crate) buttons: Html,
-    /// The id and the name of each slider that a teacher can choose.
-    pub(crate) offered_sliders: Vec<(&'static str, String)>,
     /// Renders the sliders with these ids.
     pub(crate) sliders: Callback<Vec<String>, Html>,
     /// Changes whenever another scenario is opened.

@@ -72,7 +72,7 @@ fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
 }
 
 /// The parts at this moment.
-pub(crate) fn parts(props: &Props<'_>) -> Parts {
+fn parts(props: &Props<'_>) -> Parts {
     let Props { lab, view_version, options, playback_refs, send } = *props;
     let (playing, task) = (lab.read(Session::playing), lab.read(Session::task));
     let is_own_run = task.is_none() && playground::extent(lab, options, false).is_some();
@@ -95,7 +95,6 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
     let buttons = buttons.filter(|button| !is_fault(&button.input)).take(BUTTONS_MAX);
     let buttons: Html =
         buttons.filter_map(|button| Some((chunk?.button)(lab, send, button))).collect();
-    let controls = setup.iter().flat_map(|setup| &setup.controls);
     let (opened, linked) = (lab.clone(), lab.clone());
     let click_crashes = task.is_none() && telling.as_ref().is_none_or(|it| it.your_move.is_none());
     Parts {
@@ -116,7 +115,6 @@ pub(crate) fn parts(props: &Props<'_>) -> Parts {
             }
             { buttons }
         </> },
-        offered_sliders: controls.map(|control| (control.id, control.row.name.clone())).collect(),
         sliders: sliders(lab.clone(), setup, send.clone()),
         run: opened_runs(),
         scenario: Callback::from(move |()| Some(opened.read(Session::scenario_as_opened))),

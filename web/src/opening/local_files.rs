@@ -50,12 +50,6 @@ pub(crate) fn save_blob(name: &str, blob: &Blob) -> Option<()> {
     download_blob(name, blob)
 }
 
-/// Offers what is at an address for download.
-pub(crate) fn save_from(name: &str, address: &str) -> Option<()> {
-    download_notice::show_if_in_doubt(name, None);
-    download(name, address)
-}
-
 fn download_blob(name: &str, blob: &Blob) -> Option<()> {
     let address = Url::create_object_url_with_blob(blob).ok()?;
     download(name, &address)?;

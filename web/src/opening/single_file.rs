@@ -25,17 +25,20 @@ pub(crate) fn save(fragment: String, title: String, send: Callback<UserAction>) 
         })
     };
     spawn_local(async move {
-        let opens = Opens { fragment: &fragment, title: &title, ..Opens::default() };
-        let page = loader::fetch_single_file().await.and_then(|page| fill(&page, &opens));
+        let problem = download(&fragment, &title).await.err();
         drop(timer);
-        let name = local_files::file_name(&title, ".html");
-        let problem = match page.map(|page| local_files::save(&name, &page)) {
-            Some(Some(())) => None,
-            Some(None) => Some(words::plain("page-cannot-save")),
-            None => Some(words::plain("page-file-missing")),
-        };
         if problem.is_some() || was_slow.get() {
             send.emit(UserAction::Banner(problem));
         }
     });
+}
+
+/// Fetches the file and offers it for download. Returns its name, or why it was not saved.
+pub(crate) async fn download(fragment: &str, title: &str) -> Result<String, String> {
+    let opens = Opens { fragment, title, ..Opens::default() };
+    let page = loader::fetch_single_file().await.and_then(|page| fill(&page, &opens));
+    let page = page.ok_or_else(|| words::plain("page-file-missing"))?;
+    let name = local_files::file_name(title, ".html");
+    local_files::save(&name, &page).ok_or_else(|| words::plain("page-cannot-save"))?;
+    Ok(name)
 }

@@ -1,8 +1,8 @@
 //! The column of a tour: its chapters, the caption or the recap, and the buttons.
 
 use super::chapters::Chapters;
-use super::contents::{Tour, reach, starts_over};
-use super::{Props, moves, recap, record, share};
+use super::contents::{Tour, reach, request, starts_over};
+use super::{Props, recap, record};
 use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::tour_place::TourPlace;
@@ -51,18 +51,17 @@ pub(super) fn Column(props: &Props) -> Html {
         move || drop(timer)
     });
     let Some(telling) = telling else { return Html::default() };
-    let is_recap = place.script == tour.recap();
+    let is_away = telling.state == ReaderState::Changed;
+    let is_recap = place.script == tour.recap() && !is_away;
+    let away_class = is_away.then_some("is-away");
     html! { <>
-        <section class={classes!("story", "tour", is_recap.then_some("recap"))}
+        <section class={classes!("story", "tour", is_recap.then_some("recap"), away_class)}
             aria-label={tour.title()}>
             <h2>{ tour.name() }</h2>
             <Chapters {place} send={send.clone()} />
             { view_reader(props, telling, is_recap) }
             if is_recap {
                 { recap::view_offers(tour, &send) }
-            }
-            if props.shares {
-                { share::view(place, &send) }
             }
         </section>
         if place.step == 0 && starts_over(place) {
@@ -78,6 +77,7 @@ pub(super) fn Column(props: &Props) -> Html {
 fn next_control(telling: &Telling) -> Option<&'static str> {
     match &telling.task {
         _ if telling.state == ReaderState::Asks => Some(OPEN_QUESTION),
+        _ if telling.state == ReaderState::Changed => None,
         Some(task) if task.has_missed() => Some(TASK_BUTTON),
         Some(task) if task.state != TaskState::Done => None,
         _ if telling.your_move.is_some() || telling.state == ReaderState::Moving => None,
@@ -94,16 +94,13 @@ fn lead_keyboard_to(selector: &str) {
 }
 
 fn view_reader(props: &Props, mut telling: Telling, is_recap: bool) -> Html {
-    let Props { place, send, .. } = props.clone();
+    let Props { place, lab, explanation, glossary, send, .. } = props.clone();
     // What a goal lacks is said in the words of the protocol, which a beginner does not know yet.
     if let Some(task) = &mut telling.task
         && task.state != TaskState::Done
     {
         task.explanation.clear();
     }
-    let is_unsolved = telling.task.as_ref().is_some_and(|task| task.has_missed());
-    let playground = if is_unsolved { crate::playground::loaded(&props.lab) } else { None };
-    let explanation = playground.map(|chunk| (chunk.explanation)(&props.lab, &send));
     let new_run = html! {
         if telling.step() == 0 && !telling.has_left() && starts_over(place) {
             <p class="tour-new-run">{ words::plain("page-tour-new-run") }</p>
@@ -113,7 +110,7 @@ fn view_reader(props: &Props, mut telling: Telling, is_recap: bool) -> Html {
     let onward = onward(place, telling.state, is_recap);
     html! {
         <Reader layout={Layout::Tour} {telling} {explanation} {onward} {send}
-            has_previous={place.script > reach(place).start}
+            names={lab.names()} {glossary} has_previous={place.script > reach(place).start}
             around_caption={[new_run, recap.unwrap_or_default()]} />
     }
 }
@@ -125,7 +122,7 @@ fn onward(place: TourPlace, state: ReaderState, is_recap: bool) -> Button {
     if is_recap {
         recap::main_button(Tour::of(place))
     } else if next.script == reach.end {
-        let start = moves::request(TourPlace { script: reach.start, step: 0, ..place });
+        let start = request(TourPlace { script: reach.start, step: 0, ..place });
         Button::new("page-start", UserAction::Request(start))
     } else if state == ReaderState::Task {
         go_on("page-tour-skip")

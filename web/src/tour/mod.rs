@@ -5,7 +5,6 @@
 mod chapters;
 mod column;
 mod contents;
-mod moves;
 mod opening;
 mod recap;
 mod record;
@@ -15,6 +14,7 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
+use crate::dialog::share::TourTargets;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use yew::prelude::*;
@@ -26,8 +26,10 @@ pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
-    /// Whether the dialog *Share* is open.
-    pub(crate) shares: bool,
+    /// What has come of the reader's changes.
+    pub(crate) explanation: Option<Html>,
+    /// Whether the words of a caption can be explained.
+    pub(crate) glossary: bool,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -35,20 +37,20 @@ pub(crate) struct Props {
 pub(crate) struct TourChunk {
     open: fn(&mut ScenarioRequest) -> Loading<'_>,
     pub(crate) view: fn(Props) -> Html,
-    /// What an action means in a tour.
-    pub(crate) meaning: fn(UserAction, TourPlace, &LabHandle) -> UserAction,
     /// The request for the script after or before this one, if there is one.
     pub(crate) beyond: fn(TourPlace, bool) -> Option<ScenarioRequest>,
     /// The fragment that leads to the chapter.
     pub(crate) fragment: fn(TourPlace) -> String,
+    /// What *Share* offers besides the run.
+    pub(crate) share: fn(TourPlace) -> TourTargets,
 }
 
 static TOUR: TourChunk = TourChunk {
     open: |request| Box::pin(opening::open(request)),
     view: |props| html! { <column::Column ..props /> },
-    meaning: moves::meaning,
-    beyond: moves::beyond,
+    beyond: contents::beyond,
     fragment: contents::fragment,
+    share: share::targets,
 };
 
 chunk!(tour, crate::tour::TOUR, crate::tour::TourChunk);

@@ -1,6 +1,7 @@
 page-tour-title = { $system } in ten minutes
 page-tour-chapters = Chapters
 page-tour-read = (read)
+page-tour-return = Back to the tour
 page-tour-skip = Skip this task
 page-tour-new-run = A new run begins
 page-tour-next-run = Continue with a new run
@@ -11,6 +12,5 @@ page-tour-link = Link to the tour
 page-tour-link-chapter = Link to this chapter
 page-tour-embed = HTML that embeds the whole tour
 page-tour-embed-chapter = HTML that embeds this chapter
-page-tour-edit = Edit a copy of this script
 page-tour-unknown = there is no tour “{ $name }”
 page-tour-no-chapter = the tour has { $count } chapters, and “{ $name }” is none of them

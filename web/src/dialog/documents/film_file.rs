@@ -1,43 +1,33 @@
 //! Draws a film frame by frame from a run of its own, and saves it as a GIF.
 
 use super::{call, get, missing_glyphs, pause_if_due};
-use crate::base::lab::Scenario;
 use crate::base::words;
-use crate::dialog::picture_export::{load_image, new_canvas, theme};
+use crate::dialog::picture_export::{load_image, new_canvas};
 use crate::opening::local_files;
 use faultline_gif::{FILM_BYTES_MAX, GifWriter};
-use faultline_lab::film::{FILM_MS_MAX, Film, FilmPart, FilmProgress};
+use faultline_lab::film::{FILM_MS_MAX, Film, FilmProgress};
 use js_sys::{Object, Reflect, Uint8Array};
-use std::cell::Cell;
-use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::CanvasRenderingContext2d;
 use yew::Callback;
 
 /// The film that the user has asked for.
 pub(in crate::dialog) struct FilmOrder {
-    pub(in crate::dialog) scenario: Rc<Scenario>,
-    pub(in crate::dialog) part: FilmPart,
+    pub(in crate::dialog) title: String,
     /// Its width and height in pixels.
     pub(in crate::dialog) size: [u16; 2],
     pub(in crate::dialog) repeats: bool,
     /// Called with how much of it is drawn, in per cent.
     pub(in crate::dialog) on_progress: Callback<usize>,
-    pub(in crate::dialog) is_cancelled: Rc<Cell<bool>>,
 }
 
-pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
+pub(super) async fn save(mut film: Film, order: FilmOrder) -> Result<String, String> {
     let cannot_save = || words::plain("page-cannot-save");
-    let mut film =
-        Film::begin(&order.scenario, order.part, theme()).map_err(|it| it.to_string())?;
     let mut gif = GifWriter::new(order.size, order.repeats).ok_or_else(cannot_save)?;
     let context = new_context(order.size).map_err(|_| cannot_save())?;
     let (mut length_ms, mut paused_at, mut letters) = (0, 0.0, String::new());
     let is_cut = loop {
         pause_if_due(&mut paused_at).await;
-        if order.is_cancelled.get() {
-            return Ok(String::new());
-        }
         match film.next_frame().map_err(|error| error.to_string())? {
             FilmProgress::Working => {}
             FilmProgress::Frame(_, _) if gif.byte_count() > FILM_BYTES_MAX => break true,
@@ -52,7 +42,7 @@ pub(super) async fn make(order: FilmOrder) -> Result<String, String> {
         }
     };
     let bytes = gif.finish().ok_or_else(cannot_save)?;
-    super::save("image/gif", &local_files::file_name(&order.scenario.title, ".gif"), &bytes)
+    super::save("image/gif", &local_files::file_name(&order.title, ".gif"), &bytes)
         .ok_or_else(cannot_save)?;
     let tenths = bytes.len().div_ceil(100_000);
     let figures = [

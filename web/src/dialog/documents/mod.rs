@@ -7,15 +7,17 @@ mod missing_glyphs;
 mod shown_view;
 
 pub(super) use film_file::FilmOrder;
-pub(super) use handout_file::HandoutOrder;
+pub(super) use handout_file::{HandoutFile, HandoutOrder};
 
-use crate::base::lab::Scenario;
+use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::clock::{end_of_task, now_ms};
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::drawing::{Still, StoryDrawing, StoryOptions, Style};
+use faultline_lab::drawing::{Still, StoryDrawing, StoryOptions, Style, Theme};
+use faultline_lab::film::{Film, FilmPart, FilmProgress};
+use faultline_lab::{Error, retelling};
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use qrcode::{Color, EcLevel, QrCode};
 use std::pin::Pin;
@@ -34,8 +36,12 @@ type Job<T = String> = Pin<Box<dyn Future<Output = Result<T, String>>>>;
 /// The functions of the chunk.
 pub(crate) struct DocumentsChunk {
     pub(super) qr_code: fn(&str) -> Option<QrShape>,
-    pub(super) handout: fn(HandoutOrder) -> Job,
-    pub(super) film: fn(FilmOrder) -> Job,
+    /// The branch that is shown, with a story. Its protocol has to be loaded.
+    pub(super) retold: fn(&Session) -> Result<Scenario, String>,
+    pub(super) handout: fn(HandoutOrder) -> Job<HandoutFile>,
+    pub(super) begin_film: fn(&Scenario, FilmPart, Theme) -> Result<Film, Error>,
+    pub(super) next_frame: fn(&mut Film) -> Result<FilmProgress, Error>,
+    pub(super) save_film: fn(Film, FilmOrder) -> Job,
     /// A strip or the sequence diagram of a story.
     pub(super) story: fn(Rc<Scenario>, StoryOptions) -> Job<Still>,
     /// The stage as it is zoomed, with the view below it, as SVG.
@@ -48,8 +54,11 @@ pub(crate) struct DocumentsChunk {
 
 static DOCUMENTS: DocumentsChunk = DocumentsChunk {
     qr_code,
+    retold: |session| retelling::retold(session).map_err(|error| error.to_string()),
     handout: |order| Box::pin(handout_file::make(order)),
-    film: |order| Box::pin(film_file::make(order)),
+    begin_film: Film::begin,
+    next_frame: Film::next_frame,
+    save_film: |film, order| Box::pin(film_file::save(film, order)),
     story: |story, options| Box::pin(draw_story(story, options)),
     shown_view: shown_view::svg,
     pdf: save_pdf,
@@ -65,9 +74,12 @@ chunk!(
 /// Loads the chunk, or says that it could not be.
 pub(super) async fn load() -> Result<&'static DocumentsChunk, String> {
     let loaded = document_makers::load().await.then(document_makers::loaded).flatten();
-    loaded.ok_or_else(|| {
-        words::say("page-not-loaded", &[("protocol", words::plain("page-part").into())])
-    })
+    loaded.ok_or_else(not_loaded)
+}
+
+/// What is said if a chunk could not be loaded.
+pub(super) fn not_loaded() -> String {
+    words::say("page-not-loaded", &[("protocol", words::plain("page-part").into())])
 }
 
 /// A QR code with the empty space around it.
@@ -132,12 +144,16 @@ async fn pause_if_due(paused_at: &mut f64) {
 }
 
 /// A property of an object. A binding of `web_sys` would add to the script of the first load.
-fn get(object: &JsValue, name: &str) -> JsValue {
+pub(super) fn get(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
 /// Calls a method of an object, for the same reason.
-fn call(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Result<JsValue, JsValue> {
+pub(super) fn call(
+    object: &JsValue,
+    name: &str,
+    arguments: &[&JsValue],
+) -> Result<JsValue, JsValue> {
     let method: Function = get(object, name).unchecked_into();
     Reflect::apply(&method, object, &arguments.iter().copied().collect::<Array>())
 }

@@ -1,76 +1,73 @@
-//! The HTML that shows a run in another page, with a preview of its figure.
+//! The form *Embed*: the HTML that shows this page in another, and the frame that it gives.
 
-use super::{CopyField, checkbox};
+use super::address::{Address, length_warning, use_address};
+use super::frame::{Frame, reach_warning};
+use super::pane::{checkbox, folded};
+use super::{CopyField, FormProps};
 use crate::base::words;
-use crate::browser::page_url::{self, ViewOptions};
-use crate::dialog::picture_export::theme;
-use crate::figure::footer::{Footer, Parts};
-use faultline_lab::drawing::{Still, Style};
+use crate::browser::page_url;
 use faultline_lab::export_text::xml_text;
-use faultline_lab::picture::Point;
 use faultline_wasm::view_options::SLIDERS_MAX;
 use yew::prelude::*;
 
 /// The height of a frame, and that of a figure without a story, in pixels.
 const FRAME_HEIGHT: u32 = 600;
 const LOW_FIGURE_HEIGHT: u32 = 500;
-/// The size of the picture in a figure that is 700 pixels wide.
-pub(crate) const PREVIEW_SIZE: Point = Point::new(698.0, 378.0);
-
-/// The figure of the run at this moment.
-#[derive(Clone, PartialEq)]
-pub(crate) struct Preview {
-    pub(crate) picture: Still,
-    pub(crate) parts: Parts,
-}
-
-#[derive(Properties, PartialEq)]
-pub(super) struct Props {
-    pub(super) fragment: String,
-    pub(super) preview: Preview,
-    /// Not so for a user's program, whose editor a figure would leave out.
-    pub(super) suggests_figure: bool,
-}
 
 #[component]
-pub(super) fn Embedding(props: &Props) -> Html {
-    let (is_figure, only_play) = (use_state(|| props.suggests_figure), use_state(|| false));
-    let sliders = use_state(Vec::<String>::new);
-    let Parts { title, telling, offered_sliders, .. } = &props.preview.parts;
-    let has_story = telling.is_some();
-    let query = match (*is_figure, *only_play) {
+pub(super) fn EmbedForm(props: &FormProps) -> Html {
+    let Address { target, run, fragment, target_choice, moment_option, whole_option } =
+        use_address(props);
+    // A figure would leave out the editor of a user's program.
+    let wants_figure = use_state(|| run.as_ref().is_none_or(|run| run.here.program.is_empty()));
+    let (only_play, sliders) = (use_state(|| false), use_state(Vec::<String>::new));
+    let is_figure = run.is_some() && *wants_figure;
+    let query = match (is_figure, run.is_some() && *only_play) {
         (true, false) if sliders.is_empty() => "?figure=1".to_owned(),
         (true, false) => format!("?figure=1&sliders={}", sliders.join(",")),
         (true, true) => "?figure=1&edit=0".to_owned(),
         (false, false) => page_url::EMBED.to_owned(),
         (false, true) => page_url::EMBED_TO_PLAY.to_owned(),
     };
-    let url = page_url::share_url(&props.fragment, &query);
-    let text = if *is_figure {
+    let url = page_url::share_url(&fragment, &query);
+    let has_story = run.as_ref().is_some_and(|run| !run.here.steps.is_empty());
+    let text = if is_figure {
+        let height = if has_story { FRAME_HEIGHT } else { LOW_FIGURE_HEIGHT };
         // A figure that has not been loaded would be missing on paper.
-        frame_html(&url, title, "eager", if has_story { FRAME_HEIGHT } else { LOW_FIGURE_HEIGHT })
+        frame_html(&url, &target.title, "eager", height)
     } else {
-        iframe_html(&url, title)
+        iframe_html(&url, &target.title)
     };
-    let has_sliders = *is_figure && !*only_play;
-    let choice = |(id, name): &(&'static str, String)| slider_choice(id, name, &sliders);
+    let offered = run.as_ref().map_or(&[][..], |run| &run.sliders);
+    let more = html! {
+        <>
+            { checkbox("page-share-figure", &wants_figure) }
+            { checkbox("page-share-only-play", &only_play) }
+            { whole_option }
+        </>
+    };
     html! {
         <>
-            <div class="choice-row">
-                { checkbox("page-share-figure", &is_figure) }
-                { checkbox("page-share-only-play", &only_play) }
-            </div>
-            if has_sliders && !offered_sliders.is_empty() {
-                <div class="choice-row" role="group"
-                    aria-label={words::plain("page-share-sliders")}>
-                    <b>{ words::plain("page-share-sliders") }</b>
-                    <>{ for offered_sliders.iter().map(choice) }</>
+            { target_choice }
+            <CopyField label={words::plain(target.labels[1])} {text} rows=2 />
+            { reach_warning() }
+            { length_warning(&fragment) }
+            if run.is_some() {
+                <div class="choice-row">
+                    { moment_option }
+                    if is_figure && !*only_play && !offered.is_empty() {
+                        <div class="choice-row" role="group"
+                            aria-label={words::plain("page-share-sliders")}>
+                            <b>{ words::plain("page-share-sliders") }</b>
+                            for (id, name) in offered {
+                                { slider_choice(id, name, &sliders) }
+                            }
+                        </div>
+                    }
+                    { folded(more) }
                 </div>
             }
-            if *is_figure {
-                { view_preview(&props.preview, &query, &sliders) }
-            }
-            <CopyField label={words::plain("page-share-frame")} {text} rows=2 />
+            <Frame {fragment} {query} send={props.send.clone()} />
         </>
     }
 }
@@ -86,23 +83,6 @@ fn slider_choice(id: &'static str, name: &str, chosen: &UseStateHandle<Vec<Strin
         <label class="checkbox-row">
             <input type="checkbox" {checked} {disabled} {onchange} />{ name }
         </label>
-    }
-}
-
-/// The page's policy allows no frames, so this is a picture above the figure's own footer.
-fn view_preview(Preview { picture, parts }: &Preview, query: &str, sliders: &[String]) -> Html {
-    let mut style = Style::from(theme());
-    (style.has_caption, style.has_background) = (false, false);
-    let svg = picture.svg(style);
-    html! {
-        <div class={classes!("figure-preview", parts.telling.is_some().then_some("of-story"))}
-            role="img" aria-label={words::plain("page-share-preview")}>
-            <div class="as-figure" inert=true aria-hidden="true">
-                <img src={super::exports::address_of(&svg)} alt="" />
-                <Footer parts={parts.clone()} options={ViewOptions::parse(query, false)}
-                    sliders={sliders.to_vec()} />
-            </div>
-        </div>
     }
 }
 

@@ -52,6 +52,7 @@ impl RunPage {
             view_version: self.view_version,
             shows_run: self.shows_run() && !is_first,
             tour: self.tour().map(|(_, place)| place.protocol),
+            tour_targets: &|| self.tour().map(|(tour, place)| (tour.share)(place)),
             is_lab: !self.screen.is_place() && !is_first,
             is_first,
             editable,
@@ -61,8 +62,8 @@ impl RunPage {
         // Nothing is open before they are loaded.
         let overlays = dialogs::loaded();
         let dialog = self.common.dialog.get().and_then(|dialog| match dialog {
-            // The tab *Ask* shares its question, and a tour itself.
-            Dialog::Share if self.screen.is_ask() || self.tour().is_some() => None,
+            // The tab *Ask* shares its question.
+            Dialog::Share if self.screen.is_ask() => None,
             _ => overlays.map(|it| (it.dialog)(dialog, &page)),
         });
         html! {

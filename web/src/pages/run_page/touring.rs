@@ -3,8 +3,6 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::tour_place::TourPlace;
-use crate::actions::user_actions::{Dialog, UserAction};
-use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::tour::{self, TourChunk};
 use yew::Html;
@@ -14,28 +12,6 @@ impl RunPage {
     pub(super) fn tour(&self) -> Option<(&'static TourChunk, TourPlace)> {
         let Screen::Tour(place) = self.screen else { return None };
         Some((tour::tour::loaded()?, place))
-    }
-
-    /// What an action means on this screen.
-    pub(super) fn meaning(&self, action: UserAction) -> UserAction {
-        match self.tour() {
-            Some((tour, place)) => (tour.meaning)(action, place, &self.lab),
-            // The first screen has no place for the answer.
-            None if self.screen == Screen::First
-                && matches!(action, UserAction::ExplainCurrent) =>
-            {
-                UserAction::Redraw
-            }
-            None => action,
-        }
-    }
-
-    /// Whether the reader may do this. A tour lets through only the commands that it needs, and
-    /// its tasks need them whatever the options say.
-    pub(super) fn allows(&self, action: &UserAction, options: &ViewOptions) -> bool {
-        let is_command_of_tour =
-            self.tour().is_some() && matches!(action, UserAction::Do(_) | UserAction::DoAll(_));
-        is_command_of_tour || action.is_allowed(options)
     }
 
     /// Opens the next script of the tour, or else the one before; `false` if there is none.
@@ -48,8 +24,9 @@ impl RunPage {
     pub(super) fn view_tour(&self, playing: bool) -> Option<Html> {
         let (tour, place) = self.tour()?;
         let (lab, send) = (self.lab.clone(), self.common.send.clone());
-        let (view_version, shares) =
-            (self.view_version, self.common.dialog.get() == Some(Dialog::Share));
-        Some((tour.view)(tour::Props { place, lab, view_version, playing, shares, send }))
+        let view_version = self.view_version;
+        let (explanation, glossary) = (self.view_outcome(), self.glossary);
+        let props = tour::Props { place, lab, view_version, playing, explanation, glossary, send };
+        Some((tour.view)(props))
     }
 }

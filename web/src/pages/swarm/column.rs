@@ -7,10 +7,12 @@ use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
+use crate::pages::left_runs;
 use crate::pages::page::Page;
 use crate::playground::column::Column;
 use crate::playground::controls::open_resized;
 use crate::playground::journal::move_focus;
+use crate::playground::origin;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::playground::{ControlRow, knob_controls, size_control, with_size};
@@ -26,8 +28,13 @@ impl SwarmPage {
                 </section>
             </div>
         };
+        let (protocol, title) = (self.swarm.protocol(), self.swarm.title());
+        let is_carried = left_runs::story(protocol).is_some()
+            && words::translated(title) != words::plain("page-playground");
+        let origin = is_carried.then(|| origin::view(protocol, title, &self.common.send));
         html! {
-            <Column {explanation} way_back={Html::default()} footer={self.view_footer(options)}>
+            <Column {explanation} {origin} way_back={Html::default()}
+                footer={self.view_footer(options)}>
                 { self.view_journal() }
                 if options.has_tools() {
                     <div class="playground-controls">

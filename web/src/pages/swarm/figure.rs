@@ -1,7 +1,8 @@
-//! The figure of a swarm.
+//! The figure of a swarm, and its dialog *Share*.
 
 use super::SwarmPage;
 use crate::base::lab::{StoryPhase, link};
+use crate::dialog::share::{Share, Subject};
 use crate::figure::footer::{self, Parts};
 use faultline_lab::captions::Telling;
 use faultline_lab::playground::ControlRow;
@@ -24,7 +25,6 @@ impl SwarmPage {
             speed: self.speed(),
             timeline: self.view_slider(),
             buttons: Html::default(),
-            offered_sliders: sliders.iter().map(|(id, name, _)| (*id, name.clone())).collect(),
             sliders: Callback::from(move |ids: Vec<String>| {
                 let chosen = sliders.iter().filter(|(id, ..)| ids.iter().any(|it| it == id));
                 chosen.map(|(.., slider)| slider.clone()).collect::<Html>()
@@ -39,12 +39,21 @@ impl SwarmPage {
         }
     }
 
-    /// Each slider with its id and its name.
-    fn figure_sliders(&self) -> Vec<(&'static str, String, Html)> {
+    pub(super) fn view_share(&self) -> Html {
+        let sliders = self.controls().map(|control| (control.id, control.row.name.clone()));
+        let subject = Subject::of_swarm(&self.swarm, sliders.collect());
+        let subject = Callback::from(move |()| subject.clone());
+        // The slice may still be on its way when the dialog opens.
+        let key = format!("{} {}", self.epoch, self.swarm.pending());
+        html! { <Share {key} {subject} send={self.common.send.clone()} /> }
+    }
+
+    /// Each slider with its id.
+    fn figure_sliders(&self) -> Vec<(&'static str, Html)> {
         let named = |control: &ControlRow| {
             let slider =
                 html! { <div class="playground-controls">{ self.view_control(control) }</div> };
-            (control.id, control.row.name.clone(), slider)
+            (control.id, slider)
         };
         self.controls().map(named).collect()
     }

@@ -15,8 +15,8 @@ mod host_page;
 mod painter;
 mod playback_controls;
 mod open_scenario;
-mod share_dialog;
 mod slider;
+mod tabs;
 mod view;
 
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
@@ -265,7 +265,10 @@ impl Component for SwarmPage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         html! {
-            <>{ course::bar(&self.common.send) }{ self.view_page(&ctx.props().view_options) }</>
+            <>
+                { course::bar(&self.common.send) }{ super::way_back::view(&self.common.send) }
+                { self.view_page(&ctx.props().view_options) }
+            </>
         }
     }
 
@@ -331,13 +334,13 @@ impl SwarmPage {
             UserAction::OpenTab(tab) => self.open_panel(tab),
             UserAction::ShowDetails(shown) => self.details = shown,
             UserAction::Request(request) => self.request(request),
-            UserAction::Open(request, scenario) => {
-                let tab = self.common.open_tab.filter(|_| request.continues_playground());
-                self.arrive(&request, *scenario, tab.and(Some(Tab::Settings)), view_options);
-            }
+            UserAction::Open(request, scenario) => self.open(&request, *scenario, view_options),
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Ask(question) => self.ask(&question.unwrap_or_default()),
+            UserAction::OpenPlayground => self.open_playground(),
+            UserAction::OpenStories => self.open_stories(),
             UserAction::Save => self.save(),
+            UserAction::WriteDown => self.refuse_writing(),
             UserAction::FullScreen => toggle_full_screen(),
             UserAction::ChooseTheme(theme) => {
                 theme.choose();
@@ -356,11 +359,10 @@ impl SwarmPage {
             | UserAction::CloseMenu
             | UserAction::Inspect(_)
             | UserAction::TimeOut(_)
+            | UserAction::Rename(_)
             | UserAction::PickTool(_)
             | UserAction::Explain(_)
             | UserAction::ExplainCurrent
-            | UserAction::OpenPlayground
-            | UserAction::LeaveStory
             | UserAction::PlayOn
             | UserAction::TryValue(_)
             | UserAction::ShowView(_)

@@ -128,4 +128,11 @@ impl SwarmPage {
             self.warn(words::plain("page-cannot-save"));
         }
     }
+
+    /// Says why a swarm cannot be written down, and offers its file.
+    pub(super) fn refuse_writing(&mut self) {
+        if let Err(reason) = faultline_lab::writing::check_kind(&self.swarm.scenario_here()) {
+            self.show_opening(OpeningStatus::NoScript(reason.to_string()));
+        }
+    }
 }

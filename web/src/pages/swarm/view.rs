@@ -7,7 +7,7 @@ use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
-use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages};
+use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages, write_down_entry};
 use crate::dialog::help::Help;
 use crate::dialog::menus::{self, MenuPage, Subject};
 use crate::figure;
@@ -16,9 +16,7 @@ use crate::pages::page::{page_class, playground_class};
 use crate::reader::{announcer, story::Story};
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::{
-    banner, open_playground, panels_close_button, start_button, tab_button,
-};
+use crate::widgets::shared_widgets::{banner, panels_close_button, start_button, tab_button};
 use faultline_lab::captions::Telling;
 use faultline_lab::swarm::{RoleCount, SwarmSide, group_digits};
 use yew::prelude::*;
@@ -200,7 +198,7 @@ impl SwarmPage {
             names: Default::default(),
             details: self.details,
             offers_why: false,
-            playground: options.has_playground().then(|| open_playground(self.swarm.protocol())),
+            playground: options.has_playground().then_some(UserAction::OpenPlayground),
             glossary: self.glossary,
             send: &self.common.send,
         };
@@ -275,7 +273,7 @@ fn palette_entries() -> Vec<PaletteEntry> {
     ];
     let commands =
         commands.into_iter().map(|(word, action)| PaletteEntry::new(words::plain(word), action));
-    commands.chain(other_pages()).collect()
+    commands.chain(write_down_entry()).chain(other_pages()).collect()
 }
 
 /// The class by which the style sheet knows the shape of a role.

@@ -1,0 +1,111 @@
+//! Where a link or a frame leads, and the form *Link*.
+
+use super::pane::{folded, radios, setting, toggle};
+use super::run::Run;
+use super::subject::{Place, Subject, Target};
+use super::{CopyField, FormProps};
+use crate::actions::user_actions::ShareAs;
+use crate::base::lab::link;
+use crate::base::words;
+use crate::browser::page_url::share_url;
+use crate::dialog::qr_code::QrCode;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What the user has chosen. It holds for all forms that have an address.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Choices {
+    target: usize,
+    /// Whether a run opens at the current moment, if that is decided.
+    at_moment: Option<bool>,
+    is_whole: bool,
+}
+
+impl Choices {
+    pub(super) fn of(subject: &Subject) -> Self {
+        // Among the targets of a tour, the run stands for its current step.
+        let at_moment = (subject.targets.len() > 1).then_some(true);
+        Self { target: 0, at_moment, is_whole: false }
+    }
+}
+
+impl FormProps {
+    /// Until the user decides, a frame plays from the start: by now the run may be over.
+    pub(super) fn at_moment(&self, run: &Run) -> bool {
+        self.choices.at_moment.unwrap_or(run.opens_at_moment && self.open != ShareAs::Embed)
+    }
+
+    pub(super) fn moment_option(&self, run: &Run) -> Html {
+        let now = *self.choices;
+        let set = setting(&self.choices).reform(move |it| Choices { at_moment: Some(it), ..now });
+        toggle("page-share-moment", self.at_moment(run), set)
+    }
+}
+
+/// The address that is chosen, with the controls that change it.
+pub(super) struct Address {
+    pub(super) target: Target,
+    pub(super) run: Option<Rc<Run>>,
+    pub(super) fragment: String,
+    pub(super) target_choice: Html,
+    pub(super) moment_option: Option<Html>,
+    /// Only a run of the library has a short and a whole link.
+    pub(super) whole_option: Option<Html>,
+}
+
+#[hook]
+pub(super) fn use_address(form: &FormProps) -> Address {
+    let (now, set) = (*form.choices, setting(&form.choices));
+    let target = form.subject.targets[now.target].clone();
+    let links = use_memo(now, |_| match &target.place {
+        Place::Fragment(fragment) => [fragment.clone(), fragment.clone()],
+        Place::Run(run) => {
+            let scenario = run.scenario(form.at_moment(run));
+            [link::shortest(&scenario), link::encode(&scenario)]
+        }
+    });
+    let run = match &target.place {
+        Place::Fragment(_) => None,
+        Place::Run(run) => Some(Rc::clone(run)),
+    };
+    let names: Vec<_> = form.subject.targets.iter().map(|it| words::plain(it.name)).collect();
+    let set_target = set.reform(move |target| Choices { target, ..now });
+    let set_whole = set.reform(move |is_whole| Choices { is_whole, ..now });
+    Address {
+        fragment: links[usize::from(now.is_whole)].clone(),
+        target_choice: radios("page-share-target", &names, now.target, &set_target),
+        moment_option: run.as_ref().map(|run| form.moment_option(run)),
+        whole_option: (links[0] != links[1])
+            .then(|| toggle("page-share-whole", now.is_whole, set_whole)),
+        target,
+        run,
+    }
+}
+
+#[component]
+pub(super) fn LinkForm(props: &FormProps) -> Html {
+    let Address { target, run, fragment, target_choice, moment_option, whole_option } =
+        use_address(props);
+    let url = share_url(&fragment, "");
+    let name = run.map_or(target.title, |run| words::translated(&run.here.title).to_owned());
+    html! {
+        <>
+            { target_choice }
+            <CopyField label={words::plain(target.labels[0])} text={url.clone()} rows=4 />
+            { length_warning(&fragment) }
+            { moment_option }
+            <QrCode {url} {name} />
+            { whole_option.map(folded) }
+        </>
+    }
+}
+
+/// A warning if the link is so long that some programs cut it off.
+pub(super) fn length_warning(fragment: &str) -> Html {
+    let id = match fragment.len() {
+        length if length > link::LENGTH_MAX => "page-share-too-long",
+        length if length > link::LENGTH_WARNING => "page-share-long",
+        _ => return Html::default(),
+    };
+    html! { <p class="warning">{ words::say(id, &[("count", fragment.len().into())]) }</p> }
+}

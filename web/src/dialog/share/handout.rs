@@ -1,0 +1,113 @@
+//! The form *Handout*, and the buttons with which a course prints and saves one.
+
+use super::pane::{Outcome, actions, checkbox, preview, saved, setting, use_made, view_outcome};
+use super::run::RunProps;
+use crate::base::lab::Scenario;
+use crate::base::words;
+use crate::browser::printing;
+use crate::dialog::documents::{self, HandoutFile, HandoutOrder};
+use crate::opening::local_files;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Prints or saves a handout.
+type Delivery = fn(&HandoutFile) -> Outcome;
+
+#[component]
+pub(super) fn HandoutForm(props: &RunProps) -> Html {
+    let (answers, outcome) = (use_state(|| false), use_state(|| Ok(String::new())));
+    let (run, with_answers) = (Rc::clone(&props.run), *answers);
+    let handout = use_made(with_answers, async move {
+        let story = Scenario::clone(&*run.story().await?);
+        let (title, stories) = (story.title.clone(), Rc::new(vec![story]));
+        make(HandoutOrder { title, stories, with_answers }).await
+    });
+    let deliver = handout
+        .clone()
+        .and_then(Result::ok)
+        .map(|file| setting(&outcome).reform(move |deliver: Delivery| deliver(&file)));
+    let sheet = |file: Rc<HandoutFile>| {
+        printing::add_handout_styles();
+        // The lab has escaped all texts.
+        html! { <div class="handout">{ Html::from_html_unchecked(file.body.clone()) }</div> }
+    };
+    html! {
+        <>
+            { props.part_note() }
+            { preview(handout.map(|handout| handout.map(sheet))) }
+            if props.run.here.steps.iter().any(|it| it.question.is_some() || it.exercise.is_some()) {
+                { checkbox("page-handout-answers", &answers) }
+            }
+            { actions(&outcome, props.edit_button(), buttons(deliver.as_ref(), "primary-button")) }
+        </>
+    }
+}
+
+/// What [`HandoutButtons`] is given.
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) title: String,
+    /// Their protocols are loaded.
+    pub(crate) stories: Rc<Vec<Scenario>>,
+}
+
+/// A row for the handout of many stories, which is made only when a button is pressed.
+#[component]
+pub(crate) fn HandoutButtons(props: &Props) -> Html {
+    let (answers, outcome) = (use_state(|| false), use_state(|| Some(Ok(String::new()))));
+    let (title, stories) = (props.title.clone(), Rc::clone(&props.stories));
+    let (order, report) =
+        (HandoutOrder { title, stories, with_answers: *answers }, outcome.setter());
+    let deliver = Callback::from(move |deliver: Delivery| {
+        let (order, report) = (order.clone(), report.clone());
+        report.set(None);
+        spawn_local(async move { report.set(Some(make(order).await.and_then(|it| deliver(&it)))) });
+    });
+    let said = (*outcome).clone().unwrap_or_else(|| Ok(words::plain("page-handout-busy")));
+    html! {
+        <div class="file-row lecture-row" role="group" aria-label={words::plain("page-handout")}>
+            <b>{ words::plain("page-handout") }</b>
+            { buttons(outcome.is_some().then_some(&deliver), "") }
+            { checkbox("page-handout-answers", &answers) }
+            { view_outcome(&said) }
+        </div>
+    }
+}
+
+/// Without `deliver` they only seem disabled: a disabled button would lose the focus.
+fn buttons(deliver: Option<&Callback<Delivery>>, class_of_save: &'static str) -> Html {
+    let button = |word: &str, class: &'static str, delivery: Delivery| {
+        html! {
+            <button type="button" {class} aria-disabled={deliver.is_none().to_string()}
+                onclick={deliver.map(|it| it.reform(move |_: MouseEvent| delivery))}>
+                { words::plain(word) }
+            </button>
+        }
+    };
+    // A sandboxed frame may not print, and is not told so.
+    let window = gloo::utils::window();
+    let is_frame =
+        window.parent().ok().flatten().is_none_or(|it| !js_sys::Object::is(&it, &window));
+    html! {
+        <>
+            if !is_frame {
+                { button("page-handout-print", "", print) }
+            }
+            { button("page-handout-save", class_of_save, save) }
+        </>
+    }
+}
+
+async fn make(order: HandoutOrder) -> Result<HandoutFile, String> {
+    (documents::load().await?.handout)(order).await
+}
+
+fn print(file: &HandoutFile) -> Outcome {
+    printing::print(&file.body).map_err(|_| words::plain("page-handout-cannot-print"))?;
+    Ok(String::new())
+}
+
+fn save(file: &HandoutFile) -> Outcome {
+    saved(&file.name, local_files::save(&file.name, &file.html))
+}
