@@ -187,12 +187,13 @@ test("an intervention in a story leads to the playground, but a task stays in si
   await user.actOnNode("n1", "Crash");
   await situation.waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
-  await page.locator(".story-ways").getByText("Playground").click();
-  await user.button("You crashed n1.").waitFor();
+  await user.press("Playground");
+  await page.locator(".playground").getByText("You crashed n1.").waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
   await page.getByRole("slider", { name: "Servers" }).fill("6");
   await user.actOnNode("n2", "Crash");
   await page.getByRole("slider", { name: "Servers" }).fill("7");
+  await user.press("Stories");
   await user.press("Back to the story");
   await user.button("Continue").waitFor();
   assert.equal(await situation.count(), 0);

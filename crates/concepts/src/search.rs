@@ -72,6 +72,8 @@ pub struct Searchable {
     text: String,
     /// Of two that fit equally well, a concept is first.
     is_concept: bool,
+    /// The queries for which it comes first, in the form that [`compact`] gives.
+    own_names: Vec<String>,
 }
 
 impl Searchable {
@@ -79,7 +81,14 @@ impl Searchable {
     #[must_use]
     pub fn new(group: &str, title: &str, summary: &str, text: &str) -> Self {
         let [keywords, title, summary, text] = [group, title, summary, text].map(words);
-        Self { title, keywords, summary, text, is_concept: false }
+        Self { title, keywords, summary, text, is_concept: false, own_names: Vec::new() }
+    }
+
+    /// Makes it the first result for a query that is one of these names.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_for(self, names: &[&str]) -> Self {
+        Self { own_names: names.iter().map(|name| compact(name)).collect(), ..self }
     }
 
     /// A concept, with its whole text if the texts are there.
@@ -149,6 +158,8 @@ impl Term {
 #[derive(Debug)]
 pub struct Query {
     terms: Vec<Term>,
+    /// All of it, in the form that [`compact`] gives.
+    whole: String,
 }
 
 impl Query {
@@ -156,6 +167,7 @@ impl Query {
     #[must_use]
     pub fn new(typed: &str, all: &[Searchable]) -> Self {
         let typed: String = typed.chars().take(QUERY_MAX).collect();
+        let whole = compact(&typed);
         let typed = words(&CHINESE_FILLERS.iter().fold(typed, |text, it| text.replace(it, " ")));
         let mut phrases: Vec<String> = Vec::new();
         for word in typed.split_whitespace() {
@@ -189,13 +201,19 @@ impl Query {
                 || parts.any(|part| part.contains(&term.beginning));
             if is_known { term } else { most_similar(word, all).map_or(term, Term::new) }
         };
-        Self { terms: phrases.iter().take(TERMS_MAX).map(term).collect() }
+        Self { terms: phrases.iter().take(TERMS_MAX).map(term).collect(), whole }
     }
 
     /// The places in `all` of what is found, the best first. If nothing has all terms, it is what
     /// has the most, and more than half. An empty query finds everything, in its order.
     #[must_use]
     pub fn rank(&self, all: &[Searchable]) -> Vec<usize> {
+        let is_named = |place: &usize| all[*place].own_names.contains(&self.whole);
+        let others = self.rank_by_terms(all).into_iter().filter(|place| !is_named(place));
+        (0..all.len()).filter(is_named).chain(others).collect()
+    }
+
+    fn rank_by_terms(&self, all: &[Searchable]) -> Vec<usize> {
         if self.terms.is_empty() {
             return (0..all.len()).collect();
         }
@@ -259,6 +277,13 @@ impl Query {
     fn count_in(&self, words: &str) -> usize {
         self.terms.iter().filter(|term| words.contains(&term.beginning)).count()
     }
+}
+
+/// A name without its article, its spaces and its hyphens.
+fn compact(name: &str) -> String {
+    let is_article =
+        |word: &&str| ["a", "the", "el", "la", "los", "las", "un", "una"].contains(word);
+    words(name).split_whitespace().skip_while(is_article).collect()
 }
 
 /// The name in a phrase such as `n = 5`.

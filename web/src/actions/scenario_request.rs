@@ -3,7 +3,7 @@
 use super::concepts_page::ConceptsPage;
 use super::course_place::CoursePlace;
 use super::tour_place::TourPlace;
-use crate::base::lab::link;
+use crate::base::lab::{Scenario, link};
 use crate::browser::{loader, page_url};
 use std::rc::Rc;
 
@@ -14,10 +14,11 @@ pub(crate) const WRITE_LINK: &str = "write";
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct ScenarioRequest {
     pub(crate) source: Source,
+    pub(crate) route: Route,
     /// Whether opening it adds an entry to the browser's history.
     pub(crate) adds_to_history: bool,
-    /// Whether it is the run of a draft, which is written on.
-    pub(crate) opens_editor: bool,
+    /// What its reader is told when it opens.
+    pub(crate) warning: Option<String>,
     /// The text with which the editor of scripts opens. Loading finds it, unless it is given.
     pub(crate) script: Option<Rc<str>>,
     /// The links of the runs to which *Undo* leads back from it, the latest last.
@@ -26,6 +27,21 @@ pub(crate) struct ScenarioRequest {
     pub(crate) course: Option<Rc<CoursePlace>>,
     /// Its place in a tour. Loading finds it, unless it is given.
     pub(crate) tour: Option<TourPlace>,
+}
+
+/// How the reader gets from the open run to the one that is asked for.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Route {
+    /// By choosing something else.
+    Away,
+    /// By the address, as with the browser's back button.
+    Address,
+    /// By the tab *Playground*, which takes the run along.
+    Along,
+    /// Back to the run with this number in `pages/left_runs.rs`.
+    Back(u32),
+    /// For a short visit, with the label of the button that leads back and a text beside it.
+    Detour([String; 2]),
 }
 
 /// Where a scenario comes from.
@@ -51,13 +67,24 @@ pub(crate) enum OpeningStatus {
     Slow(String),
     /// That it could not be loaded.
     Failed(ScenarioRequest),
+    /// Why the run cannot be opened as a script.
+    NoScript(String),
 }
 
 impl ScenarioRequest {
     fn of(source: Source) -> Self {
         let (undo_links, script, course, tour) = (Vec::new(), None, None, None);
-        let (adds_to_history, opens_editor) = (true, false);
-        Self { source, adds_to_history, opens_editor, script, undo_links, course, tour }
+        let (adds_to_history, warning) = (true, None);
+        Self {
+            source,
+            route: Route::Away,
+            adds_to_history,
+            warning,
+            script,
+            undo_links,
+            course,
+            tour,
+        }
     }
 
     /// The editor of scripts, with this text or else with the user's own.
@@ -82,12 +109,20 @@ impl ScenarioRequest {
         Self::of(source)
     }
 
+    /// A run that the page has made; only for chunks. A page that is only for watching opens no
+    /// files, but a long run does not fit into a link.
+    pub(crate) fn made(scenario: &Scenario, route: Route) -> Self {
+        let fragment = link::encode(scenario);
+        let fits = fragment.len() <= link::READ_CHARS_MAX;
+        Self { route, ..if fits { Self::link(fragment) } else { Self::file(scenario.to_json()) } }
+    }
+
     /// The scenario that the address names now.
     pub(crate) fn address() -> Self {
         let is_first = page_url::fragment().is_empty() && loader::has_first_screen();
         let request =
             if is_first { Self::of(Source::FirstScreen) } else { Self::link(page_url::link()) };
-        Self { adds_to_history: false, ..request }
+        Self { adds_to_history: false, route: Route::Address, ..request }
     }
 
     /// The scenario of a link from the embedding page, which cannot lead to a concept.

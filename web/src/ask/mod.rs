@@ -43,11 +43,9 @@ pub(crate) struct Props {
 /// The functions of the chunk.
 pub(crate) struct AskChunk {
     pub(crate) view: fn(Props) -> Html,
-    /// The bar above a run that was opened from an answer.
-    pub(crate) return_bar: fn(&Callback<UserAction>) -> Html,
 }
 
-static ASK: AskChunk = AskChunk { view, return_bar: tab::return_bar };
+static ASK: AskChunk = AskChunk { view };
 
 chunk!(ask_tab, crate::ask::ASK, crate::ask::AskChunk);
 

@@ -2,6 +2,7 @@
 
 use super::draft::Change;
 use crate::actions::keyboard_shortcuts::{close_drop_down, focus};
+use crate::base::lab::Session;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
@@ -31,6 +32,8 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
         });
         html! { <button type="button" {onclick}>{ title }</button> }
     };
+    let of_run = use_memo((), |()| lab.read(situations_of_run));
+    let source = source(situation, &*of_run, &examples);
     let lab = lab.clone();
     let take_run = change.reform(move |_: MouseEvent| replace(lab.read(Situation::from_moment)));
     let toggle = {
@@ -47,7 +50,10 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
     html! {
         <>
             <div class="ask-tools">
-                <p class="secondary-text">{ words::plain("page-ask-hint") }</p>
+                <p>
+                    <b>{ source }</b>{ " " }
+                    <span class="secondary-text">{ words::plain("page-ask-hint") }</span>
+                </p>
                 <button type="button" class="quiet-button ask-undo" disabled={!can_undo}
                     onclick={change.reform(|_| Change::Undo)}>
                     { icon(Icon::Undo) }{ words::plain("page-undo") }
@@ -63,6 +69,27 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
             }
         </>
     }
+}
+
+/// Says where a situation comes from.
+fn source(shown: &Situation, of_run: &[(String, Change)], examples: &[(String, Change)]) -> String {
+    let name_in = |all: &[(String, Change)]| {
+        let is_shown = |change: &Change| matches!(change, Change::Replace(Ok(it)) if it == shown);
+        all.iter().find(|(_, change)| is_shown(change)).map(|(name, _)| name.clone())
+    };
+    name_in(of_run).unwrap_or_else(|| match name_in(examples) {
+        Some(title) => words::say("page-ask-is-example", &[("title", title.into())]),
+        None => words::plain("page-ask-is-own"),
+    })
+}
+
+fn situations_of_run(session: &Session) -> [(String, Change); 2] {
+    let time = [("time", words::clock(session.moment().time).into())];
+    let start = Situation::from_scenario(session.opened_scenario());
+    [
+        (words::say("page-ask-is-run", &time), replace(Situation::from_moment(session))),
+        (words::plain("page-ask-is-start"), replace(start)),
+    ]
 }
 
 fn examples(protocol: &str) -> Vec<(String, Change)> {

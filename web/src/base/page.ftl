@@ -8,6 +8,10 @@ page-create = Create
 page-menu = Menu
 page-help = Help
 page-library = Stories
+page-back-to-run = Back to your run
+page-back-to-script = Back to your script
+page-back-earlier = Earlier
+page-back-dismiss = Hide this bar
 page-playground = Playground
 page-ask = Ask
 page-playground-go = Open the playground
@@ -54,6 +58,8 @@ page-file-too-large =
 
 # The story
 page-edit-script = Edit script
+page-script-write-down = Write this down
+page-no-script-save = Save as a file
 page-story = Story
 page-story-progress = Step { $step } of { $count }
 page-story-continue = Continue
@@ -62,7 +68,8 @@ page-story-return = Back to the story
 page-story-next = Next story
 page-story-changed = You have changed this run.
 page-story-next-title = Next: { $title }
-page-story-way-back = Going back to the story undoes your changes.
+page-story-what-if = What if
+page-story-play-on = Play on
 page-story-show-answer = Show the answer
 page-story-answer-first = Answer this question before you go on.
 page-figure-caption = Caption
@@ -122,12 +129,11 @@ page-tool-crash = Crash
 page-tool-request = Request
 page-tool-step = Step by step
 page-tool-heal = Heal
-page-allows-tour = This picture follows the tour. To try things yourself, open the playground.
+page-allows-any = Click a node or a message to see what you can do with it.
 page-allows-no-more = You have used all the moves for this task.
 # On a touch screen, instructions have the words after each = in place of those before it.
 page-words-for-touch = Click = Tap; click = tap
 page-allows-crash = For this task, click a running node to crash it.
-page-allows-answer = First choose one of the answers below the question.
 page-allows-node = For this task, click one of the nodes that it is about.
 page-allows-slider = For this task, move the slider.
 page-allows-stroke = For this task, draw a line between the nodes.
@@ -187,15 +193,6 @@ page-settings-break = Break a rule
 page-request = Another request to { $node }
 page-request-kind = Request
 page-request-send = Send it
-page-write = Story
-page-write-left-out = You went back and changed the run, so it lacks { $count ->
-    [one] one intervention
-   *[other] { $count } interventions
-} that you had made later. From step { $step } on, the story may describe things that do not happen.
-page-write-no-effect = { $count ->
-    [one] One intervention has no effect, so the story may be wrong. It is
-   *[other] { $count } interventions have no effect, so the story may be wrong. The first is
-} at { $time }: { $input }
 page-many-runs = Many runs
 page-many-runs-metric = Measure
 page-many-runs-begin = Play 1000 runs

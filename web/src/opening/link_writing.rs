@@ -1,14 +1,18 @@
 //! Writing a run into a link, with JSON and compression. A chunk of the program: the first picture
 //! needs no link. It is loaded soon after the page is built, and before another scenario opens.
 
+use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::base::lab::{Scenario, Session, link};
 use crate::browser::chunk::chunk;
+use faultline_lab::playground::carried;
 
 /// The fragments of links.
 pub(crate) struct LinkWriterChunk {
     pub(crate) session: fn(&Session) -> String,
     /// The same for a run that goes on from this moment, and whose picture hides nothing.
     pub(crate) with_all_labels: fn(&Session) -> String,
+    /// The request that takes a run into the playground, under this title.
+    pub(crate) carry: fn(&Session, String) -> ScenarioRequest,
     pub(crate) scenario: fn(&Scenario) -> String,
     pub(crate) json: fn(&str) -> String,
 }
@@ -19,6 +23,9 @@ static LINK_WRITER: LinkWriterChunk = LinkWriterChunk {
         let mut scenario = session.scenario_until_now();
         scenario.staging = faultline_lab::Staging::default();
         link::encode(&scenario)
+    },
+    carry: |session, title| {
+        ScenarioRequest::made(&Scenario { title, ..carried(session) }, Route::Along)
     },
     scenario: link::encode,
     json: link::encode_json,

@@ -13,13 +13,20 @@ use crate::opening::scenario_loading::{
     LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, loading_text,
 };
 use crate::opening::warnings::{cannot_open, failed_check_text, invalid_options_text};
+use crate::pages::left_runs::Kept;
 use crate::pages::run_page::screen::Screen;
 use crate::pages::run_page::{RunPage, first_screen};
 use crate::pages::{first_paint, swarm};
 use crate::state::lab_handle::LabHandle;
 use crate::{code, course, figure, language, own_diagram, script_editor, tour};
+use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+thread_local! {
+    /// The run to which the reader returns from a swarm, until its page is built.
+    pub(super) static RESUMED: Cell<Option<Kept>> = const { Cell::new(None) };
+}
 
 /// What the page of a run starts with.
 #[derive(Properties, PartialEq)]
@@ -28,6 +35,8 @@ pub(crate) struct RunPageProps {
     pub(crate) view_options: ViewOptions,
     pub(crate) banner: Option<String>,
     pub(crate) screen: Screen,
+    /// Whether the reader returns to a run that was left.
+    pub(crate) is_resumed: bool,
     /// The scenario in the address, if it could not be loaded.
     pub(crate) opening: OpeningStatus,
     /// Whether the address names something that could not be opened, and stays as it is.
@@ -124,11 +133,18 @@ async fn show_other_page(
     if scenario.is_swarm() {
         return swarm::show(scenario, view_options, banner).await;
     }
+    let kept = RESUMED.take();
     if figure::is_wanted(&view_options) {
         // Without it the run is shown as in any other frame.
         figure::figure_view::load().await;
     }
-    mount_page::replace::<RunPage>(run_page(scenario, Screen::of(request), &view_options, banner)?);
+    let mut props = run_page(scenario, Screen::of(request), &view_options, banner)?;
+    if let Some(kept) = kept {
+        props.lab.swap(&kept.lab);
+        course_place::enter(request.course.as_ref().or(kept.course.as_ref()));
+        (props.screen, props.is_resumed) = (Screen::resumed(kept.screen, request), true);
+    }
+    mount_page::replace::<RunPage>(props);
     Ok(())
 }
 
@@ -185,6 +201,7 @@ fn run_page(
         banner,
         screen,
         opening,
+        is_resumed: false,
         keeps_address: false,
         start_time,
     })

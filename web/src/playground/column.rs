@@ -9,6 +9,9 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
+    /// The line of a run that began elsewhere.
+    #[prop_or_default]
+    pub(crate) origin: Option<Html>,
     pub(crate) explanation: Html,
     /// The button that returns to the story, which is never in the drawer.
     pub(crate) way_back: Html,
@@ -52,9 +55,11 @@ pub(crate) fn Column(props: &Props) -> Html {
             hold_heights(&column, &event.target_unchecked_into());
         })
     };
+    let class = classes!("playground", props.origin.is_some().then_some("with-origin"));
     html! {
-        <section class="playground" aria-label={words::plain("page-playground")} ref={column}
+        <section {class} aria-label={words::plain("page-playground")} ref={column}
             {onkeydown} onpointerover={on_pointer.clone()} onpointerleave={on_pointer}>
+            { props.origin.clone().unwrap_or_default() }
             { props.explanation.clone() }
             <div class="playground-bar">
                 { props.way_back.clone() }

@@ -8,7 +8,8 @@ use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
 use crate::state::reached_goals;
 use faultline_lab::library_scenario;
 use faultline_lab::playground::{
-    ControlRow, Follower, Narration, STARTS, Tone, explain_change, keeping_settings, start_scene,
+    ControlRow, Follower, Narration, STARTS, Tone, began_in_playground, explain_change,
+    keeping_settings, start_scene,
 };
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -34,6 +35,8 @@ struct Followed {
     start: Option<Scenario>,
     /// The same with the reader's settings, if these are different.
     start_as_set: Option<Scenario>,
+    /// Whether it began in the playground, and not in a story, a script or a file.
+    began_here: bool,
     follower: Follower,
     /// What was read last, and whether the session was then on its way to another moment.
     version: Option<(ViewVersion, bool)>,
@@ -73,6 +76,11 @@ pub(super) fn tells_of_violation() -> bool {
 
 fn is_broken(narration: &Narration) -> bool {
     narration.explanation.as_ref().is_some_and(|sentence| sentence.tone == Tone::Broken)
+}
+
+/// See [`Followed::began_here`]. Until the run has been read, that is assumed.
+pub(super) fn began_here() -> bool {
+    FOLLOWED.with_borrow(|followed| followed.began_here || followed.setup.is_none())
 }
 
 /// Whether the settings differ from those with which the playground starts.
@@ -146,6 +154,7 @@ impl Followed {
         if is_new {
             let (controls, caution) = (narration.controls.clone(), lab.read(Session::caution));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
+            self.began_here = lab.read(|session| began_in_playground(session.opened_scenario()));
             self.start_as_set = lab.read(|session| keeping_settings(session, self.start.as_ref()?));
         }
         let has_changed = is_new || self.narration.as_deref() != Some(&narration);

@@ -10,6 +10,8 @@ pub(super) struct Props {
     pub(super) goals: Vec<GoalRow>,
     /// The label of a button, if it takes a request to see what the last fault has done.
     pub(super) request: Option<String>,
+    /// Whether a course would count a goal that is reached in this run.
+    pub(super) are_counted: bool,
 }
 
 #[component]
@@ -37,6 +39,9 @@ pub(super) fn Goals(props: &Props) -> Html {
             <p class="needs-request" hidden={props.request.is_none()}>
                 { props.request.as_deref().map(advise) }
             </p>
+            if !props.are_counted {
+                <p class="not-counted">{ words::plain("page-playground-not-counted") }</p>
+            }
         </section>
     }
 }

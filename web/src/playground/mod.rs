@@ -10,6 +10,7 @@ pub(crate) mod following;
 mod goals;
 pub(crate) mod last_change;
 mod node_offers;
+pub(crate) mod origin;
 pub(crate) mod panel;
 
 use crate::actions::allowed::Offer;
@@ -46,6 +47,8 @@ pub(crate) struct Props<'a> {
     pub(crate) options: &'a ViewOptions,
     /// Whether the panels with all settings and details are open.
     pub(crate) details: bool,
+    /// Whether the reader has come from a story, a tour or a script.
+    pub(crate) is_carried: bool,
     pub(crate) send: &'a Callback<UserAction>,
 }
 
@@ -61,6 +64,8 @@ pub(crate) struct PlaygroundChunk {
     pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,
     /// Those of them that can be aimed at a node, for its menu.
     pub(crate) node_offers: fn(&LabHandle, NodeId) -> Vec<Offer>,
+    /// The explanation for a story's reader, in a what-if below the journal of that.
+    pub(crate) outcome: fn(&LabHandle, &Callback<UserAction>) -> Html,
     /// The parts that a figure shows. Most figures have no playground, and load none of them.
     pub(crate) explanation: fn(&LabHandle, &Callback<UserAction>) -> Html,
     pub(crate) button: fn(&LabHandle, &Callback<UserAction>, &ButtonRow) -> Html,
@@ -74,6 +79,7 @@ static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     view: panel::view,
     buttons: panel::view_buttons,
     node_offers: node_offers::offers,
+    outcome: panel::view_outcome,
     explanation: panel::view_explanation,
     button: panel::view_button,
     sliders: |lab, setup, send| html! { <Controls {lab} {setup} reports_changes=false {send} /> },

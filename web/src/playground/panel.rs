@@ -5,8 +5,8 @@ use super::controls::Controls;
 use super::explanation::ExplanationCard;
 use super::goals::Goals;
 use super::journal::Journal;
-use super::{Extent, Props, following};
-use crate::actions::course_place::offers_solver;
+use super::{Extent, Props, following, origin};
+use crate::actions::course_place::{self, offers_solver};
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{Command, Input, Session};
 use crate::base::words;
@@ -14,8 +14,9 @@ use crate::browser::mount_page;
 use crate::panel::settings;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::icons::{Icon, icon};
+use faultline_lab::captions::what_if_start;
 use faultline_lab::playground::{ButtonRow, Narration, fresh_start};
-use std::sync::Once;
+use std::sync::{Arc, Once};
 use yew::prelude::*;
 
 /// A button with such a short label keeps its size and its icon when others appear.
@@ -28,6 +29,7 @@ pub(crate) fn add_styles_and_texts() {
         // Without its styles the playground is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("playground.css"));
         let _ = mount_page::add_styles(include_str!("playground-sizes.css"));
+        let _ = mount_page::add_styles(include_str!("what-if.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/playground.txt")));
     });
 }
@@ -39,26 +41,48 @@ pub(super) fn view(props: &Props<'_>) -> Html {
         return html! { <div class="playground-strip">{ explanation }</div> };
     }
     let parts = following::shown().map(|(narration, setup)| {
-        let (lines, current) = (narration.journal.clone(), current_line(lab, &narration));
-        let now = lab.read(Session::moment).events;
-        let happened = lines.partition_point(|line| line.event < now);
         let work = narration.buttons.iter().find(|it| it.is_work && narration.needs_request);
         let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
         html! {
             <>
-                <Journal {lines} {happened} {current} send={send.clone()} />
+                { view_journal(lab, send, &narration, 0) }
                 if options.has_tools() {
-                    <Goals goals={narration.goals.clone()} {request} />
+                    <Goals goals={narration.goals.clone()} {request}
+                        are_counted={following::began_here()} />
                     <Controls lab={lab.clone()} {setup} send={send.clone()} />
                 }
             </>
         }
     });
     html! {
-        <Column {explanation} way_back={view_way_back(props)} footer={view_footer(props)}>
+        <Column {explanation} way_back={origin::view_way_back(props)} origin={view_origin(props)}
+            footer={view_footer(props)}>
             { parts.unwrap_or_default() }
         </Column>
     }
+}
+
+/// The journal from this event on.
+fn view_journal(
+    lab: &LabHandle,
+    send: &Callback<UserAction>,
+    narration: &Narration,
+    first: u32,
+) -> Html {
+    let lines: Arc<[_]> = match narration.journal.partition_point(|line| line.event < first) {
+        0 => narration.journal.clone(),
+        earlier => narration.journal[earlier..].into(),
+    };
+    let (now, current) = (lab.read(Session::moment).events, current_line(lab, narration));
+    let happened = lines.partition_point(|line| line.event < now);
+    html! { <Journal {lines} {happened} {current} send={send.clone()} /> }
+}
+
+/// See [`super::PlaygroundChunk::outcome`].
+pub(super) fn view_outcome(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
+    let what_if = following::shown().zip(lab.read(what_if_start));
+    let journal = what_if.map(|((narration, _), first)| view_journal(lab, send, &narration, first));
+    html! { <>{ journal }{ view_explanation(lab, send) }</> }
 }
 
 /// The card with the current explanation.
@@ -130,13 +154,13 @@ pub(crate) fn view_button(
     }
 }
 
-fn view_way_back(props: &Props<'_>) -> Html {
-    let onclick = props.send.reform(|_: MouseEvent| UserAction::Do(Command::ReturnToStory));
-    html! {
-        <button type="button" class="to-story" hidden={!props.lab.has_story()} {onclick}>
-            { words::plain("page-story-return") }
-        </button>
-    }
+/// A frame and a course have chosen their own start, which needs no explanation.
+fn view_origin(props: &Props<'_>) -> Option<Html> {
+    let is_chosen = !props.is_carried && (props.options.embed || course_place::open().is_some());
+    props.lab.read(|run| {
+        let is_shown = !following::began_here() && !is_chosen && !run.title().is_empty();
+        is_shown.then(|| origin::view(run.protocol(), run.title(), props.send))
+    })
 }
 
 /// The buttons that lead to the other panels, back to the start, and to the search.

@@ -20,6 +20,7 @@ page-practice-variant = Practice variant { $number }
 page-practice-tally = { $right } of { $count } right on the first try
 page-practice-reveal = Show the answer
 page-practice-solution = Play the solution
+page-practice-ask = Ask about this situation
 page-practice-another = Another one
 page-practice-next = another problem of this kind
 page-practice-back = Back to the problem

@@ -7,6 +7,7 @@ use crate::browser::browser_storage::{StoredDrafts, tab_storage};
 pub(super) use crate::state::script_drafts::all;
 use crate::state::script_drafts::read;
 use faultline_lab::{DraftStorage, script};
+use gloo::events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -15,6 +16,8 @@ const TAB_KEY: &str = "faultline-open-script";
 const UNSAVED_KEY: &str = "faultline-open-script-unsaved";
 
 thread_local! {
+    /// Makes the browser ask before the page is left, also after the editor has been closed.
+    static LEAVING: RefCell<Option<EventListener>> = const { RefCell::new(None) };
     /// The text of this tab, and whether its storage has that.
     static OPEN: RefCell<Option<(Rc<str>, bool)>> = const { RefCell::new(None) };
 }
@@ -79,6 +82,11 @@ pub(super) fn fragment() -> Option<String> {
     }
 }
 
+fn ask_before_leaving() -> EventListener {
+    let (window, options) = (gloo::utils::window(), EventListenerOptions::enable_prevent_default());
+    EventListener::new_with_options(&window, "beforeunload", options, yew::Event::prevent_default)
+}
+
 impl OpenDraft {
     pub(super) fn new(text: Rc<str>) -> Self {
         // A change that could not be stored is still the user's work, so storing is tried again.
@@ -98,6 +106,11 @@ impl OpenDraft {
     pub(super) fn change(&mut self, text: Rc<str>) {
         let own = self.id.take().and_then(read).filter(|draft| *draft.text == *self.text);
         self.store(own.map(|draft| draft.id), text);
+    }
+
+    /// Makes the text a draft of its own, even if another one reads the same.
+    pub(super) fn store_as_new(&mut self) {
+        self.store(None, self.text.clone());
     }
 
     /// Takes another script. The draft of the one before stays as it is.
@@ -131,6 +144,7 @@ impl OpenDraft {
             self.is_unsaved = !storage.write(&id, &entry);
             self.id = (!self.is_unsaved).then_some(id);
         }
+        LEAVING.set(self.is_unsaved.then(ask_before_leaving));
         self.remember(text);
     }
 

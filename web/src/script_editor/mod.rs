@@ -3,18 +3,24 @@
 //! All of it is the chunk `script_editor`. This file is the border: the first load calls nothing
 //! else.
 
+mod cursor;
 mod drafts;
 mod editor;
+mod edits;
 mod examples;
 mod field;
 mod moments;
+mod name_dialog;
 mod opening;
 mod picture_actions;
 mod remarks;
+mod replay;
 mod view;
+mod written_down;
 
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::lab::Session;
 use crate::browser::chunk::chunk;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -26,6 +32,8 @@ use yew::prelude::*;
 pub(crate) struct Props {
     /// The text with which it opens.
     pub(crate) text: Rc<str>,
+    /// Whether the user returns to it, and finds the run at the same moment.
+    pub(crate) resumes: bool,
     pub(crate) lab: LabHandle,
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
@@ -41,6 +49,10 @@ pub(crate) struct ScriptEditorChunk {
     pub(crate) tools: fn(&LabHandle, Option<Tool>, &Callback<UserAction>) -> Html,
     /// Carries out an action in the place of the page, and returns whether it did.
     pub(crate) takes: fn(&UserAction) -> bool,
+    /// The text as it is now.
+    pub(crate) text: fn() -> Option<Rc<str>>,
+    /// The action that opens a run in the editor, or says why not. Its protocol has to be loaded.
+    pub(crate) write_down: fn(&Session) -> UserAction,
     /// The fragment that leads back to the text.
     pub(crate) fragment: fn() -> Option<String>,
 }
@@ -50,6 +62,8 @@ static SCRIPT_EDITOR: ScriptEditorChunk = ScriptEditorChunk {
     view,
     tools: picture_actions::tools,
     takes: editor::takes,
+    write_down: written_down::write_down,
+    text: drafts::open_text,
     fragment: drafts::fragment,
 };
 

@@ -9,7 +9,6 @@ use crate::base::writing_direction::direction_of;
 use crate::browser::loader;
 use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::open_playground;
 use faultline_lab::listings::FEATURED;
 use faultline_lab::playground::start_scene;
 use std::rc::Rc;
@@ -120,18 +119,15 @@ pub(crate) fn short_title(protocol: &str) -> String {
 
 fn view_tabs(props: &Props, protocol: &str, of_run: ColumnTab) -> Html {
     let Props { send, is_asking, editable, .. } = props;
-    let tab = |tab, class, word, open| {
-        let action = if tab == of_run && *is_asking { UserAction::Ask(None) } else { open };
-        button(send, class, word, None, action, tab == of_run && !is_asking)
-    };
-    // The open playground keeps what the reader has done in it.
-    let is_story = of_run == ColumnTab::Stories;
-    let play = if is_story { open_playground(protocol) } else { UserAction::Redraw };
+    let is_open = |tab| tab == of_run && !is_asking;
     let ask = UserAction::Ask(Some(String::new()));
     html! {
         <nav class="column-tabs" aria-label={protocol_title(protocol)}>
-            { tab(ColumnTab::Stories, "of-library", "page-library", show(Dialog::Library)) }
-            { tab(ColumnTab::Playground, "", "page-playground", play) }
+            // Once it is open, it offers the other stories.
+            { button(send, "of-library", "page-library", Some(Icon::Chevron),
+                UserAction::OpenStories, is_open(ColumnTab::Stories)) }
+            { button(send, "", "page-playground", None, UserAction::OpenPlayground,
+                is_open(ColumnTab::Playground)) }
             if *editable && offers_solver() {
                 { button(send, "", "page-ask", None, ask, *is_asking) }
             }

@@ -20,6 +20,8 @@ const FIRST_LANE_Y: u32 = 22;
 const LANES_MAX: usize = 3;
 /// Marks are so far apart that at most this many fit on the timeline.
 const MARKS_MAX: u64 = 14;
+/// Interventions may be closer to each other, so that a reader finds each of theirs again.
+const INTERVENTIONS_MAX: u64 = 40;
 /// A click this near to a mark, in pixels, goes to its moment.
 const MARK_REACH: f64 = 12.0;
 /// A pointer that has moved this many pixels drags the playhead, and no longer clicks.
@@ -33,6 +35,9 @@ pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) view_version: ViewVersion,
     pub(crate) playback_refs: PlaybackRefs,
+    /// The time at its right end, if any moment up to there may be chosen, played or not.
+    #[prop_or_default]
+    pub(crate) until: Option<Time>,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -73,10 +78,10 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let (lanes, horizon, now, end, steps) = props.lab.read(|session| {
         (
             branch_lanes(&session.branches()),
-            horizon(session),
+            props.until.map_or_else(|| horizon(session), |until| until.0),
             session.moment().time,
-            session.end().time,
-            session.story_end().and_then(|_| session.story()),
+            props.until.unwrap_or(session.end().time),
+            props.until.or(session.story_end()).and_then(|_| session.story()),
         )
     });
     let marks = lanes.first().map(|lane| few_marks(&lane.marks, horizon)).unwrap_or_default();
@@ -87,13 +92,14 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     };
     let seek = {
         let (track, lab, send) = (track.clone(), props.lab.clone(), props.send.clone());
+        let until = props.until;
         move |event: &PointerEvent, reach: f64| {
             let Some(track) = track.cast::<Element>() else { return };
             let time = (share_of_width(event, &track) * horizon as f64) as u64;
             let reach = reach * horizon as f64 / f64::from(track.client_width().max(1));
             let near = marked.iter().min_by_key(|mark| mark.0.abs_diff(time));
             let near = near.filter(|mark| mark.0.abs_diff(time) < reach as u64);
-            go_to(near.copied().unwrap_or(Time(time)), &lab, &send);
+            go_to(near.copied().unwrap_or(Time(time)), until, &lab, &send);
         }
     };
     let onpointerdown = {
@@ -156,7 +162,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 
 /// Arrow keys move the playhead, Home and End jump to the start and to the latest moment.
 fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
-    let (send, lab) = (props.send.clone(), props.lab.clone());
+    let (send, lab, until) = (props.send.clone(), props.lab.clone(), props.until);
     Callback::from(move |event: KeyboardEvent| {
         let now = lab.read(|session| session.moment().time.0) as f64;
         let step = horizon as f64 * ARROW_KEY_SHARE;
@@ -164,13 +170,13 @@ fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
             "ArrowRight" | "ArrowUp" => Command::SeekTime(Time((now + step) as u64)),
             "ArrowLeft" | "ArrowDown" => Command::SeekTime(Time((now - step).max(0.0) as u64)),
             "Home" => Command::Start,
-            "End" => Command::End,
+            "End" => until.map_or(Command::End, Command::SeekTime),
             _ => return,
         };
         event.prevent_default();
         event.stop_propagation();
         match command {
-            Command::SeekTime(time) => go_to(time, &lab, &send),
+            Command::SeekTime(time) => go_to(time, until, &lab, &send),
             command => send.emit(UserAction::Do(command)),
         }
     })
@@ -178,11 +184,12 @@ fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
 
 /// Goes to a time. In a story that may lie ahead of what was played, but in graded homework not
 /// beyond an open question.
-fn go_to(wanted: Time, lab: &LabHandle, send: &Callback<UserAction>) {
-    let Some((telling, end)) = lab.telling().zip(lab.read(Session::story_end)) else {
+fn go_to(wanted: Time, until: Option<Time>, lab: &LabHandle, send: &Callback<UserAction>) {
+    let Some(end) = until.or(lab.read(Session::story_end)) else {
         return send.emit(UserAction::Do(Command::SeekTime(wanted)));
     };
-    let question = telling.open_question.filter(|at| *at < wanted && course_place::is_graded());
+    let question = lab.telling().and_then(|telling| telling.open_question);
+    let question = question.filter(|at| *at < wanted && course_place::is_graded());
     send.emit(UserAction::Do(Command::Pause));
     send.emit(UserAction::Do(Command::RunTo(question.unwrap_or(wanted).min(end))));
     if question.is_some() {
@@ -231,8 +238,9 @@ fn few_marks(all: &[(MarkLevel, Time)], horizon: u64) -> Vec<(MarkLevel, Time)> 
     use MarkLevel::{Broken, Decision, Disturbance, Intervention, Leadership};
     let mut kept: Vec<(MarkLevel, Time)> = Vec::new();
     for level in [Broken, Intervention, Leadership, Decision, Disturbance] {
+        let gap = horizon / if level == Intervention { INTERVENTIONS_MAX } else { MARKS_MAX };
         for &(kind, time) in all {
-            let is_apart = |other: Time| other.0.abs_diff(time.0) > horizon / MARKS_MAX;
+            let is_apart = |other: Time| other.0.abs_diff(time.0) > gap;
             if kind == level && kept.iter().all(|(_, other)| is_apart(*other)) {
                 kept.push((kind, time));
             }

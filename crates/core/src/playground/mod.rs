@@ -5,6 +5,7 @@
 //! Of all this, the first load of the page has only the first screen.
 
 mod actions;
+mod carrying;
 mod change_sentence;
 mod circumstances;
 mod common_sentences;
@@ -19,11 +20,13 @@ mod moves;
 mod narration;
 mod presses;
 mod requests;
+pub mod retelling;
 mod round_values;
 mod side_changes;
 mod wording;
 
 pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, STARTS, start_scene};
+pub use carrying::{began_in_playground, carried};
 pub use change_sentence::{change_arguments, explain_change, explain_swarm_change};
 pub use control_changes::{
     ControlChange, keeping_settings, knob_controls, size_control, with_size,

@@ -6,7 +6,8 @@ use crate::scenario::input_validation::check_input;
 use crate::scenario::{BRANCHES_MAX, INPUTS_MAX};
 use crate::session::Session;
 use crate::{Command, Error, Input};
-use faultline_sim::Progress;
+use faultline_sim::{Progress, ScheduledInput};
+use serde_json::Value;
 
 /// An input that can be undone.
 #[derive(Clone, Debug)]
@@ -16,12 +17,14 @@ pub(crate) struct UndoableInput {
     /// The parent of that branch, if the input opened it.
     opened_from: Option<u32>,
     /// The moment at which it was applied.
-    moment: Moment,
+    pub(super) moment: Moment,
     /// Its index in the inputs of the branch.
     place: usize,
     /// Whether it was applied together with the entry before, and is undone with it.
     grouped: bool,
     input: Input,
+    /// The inputs of the branch before it, if it has cancelled some that the story had planned.
+    former_inputs: Option<Vec<ScheduledInput<Value>>>,
 }
 
 impl Session {
@@ -55,14 +58,32 @@ impl Session {
         recorded && self.branch_runs[place].play.run.replay_to(moment.events, budget)
     }
 
+    /// Makes the reader's inputs undoable in a run that continues `origin` from its moment.
+    #[doc(hidden)]
+    pub fn inherit_undo(&mut self, origin: &Self) {
+        let inputs = origin.inputs_until_now();
+        for act in &origin.undo_stack {
+            let is_shown = inputs.get(act.place).is_some_and(|scheduled| {
+                (scheduled.at, &scheduled.input) == (act.moment.time, &act.input)
+            });
+            if is_shown && self.undo_stack.last().is_none_or(|last| last.place < act.place) {
+                let mut own = act.clone();
+                (own.branch, own.opened_from, own.former_inputs) = (0, None, None);
+                self.undo_stack.push(own);
+            }
+        }
+    }
+
     /// The index of the first of the inputs that were applied together last.
     fn last_undo_group(&self) -> Option<usize> {
         self.undo_stack.iter().rposition(|act| !act.grouped)
     }
 
     /// The input that *Undo* would remove, if it is a single one.
-    pub(crate) fn input_to_undo(&self) -> Option<&Input> {
-        self.undo_stack.last().filter(|act| !act.grouped).map(|act| &act.input)
+    pub(crate) fn text_of_input_to_undo(&self) -> Option<String> {
+        let act = self.undo_stack.last().filter(|act| !act.grouped)?;
+        let play = &self.branch_runs[self.branch_index(act.branch)?].play;
+        play.input_text(u32::try_from(act.place).ok()?)
     }
 
     /// Applies inputs at this moment. At the end of a branch they extend it; before its end they
@@ -114,11 +135,18 @@ impl Session {
             self.rewind_to(moment)?;
         }
         let place = self.branch_run().play.run.inputs_done();
+        let mut former_inputs = None;
+        if let Some(inputs) = self.inputs_yielding_to(input) {
+            former_inputs = Some(self.branch_run().play.inputs());
+            self.branch_run_mut().play.rewind(moment.events, &inputs)?;
+        }
         let outcome = self.branch_run_mut().play.act(moment.time, input);
         if let Err(error) = outcome {
             if opened {
                 self.branch_runs.pop();
                 self.current = self.branch_index(from).unwrap_or(0);
+            } else if let Some(inputs) = former_inputs {
+                self.branch_run_mut().play.rewind(moment.events, &inputs)?;
             }
             return Err(error);
         }
@@ -135,6 +163,7 @@ impl Session {
             place,
             grouped: false,
             input: input.clone(),
+            former_inputs,
         });
         Ok(())
     }
@@ -171,6 +200,7 @@ impl Session {
             return Ok(());
         };
         let UndoableInput { branch, opened_from, moment, .. } = self.undo_stack[first];
+        let stays_solved = self.moves_of_solved_task().is_some();
         let place =
             self.branch_index(branch).expect("a branch exists as long as its inputs can be undone");
         if let Some(parent) = opened_from {
@@ -182,7 +212,9 @@ impl Session {
             let mut inputs = branch_run.play.inputs();
             // From the last to the first, so that the indexes of the others stay valid.
             for act in self.undo_stack[first..].iter().rev() {
-                if act.place < inputs.len() {
+                if let Some(former) = &act.former_inputs {
+                    inputs.clone_from(former);
+                } else if act.place < inputs.len() {
                     inputs.remove(act.place);
                 }
             }
@@ -190,7 +222,8 @@ impl Session {
             branch_run.forget_marks_after(moment);
         }
         self.go(moment);
-        (self.story.exercise_done, self.story.shows_solution) = (false, false);
+        self.story.exercise_done &= stays_solved;
+        self.story.shows_solution &= stays_solved;
         self.redo_stack.extend(self.undo_stack.drain(first..).rev());
         Ok(())
     }
@@ -269,118 +302,4 @@ impl Session {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::Scenario;
-    use crate::session::long_tasks::PlaybackTask;
-    use faultline_kernel::{NodeId, Time};
-
-    fn played(until: u64) -> Session {
-        let scenario = Scenario::plain("raft", 7).expect("the protocol is there");
-        let mut session = Session::open(scenario).expect("a plain scenario opens");
-        play(&mut session, until);
-        session
-    }
-
-    fn play(session: &mut Session, until: u64) {
-        while session.work(100_000) {}
-        session.apply(Command::End).expect("there is an end");
-        while session.end().time < Time(until) {
-            session.advance_to(Time(until));
-        }
-    }
-
-    /// Executes a command in slices of ten events, without the snapshots that it needs. Returns how
-    /// many slices it took.
-    fn in_slices(session: &mut Session, command: Command) -> u32 {
-        let head = session.branch_run().play.head_events();
-        session.branch_run_mut().play.run.seek(head, 0);
-        session.tasks.push_back(PlaybackTask::Execute(command));
-        let mut slices = 1;
-        while session.work(10) {
-            slices += 1;
-        }
-        slices
-    }
-
-    #[test]
-    fn inputs_in_the_past_have_the_same_result_in_slices() {
-        let crash = |node| Input::Crash { node: NodeId(node) };
-        let (mut quick, mut slow) = (played(700_000), played(700_000));
-        let commands = [
-            Command::SeekTime(Time(400_000)),
-            Command::Intervene(crash(0)),
-            Command::Undo,
-            Command::Redo,
-            Command::SeekTime(Time(350_000)),
-            Command::InterveneAll(vec![crash(1), crash(2)]),
-            Command::Undo,
-            Command::Redo,
-        ];
-        for command in commands {
-            quick.apply(command.clone()).expect("it can be done");
-            let slices = in_slices(&mut slow, command.clone());
-            let past =
-                matches!(command, Command::Intervene(_) | Command::InterveneAll(_) | Command::Redo);
-            assert_eq!(past, slices > slow.moment().events / 20, "{command:?}: {slices} slices");
-            assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
-            assert_eq!(slow.scene(), quick.scene(), "{command:?}");
-        }
-    }
-
-    #[test]
-    fn undo_and_redo_have_the_same_result_in_slices() {
-        let both = [Input::Crash { node: NodeId(1) }, Input::Crash { node: NodeId(2) }];
-        let (mut quick, mut slow) = (played(400_000), played(400_000));
-        for session in [&mut quick, &mut slow] {
-            session.apply(Command::InterveneAll(both.to_vec())).expect("they run");
-            play(session, 900_000);
-        }
-        let acted = quick.undo_stack[0].moment.events;
-        for command in [Command::Undo, Command::Redo, Command::Undo] {
-            quick.apply(command.clone()).expect("it can be done");
-            let slices = in_slices(&mut slow, command.clone());
-            assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
-            assert!(command != Command::Undo || slices > acted / 20, "{slices} slices");
-            play(&mut quick, 900_000);
-            play(&mut slow, 900_000);
-        }
-    }
-
-    #[test]
-    fn commands_wait_for_a_replay() {
-        let (mut quick, mut slow) = (played(700_000), played(700_000));
-        for session in [&mut quick, &mut slow] {
-            session.apply(Command::SeekTime(Time(400_000))).expect("a moment of it");
-        }
-        let crash = |node| Command::Intervene(Input::Crash { node: NodeId(node) });
-        slow.tasks.push_back(PlaybackTask::Execute(crash(0)));
-        for command in [crash(0), crash(1), Command::StepForward, Command::Undo, crash(99)] {
-            let done = quick.apply(command.clone());
-            assert_eq!(done.is_err(), command == crash(99));
-            if command != crash(0) {
-                slow.apply(command).expect("it waits");
-                assert!(slow.pending());
-            }
-        }
-        while slow.work(10) {}
-        assert_eq!(slow.scenario(), quick.scenario());
-        assert!(slow.notice().is_some_and(|why| why.contains("n100")), "{:?}", slow.notice());
-        for _ in 0..100 {
-            slow.tasks.push_back(PlaybackTask::Execute(Command::Pause));
-        }
-        assert!(slow.apply(Command::Pause).is_err(), "the number of waiting commands is limited");
-    }
-
-    #[test]
-    fn play_waits_until_a_long_scenario_is_open() {
-        let scenario = Scenario { open_us: Some(Time(20_000_000)), ..played(1).scenario };
-        let mut session = Session::open(scenario).expect("a plain scenario opens");
-        session.apply(Command::Play).expect("it plays from there on");
-        assert!(session.pending() && session.playing());
-        session.tick(100.0);
-        assert!(session.pending() && session.moment().time < Time(20_000_000));
-        while session.work(1_000) {}
-        assert!(session.playing() && session.moment().time == Time(20_000_000));
-    }
-}
+mod tests;

@@ -9,7 +9,7 @@ use super::{SOLUTION_INPUTS_MAX, TASK_EVENTS_MAX};
 use faultline_core::internal::library;
 use faultline_core::internal::node_count;
 use faultline_core::internal::quoted;
-use faultline_core::playground::SCENE;
+use faultline_core::playground::{SCENE, began_in_playground};
 use faultline_core::{NodeId, Scenario, Session};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -45,11 +45,7 @@ impl ReachedGoal {
     /// `None` unless the session began in the playground, and the goal holds at its moment.
     pub(super) fn in_session(session: &Session, goal: &str) -> Option<Self> {
         let start = library::scenario(session.protocol(), SCENE).ok()?;
-        let played = session.opened_scenario();
-        let is_from_start = (&played.title, played.rng) == (&start.title, start.rng)
-            && played.steps.is_empty()
-            && (played.disks == start.disks || played.disks.is_empty());
-        if !is_from_start || !holds(session, goal) {
+        if !began_in_playground(session.opened_scenario()) || !holds(session, goal) {
             return None;
         }
         let played = session.scenario_until_now();

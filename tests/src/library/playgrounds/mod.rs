@@ -1,6 +1,8 @@
 //! Every protocol has a playground whose sentences are true, and whose goals a reader can reach.
 
 #[cfg(not(feature = "selection"))]
+mod carrying;
+#[cfg(not(feature = "selection"))]
 mod cases;
 mod changes;
 mod claims;
@@ -14,6 +16,9 @@ mod presses;
 mod reading;
 #[cfg(not(feature = "selection"))]
 mod repairs;
+mod retelling;
+#[cfg(not(feature = "selection"))]
+mod retold_cases;
 #[cfg(not(feature = "selection"))]
 mod scripted_runs;
 mod sessions;

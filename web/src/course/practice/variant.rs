@@ -1,12 +1,16 @@
 //! One practice variant, with feedback at once and as many tries as the student likes.
 
 use super::{Page, Variant, kind_link};
+use crate::actions::course_place::offers_solver;
+use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Scenario, link};
 use crate::base::words;
 use crate::course::attempts;
 use crate::course::parts::{button, link_button, link_to};
 use crate::glossary;
 use crate::problem::{Feedback, ProblemCard};
+use faultline_lab::ask::Question;
 use faultline_lab::problem::{Answer, Kind};
 use yew::prelude::*;
 
@@ -52,6 +56,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
                 <div class="course-buttons practice-buttons">
                     if is_closed {
                         { link_button(&solution, "page-practice-solution", send) }
+                        { view_ask_button(variant, send) }
                     } else {
                         { button("page-practice-reveal", "", note.reform(|()| None)) }
                     }
@@ -64,6 +69,22 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
             </p>
         </>
     }
+}
+
+/// Leads to the tab *Ask* with the state that the problem gives, if there are questions about it.
+fn view_ask_button(variant: &Variant, send: &Callback<UserAction>) -> Html {
+    let has_state = !variant.problem.solution.disks.is_empty();
+    if !has_state || Question::of(variant.kind.protocol).is_empty() || !offers_solver() {
+        return Html::default();
+    }
+    let Variant { kind, problem, .. } = variant.clone();
+    let ask = send.reform(move |()| {
+        let run = Scenario { open_us: None, ..problem.solution.clone() };
+        let route = Route::Detour([words::plain("page-practice-back"), kind.title()]);
+        let request = ScenarioRequest::link(link::encode(&run) + "&ask=");
+        UserAction::Request(ScenarioRequest { route, ..request })
+    });
+    button("page-practice-ask", "", ask)
 }
 
 /// How the student has done at a kind, once there is something to say.

@@ -11,7 +11,6 @@ use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::widgets::playback_controls::{next_tempo, tempo_name};
-use faultline_lab::captions::ReaderState;
 use faultline_lab::playground::change_to_undo;
 
 impl RunPage {
@@ -34,7 +33,6 @@ impl RunPage {
             UserAction::TryValue(value) => self.try_value(value),
             UserAction::TurnPage(forward) => self.turn_page(forward),
             UserAction::TurnStory(forward) => _ = self.turn(forward),
-            UserAction::LeaveStory => self.lab.leave_story(),
             UserAction::Slide(is_shown) => self.follow_slide(is_shown),
             UserAction::ChangeSpeed(by) => self.change_speed(by),
             UserAction::Select(selection) => self.select(selection),
@@ -59,15 +57,13 @@ impl RunPage {
                 // On a narrow window the open panel would cover it.
                 self.common.open_tab = None;
             }
+            UserAction::OpenStories => self.open_stories(),
             UserAction::OpenPlayground => self.open_playground(view_options),
             UserAction::Request(request) => {
                 self.common.open_tab.take_if(|_| !request.continues_playground());
                 self.request(request);
             }
-            UserAction::Open(request, scenario) => {
-                let options = Screen::of(&request).options_at_start(view_options);
-                self.arrive(&request, *scenario, self.common.open_tab, &options);
-            }
+            UserAction::Open(request, scenario) => self.open(&request, *scenario, view_options),
             UserAction::RunReplaced => {
                 self.view_version.epoch += 1;
                 (self.inspected, self.why) = (None, None);
@@ -83,27 +79,43 @@ impl RunPage {
             UserAction::Banner(Some(text)) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::CloseMenu => self.menu = None,
-            UserAction::TimeOut(_) | UserAction::UseStage | UserAction::Redraw => {}
+            UserAction::TimeOut(_)
+            | UserAction::Rename(_)
+            | UserAction::WriteDown
+            | UserAction::UseStage
+            | UserAction::Redraw => {}
         }
     }
 
-    /// Intervenes. A figure that only waited at a caption plays on, to show what comes of it.
+    /// Intervenes. A run that only waited for its reader plays on, to show what comes of it.
     fn intervene(&mut self, command: Command, view_options: &ViewOptions) {
-        let was_in_story = self.lab.telling().is_some_and(|it| !it.has_left());
+        let has_waited = self.lab.telling().is_some_and(|telling| match self.screen {
+            Screen::Tour(_) => !telling.has_left() || !self.is_paused_by_reader,
+            _ if view_options.is_figure() => !telling.has_left() && !view_options.reduced_motion,
+            // A reader who has chosen the moment, or opened the details, wants to look closely.
+            _ => telling.is_current && !self.details,
+        });
         self.command(command);
         if self.screen == Screen::First && view_options.reduced_motion {
             self.skip_to_result();
-        } else if was_in_story
-            && view_options.is_figure()
-            && !view_options.reduced_motion
-            && self.lab.telling().is_some_and(|it| it.state == ReaderState::Changed)
-        {
+        } else if self.plays_after_action && !self.lab.has_story() {
+            if !view_options.reduced_motion && !self.lab.read(Session::is_step_by_step) {
+                self.command(Command::Play);
+            }
+        } else if has_waited && self.lab.is_what_if() {
             self.command(Command::Play);
+        }
+    }
+
+    fn try_value(&mut self, value: u64) {
+        if let Err(error) = self.lab.slide(value) {
+            self.say(error.to_string());
         }
     }
 
     /// A reader who chooses a moment wants to look at it, so the run pauses.
     fn seek(&mut self, command: Command) {
+        self.plays_after_action |= self.lab.read(Session::playing);
         self.command(Command::Pause);
         self.command(command);
     }
@@ -123,9 +135,9 @@ impl RunPage {
         if !self.lab.can_undo() {
             return self.undo_opening();
         }
-        let change = self.lab.read(change_to_undo);
+        let (change, was_what_if) = (self.lab.read(change_to_undo), self.lab.is_what_if());
         self.command(Command::Undo);
-        if change.is_some() && self.screen != Screen::First {
+        if (change.is_some() || was_what_if) && self.screen != Screen::First {
             self.command(Command::Pause);
         }
         self.say(match change {
@@ -188,6 +200,10 @@ impl RunPage {
             task.awaits_only_the_run()
                 || asks && task.is_in_script && task.state == TaskState::Watching
         };
+        // The answer to *Why?* is about the run that is left, and on a phone it covers the picture.
+        if matches!(command, Command::ReturnToStory) {
+            self.why = None;
+        }
         if let Err(reason) = self.lab.apply(command) {
             self.warn(reason);
         } else if intervenes && self.lab.read(Session::task).is_some_and(runs_now) {

@@ -8,13 +8,23 @@ use crate::ask::{self, ask_tab};
 use crate::base::lab::{Command, Session, link};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
+use crate::pages::left_runs;
 use crate::pages::page::Page;
 use yew::Html;
 
 impl RunPage {
     /// Opens a question or changes the open one, or else returns to the run.
     pub(super) fn ask(&mut self, question: Option<String>) {
-        let from_run = !matches!(self.screen, Screen::Ask { from_run: false, .. });
+        if question.is_none() && !self.screen.is_ask() {
+            return;
+        }
+        let is_tab = question.as_deref() == Some("") && !self.screen.is_ask();
+        if is_tab
+            && !self.is_changed()
+            && let Some(request) = left_runs::question()
+        {
+            return self.request(request);
+        }
         if question.is_some() != self.screen.is_ask() {
             self.show_dialog(None);
             self.common.banner = None;
@@ -29,30 +39,30 @@ impl RunPage {
         if self.lab.read(Session::playing) {
             self.command(Command::Pause);
         }
-        match question {
-            Some(question) => self.screen = Screen::Ask { question, from_run },
-            None if self.screen.is_ask() => self.screen = Screen::Lab,
-            None => {}
-        }
+        let behind = self.screen_to_return_to();
+        self.is_resumed = true;
+        self.screen = match question {
+            Some(question) => Screen::Ask { question, behind: behind.map(Box::new) },
+            None => behind.unwrap_or_default(),
+        };
         self.update_address();
     }
 
     /// Opens the question of the link that has just opened the run, if that run allows it.
-    pub(super) fn ask_from_link(&mut self, question: String) {
+    pub(super) fn ask_from_link(&mut self, question: String, behind: Option<Box<Screen>>) {
         if self.lab.has_program() || self.lab.read(Session::is_scripted) {
             return;
         }
         let action = UserAction::Ask(Some(question.clone()));
         if !self.withholds(&action) {
-            self.screen = Screen::Ask { question, from_run: false };
+            self.screen = Screen::Ask { question, behind };
             self.common.send.emit(action);
         }
     }
 
-    /// The link to the run at this moment, and to the question if one is open.
-    pub(super) fn fragment_of_lab(&self) -> Option<String> {
+    /// The link to a question about the run at this moment.
+    pub(super) fn fragment_of_question(&self, question: &str) -> Option<String> {
         let mut run = self.lab.read(fragment_of)?;
-        let Screen::Ask { question, .. } = &self.screen else { return Some(run) };
         let question = ["&ask=", question].concat();
         if run.len() + question.len() > link::LENGTH_MAX {
             run = ["p=", self.lab.read(Session::protocol)].concat();
@@ -62,20 +72,16 @@ impl RunPage {
 
     /// The tab, if it is open and its chunk is loaded.
     pub(super) fn view_question(&self, options: &ViewOptions) -> Option<Html> {
-        let Screen::Ask { question, from_run } = &self.screen else { return None };
+        let Screen::Ask { question, behind } = &self.screen else { return None };
         let props = ask::Props {
             question: question.clone(),
             lab: self.lab.clone(),
             editable: options.has_tools(),
-            came_from_run: *from_run,
+            came_from_run: behind.is_some(),
             is_sharing: self.common.dialog.get() == Some(Dialog::Share),
             send: self.common.send.clone(),
         };
         Some((ask_tab::loaded()?.view)(props))
-    }
-
-    pub(super) fn view_return_bar(&self) -> Html {
-        ask_tab::loaded().map(|chunk| (chunk.return_bar)(&self.common.send)).unwrap_or_default()
     }
 
     /// The warning about a start that cannot occur. The tab has its own.

@@ -8,6 +8,7 @@ use crate::concepts::{self, PlaceProps};
 use crate::course;
 use crate::opening::link_writing::fragment_of;
 use crate::pages::listen::drop_file;
+use crate::pages::way_back;
 use std::mem::take;
 use yew::prelude::*;
 
@@ -26,6 +27,7 @@ impl RunPage {
         html! {
             <>
             { course::bar(send) }
+            { way_back::view(send) }
             <div class={classes!("place", parts.class)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <div class="beside">{ parts.header }</div>

@@ -10,20 +10,21 @@ mod open_scenario;
 mod own_run;
 pub(super) mod first_screen;
 mod follow_run;
+mod leaving;
 mod presenting;
-mod reader_moves;
 pub(super) mod screen;
 mod selection;
+mod tabs;
 mod touring;
 mod view;
 mod why;
 mod writing;
 
 use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::scenario_request::Source;
 use crate::actions::user_actions::{LowerView, Selection, Tool, UserAction};
 use crate::actions::{early_keys, handover};
 use crate::base::lab::Session;
-use crate::base::words;
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::browser::live_region::Announcement;
 use crate::browser::viewport_observer::ViewportObserver;
@@ -65,6 +66,14 @@ pub(crate) struct RunPage {
     details: bool,
     own_run: own_run::OwnRun,
     screen: Screen,
+    /// Whether the reader has returned to the screen, so that its run stays at its moment.
+    is_resumed: bool,
+    /// The run that has just been replaced, until it is set aside.
+    replaced: Option<LabHandle>,
+    /// The request with which the tab *Playground* has opened the run.
+    carried_as: Option<Source>,
+    /// Whether a playground is paused only because the reader has just come to this moment.
+    plays_after_action: bool,
     /// The place from which the run was opened.
     came_from: Option<ConceptsPage>,
     /// Whether the words of the page can be explained.
@@ -142,6 +151,10 @@ impl Component for RunPage {
             asked_for_panels: false,
             lower_view: None,
             screen: Screen::Lab,
+            is_resumed: ctx.props().is_resumed,
+            replaced: None,
+            carried_as: None,
+            plays_after_action: false,
             came_from: None,
             glossary: screen.is_place(),
             shortcuts: shortcuts_enabled(),
@@ -165,7 +178,9 @@ impl Component for RunPage {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let msg = match msg {
-            Msg::UserAction(action) => Msg::UserAction(self.meaning(self.as_move(action))),
+            Msg::UserAction(action) => {
+                Msg::UserAction(self.admit(action, &ctx.props().view_options))
+            }
             other => other,
         };
         if let Msg::UserAction(action) = &msg {
@@ -181,15 +196,8 @@ impl Component for RunPage {
                 self.request_frame(ctx);
                 return false;
             }
-            Msg::UserAction(action) if !self.allows(&action, &ctx.props().view_options) => {
-                self.warn(words::plain("page-only-shows"));
-            }
-            Msg::UserAction(action)
-                if action.changes_run() && self.lab.read(Session::is_recording) =>
-            {
-                self.warn(words::plain("recording-cannot-branch"));
-            }
             Msg::UserAction(action) if self.withholds(&action) || self.is_for_script(&action) => {}
+            Msg::UserAction(UserAction::WriteDown) => self.write_down(ctx),
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::OverlayStatus(status) => self.show_chunk_status(status),
             Msg::NoPlayground(run) => self.own_run.failed_for = run,
@@ -215,6 +223,7 @@ impl Component for RunPage {
         self.update_notice();
         if self.lab.read(Session::playing) {
             (self.waits_for_click, self.is_paused_by_reader) = (false, false);
+            self.plays_after_action = false;
         }
         self.request_frame(ctx);
         self.follow_changes();

@@ -6,8 +6,6 @@ use crate::base::lab::{NodeId, Session};
 use crate::concepts;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
-use crate::widgets::shared_widgets::open_playground;
-use faultline_lab::listings::FEATURED;
 use faultline_wasm::view_options::ViewOptions;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -33,6 +31,7 @@ impl RunPage {
             playground::extent(&self.lab, &ctx.props().view_options, self.screen.is_place());
         let extent = extent.filter(|_| match self.screen {
             Screen::First | Screen::Script(_) => false,
+            Screen::Tour(_) if self.lab.is_what_if() => true,
             // Its callouts would cover what the reader is about to act on.
             Screen::Tour(_) => self.lab.read(Session::task).is_some_and(|task| task.has_missed()),
             _ => true,
@@ -56,15 +55,14 @@ impl RunPage {
         }
     }
 
-    /// Opens the playground of the run's protocol, or else of the first one.
-    pub(super) fn open_playground(&self, options: &ViewOptions) {
-        let protocol = playground::offered(&self.lab, options).unwrap_or(FEATURED[0]);
-        self.common.send.emit(open_playground(protocol));
-    }
-
     /// The playground, if it is shown.
     pub(super) fn playground(&self) -> Option<(&'static PlaygroundChunk, Extent)> {
         playground::loaded(&self.lab).zip(self.own_run.extent)
+    }
+
+    /// What has come of the reader's changes to a story or a tour.
+    pub(super) fn view_outcome(&self) -> Option<Html> {
+        self.playground().map(|(chunk, _)| (chunk.outcome)(&self.lab, &self.common.send))
     }
 
     /// The protocol's buttons, if the whole playground is shown, or the tools of a script.
@@ -91,6 +89,7 @@ impl RunPage {
         if extent == Extent::Sentences && lab.has_story() {
             return Html::default();
         }
-        (chunk.view)(&playground::Props { lab, extent, options, details: self.details, send })
+        let (details, is_carried) = (self.details, self.carried_as.is_some());
+        (chunk.view)(&playground::Props { lab, extent, options, details, is_carried, send })
     }
 }

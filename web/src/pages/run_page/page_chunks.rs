@@ -1,6 +1,7 @@
 //! The parts of the program that are loaded when the user first needs them.
 
 use super::{Msg, RunPage, overlays::ChunkStatus, screen::Screen};
+use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::UserAction;
 use crate::ask::ask_tab;
 use crate::base::lab::Command;
@@ -54,6 +55,8 @@ impl PageChunk {
             | UserAction::Do(Command::Intervene(_))
             | UserAction::DoAll(_)
             | UserAction::PickTool(Some(_)) => Some(Self::StageHandling),
+            // Its button saves a file.
+            UserAction::ShowOpening(OpeningStatus::NoScript(_)) => Some(Self::Dialogs),
             UserAction::Ask(Some(_)) => Some(Self::Ask),
             action if action.opens_settings() => Some(Self::Settings),
             action => action.opens_overlay().then_some(Self::Dialogs),
@@ -147,12 +150,11 @@ impl RunPage {
             match PageChunk::needed_for(action) {
                 Some(PageChunk::Dialogs) => self.show_dialog(None),
                 Some(PageChunk::Ask) => {
-                    if let Screen::Ask { from_run, .. } = self.screen {
-                        self.screen = Screen::Lab;
-                        if !from_run {
-                            self.common.address_bar.leave_alone();
-                        }
+                    let behind = self.screen.behind_question().cloned();
+                    if behind.is_none() {
+                        self.common.address_bar.leave_alone();
                     }
+                    self.screen = behind.unwrap_or_default();
                 }
                 Some(PageChunk::Why) => self.why = None,
                 Some(PageChunk::Settings) => {

@@ -25,8 +25,8 @@ pub(crate) enum Screen {
     Ask {
         /// What follows `ask=` in the link.
         question: String,
-        /// Whether the reader has opened the tab from the run, and not by a link.
-        from_run: bool,
+        /// The screen from which the reader has opened the tab; `None` after a link.
+        behind: Option<Box<Screen>>,
     },
     /// The editor of scripts, with the text with which it was opened.
     Script(Rc<str>),
@@ -44,12 +44,25 @@ impl Screen {
         } else if let Some(place) = request.place() {
             Self::Place(place.clone())
         } else if let Some(question) = request.question() {
-            Self::Ask { question, from_run: false }
+            Self::Ask { question, behind: None }
         } else if request.source == Source::FirstScreen {
             Self::First
         } else {
             Self::Lab
         }
+    }
+
+    /// A screen to which a request returns, with the question of that request in front of it.
+    pub(crate) fn resumed(screen: Option<Self>, request: &ScenarioRequest) -> Self {
+        match request.question() {
+            Some(question) => Self::Ask { question, behind: screen.map(Box::new) },
+            None => screen.unwrap_or_default(),
+        }
+    }
+
+    /// The screen itself, or the one that its question hides.
+    pub(super) fn behind_question(&self) -> Option<&Self> {
+        if let Self::Ask { behind, .. } = self { behind.as_deref() } else { Some(self) }
     }
 
     /// The options with which its run starts. A tour waits for its reader, also in a frame.
@@ -99,10 +112,9 @@ pub(super) enum Layout {
 impl RunPage {
     /// Shows the screen of a scenario that has just been opened.
     pub(super) fn enter(&mut self, screen: Screen) {
-        self.screen = Screen::Lab;
-        match screen {
-            Screen::Ask { question, .. } => self.ask_from_link(question),
-            screen => self.screen = screen,
+        self.screen = screen.behind_question().cloned().unwrap_or_default();
+        if let Screen::Ask { question, behind } = screen {
+            self.ask_from_link(question, behind);
         }
     }
 

@@ -13,9 +13,9 @@ use crate::reader::{announcer, story::Story};
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::tours;
-use crate::widgets::header::{ColumnTab, Header};
+use crate::widgets::header::Header;
 use crate::widgets::playback_controls::PlaybackControls;
-use crate::widgets::shared_widgets::{open_playground, start_button};
+use crate::widgets::shared_widgets::start_button;
 use faultline_lab::captions::{self, ReaderState};
 use std::mem::take;
 use yew::prelude::*;
@@ -53,16 +53,15 @@ impl RunPage {
 
     fn view_header(&self, layout: Layout, has_playground: bool, options: &ViewOptions) -> Html {
         let mut run = self.lab.read(|it| (it.protocol(), it.title().to_owned()));
-        let mut tab = has_playground.then(|| ColumnTab::of(self.lab.has_story()));
+        let tab = has_playground.then(|| self.tab());
         match layout {
             Layout::Figure => return Html::default(),
             Layout::First => {
                 return html! { <Header is_home=true send={self.common.send.clone()} /> };
             }
-            Layout::Script => tab = None,
             Layout::Tour => run.0 = self.tour().map_or(run.0, |(_, place)| place.protocol),
             Layout::Ask => run.1 = words::plain("page-ask"),
-            Layout::Story | Layout::Playground | Layout::Diagram => {}
+            Layout::Story | Layout::Playground | Layout::Script | Layout::Diagram => {}
         }
         let has_finished_tour = tours::is_finished(run.0);
         html! {
@@ -75,16 +74,14 @@ impl RunPage {
     fn view_story(&self, playground: Option<&'static str>, options: &ViewOptions) -> Html {
         let (lab, send) = (&self.lab, &self.common.send);
         let Some(telling) = lab.telling() else { return Html::default() };
-        let keeps_run = telling.state == ReaderState::Changed && !self.screen.is_place();
-        let way_out = |id| if keeps_run { UserAction::LeaveStory } else { open_playground(id) };
         let story = Story {
             title: &lab.read(|session| session.title().to_owned()),
             telling,
-            explanation: self.playground().map(|(chunk, _)| (chunk.explanation)(lab, send)),
+            explanation: self.view_outcome(),
             names: lab.names(),
             details: self.details,
             offers_why: !options.embed,
-            playground: playground.map(way_out),
+            playground: playground.and(Some(UserAction::OpenPlayground)),
             glossary: self.glossary,
             send,
         };
@@ -106,7 +103,6 @@ impl RunPage {
                 let column = html! { <>
                     { self.view_code(story, options) }
                     { self.view_playground(options) }
-                    { self.view_return_bar() }
                 </> };
                 let controls = html! { <>
                     { self.view_sentence(send) }

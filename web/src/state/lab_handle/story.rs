@@ -24,6 +24,16 @@ impl LabHandle {
         Some(self.telling()?.story)
     }
 
+    /// Whether the reader has changed the run of a story, and not for a task.
+    pub(crate) fn is_what_if(&self) -> bool {
+        self.read(captions::what_if_start).is_some()
+    }
+
+    /// See `Session::take_story`.
+    pub(crate) fn take_story(&self, scenario: &faultline_lab::Scenario) -> bool {
+        self.0.session.borrow_mut().take_story(scenario)
+    }
+
     /// Goes on or back in the story. Returns whether it has anything in that direction.
     pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
         self.0.session.borrow_mut().turn(forward)
@@ -52,11 +62,6 @@ impl LabHandle {
     /// Whether the story stays although the run was changed. Otherwise the playground replaces it.
     pub(crate) fn keeps_story(&self) -> bool {
         self.0.keeps_story.get() && !self.shows_changed_run()
-    }
-
-    /// Lets the playground replace the story of a changed run.
-    pub(crate) fn leave_story(&self) {
-        self.0.keeps_story.set(false);
     }
 
     pub(super) fn keep_story_if_followed(&self) {

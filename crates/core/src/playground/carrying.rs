@@ -1,0 +1,42 @@
+//! Takes the run of a story, a tour or a script into the playground.
+
+use crate::catalogue::protocol_catalogue::PLAYGROUND;
+use crate::sources::library;
+use crate::{Input, Scenario, ScheduledInput, Session};
+use faultline_kernel::Span;
+use faultline_picture::sequence;
+use faultline_sim::ExtraInput;
+
+/// The branch that is shown, up to its moment, as a run that belongs to the reader: it has no
+/// story, no plan and no end, its picture hides nothing, and its timers run.
+#[doc(hidden)]
+#[must_use]
+pub fn carried(session: &Session) -> Scenario {
+    let mut run = session.scenario_until_now();
+    let mut staging = run.staging.without_steps();
+    staging.subject = run.view_and_subject().1;
+    let view = session.focus();
+    (if view == sequence::VIEW { "" } else { view }).clone_into(&mut staging.focus);
+    (staging.hide, staging.known_as, staging.is_in_tour) = Default::default();
+    run.staging = staging;
+    (run.steps, run.expect, run.summary, run.library_id, run.view) = Default::default();
+    (run.open_us, run.until_us, run.golden_us) = (None, None, None);
+    // A reader's action starts the timers too, but not when it is replayed with other settings.
+    let input = Input::from(ExtraInput::Timers { on: true });
+    let last_switch = run.inputs.iter().rfind(|scheduled| scheduled.input.switches_timers());
+    if last_switch.is_some_and(|scheduled| scheduled.input != input) {
+        run.inputs.push(ScheduledInput { at: session.moment().time + Span(1), after: None, input });
+    }
+    run
+}
+
+/// Whether a run began in its protocol's playground. Only then does a course count its goals.
+#[doc(hidden)]
+#[must_use]
+pub fn began_in_playground(run: &Scenario) -> bool {
+    library::scenario(&run.protocol, PLAYGROUND).is_ok_and(|start| {
+        (&run.title, run.rng) == (&start.title, start.rng)
+            && run.steps.is_empty()
+            && (run.disks == start.disks || run.disks.is_empty())
+    })
+}

@@ -1,0 +1,219 @@
+// The run goes with the reader: the tabs keep it, and whatever replaces it leaves a way back.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { axeViolations, servePage, slowTest } from "./harness.mjs";
+import { AT_REST, PageUser, openStory } from "./page-object.mjs";
+import { browser } from "./shared-browser.mjs";
+
+const SCRIPT = "raft\nn1 times out\n> One.\nwrite x=1 at n1\n> Two.\ncrash n3\n> Three.\n";
+const PLAYGROUND = "p=raft&scene=sandbox&t=100000";
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
+
+async function open(t, fragment, options = {}) {
+  const all = { fragment, story: true, reducedMotion: "reduce", ...options };
+  return PageUser.open(t, browser, await servePage(t), all);
+}
+
+const follow = (user, fragment) =>
+  user.page.evaluate((hash) => { location.hash = hash; }, fragment);
+
+async function openTab(user, name) {
+  await user.page.locator(".column-tabs").getByRole("button", { name }).click();
+  await user.page.locator(".column-tabs [aria-current]", { hasText: name }).waitFor();
+}
+
+/** The nodes' states, and the caption and the time as far as the screen has them. */
+async function shown(user) {
+  await user.node("n1").waitFor();
+  await user.waitUntilStill();
+  const texts = await user.page.locator(".clock, .script-caption, .story-steps").allTextContents();
+  return { nodes: await user.nodes(), texts };
+}
+
+/** The moment of the run, as the tab *Ask* names it. It leads back to `tab`. */
+async function askedMoment(user, tab) {
+  await openTab(user, "Ask");
+  const text = await user.page.getByText(/^The state of the run at/).innerText();
+  await openTab(user, tab);
+  return Number(/[\d.]+/.exec(text)?.[0]);
+}
+
+async function crash(user, node) {
+  await user.actOnNode(node, "Crash");
+  const pause = user.button("Pause").first();
+  if (await pause.isVisible()) await pause.click();
+}
+
+async function readOn(user) {
+  await user.page.locator(AT_REST).click();
+  await user.waitUntilStill();
+}
+
+/** Each kind of screen that has a run, some way into that. */
+const SCREENS = {
+  async tour(t) {
+    const user = await open(t, "tour=raft&chapter=4");
+    await user.waitUntilStill();
+    return user;
+  },
+  story: (t) => open(t, "p=raft&scene=first-leader&t=200000"),
+  async script(t) {
+    const user = await open(t, PLAYGROUND);
+    await user.dropFile(SCRIPT);
+    await user.page.locator(".edit-script").click();
+    await user.page.locator(".script-caption").getByText("One.").waitFor();
+    await user.page.locator(".script-field").getByText("Two.").click();
+    await user.page.locator(".script-caption").getByText("Two.").waitFor();
+    return user;
+  },
+  playground: (t) => open(t, PLAYGROUND),
+};
+
+/** What replaces a run, each with the selector of the screen that it leads to. */
+const DEPARTURES = [
+  { to: ".first-screen", go: (user) => user.page.locator(".brand").click() },
+  { to: ".with-map", go: (user) => user.press("Map") },
+  { to: ".with-concept", go: (user) => follow(user, "c=quorum") },
+  { to: ".course-head", go: (user) => user.press("Practise") },
+  { to: ".tour:has-text('Paxos')", go: (user) => follow(user, "tour=paxos") },
+  { to: "h1:has-text('Two phases')", go: (user) => openStory(user.page, "Paxos", "Two phases") },
+  { to: "h1:has-text('Echo')", go: (user) => follow(user, "p=echo&scene=playground") },
+  { to: "h1:has-text('Paxos')", go: (user) => user.dropFile("paxos\n> A file.\n") },
+  { to: ".page.swarm", go: (user) => follow(user, "p=rumour&n=5000") },
+  { to: ".with-script", go: (user) => follow(user, "write") },
+];
+
+for (const kind of ["tour", "story", "script"]) {
+  test(`the tabs keep the run and the moment of a ${kind}`, async (t) => {
+    const user = await SCREENS[kind](t);
+    const before = await shown(user);
+    const seconds = await askedMoment(user, "Stories");
+    assert.deepEqual(await shown(user), before);
+    await openTab(user, "Ask");
+    await openTab(user, "Playground");
+    await user.page.locator(".run-origin").getByText(/^From “/).waitFor();
+    await user.page.getByText(/counts these goals only in a fresh playground/).waitFor();
+    const roles = (nodes) => nodes.map((node) => node.role);
+    assert.deepEqual(roles(await user.nodes()), roles(before.nodes));
+    assert.equal(await user.seconds(), seconds);
+    await crash(user, "n2");
+    const changed = await shown(user);
+    assert.equal(await askedMoment(user, "Playground"), seconds);
+    await openTab(user, "Stories");
+    assert.deepEqual(await shown(user), before);
+    await openTab(user, "Playground");
+    assert.deepEqual(await shown(user), changed);
+    await user.press("Fresh playground");
+    await user.button("Back to your run").waitFor();
+    assert.equal(await user.page.locator(".run-origin, .not-counted").count(), 0);
+    await openTab(user, "Stories");
+    assert.deepEqual(await shown(user), before);
+    await user.press("Stories");
+    await user.page.getByRole("dialog").getByText("A leader is cut off").waitFor();
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+for (const [kind, start] of Object.entries(SCREENS)) {
+  const check = kind === "playground" ? test : slowTest;
+  check(`every screen leads back to the work in a ${kind}`, async (t) => {
+    const user = await start(t);
+    if (kind !== "script") await crash(user, "n2");
+    const [before, tab] = [await shown(user), kind === "playground" ? "Playground" : "Stories"];
+    const seconds = await askedMoment(user, tab);
+    for (const { to, go } of DEPARTURES.filter((it) => it.to !== `.with-${kind}`)) {
+      await go(user);
+      await user.page.locator(to).waitFor({ state: "attached" });
+      await user.press(/^Back to your (run|script)$/);
+      await user.page.locator(to).waitFor({ state: "detached" });
+      assert.deepEqual(await shown(user), before, to);
+    }
+    assert.equal(await askedMoment(user, tab), seconds);
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+test("the browser's Back keeps Undo, and a reload keeps the way back", async (t) => {
+  const user = await SCREENS.story(t);
+  await crash(user, "n2");
+  await openTab(user, "Playground");
+  const before = await shown(user);
+  await user.press("Map");
+  await user.button("Back to your run").waitFor();
+  assert.deepEqual(await axeViolations(user.page), []);
+  await user.page.goBack();
+  await user.button("Back to your run").waitFor({ state: "detached" });
+  assert.deepEqual(await shown(user), before);
+  assert.ok(await user.button("Undo").isEnabled());
+  await user.press("Fresh playground");
+  await user.button("Back to your run").waitFor();
+  await user.reload();
+  await user.press("Back to your run");
+  await user.button("You crashed n2.").waitFor();
+  assert.deepEqual([await shown(user), user.pageErrors], [before, []]);
+});
+
+slowTest("a tour that has not begun leads to the fresh playground", async (t) => {
+  const user = await open(t, "tour=raft");
+  await openTab(user, "Playground");
+  await user.page.waitForURL(/scene=sandbox/);
+  await openTab(user, "Stories");
+  await readOn(user);
+  await openTab(user, "Playground");
+  await user.page.getByText("From “Raft in ten minutes”").waitFor();
+});
+
+slowTest("Ask has the logs of a practice problem, and calls an example one", async (t) => {
+  const user = await open(t, PLAYGROUND);
+  await follow(user, "p=raft&ask=lost");
+  await user.page.getByText(/^An example: /).waitFor();
+  await follow(user, "practice=raft-election&variant=1");
+  await user.press("Show the answer");
+  const given = (await user.page.locator("table").first().locator("td").allInnerTexts()).join("");
+  await user.press("Ask about this situation");
+  await user.page.getByText(/^The state /).waitFor();
+  const entries = await user.page.getByRole("textbox", { name: /, entry \d+/ })
+    .evaluateAll((cells) => cells.map((cell) => cell.value).join(""));
+  assert.equal(entries, given.replace(/\s/g, ""));
+  await user.press("Back to the problem");
+  await user.button("Ask about this situation").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+slowTest("a phone branches between two writes, and returns to what first happened", async (t) => {
+  const user = await open(t, PLAYGROUND, { ...PHONE, reducedMotion: "no-preference" });
+  for (let write = 0; write < 2; write += 1) {
+    await user.press(/^Write(?! this)/);
+    await user.waitUntilAfter((await user.seconds()) + 0.03);
+  }
+  await user.press("Pause");
+  const original = await shown(user);
+  const mark = await user.page.locator(".timeline-mark.intervention").nth(-2).boundingBox();
+  await user.page.touchscreen.tap(mark.x + mark.width / 2, mark.y + mark.height / 2);
+  await crash(user, "n1");
+  const whatIf = await shown(user);
+  await user.press("Back to the original run");
+  assert.deepEqual(await shown(user), original);
+  await user.press("Back to your what-if");
+  assert.deepEqual([await shown(user), user.pageErrors], [whatIf, []]);
+});
+
+slowTest("Find ranks each system first for its id and its title", async (t) => {
+  const user = await open(t, PLAYGROUND);
+  const read = (path) =>
+    readFile(new URL(`../../crates/protocols/${path}`, import.meta.url), "utf8");
+  const ids = [...(await read("catalogue.toml")).matchAll(/^id = "(.*)"/gm)].map((it) => it[1]);
+  assert.ok(ids.includes("dns"));
+  await user.press("Find");
+  await user.page.locator("[role=listbox][aria-busy=false]").waitFor();
+  for (const id of ids) {
+    const title = new RegExp(`^${id}-title = (.*)`, "m").exec(await read(`src/${id}/en.ftl`))?.[1];
+    for (const name of [id.toUpperCase(), title]) {
+      await user.page.locator(".palette-input").fill(name);
+      const first = await user.page.locator("#palette-result-0").innerText();
+      assert.ok(first.startsWith(`${title} · Playground`), `${name}: ${first}`);
+    }
+  }
+});

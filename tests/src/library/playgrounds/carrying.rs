@@ -1,0 +1,62 @@
+//! The run of any story or tour goes on in the playground from the very moment that was shown.
+
+use crate::library::tours::{scripts, tours};
+use crate::parallel::for_each_on_all_cores;
+use crate::support::random_commands::settle;
+use crate::support::reading::at_step;
+use faultline_lab::internal::shown_world;
+use faultline_lab::playground::{began_in_playground, carried};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span};
+use faultline_lab::{library, library_scenario, link};
+
+/// By day, one in so many runs is tried.
+const STRIDE: usize = if cfg!(feature = "full") { 1 } else { 3 };
+
+fn apply(session: &mut Session, command: Command) {
+    session.apply(command).unwrap();
+    settle(session);
+}
+
+/// Opens the run by its link, as the page does.
+fn carry(origin: &Session) -> Session {
+    let name = (origin.protocol(), origin.title());
+    let scenario = link::decode(&link::encode(&carried(origin)));
+    let mut run = Session::open(scenario.unwrap_or_else(|it| panic!("{name:?}: {it}"))).unwrap();
+    run.tell_story();
+    settle(&mut run);
+    run.inherit_undo(origin);
+    let past = |it: &Session| {
+        Vec::from_iter(it.events(0..it.moment().events).into_iter().map(|row| row.text))
+    };
+    assert_eq!((run.moment(), past(&run)), (origin.moment(), past(origin)), "{name:?}");
+    assert!(!run.has_story() && !began_in_playground(run.opened_scenario()), "{name:?}");
+    assert_eq!(run.notice(), None, "{name:?}");
+    run
+}
+
+fn check(story: &Scenario) {
+    let name = (&story.protocol, &story.title);
+    let mut origin = at_step(story, story.steps.len() / 2);
+    let mut run = carry(&origin);
+    let later = run.moment().time + Span::millis(20);
+    apply(&mut run, Command::RunTo(later));
+    assert!(!run.ended() && !shown_world(&run).has_stopped_timers(), "{name:?}");
+    for button in run.narration().unwrap().buttons {
+        apply(&mut run, Command::Intervene(button.input));
+    }
+    if origin.task().is_none() {
+        let before = origin.moment();
+        apply(&mut origin, Command::Intervene(Input::Crash { node: NodeId(0) }));
+        let mut run = carry(&origin);
+        apply(&mut run, Command::Undo);
+        assert_eq!((run.moment(), run.can_undo()), (before, false), "{name:?}");
+    }
+}
+
+#[test]
+fn a_carried_run_has_the_same_past_and_goes_on_as_a_playground() {
+    let stories = library().into_iter().map(|row| library_scenario(row.protocol, row.id).unwrap());
+    let all = stories.chain(tours().into_iter().flat_map(|tour| scripts(&tour)));
+    let runs = all.filter(|run| !run.is_swarm() && !run.steps.is_empty()).step_by(STRIDE);
+    for_each_on_all_cores(&Vec::from_iter(runs), check);
+}
