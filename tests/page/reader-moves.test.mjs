@@ -56,7 +56,9 @@ for (const [layout, query] of [["story", ""], ["figure", "?embed=1&figure=1&auto
     const { page, pageErrors, asked, node, button } = await open(t, MOVES, query);
     await asked("Elect A.");
     await node("n2").click();
-    await page.locator(".stage-answer", { hasText: "Elect A." }).waitFor();
+    await page.locator(".actions").getByRole("button", { name: "Crash" }).click();
+    await button("Back to the story").click();
+    await asked("Elect A.");
     await node("n1").click();
     await asked("Drop it.");
     await page.mouse.click(...await centreOf(page.locator(".awaited")));

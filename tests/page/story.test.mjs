@@ -106,7 +106,8 @@ test("an intervention leaves the story, and one press leads back", async (t) => 
   const at = await user.seconds();
   const place = await user.button("Continue").boundingBox();
   await user.actOnNode("n1", "Crash");
-  await user.page.locator(".current").getByText(/You have changed this run. n1 crashes/).waitFor();
+  await user.page.locator(".what-if .journal").getByText("You crashed n1.").waitFor();
+  await user.page.locator(".what-if").getByRole("button", { name: "Pause" }).waitFor();
   assert.deepEqual(await user.button("Back to the story").boundingBox(), place);
   await user.page.locator(".current .explanation strong").waitFor();
   assert.deepEqual(await user.nodePositions(), positions);

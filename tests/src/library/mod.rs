@@ -43,4 +43,8 @@ mod views;
 #[cfg(not(feature = "selection"))]
 mod what_ifs;
 #[cfg(not(feature = "selection"))]
+mod written_down;
+#[cfg(not(feature = "selection"))]
 mod why;
+#[cfg(not(feature = "selection"))]
+mod written_stories;

@@ -10,8 +10,14 @@ pub(crate) struct Allowed {
     /// The allowed changes to the run; `None` allows all of them.
     pub(crate) permits: Option<Vec<Permit>>,
     pub(crate) inspection: Inspection,
-    /// Whether a story asks the reader for these changes.
+    /// Whether a task asks the reader for these changes.
     pub(crate) is_invited: bool,
+    /// The gestures that a story's `your move` still needs. They need no permit.
+    pub(crate) awaited: Vec<Input>,
+    /// Whether the reader is in a what-if, where the picture offers its repairs.
+    pub(crate) is_what_if: bool,
+    /// Whether a drag may go to another moment.
+    pub(crate) can_seek: bool,
     /// The answer to any other gesture.
     pub(crate) hint: String,
 }
@@ -32,19 +38,15 @@ pub(crate) enum Inspection {
 /// Allows one kind of change.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Permit {
-    /// The kind of input, as a task names it; `None` stands for every kind.
-    pub(crate) kind: Option<String>,
+    /// The kind of input, as a task names it.
+    pub(crate) kind: String,
     pub(crate) scope: Scope,
-    /// What happens in place of the input, if the story makes that change itself.
-    pub(crate) instead: Option<UserAction>,
 }
 
 /// The gestures to which a permit applies.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Scope {
     Anywhere,
-    /// A click on this node.
-    Node(NodeId),
     /// Strokes, and clicks on links and messages.
     Network,
 }
@@ -67,38 +69,34 @@ impl Offer {
 impl Allowed {
     /// Whether this kind of input is allowed through a node, or with `None` through the network.
     pub(crate) fn has(&self, kind: &str, node: Option<NodeId>) -> bool {
-        self.permits.is_none() || self.permit(kind, node).is_some()
+        let fits = |it: &Permit| it.kind == kind && (node.is_none() || it.scope == Scope::Anywhere);
+        self.permits.as_ref().is_none_or(|permits| permits.iter().any(fits))
     }
 
-    /// The offer as this screen carries it out, if it is allowed.
-    pub(crate) fn admit(&self, mut offer: Offer, node: Option<NodeId>) -> Option<Offer> {
-        if self.permits.is_some()
-            && let Some(instead) = &self.permit(input_kind(&offer.input)?, node)?.instead
-        {
-            offer.actions = vec![instead.clone()];
-        }
-        Some(offer)
+    /// Whether a task or a `your move` asks for one of these kinds of input.
+    pub(crate) fn asks_for(&self, kinds: &[&str]) -> bool {
+        self.awaited.iter().filter_map(input_kind).any(|kind| kinds.contains(&kind))
+            || self.is_invited && kinds.iter().any(|kind| self.has(kind, None))
     }
 
-    /// What becomes of an action that a stroke, a drag or a button on a wall has asked for.
-    pub(crate) fn filter(&self, action: UserAction) -> UserAction {
-        let is_allowed = |input: &Input| input_kind(input).is_some_and(|kind| self.has(kind, None));
+    /// The offer, if it is allowed.
+    pub(crate) fn admit(&self, offer: Offer, node: Option<NodeId>) -> Option<Offer> {
+        self.has_input(&offer.input, node).then_some(offer)
+    }
+
+    /// Whether a stroke, a drag or a button on a wall may send this action. A story that waits for
+    /// a move checks the gesture itself, by its effect.
+    pub(crate) fn admits(&self, action: &UserAction) -> bool {
         // The first input says what kind of move a gesture is.
-        if self.permits.is_none() || action.inputs().and_then(<[_]>::first).is_none_or(is_allowed) {
-            action
-        } else {
-            self.refusal()
-        }
+        let first = action.inputs().and_then(<[_]>::first);
+        !self.awaited.is_empty() || first.is_none_or(|input| self.has_input(input, None))
     }
 
     pub(crate) fn refusal(&self) -> UserAction {
         UserAction::Say(self.hint.clone())
     }
 
-    fn permit(&self, kind: &str, node: Option<NodeId>) -> Option<&Permit> {
-        let scopes = [Scope::Anywhere, node.map_or(Scope::Network, Scope::Node)];
-        self.permits.iter().flatten().find(|permit| {
-            scopes.contains(&permit.scope) && permit.kind.as_ref().is_none_or(|own| own == kind)
-        })
+    fn has_input(&self, input: &Input, node: Option<NodeId>) -> bool {
+        self.has(input_kind(input).unwrap_or_default(), node)
     }
 }

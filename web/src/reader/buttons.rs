@@ -104,7 +104,9 @@ fn main_button(props: &Props, telling: &Telling) -> Button {
         _ if is_watching(telling) => usual,
         _ if can_show(telling) => go_on("page-task-show"),
         _ if returns(telling) => {
-            Button::new("page-story-return", UserAction::Do(Command::ReturnToStory))
+            let id =
+                if props.layout == Layout::Tour { "page-tour-return" } else { "page-story-return" };
+            Button::new(id, UserAction::Do(Command::ReturnToStory))
         }
         // A frame that only plays has no other button for it.
         _ if telling.plays_alone && props.layout == Layout::Story => {
@@ -145,15 +147,19 @@ fn view_main(props: &Props, telling: &Telling, just_changed: bool) -> Html {
 
 fn view_back(props: &Props, telling: &Telling) -> Html {
     let is_idle = !telling.can_go_back && !props.has_previous;
-    let action = if telling.has_left() {
-        UserAction::Do(Command::ReturnToStory)
+    let undoes = telling.can_undo;
+    let (sign, label, action) = if undoes {
+        (Icon::Undo, "page-undo", UserAction::Do(Command::Undo))
+    } else if telling.has_left() {
+        (Icon::Chevron, "page-story-back", UserAction::Do(Command::ReturnToStory))
     } else {
-        UserAction::TurnStory(false)
+        (Icon::Chevron, "page-story-back", UserAction::TurnStory(false))
     };
     html! {
-        <button type="button" class="story-back" aria-disabled={is_idle.then_some("true")}
+        <button type="button" class={classes!("story-back", undoes.then_some("undoes"))}
+            aria-disabled={is_idle.then_some("true")}
             onclick={props.send.reform(move |_: MouseEvent| action.clone())}>
-            { icon(Icon::Chevron) }<span>{ words::plain("page-story-back") }</span>
+            { icon(sign) }<span>{ words::plain(label) }</span>
         </button>
     }
 }

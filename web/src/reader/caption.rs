@@ -1,6 +1,7 @@
 //! The caption of one moment with its question or task, or else what the reader has changed.
 
 use super::{Props, question, task};
+use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::glossary;
 use faultline_lab::captions::{ReaderState, Telling};
@@ -13,7 +14,7 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
         return html! { <div class="current changed">{ explanation.clone() }</div> };
     }
     if telling.state == ReaderState::Changed {
-        return view_change(props, telling);
+        return view_what_if(props, telling);
     }
     let send = &props.send;
     let view_text = |text: &String| {
@@ -62,15 +63,22 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
     }
 }
 
-/// What the reader has done, what comes of it, and how the story goes on.
-fn view_change(props: &Props, telling: &Telling) -> Html {
+/// What the reader has done, and what comes of it. Without the journal it has the latest change.
+fn view_what_if(props: &Props, telling: &Telling) -> Html {
+    let change = || html! { <p class="caption-text">{ telling.change.clone() }</p> };
+    let play = if telling.playing { "page-pause" } else { "page-story-play-on" };
     html! {
-        <div class="current changed">
-            <p class="caption-text">
-                <b>{ words::plain("page-story-changed") }</b>{ " " }{ telling.change.clone() }
-            </p>
-            { props.explanation.clone() }
-            <p class="way-back">{ words::plain("page-story-way-back") }</p>
+        <div class="current changed what-if">
+            <div class="what-if-head">
+                <b>{ words::plain("page-story-what-if") }</b>
+                if !props.layout.is_compact() {
+                    <button type="button" class="text-button"
+                        onclick={props.send.reform(|_: MouseEvent| UserAction::PlayOrPause)}>
+                        { words::plain(play) }
+                    </button>
+                }
+            </div>
+            { props.explanation.clone().unwrap_or_else(change) }
         </div>
     }
 }

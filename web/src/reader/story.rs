@@ -75,7 +75,7 @@ impl Story<'_> {
     }
 
     fn view_ways_out(&self, next_title: Option<String>) -> Html {
-        let Telling { is_at_end, state, playing, .. } = self.telling;
+        let Telling { is_at_end, state, .. } = self.telling;
         let say = |title: &str| words::say("page-story-next-title", &[("title", title.into())]);
         let button = |id: &str, action: UserAction| {
             let onclick = self.send.reform(move |_: MouseEvent| action.clone());
@@ -84,13 +84,11 @@ impl Story<'_> {
             }
         };
         let is_changed = state == ReaderState::Changed;
-        let play = if playing { "page-pause" } else { "page-task-run" };
         html! { <>
             if let (true, Some(title)) = (is_at_end, next_title) {
                 <p class="next-story">{ say(words::translated(&title)) }</p>
             }
             <div class="story-ways" hidden={!is_at_end && !is_changed}>
-                { is_changed.then(|| button(play, UserAction::PlayOrPause)) }
                 { self.playground.clone().map(|action| button("page-playground", action)) }
             </div>
         </> }

@@ -1,7 +1,6 @@
 //! The chapters of a tour: a row of dots with the name of the open one, which unfolds all names.
 
-use super::contents::Tour;
-use super::moves;
+use super::contents::{Tour, request};
 use super::record::Record;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
@@ -25,7 +24,7 @@ pub(super) fn Chapters(Props { place, send }: &Props) -> Html {
     let chapters = tour.chapters().into_iter().enumerate();
     let shown = chapters.filter(|(index, _)| *index == current || !place.is_one_chapter);
     let items = shown.map(|(index, (title, scripts))| {
-        let request = moves::request(TourPlace { script: scripts.start, step: 0, ..*place });
+        let request = request(TourPlace { script: scripts.start, step: 0, ..*place });
         let (is_current, title) = (index == current, words::translated(&title));
         let (has_name, unfolds) = (is_current || is_unfolded, is_current && !place.is_one_chapter);
         let is_read = record.has_read(index) && !is_current;

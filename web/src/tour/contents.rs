@@ -1,6 +1,7 @@
 //! The scripts in `examples/tours/`. Those with the same title are a chapter, and the last one is
 //! the recap.
 
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::base::words;
 use crate::browser::edits;
@@ -103,4 +104,17 @@ pub(super) fn fragment(place: TourPlace) -> String {
         return link;
     }
     format!("{link}{CHAPTER}{}", tour.chapter_of(place.script) + 1)
+}
+
+/// The request for another place of the open tour.
+pub(super) fn request(place: TourPlace) -> ScenarioRequest {
+    let link = ScenarioRequest::link(fragment(place));
+    ScenarioRequest { tour: Some(place), adds_to_history: false, ..link }
+}
+
+/// See [`super::TourChunk::beyond`].
+pub(super) fn beyond(place: TourPlace, forward: bool) -> Option<ScenarioRequest> {
+    let (script, step) =
+        if forward { (place.script + 1, 0) } else { (place.script.checked_sub(1)?, usize::MAX) };
+    reach(place).contains(&script).then(|| request(TourPlace { script, step, ..place }))
 }

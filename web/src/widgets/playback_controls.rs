@@ -206,13 +206,13 @@ pub(crate) fn round_button(
 
 /// The undo and redo buttons; the flags say whether there is something to undo and to redo.
 pub(crate) fn undo_and_redo(send: &Callback<UserAction>, [undo, redo]: [bool; 2]) -> Html {
-    let button = |enabled: bool, sign, name, command| {
-        round_button(send, sign, name, "", enabled.then_some(UserAction::Do(command)))
+    let button = |enabled: bool, sign, name, class, command| {
+        round_button(send, sign, name, class, enabled.then_some(UserAction::Do(command)))
     };
     html! {
         <>
-            { button(undo, Icon::Undo, "page-undo", Command::Undo) }
-            { button(redo, Icon::Redo, "page-redo", Command::Redo) }
+            { button(undo, Icon::Undo, "page-undo", "undo-button", Command::Undo) }
+            { button(redo, Icon::Redo, "page-redo", "", Command::Redo) }
         </>
     }
 }

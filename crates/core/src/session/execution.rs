@@ -64,6 +64,9 @@ impl Session {
             return Ok(());
         }
         self.story.gestures_made.clear();
+        if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
+            self.note_solved_task();
+        }
         match command {
             Command::Play if !self.pending() && self.waits_for_move() => {}
             Command::Play => self.play(),
@@ -95,7 +98,11 @@ impl Session {
                 }
                 self.act(&inputs)?;
             }
-            Command::Undo if self.before_slider.is_some() => self.discard_attempt(),
+            Command::Undo
+                if self.before_slider.is_some() && self.moves_of_solved_task().is_none() =>
+            {
+                self.discard_attempt();
+            }
             Command::Undo => self.undo()?,
             Command::Redo => self.redo()?,
             Command::Branch(id) => self.go_to_branch(id)?,

@@ -6,8 +6,12 @@ use crate::run::scenario_run::mean_latency;
 use crate::scenario::TIME_MAX;
 use crate::session::command::Tempo;
 use crate::session::playback_clock::{TempoContext, TrafficLevel};
-use faultline_kernel::Time;
+use crate::session::story::captions::what_if_start;
+use faultline_kernel::{Span, Time};
 use faultline_sim::{FlightStatus, FlightView};
+
+/// A what-if of a script does not slow down for a message that still has longer to go.
+const AWAITED_MAX: Span = Span::seconds(1);
 
 impl Session {
     /// Lets `elapsed_ms` milliseconds pass, if time runs. Returns whether the moment has changed.
@@ -102,9 +106,17 @@ impl Session {
             let kind = &self.protocol.about.messages[usize::from(kind)];
             kind.routine || hidden.has_message(kind)
         };
+        // A script may hold a message back for ever, which must not slow a what-if down.
+        let is_off_script = self.scenario.script().is_some() && what_if_start(self).is_some();
+        let horizon = if is_off_script { self.cursor.time + AWAITED_MAX } else { Time(u64::MAX) };
+        let mut messages = play.messages();
+        messages.retain(|message| message.arrives <= horizon);
+        if messages.is_empty() {
+            return TrafficLevel::Idle;
+        }
         let news =
             |message: &FlightView| message.transit != FlightStatus::Held && !routine(message.kind);
-        if play.messages().iter().any(news) { TrafficLevel::Busy } else { TrafficLevel::Routine }
+        if messages.iter().any(news) { TrafficLevel::Busy } else { TrafficLevel::Routine }
     }
 
     fn tempo_context(&self) -> TempoContext {

@@ -1,12 +1,14 @@
-//! What each screen allows in its picture.
+//! What each screen allows. No other place gives an action another meaning.
 
-use super::screen::Layout;
-use super::{RunPage, reader_moves};
+use super::RunPage;
+use super::screen::{Layout, Screen};
 use crate::actions::allowed::{Allowed, Inspection, Permit, Scope};
-use crate::base::lab::{Session, TaskState, TaskView};
+use crate::actions::user_actions::UserAction;
+use crate::base::lab::{Command, Session, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
-use faultline_lab::captions::{ReaderState, Telling};
+use crate::glossary::unmarked;
+use faultline_lab::moves::{self, Reaction};
 
 const CRASHES: &str = "crash restart";
 const NETWORK_FAULTS: &str = "cut heal cut-link heal-link drop delay deliver duplicate";
@@ -15,28 +17,81 @@ const NETWORK_FAULTS: &str = "cut heal cut-link heal-link drop delay deliver dup
 type Rules = (Vec<Permit>, &'static str);
 
 impl RunPage {
+    /// What the stage may offer.
     pub(super) fn allowed(&self, layout: Layout, options: &ViewOptions) -> Allowed {
+        let (permits, hint) = self.lab.read(|session| rules(session, layout, options)).unzip();
+        let awaited =
+            if layout == Layout::Script { Vec::new() } else { self.lab.read(moves::gestures) };
+        let is_only_move = !awaited.is_empty() && !options.has_tools();
         let inspection = match layout {
-            Layout::First | Layout::Tour => Inspection::Nothing,
-            Layout::Figure | Layout::Script => Inspection::Causes,
+            _ if is_only_move => Inspection::Nothing,
+            Layout::First => Inspection::Nothing,
+            Layout::Tour if permits.is_some() => Inspection::Nothing,
+            Layout::Tour | Layout::Figure | Layout::Script => Inspection::Causes,
             _ if !options.panels.has_column() => Inspection::Causes,
             _ if self.shows_panels() => Inspection::Open,
             _ => Inspection::State,
         };
-        if layout != Layout::Script
-            && let Some(hint) = self.lab.read(reader_moves::hint)
-        {
-            let permits = Some(self.lab.read(reader_moves::permits));
-            return Allowed { permits, inspection: Inspection::Nothing, is_invited: true, hint };
-        }
-        let is_invited = self.lab.read(Session::task).is_some_and(|task| task.is_in_script);
-        let (permits, hint) = self.lab.read(|session| rules(session, layout, options)).unzip();
+        let hint = if is_only_move {
+            self.wrong_move()
+        } else {
+            words::for_pointer(&words::plain(hint.unwrap_or("page-allows-any")))
+        };
+        let invites = |task: TaskView| task.is_in_script && task.state != TaskState::Done;
         Allowed {
             permits,
             inspection,
-            is_invited,
-            hint: hint.map(|id| words::for_pointer(&words::plain(id))).unwrap_or_default(),
+            is_invited: self.lab.read(Session::task).is_some_and(invites),
+            is_what_if: self.lab.is_what_if(),
+            can_seek: awaited.is_empty() && !matches!(layout, Layout::First | Layout::Tour),
+            awaited,
+            hint,
         }
+    }
+
+    /// What this screen makes of an action, whether it comes from a gesture, a button or a key.
+    pub(super) fn admit(&self, action: UserAction, options: &ViewOptions) -> UserAction {
+        let inputs = if self.screen.is_script() { None } else { action.inputs() };
+        match inputs.and_then(|inputs| self.lab.perform(inputs)) {
+            // The action of a `your move` is already in the run.
+            Some(Reaction::Complete) => return UserAction::TurnStory(true),
+            Some(Reaction::Partial) => return UserAction::Say(words::plain("page-move-partial")),
+            Some(_) if !options.has_tools() => return UserAction::Say(self.wrong_move()),
+            _ => {}
+        }
+        let is_tour = matches!(self.screen, Screen::Tour(_));
+        // The tasks of a tour can be solved whatever the options say.
+        let is_for_task = is_tour && inputs.is_some() && self.lab.read(Session::sets_exercise);
+        let refuse = |id| UserAction::Banner(Some(words::plain(id)));
+        match action {
+            _ if !is_for_task && !action.is_allowed(options) => refuse("page-only-shows"),
+            _ if action.changes_run() && self.lab.read(Session::is_recording) => {
+                refuse("recording-cannot-branch")
+            }
+            // The first screen has no place for the answer.
+            UserAction::ExplainCurrent if self.screen == Screen::First => UserAction::Redraw,
+            UserAction::PlayOrPause if self.lab.is_what_if() => action,
+            _ if is_tour => without_timeline(action),
+            _ => action,
+        }
+    }
+
+    /// The answer to a wrong gesture, where nothing but the story's move is allowed.
+    fn wrong_move(&self) -> String {
+        let text = self.lab.read(|session| unmarked(moves::awaited(session).unwrap_or_default()));
+        words::say("page-move-wrong", &[("move", words::for_pointer(&text).into())])
+    }
+}
+
+/// Where there is no timeline, its keys turn the pages, as they do in slides.
+fn without_timeline(action: UserAction) -> UserAction {
+    match action {
+        UserAction::PlayOrPause | UserAction::Do(Command::StepForward | Command::NextMark) => {
+            UserAction::TurnPage(true)
+        }
+        UserAction::Do(Command::StepBack | Command::PreviousMark) => UserAction::TurnPage(false),
+        UserAction::Do(Command::Start | Command::End) => UserAction::Redraw,
+        other => other,
     }
 }
 
@@ -49,12 +104,7 @@ fn rules(session: &Session, layout: Layout, options: &ViewOptions) -> Option<Rul
             (Vec::new(), "page-allows-no-more")
         }
         (Layout::Tour, Some(task)) => return of_task(&task),
-        (Layout::Tour, None) => match Telling::of(session).map(|telling| telling.state) {
-            Some(ReaderState::Asks) => (Vec::new(), "page-allows-answer"),
-            Some(ReaderState::Moving) => (Vec::new(), "page-task-watching"),
-            Some(ReaderState::Task) => (Vec::new(), "page-allows-no-more"),
-            _ => (Vec::new(), "page-allows-tour"),
-        },
+        (Layout::Tour, None) if session.sets_exercise() => (Vec::new(), "page-allows-no-more"),
         _ if session.is_recording() => (Vec::new(), "recording-cannot-branch"),
         _ if !options.has_tools() => (Vec::new(), "page-only-shows"),
         (Layout::First, _) => (crashes(), "page-hint-crash"),
@@ -85,6 +135,6 @@ fn of_task(task: &TaskView) -> Option<Rules> {
 }
 
 fn permits(kinds: &str, scope: Scope) -> Vec<Permit> {
-    let permit = |kind: &str| Permit { kind: Some(kind.to_owned()), scope, instead: None };
+    let permit = |kind: &str| Permit { kind: kind.to_owned(), scope };
     kinds.split(' ').map(permit).collect()
 }

@@ -24,7 +24,8 @@ impl RunPage {
         let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
         let playground = self.playground().map(|(chunk, _)| chunk.follow);
         // A tour then cuts to its next caption instead.
-        let goes_in_steps = ctx.props().view_options.reduced_motion && self.tour().is_none();
+        let goes_in_steps = ctx.props().view_options.reduced_motion
+            && (self.tour().is_none() || self.lab.is_what_if());
         let FrameOutcome { mut redraw_panels, mut needs_frame } = self.frame_loop.run_frame(
             &self.lab,
             &self.playback_refs,

@@ -16,6 +16,8 @@ use crate::stage::Props;
 use faultline_lab::picture::Subject;
 use web_sys::PointerEvent;
 
+/// The kinds of input that act on a message.
+pub(super) const MESSAGE_KINDS: [&str; 4] = ["drop", "delay", "deliver", "duplicate"];
 /// Within this distance of a message, in pixels, a mouse slows it down and a finger catches it.
 const NEAR_PX: f32 = 32.0;
 /// The speed of the run then, as a share of the usual one.
@@ -145,5 +147,5 @@ impl HandlingProps {
 
 /// Whether the screen allows anything that one would catch a message for.
 pub(super) fn can_catch(stage: &Props) -> bool {
-    ["drop", "delay", "deliver", "duplicate"].iter().any(|kind| stage.allowed.has(kind, None))
+    MESSAGE_KINDS.iter().any(|kind| stage.allowed.has(kind, None))
 }

@@ -1,5 +1,6 @@
 //! What a click, a tap or Enter means, on every screen. If its subject has one allowed action, it
-//! does that. If there are more it opens the menu, and if there is none a sentence says why.
+//! does that. If there are more it opens the menu, and if there is none a sentence says why. The
+//! target of a `your move` always acts at once.
 
 use super::{Handling, HandlingProps, closest, gestures, inboxes, lit_names, offers};
 use crate::actions::allowed::{Inspection, Offer};
@@ -10,6 +11,7 @@ use crate::concepts;
 use crate::diagram::hit_test::distance;
 use crate::diagram::pointer_place::pointer_place;
 use crate::stage::Props;
+use faultline_lab::picture::partition::heal_buttons;
 use faultline_lab::picture::{Shape, Subject};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, PointerEvent, UiEvent};
@@ -44,16 +46,35 @@ impl Handling {
         opens
     }
 
+    /// Carries out a click of a pointer that is not on the button of a node.
+    pub(super) fn click_in_picture(
+        &mut self,
+        props: &HandlingProps,
+        mark: Option<Subject>,
+        event: &PointerEvent,
+    ) {
+        if props.is_on_past_message(mark, event) && props.stage.allowed.awaited.is_empty() {
+            props.stage.send.emit(UserAction::ExplainCurrent);
+        } else {
+            self.click(props, mark, event.shift_key());
+        }
+    }
+
     /// Carries out a click on a mark, or on the background.
     pub(super) fn click(&mut self, props: &HandlingProps, mark: Option<Subject>, wants_menu: bool) {
         let stage = &props.stage;
         self.aim.forget_pointer();
-        let actions = match (mark.and_then(|mark| subject_of(stage, mark)), stage.tool) {
+        let subject = mark.and_then(|mark| subject_of(stage, mark));
+        let awaited = subject.and_then(|subject| offers::awaited_at(stage, subject));
+        let actions = match (subject, stage.tool) {
             (Some(subject), _) if wants_menu && can_inspect(stage) => {
                 vec![UserAction::Select(Some(subject))]
             }
             (Some(Selection::Node(node)), _) if self.pick(props, node) => Vec::new(),
             (Some(Selection::Node(node)), Some(tool)) => with_tool(stage, tool, node),
+            _ if awaited.is_some() => {
+                Vec::from_iter(awaited.map(|input| UserAction::Do(Command::Intervene(input))))
+            }
             (Some(subject), _) if is_reading(stage, mark) && stage.menu != Some(subject) => {
                 vec![UserAction::Select(Some(subject))]
             }
@@ -67,7 +88,7 @@ impl Handling {
 impl HandlingProps {
     /// Whether a click is on the words of a message that has arrived or was lost. Such a message is
     /// drawn because it led to what is being told, so *Why?* has more about it.
-    pub(super) fn is_on_past_message(&self, mark: Option<Subject>, event: &PointerEvent) -> bool {
+    fn is_on_past_message(&self, mark: Option<Subject>, event: &PointerEvent) -> bool {
         let (stage, Some(scene)) = (&self.stage, self.scene()) else { return false };
         let is_free = can_inspect(stage) && stage.allowed.permits.is_none() && stage.menu.is_none();
         let is_on_words = stage.lab.with_painter(|painter| {
@@ -125,10 +146,11 @@ pub(super) fn is_touchable(stage: &Props, mark: Subject) -> bool {
     if can_inspect(stage) {
         return mark != Subject::Partition;
     }
-    let offers = subject_of(stage, mark).and_then(|subject| offers::of(stage, subject));
-    offers.is_some_and(|offers| {
-        !offers.usual.is_empty() || !offers.others.is_empty() || !offers.on_messages.is_empty()
-    })
+    let Some(subject) = subject_of(stage, mark) else { return false };
+    offers::awaited_at(stage, subject).is_some()
+        || offers::of(stage, subject).is_some_and(|offers| {
+            !offers.usual.is_empty() || !offers.others.is_empty() || !offers.on_messages.is_empty()
+        })
 }
 
 fn can_inspect(stage: &Props) -> bool {
@@ -152,7 +174,9 @@ fn on_subject(stage: &Props, subject: Selection, is_by_key: bool) -> Vec<UserAct
         return delivery.actions;
     }
     let menu = vec![UserAction::Select(Some(subject))];
-    if allowed.permits.is_none() || allowed.inspection == Inspection::Open {
+    // Beside the target of a move, a click may only have missed that.
+    let may_have_missed = !allowed.awaited.is_empty() && can_inspect(stage);
+    if allowed.permits.is_none() || allowed.inspection == Inspection::Open || may_have_missed {
         return menu;
     }
     let mut offers = offers::of(stage, subject).unwrap_or_default();
@@ -199,6 +223,12 @@ fn elsewhere(stage: &Props, mark: Option<Subject>) -> UserAction {
     match mark {
         _ if stage.menu.is_some() => UserAction::CloseMenu,
         _ if !can_inspect(stage) => stage.allowed.refusal(),
+        // Such a wall has no button, so the menu of a link across it offers to heal it.
+        Some(Subject::Partition) if !stage.editable && stage.allowed.has("heal", None) => {
+            let wall =
+                stage.lab.with_painter(|it| Some(heal_buttons(&it.picture).first()?.between));
+            UserAction::Select(wall.flatten().map(|[one, other]| Selection::Link(one, other)))
+        }
         Some(Subject::Partition) if stage.allowed.has("heal", None) => {
             UserAction::Say(words::plain("page-answer-wall"))
         }

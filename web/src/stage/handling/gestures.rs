@@ -232,10 +232,8 @@ impl Handling {
         } else if let Some(Drag { node, ghost: Some(centre), .. }) = press.drag() {
             props.drop_node(node, centre);
         } else if !press.is_on_node && !is_picking(event) {
-            if !press.has_moved && props.is_on_past_message(press.mark, event) {
-                props.stage.send.emit(UserAction::ExplainCurrent);
-            } else if !press.has_moved {
-                self.click(props, press.mark, event.shift_key());
+            if !press.has_moved {
+                self.click_in_picture(props, press.mark, event);
             } else if matches!(press.purpose, Purpose::Pan) && props.viewport().zoom <= 1.0 {
                 props.answer_swipe();
             }
@@ -256,22 +254,26 @@ impl Handling {
 
 impl HandlingProps {
     pub(super) fn can_cut(&self) -> bool {
-        ["cut", "cut-link"].iter().any(|kind| self.stage.allowed.has(kind, None))
+        let allowed = &self.stage.allowed;
+        allowed.asks_for(&strokes::KINDS) || strokes::KINDS.iter().any(|it| allowed.has(it, None))
     }
 
     /// Whether a finger draws without the tool. In a story or a text, a swipe is meant to scroll,
-    /// unless the story asks for a stroke. A figure has no tool to offer.
+    /// unless the story asks for a stroke. A figure and a tour have no tool to offer.
     pub(super) fn finger_draws(&self) -> bool {
-        let allowed = &self.stage.allowed;
+        let (stage, allowed) = (&self.stage, &self.stage.allowed);
         let is_figure = allowed.inspection == Inspection::Causes && allowed.permits.is_some();
-        (allowed.is_invited || is_figure && self.is_alone()) && self.can_cut()
-            || self.stage.actions.is_some() && self.is_alone()
+        let lacks_tool = (is_figure || !stage.editable) && self.can_cut();
+        allowed.asks_for(&strokes::KINDS)
+            || (lacks_tool || stage.actions.is_some()) && self.is_alone()
     }
 
     /// Answers a stroke that was neither drawn nor had anything to pan.
     fn answer_swipe(&self) {
         let stage = &self.stage;
-        let has_tool = self.can_cut() && (stage.allowed.permits.is_none() || self.is_alone());
+        let has_tool = stage.editable
+            && self.can_cut()
+            && (stage.allowed.permits.is_none() || self.is_alone());
         let use_tool = || UserAction::Say(words::plain("page-answer-swipe"));
         stage.send.emit(if has_tool { use_tool() } else { stage.allowed.refusal() });
     }
@@ -296,7 +298,7 @@ impl HandlingProps {
     /// The message that a story has marked at a place. It counts whatever else is drawn there.
     fn awaited_message_at(&self, place: Point) -> Option<Subject> {
         let (lab, point) = (&self.stage.lab, self.viewport().in_picture(place));
-        lab.read(faultline_lab::moves::gestures).iter().find_map(|gesture| {
+        self.stage.allowed.awaited.iter().find_map(|gesture| {
             let subject @ Selection::Message(id) = Selection::of(gesture)? else { return None };
             let ring = lab.with_painter(|it| extent(&it.picture, &it.outlines, subject))??;
             (distance_to_rect(point, ring) <= 0.0).then_some(Subject::Message(id))
@@ -315,13 +317,14 @@ impl HandlingProps {
     fn drop_node(&self, node: NodeId, centre: Point) {
         let (stage, lab) = (&self.stage, &self.stage.lab);
         let target = lab.with_painter(|it| sides::drop_target(it, node, centre)).flatten();
-        if target.is_some() && !stage.allowed.has("cut", None) && !self.awaits_move() {
-            return stage.send.emit(stage.allowed.refusal());
+        let action = target.map(|(companion, _)| {
+            sides::action(lab, sides::move_to(lab, sides::current(lab), node, companion))
+        });
+        if action.as_ref().is_none_or(|action| stage.allowed.admits(action)) {
+            self.place_node(node, centre);
         }
-        self.place_node(node, centre);
-        if let Some((companion, _)) = target {
-            let input = sides::move_to(lab, sides::current(lab), node, companion);
-            stage.send.emit(sides::action(lab, input));
+        if let Some(action) = action {
+            stage.send.emit(action);
         }
     }
 

@@ -29,9 +29,11 @@ impl HealButtons {
         let wanted = stage.lab.with_painter(|it| partition::heal_buttons(&it.picture).to_vec());
         let mut wanted = wanted.unwrap_or_default();
         // Removing one of several walls makes another partition.
-        let is_allowed =
-            stage.allowed.has("heal", None) || wanted.len() > 1 && stage.allowed.has("cut", None);
-        let can_heal = stage.editable || stage.allowed.is_invited && is_allowed;
+        let allowed = &stage.allowed;
+        let is_asked =
+            allowed.asks_for(&["heal"]) || wanted.len() > 1 && allowed.asks_for(&["cut"]);
+        let can_heal =
+            stage.editable || is_asked || allowed.is_what_if && allowed.has("heal", None);
         wanted.retain(|button| {
             can_heal && distance_to_rect(button.space.centre(), viewport.in_sight()) <= 0.0
         });

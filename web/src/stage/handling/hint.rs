@@ -12,14 +12,15 @@ use yew::prelude::*;
 /// What the keys do while a node has the focus, unless Enter would be refused.
 pub(super) fn view_keys(stage: &Props) -> Html {
     let allowed = &stage.allowed;
-    let changes_nothing = allowed.permits.as_ref().is_some_and(Vec::is_empty);
+    let changes_nothing =
+        allowed.awaited.is_empty() && allowed.permits.as_ref().is_some_and(Vec::is_empty);
     let id = if changes_nothing && allowed.inspection == Inspection::Nothing {
         return Html::default();
-    } else if allowed.is_invited && aim::can_catch(stage) {
+    } else if allowed.asks_for(&aim::MESSAGE_KINDS) {
         "page-message-keys"
-    } else if allowed.is_invited && allowed.has("cut", None) {
+    } else if allowed.asks_for(&["cut"]) {
         "page-cut-keys"
-    } else if allowed.is_invited && allowed.has("heal", None) {
+    } else if allowed.asks_for(&["heal"]) {
         "page-heal-keys"
     } else {
         "page-node-keys"

@@ -59,6 +59,11 @@ thread_local! {
         const { RefCell::new(None) };
 }
 
+/// Whether the picture is that of the editor of scripts.
+pub(crate) fn is_in_editor() -> bool {
+    VIEW_WRITER.with_borrow(Option::is_some)
+}
+
 /// What a pointer did longer ago than this is not carried out any more, in milliseconds.
 const EARLY_EVENT_MS_MAX: f64 = 10_000.0;
 
@@ -70,9 +75,11 @@ pub(crate) struct HandlingChunk {
 static HANDLING: HandlingChunk = HandlingChunk {
     view: |mut props| {
         add_styles_and_texts();
-        if props.stage.allowed.permits.is_some() && !props.awaits_move() {
+        if props.stage.allowed.permits.is_some() {
             let allowed = props.stage.allowed.clone();
-            props.stage.send = props.stage.send.reform(move |action| allowed.filter(action));
+            props.stage.send = props.stage.send.reform(move |action| {
+                if allowed.admits(&action) { action } else { allowed.refusal() }
+            });
         }
         html! { <Handling ..props /> }
     },
@@ -360,12 +367,6 @@ impl Handling {
 impl HandlingProps {
     fn scene(&self) -> Option<Element> {
         self.scene.cast()
-    }
-
-    /// Whether a story waits for a move. It then checks each gesture itself, by its effect.
-    fn awaits_move(&self) -> bool {
-        self.stage.allowed.is_invited
-            && self.stage.lab.read(|session| faultline_lab::moves::awaited(session).is_some())
     }
 
     fn viewport(&self) -> Viewport {

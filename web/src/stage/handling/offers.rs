@@ -43,9 +43,44 @@ pub(super) fn of(stage: &Props, subject: Selection) -> Option<Offers> {
             !matches!(offer.input, Input::CutLink { .. } | Input::HealLink { .. })
                 && (node.is_some() || !changes_sides(offer))
         });
-        offers.on_messages = on_messages_at(stage, subject);
+        let all = on_messages_at(stage, subject).into_iter();
+        offers.on_messages = all.filter_map(|offer| stage.allowed.admit(offer, None)).collect();
+    }
+    if !stage.allowed.awaited.is_empty() {
+        let mut usual = awaited_near(stage, subject);
+        usual.append(&mut offers.usual);
+        offers.usual = usual;
     }
     Some(offers)
+}
+
+/// The gesture of a `your move` whose target this is.
+pub(super) fn awaited_at(stage: &Props, subject: Selection) -> Option<Input> {
+    let is_there = |gesture: &&Input| match (Selection::of(gesture), subject) {
+        (Some(Selection::Link(a, b)), _) if subject == Selection::Link(b, a) => true,
+        (None, Selection::Link(a, b)) if **gesture == Input::Heal => {
+            link_state(&stage.lab.read(Session::scene), a.index(), b.index()) != LinkState::Open
+        }
+        (target, _) => target == Some(subject),
+    };
+    stage.allowed.awaited.iter().find(is_there).cloned()
+}
+
+/// The gestures of a `your move` on the messages and the links there, since keys reach only nodes.
+fn awaited_near(stage: &Props, subject: Selection) -> Vec<Offer> {
+    let mut offers = on_messages_at(stage, subject);
+    offers.retain(|offer| stage.allowed.awaited.contains(&offer.input));
+    let Selection::Node(node) = subject else { return offers };
+    let others = (0..).map(NodeId).take(stage.lab.read(Session::nodes)).filter(|it| *it != node);
+    for other in others {
+        if let Some(gesture) = awaited_at(stage, Selection::Link(node, other))
+            && offers.iter().all(|offer| offer.input != gesture)
+            && let Some(usual) = of_link(&stage.lab, node, other).usual.pop()
+        {
+            offers.push(Offer::new(usual.label, gesture));
+        }
+    }
+    offers
 }
 
 /// What can be done to the messages on a link, or to a node. Keys reach a message only like this,
@@ -67,8 +102,7 @@ fn on_messages_at(stage: &Props, subject: Selection) -> Vec<Offer> {
     {
         let title = stage.lab.read(|session| message_title(session, &panel));
         for Action { label, input } in panel.actions {
-            let offer = Offer::new([&*label, ": ", &title].concat(), input);
-            offers.extend(stage.allowed.admit(offer, None));
+            offers.push(Offer::new([&*label, ": ", &title].concat(), input));
         }
     }
     offers

@@ -2,7 +2,6 @@
 //! going to another moment, as the space-time diagram does.
 
 use super::HandlingProps;
-use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, Time};
 use faultline_lab::picture::SEQUENCE_VIEW;
@@ -14,10 +13,10 @@ impl HandlingProps {
     /// Whether a drag scrolls. It does not where a story asks for a stroke, or sets the time.
     pub(super) fn drag_scrolls(&self) -> bool {
         let (lab, allowed) = (&self.stage.lab, &self.stage.allowed);
-        let asks_for_stroke = allowed.is_invited && self.can_cut();
+        let asks_for_stroke = allowed.asks_for(&super::strokes::KINDS);
         lab.read(|session| session.focus() == SEQUENCE_VIEW)
             && lab.with_painter(|painter| painter.picture.has_lanes) == Some(true)
-            && allowed.inspection > Inspection::Nothing
+            && allowed.can_seek
             && !asks_for_stroke
             && self.viewport().zoom <= 1.0
     }

@@ -12,6 +12,8 @@ use crate::diagram::stroke_effect::{self, StrokeEffect};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
 
+/// The kinds of input that a stroke makes.
+pub(super) const KINDS: [&str; 2] = ["cut", "cut-link"];
 /// With more nodes than these, a stroke always partitions, and never cuts single links.
 const LINKED_NODES_MAX: usize = 24;
 /// The nodes of a larger side are counted instead of named.

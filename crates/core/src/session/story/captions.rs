@@ -1,6 +1,7 @@
 //! A story as it is published: with its author's captions, and no sentences of ours between them.
 
 pub use super::telling::{ReaderState, Telling};
+pub use super::what_if::what_if_start;
 
 use super::view::{StoryPhase, StoryView};
 use crate::catalogue::words::translated;

@@ -18,3 +18,4 @@ pub(crate) mod tests;
 pub(crate) mod task;
 mod telling;
 pub(crate) mod view;
+mod what_if;

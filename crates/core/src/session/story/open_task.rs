@@ -137,7 +137,7 @@ impl Session {
 
     /// Lets a move have its immediate effect.
     pub(in crate::session) fn finish_gesture(&mut self) {
-        self.story.shows_solution = false;
+        self.story.shows_solution &= self.moves_of_solved_task().is_some();
         if self.is_in_open_task() && !self.story.is_replayed {
             self.advance_to(self.cursor.time + GESTURE);
         }
@@ -243,7 +243,7 @@ impl Session {
     }
 
     /// The limit on a script's work also bounds this.
-    fn catch_up(&mut self) {
+    pub(super) fn catch_up(&mut self) {
         while self.work(TICK_EVENTS) {}
     }
 }

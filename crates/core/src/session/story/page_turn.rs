@@ -70,6 +70,9 @@ impl Session {
         if self.has_story() && self.pending() {
             return Ok(true);
         }
+        if self.moves_of_solved_task().is_some() {
+            return self.apply(Command::ReturnToStory).map(|()| true);
+        }
         if forward && self.go_on_with_task()? {
             return Ok(true);
         }

@@ -42,6 +42,8 @@ pub(crate) struct StoryProgress {
     pub(super) pace: Pace,
     /// Whether the goal of the exercise was reached since the reader last left the story.
     pub(crate) exercise_done: bool,
+    /// How many inputs could be undone when the reader went on intervening after that.
+    pub(crate) moves_of_solution: Option<usize>,
     /// What stays when the reader goes back, or reads the story anew.
     pub(crate) achieved: Achieved,
     /// The gestures so far, of a move that needs several.
@@ -84,6 +86,7 @@ impl StoryProgress {
             playing_ms: 0.0,
             pace: Pace::default(),
             exercise_done: false,
+            moves_of_solution: None,
             gestures_made: Vec::new(),
             shows_solution: false,
             has_missed_task: false,
@@ -94,11 +97,6 @@ impl StoryProgress {
     /// From now on the run stops at the steps.
     pub(crate) fn tell(&mut self) {
         self.told = true;
-    }
-
-    /// From now on no step, question or task stops the run.
-    pub(crate) fn stop_telling(&mut self) {
-        self.told = false;
     }
 
     /// Whether there is a story, and it is told.

@@ -281,7 +281,7 @@ impl Session {
             if !self.story.shows_solution {
                 self.keep_solution(task.step);
             }
-            self.story.exercise_done = true;
+            (self.story.exercise_done, self.story.moves_of_solution) = (true, None);
             self.playing = false;
             self.revision += 1;
         }

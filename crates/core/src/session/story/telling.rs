@@ -7,7 +7,6 @@ use super::moves;
 use super::progress::StoryProgress;
 use super::task::{TaskState, TaskView};
 use super::view::{QuestionView, StoryPhase, StoryView};
-use crate::run::input_sentences::input_text;
 use crate::session::Session;
 use faultline_kernel::Time;
 
@@ -61,6 +60,8 @@ pub struct Telling {
     pub is_current: bool,
     /// Whether there is something to go back to.
     pub can_go_back: bool,
+    /// Whether this is a what-if whose last change can be undone.
+    pub can_undo: bool,
     /// Whether nothing follows in this story.
     pub is_at_end: bool,
     /// Whether the run plays.
@@ -77,7 +78,8 @@ impl Telling {
         // A story that waits a moment before its first step already shows that caption.
         let near = (session.opens_with_first_step() && !session.playing).then(|| story.moments[0]);
         let now = near.unwrap_or(session.cursor.time);
-        let mut telling = Self::new(&session.story, story, now, session.playing, session.task())?;
+        let task = if session.moves_of_solved_task().is_some() { None } else { session.task() };
+        let mut telling = Self::new(&session.story, story, now, session.playing, task)?;
         let your_move =
             if telling.state == ReaderState::Asks { None } else { moves::awaited(session) };
         // A move without a caption has lent its text to the step.
@@ -85,13 +87,14 @@ impl Telling {
         let play = &session.branch_run().play;
         let done = &play.run.inputs()[..play.run.view().inputs_done()];
         let change = done.iter().rposition(|input| input.after.is_some());
-        let change = change.and_then(|index| play.input(u32::try_from(index).ok()?));
+        let change = change.and_then(|index| play.input_text(u32::try_from(index).ok()?));
         Some(Self {
             button: captions::button(session),
             your_move: your_move.map(str::to_owned),
             has_move: session.move_here().is_some(),
-            change: change.map(|input| input_text(session.about(), session.names(), &input)),
+            change,
             destination: near.or(telling.destination),
+            can_undo: telling.state == ReaderState::Changed && session.can_undo(),
             ..telling
         })
     }
@@ -153,6 +156,7 @@ impl Telling {
             has_begun,
             is_current: is_at_stop && !has_left && state != ReaderState::Moving,
             can_go_back: has_left || now > steps[0].at_us,
+            can_undo: false,
             is_at_end,
             playing,
             plays_alone: playing && !has_left && (is_at_end || progress.plays_through()),

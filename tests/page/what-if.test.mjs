@@ -1,0 +1,94 @@
+// A reader changes a step of a tour, sees what comes of it, and returns to that step.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
+
+const PHONE = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
+
+async function open(t, address, options = {}) {
+  const site = await servePage(t);
+  const profile = { reducedMotion: "reduce", ...options };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], profile);
+  await page.goto(site + address);
+  const card = page.locator(".tour .current");
+  await card.waitFor();
+  const node = (id) => page.locator(`.node-button[data-node=${id}]`);
+  const button = (name) => page.getByRole("button", { name, exact: true });
+  /** All that a what-if must leave as it was. */
+  const step = async () => [
+    await card.innerText(),
+    await page.locator(".node-button").evaluateAll((all) => all.map((it) => it.ariaLabel)),
+    await page.evaluate(() =>
+      Object.entries(localStorage).filter(([key]) => /tour|progress/.test(key)).sort()),
+  ];
+  return { page, pageErrors, card, node, button, step };
+}
+
+for (const [input, options, press] of [
+  ["mouse", { reducedMotion: "no-preference" }, (control) => control.click()],
+  ["keyboard", {}, (control) => control.press("Enter")],
+  ["phone", PHONE, (control) => control.tap()],
+]) {
+  test(`three servers crash in the middle of a tour: ${input}`, async (t) => {
+    const { page, pageErrors, card, node, button, step } =
+      await open(t, "#tour=raft&chapter=3", options);
+    const [before, stage] = [await step(), await page.locator(".stage").boundingBox()];
+    for (const id of ["n1", "n3", "n4"]) {
+      await press(node(id));
+      await press(button("Crash"));
+      await card.locator(".journal button", { hasText: RegExp(`You crashed.*${id}`) }).waitFor();
+      if (input === "keyboard") await node(id).and(page.locator(":focus")).waitFor();
+    }
+    await card.locator(".explanation", { hasText: "No leader can be elected." }).waitFor();
+    await press(button("Pause"));
+    assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
+    assert.deepEqual(await axeViolations(page), []);
+    await press(button("Undo"));
+    await button(/^n4, follower/).waitFor();
+    await press(button("Why?"));
+    await page.locator(".why").waitFor();
+    await press(button("Back to the tour"));
+    await page.locator(".why").waitFor({ state: "detached" });
+    assert.deepEqual(await step(), before);
+    assert.deepEqual(pageErrors, []);
+  });
+}
+
+test("a question, a solved task and the recap are there again after a what-if", async (t) => {
+  const { page, card, node, button, step } = await open(t, "#tour=raft&chapter=4");
+  for (const part of [".tour .answer:enabled", ".tour .done", ".recap"]) {
+    for (let presses = 0; !(await page.locator(part).count()); presses += 1) {
+      assert.ok(presses < 60, `the tour has no ${part}`);
+      await page.keyboard.press("PageDown");
+    }
+    const before = await step();
+    await node("n2").click();
+    await button(/^(Crash|Restart)$/).click();
+    await card.locator(".explanation").waitFor();
+    await button("Back to the tour").click();
+    await page.locator(part).first().waitFor();
+    assert.deepEqual(await step(), before);
+  }
+});
+
+test("a tour explains its words and its events", async (t) => {
+  const { page, card, node, button } = await open(t, "#tour=raft&chapter=3");
+  await card.locator(".word").first().click();
+  await card.locator(".meaning a").waitFor();
+  await node("n1").click();
+  await page.locator(".actions").getByText("More").click();
+  await button("Why?").click();
+  await page.locator(".why-diagram").waitFor();
+});
+
+test("a frame that only shows runs allows nothing but the tour's own move", async (t) => {
+  const { page, node, step } = await open(t, "?embed=1&edit=0#tour=raft&chapter=2");
+  const before = await step();
+  await node("n2").click();
+  await page.locator(".stage-answer", { hasText: "Not that one." }).waitFor();
+  assert.deepEqual(await step(), before);
+  await node("n1").click();
+  await page.locator(".node-button[data-node=n1]:not([aria-label*=follower])").waitFor();
+});

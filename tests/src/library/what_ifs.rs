@@ -1,0 +1,176 @@
+//! Every step of a tour can be changed and returned to, and no plan takes a reader's fault back.
+
+use super::tours::{STAGE, scripts, tours};
+use crate::support::random_commands::{open, settle};
+use crate::support::reading::{at_step, intervene, state};
+use faultline_lab::captions::{ReaderState, Telling, what_if_start};
+use faultline_lab::{
+    Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, link, script,
+};
+use serde_json::{Value, json};
+
+const N1: NodeId = NodeId(0);
+const N2: NodeId = NodeId(1);
+
+fn apply(session: &mut Session, command: Command) {
+    session.apply(command).unwrap();
+    settle(session);
+}
+
+fn play_on(session: &mut Session) {
+    apply(session, Command::RunTo(Time(session.moment().time.0 + 200_000)));
+}
+
+fn telling(session: &Session) -> Telling {
+    Telling::of(session).unwrap()
+}
+
+/// Presses a clicker until the story rests again. Returns whether it had anything more.
+fn turn(session: &mut Session) -> bool {
+    let is_used = session.turn_page(true).unwrap();
+    settle(session);
+    is_used && (!session.playing() || turn(session))
+}
+
+fn change_and_return(session: &mut Session, name: &str) {
+    let seen =
+        |it: &Session| (it.moment(), telling(it), it.results_revision(), it.branches().len());
+    let (before, picture) = (seen(session), session.picture(STAGE));
+    for input in [Input::Crash { node: N1 }, Input::Loss { ppm: 100_000 }] {
+        intervene(session, input);
+        play_on(session);
+    }
+    assert_eq!(telling(session).state, ReaderState::Changed, "{name}");
+    assert_eq!(what_if_start(session), Some(before.0.events), "{name}");
+    assert!(session.moment().time.0 >= before.0.time.0 + 400_000, "{name} does not play on");
+    assert_eq!(session.scene().nodes[0].condition, Condition::Down, "{name}");
+    assert!(turn(session), "{name}");
+    assert_eq!(seen(session), before, "{name}");
+    assert!(session.picture(STAGE) == picture, "{name} has another picture");
+}
+
+#[test]
+fn every_step_of_every_tour_can_be_changed_and_returned_to() {
+    for tour in tours() {
+        for scenario in scripts(&tour) {
+            let (mut session, mut changed) = (at_step(&scenario, 0), Vec::new());
+            loop {
+                let now = telling(&session);
+                // The step of a task is changed once the clicker has solved it.
+                if now.state != ReaderState::Task {
+                    let name = format!("{tour}, {}, step {}", scenario.title, now.step());
+                    change_and_return(&mut session, &name);
+                    changed.push(scenario.steps[now.step()].at_us);
+                }
+                if now.state == ReaderState::Asks {
+                    apply(&mut session, Command::Answer(0));
+                    assert!(!session.playing() || turn(&mut session));
+                } else if !turn(&mut session) {
+                    break;
+                }
+            }
+            let is_whole = scenario.steps.iter().all(|step| changed.contains(&step.at_us));
+            assert!(is_whole, "{tour}, {}", scenario.title);
+        }
+    }
+}
+
+#[test]
+fn a_what_if_of_a_tour_shows_hidden_parts_and_outlasts_a_look_at_its_past() {
+    let text = "raft 3\nhide everything\n> One.\nn1 times out\nwrite x=1 at n1\n> Two.";
+    let mut scenario = script::play(text).into_scenario().unwrap();
+    scenario.staging.is_in_tour = true;
+    let mut session = at_step(&scenario, 1);
+    let has_log =
+        |it: &Session| super::pictures::texts(&it.picture(STAGE), |_| true).contains(&"x=1");
+    let before = telling(&session);
+    assert!(!has_log(&session));
+    intervene(&mut session, Input::Crash { node: N2 });
+    assert!(has_log(&session));
+    apply(&mut session, Command::SeekTime(Time::ZERO));
+    assert_eq!(telling(&session).state, ReaderState::Changed);
+    apply(&mut session, Command::ReturnToStory);
+    assert_eq!(telling(&session), before);
+}
+
+#[test]
+fn a_message_that_a_script_holds_back_does_not_slow_a_what_if_down() {
+    let text = "raft 3\nn1 times out\nwrite x=1 at n1\n  AppendEntries is late\n> It waits.";
+    let mut session = at_step(&script::play(text).into_scenario().unwrap(), 0);
+    let left_at = session.moment().time;
+    intervene(&mut session, Input::Crash { node: N1 });
+    apply(&mut session, Command::Tempo(Tempo::Adaptive));
+    apply(&mut session, Command::Play);
+    for _ in 0..200 {
+        session.tick(16.0);
+    }
+    assert!(session.moment().time.since(left_at).0 > 100_000, "{:?}", session.moment());
+}
+
+/// A story with one step, after which this input is planned.
+fn story(mut planned: Value, exercise: Option<Value>) -> Scenario {
+    planned["at_us"] = 100_000.into();
+    let mut step = json!({"at_us": 10_000, "text": "Five servers."});
+    if let Some(exercise) = exercise {
+        step["exercise"] = exercise;
+    }
+    let all = json!({"format": 1, "protocol": "raft", "version": 2, "seed": 4,
+        "inputs": [planned], "steps": [step]});
+    Scenario::from_json(&all.to_string()).unwrap()
+}
+
+fn faults(session: &Session) -> (Condition, Vec<Vec<NodeId>>, [bool; 2]) {
+    let scene = session.scene();
+    let cuts = [(N1, N2), (N2, N1)].map(|it| session.simulated_network().cuts().contains(&it));
+    (scene.nodes[0].condition, scene.sides, cuts)
+}
+
+#[test]
+fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
+    let cut_link = Input::CutLink { from: N1, to: N2, both: true };
+    for (fault, planned) in [
+        (Input::Crash { node: N1 }, json!({"do": "restart", "node": "n1"})),
+        (Input::Pause { node: N1 }, json!({"do": "resume", "node": "n1"})),
+        (Input::cut(&[vec![N1]]), json!({"do": "heal"})),
+        (Input::cut(&[vec![N1]]), json!({"do": "cut", "groups": [["n2"]]})),
+        (cut_link.clone(), json!({"do": "heal"})),
+        (cut_link, json!({"do": "heal-link", "from": "n2", "to": "n1"})),
+    ] {
+        let story = story(planned, None);
+        let mut session = at_step(&story, 0);
+        intervene(&mut session, Input::Crash { node: NodeId(4) });
+        let with_plan = session.scenario().branches;
+        assert_eq!(
+            with_plan[0].inputs.last(),
+            story.inputs.last(),
+            "another fault leaves the plan"
+        );
+        intervene(&mut session, fault.clone());
+        let made = faults(&session);
+        apply(&mut session, Command::Undo);
+        assert_eq!(session.scenario().branches, with_plan, "{fault:?}");
+        apply(&mut session, Command::Redo);
+        let mut shared = open(&link::decode(&session.fragment()).unwrap());
+        // Earlier releases have written the whole plan into the branch.
+        let mut former = session.scenario();
+        former.branches[0].inputs.extend(story.inputs.clone());
+        let mut former = open(&former);
+        for run in [&mut session, &mut shared, &mut former] {
+            run.tell_story();
+            play_on(run);
+        }
+        assert_eq!([&faults(&session), &faults(&shared)], [&made; 2], "{fault:?}");
+        assert_ne!(faults(&former), made, "{fault:?}");
+        assert_eq!(session.scenario().inputs, story.inputs);
+    }
+}
+
+#[test]
+fn a_task_keeps_the_plan_against_which_its_solutions_were_stored() {
+    let task = json!({"text": "Get a leader.", "goal": {"role": "leader"}});
+    let mut session = at_step(&story(json!({"do": "restart", "node": "n1"}), Some(task)), 0);
+    intervene(&mut session, Input::Crash { node: N1 });
+    assert_eq!((state(&session), what_if_start(&session)), (TaskState::Watching, None));
+    play_on(&mut session);
+    assert_eq!(faults(&session).0, Condition::Up);
+}
