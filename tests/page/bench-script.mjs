@@ -1,10 +1,16 @@
-// The scene `script` of `bench.mjs`: from a key in a script of 60 lines to the new picture.
+// The scene `script` of `bench.mjs`: from a key in a script to the new picture.
 
 import { openMonitoredPage } from "./harness.mjs";
 
 const KEYS = 100;
 const FRAME_MS = 1000 / 60;
 const ROUNDS = 11;
+/** The runs that are written down, each with its link and the time that it was played to. */
+const RUNS = [
+  ["1 s of Raft", "p=raft&scene=sandbox", 1_000],
+  ["60 s of Raft", "p=raft&scene=sandbox", 60_000],
+];
+const SENTENCE = "Now n1 leads, and sends AppendEntries to n2 and n3 although n5 is down.";
 
 /** Elections, writes, crashes, captions and expectations. The last line is typed on. */
 const SCRIPT = [
@@ -22,12 +28,12 @@ const SCRIPT = [
   "write y=1 at A",
 ];
 
-/** Runs in the page: the time from the next key until a frame has painted this text in the run. */
-function timeUntilDrawn([text, isWanted]) {
+/** Runs in the page: the time from the next key until a frame has painted or removed a text. */
+function timeUntilDrawn([selector, text, isWanted]) {
   globalThis.drawn = new Promise((resolve) => {
     addEventListener("keydown", ({ timeStamp }) => {
       const check = () => {
-        if (document.querySelector(".picture").textContent.includes(text) === isWanted) {
+        if (document.querySelector(selector).textContent.includes(text) === isWanted) {
           resolve(performance.now() - timeStamp);
         } else {
           afterFrame();
@@ -40,8 +46,7 @@ function timeUntilDrawn([text, isWanted]) {
 }
 
 /** Types a digit into the value of the last write and deletes it, again and again. */
-export async function measureScript(browser, site, t, summary) {
-  const { page, close } = await openMonitoredPage(t, browser, [site]);
+async function typeAction(page, site) {
   await page.goto(`${site}#write`);
   await page.getByRole("textbox").fill(SCRIPT.join("\n"));
   await page.locator(".picture").getByText("y=1").first().waitFor();
@@ -50,15 +55,51 @@ export async function measureScript(browser, site, t, summary) {
   const times = [];
   for (let key = 0; key < KEYS; key += 1) {
     const isTyped = key % 2 === 0;
-    await page.evaluate(timeUntilDrawn, ["y=17", isTyped]);
+    await page.evaluate(timeUntilDrawn, [".picture", "y=17", isTyped]);
     await page.keyboard.press(isTyped ? "7" : "Backspace");
     times.push(await page.evaluate(() => globalThis.drawn));
     await page.waitForTimeout(100);
   }
-  await close();
-  const about = { lines: SCRIPT.length, seen: "from the key until the new picture is painted" };
-  return [
-    { measure: "page.script_key_ms", ...about, ...summary(times) },
-    { measure: "page.script_key_frames", ...about, ...summary(times.map((ms) => ms / FRAME_MS)) },
-  ];
+  return times;
+}
+
+/** Crashes a node at the end of a run, writes the run down, and types a caption for that moment. */
+async function typeCaption(page, address, ms) {
+  const press = (name, scope = page) => scope.getByRole("button", { name, exact: true }).click();
+  await page.goto(address);
+  await page.locator(`.timeline[aria-valuenow="${ms}"]`).waitFor();
+  await page.locator('.node-button[data-node="n5"]').click();
+  await press("Crash", page.locator(".actions"));
+  await press("Write this down");
+  await page.locator(".script-caption").getByText(/n5.*crash/).waitFor();
+  await press("Add caption");
+  const times = [];
+  for (const [index, key] of [...SENTENCE].entries()) {
+    const typed = SENTENCE.slice(0, index + 1).trim();
+    await page.evaluate(timeUntilDrawn, [".script-caption", typed, true]);
+    await page.keyboard.type(key);
+    times.push(await page.evaluate(() => globalThis.drawn));
+    await page.waitForTimeout(100);
+  }
+  return times;
+}
+
+/** Types into an action of a script of 60 lines, and into a caption of each of the runs. */
+export async function measureScript(browser, site, t, summary) {
+  const captions = RUNS.map(([run, link, ms]) =>
+    ["caption", { run }, (page) => typeCaption(page, `${site}?autoplay=0&t=${ms}#${link}`, ms)]);
+  const action = ["script", { lines: SCRIPT.length }, (page) => typeAction(page, site)];
+  const measures = [];
+  for (const [name, subject, type] of [action, ...captions]) {
+    const { page, close } = await openMonitoredPage(t, browser, [site]);
+    const times = await type(page);
+    await close();
+    const about = { ...subject, seen: "from the key until the new picture is painted" };
+    const frames = times.map((ms) => ms / FRAME_MS);
+    measures.push(
+      { measure: `page.${name}_key_ms`, ...about, ...summary(times) },
+      { measure: `page.${name}_key_frames`, ...about, ...summary(frames) },
+    );
+  }
+  return measures;
 }

@@ -61,6 +61,7 @@ const scriptTheme = EditorView.theme({
   ".cm-tooltip.cm-tooltip-autocomplete.cm-tooltip > ul > li": { padding: "4px 10px" },
   ".cm-snippetField.cm-snippetField": { background: tint("--focus") },
   ".keyword": { fontWeight: "700", color: "var(--text-color)" },
+  ".fold": { padding: "0 6px", borderRadius: "6px", background: tint("--text-color") },
   ".told": { color: "var(--focus-text)" },
   ".comment": { color: "var(--secondary-text-color)", fontStyle: "italic" },
   ".holds": { color: "var(--good)" },

@@ -14,7 +14,7 @@ import {
  */
 
 /** Longer texts and lines are no scripts, and are not searched. */
-export const TEXT_MAX = 1 << 16;
+export const TEXT_MAX = 1 << 18;
 const LINE_MAX = 2_000;
 
 const PLACEHOLDERS = /\b(N|NODES?|TEXT)\b/g;

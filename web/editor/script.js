@@ -6,6 +6,7 @@ import {
 } from "./codemirror.js";
 import { basics, createView } from "./field.js";
 import { scriptLooks } from "./looks.js";
+import { folding } from "./script-folds.js";
 import { remarkAt, remarks, setRemarks } from "./script-remarks.js";
 import { TEXT_MAX, completion, highlighting, setOutline } from "./script-words.js";
 
@@ -21,7 +22,7 @@ const MARGIN_PX = 72;
 /** What word processors end a line with. Scripts count these too, so the line numbers agree. */
 const LINE_ENDS = /[\v\f\u0085\u2028\u2029]/g;
 
-/** Marks a move of the cursor that the page has asked for, and need not be told. */
+/** Marks a change or a move of the cursor that the page has asked for, and need not be told. */
 const byPage = Annotation.define();
 
 /** @type {(state: EditorState) => number} */
@@ -64,7 +65,7 @@ export class ScriptEditor {
         { key: "Enter", run: insertNewline, shift: insertNewline },
       ]),
       basics(label), highlightActiveLine(), highlightActiveLineGutter(),
-      scriptLooks, highlighting, remarks, completion(suggest),
+      scriptLooks, highlighting, folding, remarks, completion(suggest),
       EditorView.clipboardInputFilter.of((pasted) => pasted.replace(LINE_ENDS, "\n")),
       EditorView.updateListener.of((update) => this.#follow(update)),
       EditorView.domEventObservers({ blur: () => queueMicrotask(this.#flush) }),
@@ -76,9 +77,9 @@ export class ScriptEditor {
 
   /** @param {Update} update */
   #follow(update) {
-    if (update.docChanged && this.#change !== "replaced") this.#change = kindOfChange(update);
     const isOwn = update.transactions.some((it) => it.annotation(byPage));
-    if (!update.docChanged && (isOwn || !update.selectionSet)) return;
+    if (isOwn || !(update.docChanged || update.selectionSet)) return;
+    if (update.docChanged && this.#change !== "replaced") this.#change = kindOfChange(update);
     clearTimeout(this.#timer);
     const isHuge = update.state.doc.length > TEXT_MAX;
     const delay = isHuge ? PAUSE_MS : this.#restsUntil - performance.now();
@@ -137,13 +138,37 @@ export class ScriptEditor {
    * Adds a text below a line, or fills that line if it is empty.
    * @param {number} line
    * @param {string} text
+   * @param {string} selected the part of it that the user is to type over, if any
    */
-  insert(line, text) {
+  insert(line, text, selected) {
     const { from, to, text: present } = this.#line(line);
     const changes = present.trim() ? { from: to, insert: `\n${text}` } : { from, to, insert: text };
-    const selection = { anchor: changes.from + changes.insert.length };
+    const anchor = changes.from + changes.insert.lastIndexOf(selected);
+    const selection = { anchor, head: anchor + selected.length };
     const annotations = isolateHistory.of("full");
     this.view.dispatch({ changes, selection, annotations, scrollIntoView: true });
+    if (selected) this.view.focus();
+  }
+
+  /**
+   * Takes another version of the text, which the page knows already. Returns the cursor's line.
+   * @param {string} text
+   */
+  rewrite(text) {
+    const { state } = this.view;
+    const [old, next, line] = [state.doc.toString(), state.toText(text), cursorLine(state)];
+    const shared = Math.min(old.length, text.length);
+    let [from, kept] = [0, 0];
+    while (from < shared && old[from] === text[from]) from += 1;
+    while (from + kept < shared && old.at(-1 - kept) === text.at(-1 - kept)) kept += 1;
+    // Lines come and go where the texts begin to differ.
+    const added = from < state.doc.line(line).to ? next.lines - state.doc.lines : 0;
+    this.view.dispatch({
+      changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) },
+      selection: { anchor: next.line(Math.max(1, Math.min(line + added, next.lines))).to },
+      annotations: [isolateHistory.of("full"), byPage.of(true)],
+    });
+    return cursorLine(this.view.state);
   }
 
   /**

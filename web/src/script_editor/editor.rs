@@ -4,23 +4,22 @@
 use super::drafts::{self, OpenDraft};
 use super::field::{Change, Field, Report};
 use super::moments::Moments;
-use super::{Props, examples, opening, picture_actions, remarks, view};
+use super::replay::Replay;
+use super::{Props, examples, opening, picture_actions, written_down};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, NodeId, Session, Time};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::script_link::UNPLAYABLE;
 use crate::opening::local_files;
-use crate::reader::position;
 use crate::stage::handling::VIEW_WRITER;
-use faultline_lab::script::{self, Remark, RemarkKind};
+use crate::widgets::frame_loop::place_playhead;
+use crate::widgets::playback_controls::PlaybackRefs;
+use faultline_lab::script::Remark;
 use gloo::timers::callback::{Interval, Timeout};
 use std::cell::RefCell;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// New mistakes are shown after this pause in typing, or when the cursor leaves their line.
-const PAUSE_MS: u32 = 1_200;
 /// While the run plays, the cursor follows it this often.
 const FOLLOW_MS: u32 = 100;
 
@@ -35,16 +34,27 @@ pub(super) struct Editor {
     field: Option<Field>,
     pub(super) draft: OpenDraft,
     /// The cursor's line. It is 0 until a new script has been played.
-    line: usize,
-    moments: Moments,
-    remarks: Vec<Remark>,
+    pub(super) line: usize,
+    pub(super) moments: Moments,
+    pub(super) replay: Replay,
     /// The most serious of the remarks that are shown.
     pub(super) problem: Option<Remark>,
     /// The line in which the user is typing.
-    typed_line: Option<usize>,
-    pause: Option<Timeout>,
+    pub(super) typed_line: Option<usize>,
+    pub(super) pause: Option<Timeout>,
     /// The moment to which the editor has put the run; `None` while it is on its way there.
-    shown: Option<Time>,
+    pub(super) shown: Option<Time>,
+    /// The moment that is shown once the text has been played, in place of that of the cursor.
+    pub(super) stays_at: Option<Time>,
+    /// The moment of the author's last action in the picture, from which *Play* goes on.
+    pub(super) acted_at: Option<Time>,
+    /// Runs out when the nodes that are being moved have come to rest.
+    pub(super) placing: Option<Timeout>,
+    /// The node whose name is being asked for, and what is wrong with the last answer.
+    pub(super) renaming: Option<(NodeId, String)>,
+    /// What the script lacks of the run that was written down.
+    pub(super) lacks: Vec<String>,
+    pub(super) playback_refs: PlaybackRefs,
     follower: Option<Interval>,
     pub(super) notice: Option<Notice>,
     pub(super) choose: Callback<String>,
@@ -71,6 +81,13 @@ pub(super) enum Msg {
     Read,
     NotLoaded(&'static str),
     Paused,
+    /// Brings the run up to date with the text, and the text with the nodes that were moved.
+    Settle,
+    AddCaption,
+    /// Asks for the name of a node, or stops asking.
+    AskName(Option<NodeId>),
+    Rename(NodeId, String),
+    HideLacks,
     Follow,
     Intervene(Vec<Input>),
     TimeOut(NodeId),
@@ -89,7 +106,13 @@ pub(super) enum Msg {
 
 /// See [`super::ScriptEditorChunk::takes`].
 pub(super) fn takes(action: &UserAction) -> bool {
+    let editor = OPEN.with_borrow(Callback::clone);
+    // These share or change the run.
+    if action.opens_overlay() || action.intervenes() {
+        editor.emit(Msg::Settle);
+    }
     let msg = match action {
+        UserAction::Rename(node) => Msg::AskName(Some(*node)),
         UserAction::Do(Command::Intervene(input)) => Msg::Intervene(vec![input.clone()]),
         UserAction::Do(Command::InterveneAll(inputs)) | UserAction::DoAll(inputs) => {
             Msg::Intervene(inputs.clone())
@@ -100,7 +123,7 @@ pub(super) fn takes(action: &UserAction) -> bool {
         UserAction::PlayOrPause => Msg::PlayOrPause,
         _ => return false,
     };
-    OPEN.with_borrow(Callback::clone).emit(msg);
+    editor.emit(msg);
     true
 }
 
@@ -112,17 +135,29 @@ impl Component for Editor {
         OPEN.set(ctx.link().callback(|msg: Msg| msg));
         let write_view = ctx.link().callback(Msg::View);
         VIEW_WRITER.set(Some(write_view.clone()));
+        let Props { text, lab, .. } = ctx.props();
+        let (mut draft, written) = (OpenDraft::new(text.clone()), written_down::take(text));
+        if written.is_some() {
+            draft.store_as_new();
+        }
+        let resumed = ctx.props().resumes.then(|| lab.read(Session::moment).time);
         Self {
             host: NodeRef::default(),
             field: None,
-            draft: OpenDraft::new(ctx.props().text.clone()),
+            draft,
             line: 0,
             moments: Moments::default(),
-            remarks: Vec::new(),
+            replay: Replay::default(),
             problem: None,
             typed_line: None,
             pause: None,
             shown: None,
+            stays_at: written.as_ref().map(|written| written.shown).or(resumed),
+            acted_at: None,
+            placing: None,
+            renaming: None,
+            lacks: written.map(|written| written.lacks).unwrap_or_default(),
+            playback_refs: PlaybackRefs::default(),
             follower: None,
             notice: None,
             choose: ctx.link().callback(Msg::Choose),
@@ -142,15 +177,17 @@ impl Component for Editor {
             }
             Msg::NotLoaded(_) => {}
             Msg::Paused => self.show_remarks(),
+            Msg::Settle => return self.settle(ctx),
+            Msg::AddCaption => self.add_caption(ctx),
+            Msg::AskName(node) => self.renaming = node.map(|node| (node, String::new())),
+            Msg::Rename(node, name) => self.rename(ctx, node, &name),
+            Msg::HideLacks => self.lacks.clear(),
             Msg::Follow => return self.follow_run(ctx),
-            Msg::Intervene(inputs) => {
-                let line = |input| lab.read(|it| picture_actions::line_of_input(it, &text, input));
-                let lines: Result<Vec<String>, _> = inputs.iter().map(line).collect();
-                self.add(lines.map(|lines| lines.join("\n")));
-            }
-            Msg::TimeOut(node) => {
-                self.add(lab.read(|it| picture_actions::line_of_timeout(it, &text, node)));
-            }
+            Msg::Intervene(inputs) => self.add_actions(ctx, &inputs),
+            Msg::TimeOut(node) => match lab.read(|it| picture_actions::timeout(it, &text, node)) {
+                Some(input) => self.add_actions(ctx, &[input]),
+                None => self.notice = Some(Notice::Refusal(words::plain("page-script-no-timer"))),
+            },
             Msg::View(view) => self.write_view(view),
             Msg::Undo => self.with_field(|field| field.undo()),
             Msg::Redo => self.with_field(|field| field.redo()),
@@ -181,14 +218,16 @@ impl Component for Editor {
         let start = || Interval::new(FOLLOW_MS, move || follow.emit(()));
         self.follower = ctx.props().playing.then(|| self.follower.take().unwrap_or_else(start));
         self.follow_run(ctx);
+        self.watch_places(ctx);
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        html! { <>{ self.view_text(ctx) }{ view::preview(ctx, self.problem.is_some()) }</> }
+        html! { <>{ self.view_text(ctx) }{ self.view_preview(ctx) }</> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        place_playhead(&ctx.props().lab, &self.playback_refs, self.moments.reach().0);
         if let Some(host) = self.host.cast().filter(|_| first) {
             self.field = Field::open(&host, &self.draft.text, ctx.link().callback(Msg::Reported));
             self.with_field(|field| field.focus());
@@ -204,7 +243,7 @@ impl Component for Editor {
 }
 
 impl Editor {
-    fn with_field(&self, act: impl FnOnce(&Field)) {
+    pub(super) fn with_field(&self, act: impl FnOnce(&Field)) {
         if let Some(field) = &self.field {
             act(field);
         }
@@ -212,6 +251,7 @@ impl Editor {
 
     fn replace(&mut self, text: &str) {
         self.line = 0;
+        self.lacks.clear();
         self.with_field(|field| field.replace(text));
         self.with_field(|field| field.focus());
     }
@@ -230,158 +270,5 @@ impl Editor {
         }
         self.typed_line = (change == Change::Typed).then_some(line);
         self.read(ctx);
-    }
-
-    /// Plays the text. If it cannot even start, the picture stays as it was.
-    fn read(&mut self, ctx: &Context<Self>) {
-        let (Props { lab, send, .. }, text) = (ctx.props(), self.draft.text.clone());
-        UNPLAYABLE.set(Some(text.clone()));
-        // Pausing is always possible.
-        let _ = lab.apply(Command::Pause);
-        let outline = script::outline(&text);
-        self.with_field(|field| field.show_outline(&outline));
-        if let Some(protocol) = opening::missing_protocol(&text) {
-            return self.load(ctx, protocol);
-        }
-        self.notice.take_if(|it| matches!(it, Notice::Loading(_) | Notice::NotLoaded(_)));
-        let played = script::play(&text);
-        let (is_met, error) = (played.is_met(), played.error().map(|error| error.line));
-        (self.moments, self.remarks) = (Moments::new(&outline, &played), played.remarks);
-        if let Some(mut session) = played.scenario.and_then(|it| Session::open(it).ok()) {
-            UNPLAYABLE.set(error.map(|_| text));
-            session.tell_story();
-            lab.replace(session);
-            send.emit(UserAction::RunReplaced);
-        }
-        if self.line == 0 {
-            let first_stop = || self.moments.line_at(self.moments.span?.0);
-            let is_new = *self.draft.text == *examples::blank();
-            self.line = error.or(is_new.then_some(2)).or_else(first_stop).unwrap_or(1);
-            self.with_field(|field| field.move_to(self.line));
-        }
-        self.seek(ctx, self.moments.time_of(self.line));
-        if is_met || self.typed_line.is_none() {
-            self.show_remarks();
-        } else {
-            let paused = ctx.link().callback(|()| Msg::Paused);
-            self.pause = Some(Timeout::new(PAUSE_MS, move || paused.emit(())));
-        }
-    }
-
-    fn load(&mut self, ctx: &Context<Self>, protocol: &'static str) {
-        (self.moments, self.remarks) = Default::default();
-        self.show_remarks();
-        self.notice.take_if(|notice| !matches!(notice, Notice::Replaced));
-        self.notice.get_or_insert(Notice::Loading(protocol));
-        let link = ctx.link().clone();
-        spawn_local(async move {
-            let is_loaded = opening::load(protocol).await;
-            link.send_message(if is_loaded { Msg::Read } else { Msg::NotLoaded(protocol) });
-        });
-    }
-
-    fn show_remarks(&mut self) {
-        self.pause = None;
-        let is_finished = |remark: &&Remark| Some(remark.line) != self.typed_line;
-        self.problem = remarks::worst(&self.remarks).filter(is_finished).cloned();
-        self.with_field(|field| field.mark(&remarks::to_json(&self.remarks, self.typed_line)));
-    }
-
-    /// Shows the moment of another line. Returns whether anything has changed.
-    fn move_cursor(&mut self, ctx: &Context<Self>, line: usize) -> bool {
-        if std::mem::replace(&mut self.line, line) == line && !ctx.props().playing {
-            return false;
-        }
-        self.notice.take_if(|notice| matches!(notice, Notice::Refusal(_) | Notice::Replaced));
-        if self.typed_line.take().is_some() {
-            self.show_remarks();
-        }
-        self.seek(ctx, self.moments.time_of(line));
-        true
-    }
-
-    fn seek(&mut self, ctx: &Context<Self>, time: Option<Time>) {
-        let Props { lab, send, .. } = ctx.props();
-        for command in [Some(Command::Pause), time.map(Command::RunTo)].into_iter().flatten() {
-            // They fail only if too many commands wait, and none of these waits.
-            let _ = lab.apply(command);
-        }
-        self.shown = lab.read(|session| (!session.pending()).then(|| session.moment().time));
-        send.emit(UserAction::Redraw);
-    }
-
-    /// Puts the cursor on the line of a moment.
-    fn point_at(&mut self, time: Time) {
-        if let Some(line) = self.moments.line_at(time).filter(|line| *line != self.line) {
-            self.line = line;
-            self.with_field(|field| field.move_to(line));
-        }
-        if self.typed_line.take().is_some() {
-            self.show_remarks();
-        }
-    }
-
-    /// The cursor follows a run that plays or is stepped through, and the run stops where the
-    /// script ends. Returns whether it has moved.
-    fn follow_run(&mut self, ctx: &Context<Self>) -> bool {
-        let now = ctx.props().lab.read(|it| (!it.pending()).then(|| it.moment().time));
-        let Some(now) = now else { return false };
-        if self.shown.replace(now).is_none_or(|shown| shown == now) {
-            return false;
-        }
-        self.point_at(now);
-        if let Some((_, end)) = self.moments.span.filter(|(_, end)| now > *end) {
-            self.seek(ctx, Some(end));
-        }
-        if let Some(telling) = ctx.props().lab.telling().filter(|telling| telling.is_current) {
-            let spoken = [position("page-figure-position", &telling), telling.captions.join(" ")];
-            self.notice.take_if(|notice| !matches!(notice, Notice::NotLoaded(_)));
-            self.notice.get_or_insert(Notice::Spoken(spoken.join(": ")));
-        }
-        true
-    }
-
-    /// At the end of the script it plays from the beginning.
-    fn play_or_pause(&mut self, ctx: &Context<Self>) {
-        let Props { lab, send, .. } = ctx.props();
-        let (playing, now) = lab.read(|session| (session.playing(), session.moment().time));
-        if playing || self.moments.span.is_none() {
-            return send.emit(UserAction::Do(Command::Pause));
-        }
-        if lab.read(Session::waits_for_answer) {
-            self.notice = Some(Notice::Refusal(words::plain("page-script-answer-first")));
-        } else if self.moments.span.is_some_and(|(_, end)| now >= end) {
-            let begin = lab.read(|session| session.opened_scenario().story_begin());
-            self.seek(ctx, begin.or(self.moments.time_of(1)));
-        }
-        send.emit(UserAction::Do(Command::Play));
-    }
-
-    /// Writes the line that shows the picture at the cursor in a view.
-    fn write_view(&mut self, view: &str) {
-        let Some(edit) = script::view_line(&self.draft.text, self.line, view) else { return };
-        self.with_field(|field| match edit.is_replacement {
-            true => field.set_line(edit.line, &edit.text),
-            false => field.add_below(edit.line, &edit.text),
-        });
-        let added = words::say("page-script-added", &[("text", edit.text.into())]);
-        self.notice = Some(Notice::Spoken(added));
-    }
-
-    /// Adds the line of an action where the picture is, or says why that is impossible.
-    fn add(&mut self, line: Result<String, &str>) {
-        let end = self.moments.end_of_action(self.line);
-        let error = self.remarks.iter().find(|remark| remark.kind == RemarkKind::Error);
-        let error = error.filter(|error| error.line <= self.line || self.moments.span.is_none());
-        self.notice = Some(match (error, line) {
-            (Some(error), _) => {
-                Notice::Refusal(words::say("page-script-fix-first", &[("line", error.line.into())]))
-            }
-            (None, Err(reason)) => Notice::Refusal(words::plain(reason)),
-            (None, Ok(line)) => {
-                self.with_field(|field| field.insert(end.max(self.line), &line));
-                Notice::Spoken(words::say("page-script-added", &[("text", line.into())]))
-            }
-        });
     }
 }

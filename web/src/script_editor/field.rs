@@ -30,7 +30,9 @@ extern "C" {
     #[wasm_bindgen(method, js_name = moveTo)]
     pub(super) fn move_to(this: &FaultlineScriptEditor, line: usize);
     #[wasm_bindgen(method)]
-    pub(super) fn insert(this: &FaultlineScriptEditor, line: usize, text: &str);
+    pub(super) fn insert(this: &FaultlineScriptEditor, line: usize, text: &str, selected: &str);
+    #[wasm_bindgen(method)]
+    pub(super) fn rewrite(this: &FaultlineScriptEditor, text: &str) -> usize;
     #[wasm_bindgen(method, js_name = setLine)]
     pub(super) fn set_line(this: &FaultlineScriptEditor, line: usize, text: &str);
     #[wasm_bindgen(method, js_name = addBelow)]
@@ -118,7 +120,7 @@ impl Drop for Field {
 /// Enter takes a suggestion, so a line that may end here gets none unless the user has asked.
 fn suggest(above: String, start: String, is_asked: bool) -> String {
     let phrases = match script::continuation(&above, &start) {
-        Continuation::Protocol => script::protocol_suggestions(),
+        Continuation::Protocol => [script::protocol_suggestions(), vec!["from".into()]].concat(),
         Continuation::RequiredWords => script::suggestions(&above, &start),
         Continuation::OptionalWords if is_asked => script::suggestions(&above, &start),
         _ => Vec::new(),

@@ -3,12 +3,17 @@
 use crate::base::lab::Time;
 use faultline_lab::script::{LineKind, OutlineLine, Played};
 
+/// The author of a timed script can go beyond its end by a quarter of it, and by at least this.
+const BEYOND_US_MIN: u64 = 500_000;
+
 /// The lines that were played.
 #[derive(Default)]
 pub(super) struct Moments {
     lines: Vec<PlayedLine>,
     /// The first and the last moment of the story, or without one those of the lines.
     pub(super) span: Option<(Time, Time)>,
+    /// The time from which the script goes by the clock.
+    timed_from: Option<Time>,
 }
 
 struct PlayedLine {
@@ -19,10 +24,10 @@ struct PlayedLine {
 }
 
 impl Moments {
-    pub(super) fn new(outline: &[OutlineLine], played: &Played) -> Self {
+    pub(super) fn new(outline: &[OutlineLine], played: &Played, timed_from: Option<Time>) -> Self {
         let lines = played.lines.iter().map(|line| {
-            let is_told =
-                outline.iter().any(|it| it.number == line.number && it.kind == LineKind::Step);
+            let index = outline.binary_search_by_key(&line.number, |it| it.number);
+            let is_told = index.is_ok_and(|index| outline[index].kind == LineKind::Step);
             PlayedLine { number: line.number, at: line.at, is_told }
         });
         let lines: Vec<PlayedLine> = lines.collect();
@@ -31,7 +36,19 @@ impl Moments {
             (first.at_us, last.question.as_ref().map_or(last.at_us, |it| it.decided_at()))
         });
         let of_lines = lines.first().zip(lines.last()).map(|(first, last)| (first.at, last.at));
-        Self { lines, span: of_story.or(of_lines) }
+        Self { lines, span: of_story.or(of_lines), timed_from }
+    }
+
+    /// Whether a new action at this moment names its time.
+    pub(super) fn is_timed(&self, time: Time) -> bool {
+        self.timed_from.is_some_and(|from| from <= time)
+    }
+
+    /// The latest moment that the author can go to.
+    pub(super) fn reach(&self) -> Time {
+        let last_line = self.lines.last().map(|line| line.at);
+        let end = self.span.map(|(_, end)| end).max(last_line).unwrap_or_default();
+        if self.timed_from.is_some() { Time(end.0 + BEYOND_US_MIN.max(end.0 / 4)) } else { end }
     }
 
     /// The moment of a line, or of the last one before it that was played.
@@ -43,7 +60,9 @@ impl Moments {
     pub(super) fn line_at(&self, time: Time) -> Option<usize> {
         let told = self.lines.iter().find(|line| line.at == time && line.is_told);
         let next = || self.lines.iter().find(|line| line.at >= time);
-        Some(told.or_else(next).or(self.lines.last())?.number)
+        // A line with a time does nothing before that.
+        let last = || self.lines.iter().rfind(|line| line.at <= time && self.is_timed(time));
+        Some(told.or_else(last).or_else(next).or(self.lines.last())?.number)
     }
 
     /// The last line before the next action: the fates of messages, the captions and the

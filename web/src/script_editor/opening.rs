@@ -17,14 +17,7 @@ thread_local! {
 
 /// See [`super::load`]. The scenario only holds the place until the editor has played its text.
 pub(super) async fn open(request: &mut ScenarioRequest, outcome: LoadOutcome) -> LoadOutcome {
-    static STYLES_AND_TEXTS: Once = Once::new();
-    STYLES_AND_TEXTS.call_once(|| {
-        script::enable_player();
-        faultline_lab::picture::enable_sequence_view();
-        words::add(include_str!(concat!(env!("OUT_DIR"), "/script.txt")));
-        // Without its styles the editor is ugly, and still works.
-        let _ = mount_page::add_styles(include_str!("script.css"));
-    });
+    prepare();
     let text = match &request.script {
         Some(text) => Some(text.to_string()),
         None if request.asks_to_write() => Some(drafts::first_text(open_protocol())),
@@ -42,6 +35,18 @@ pub(super) async fn open(request: &mut ScenarioRequest, outcome: LoadOutcome) ->
     request.script = Some(text.replace("\r\n", "\n").as_str().into());
     let empty_run = script::play(examples::blank().trim_end()).into_scenario();
     LoadOutcome::Scenario(Box::new(empty_run.map_err(|error| error.to_string())))
+}
+
+/// Adds what the chunk brings along, once.
+pub(super) fn prepare() {
+    static STYLES_AND_TEXTS: Once = Once::new();
+    STYLES_AND_TEXTS.call_once(|| {
+        script::enable_player();
+        faultline_lab::picture::enable_sequence_view();
+        words::add(include_str!(concat!(env!("OUT_DIR"), "/script.txt")));
+        // Without its styles the editor is ugly, and still works.
+        let _ = mount_page::add_styles(include_str!("script.css"));
+    });
 }
 
 /// The protocol of the run that the user comes from, which the address still names.

@@ -6,12 +6,11 @@ use crate::base::words;
 use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
-use faultline_lab::script;
+use faultline_lab::{script, writing};
 use yew::prelude::*;
 
 /// The largest value that a new request gets.
 const VALUE_MAX: u32 = 99;
-const CANNOT_SAY: &str = "page-script-cannot-say";
 
 /// The protocol's first request, and *Time out*.
 pub(super) fn tools(lab: &LabHandle, active: Option<Tool>, send: &Callback<UserAction>) -> Html {
@@ -30,31 +29,28 @@ pub(super) fn tools(lab: &LabHandle, active: Option<Tool>, send: &Callback<UserA
     }
 }
 
-/// The line that makes a node time out, or the id of the text that says why there is none.
-pub(super) fn line_of_timeout(
-    session: &Session,
-    text: &str,
-    node: NodeId,
-) -> Result<String, &'static str> {
-    let input = timeout(session, text, node).ok_or("page-script-no-timer")?;
-    line_of_input(session, text, &input)
-}
-
-/// The line for an input, or the id of the text that says why there is none.
+/// The line for an input, if there is one. More can be said in a line that `is_timed`.
 pub(super) fn line_of_input(
     session: &Session,
     text: &str,
     input: &Input,
-) -> Result<String, &'static str> {
+    is_timed: bool,
+) -> Option<String> {
     let spelled_out = match input {
         Input::Request { node, request: None, .. } => new_request(session, text, *node),
+        _ if is_timed => writing::action_words(session, text, input),
         _ => None,
     };
-    spelled_out.or_else(|| script::line_for(text, input)).ok_or(CANNOT_SAY)
+    spelled_out.or_else(|| script::line_for(text, input))
+}
+
+/// Whether an input is about a message in flight, which is gone when its line has come to rest.
+pub(super) fn needs_time(input: &Input) -> bool {
+    matches!(input, Input::Drop { .. } | Input::Delay { .. } | Input::Duplicate { .. })
 }
 
 /// Fires the timer that `times out` means, or else another one that is running at the node.
-fn timeout(session: &Session, text: &str, node: NodeId) -> Option<Input> {
+pub(super) fn timeout(session: &Session, text: &str, node: NodeId) -> Option<Input> {
     let usual = script::glossary(text)?.timer;
     let timers = session.node_panel(node)?.actions.into_iter().filter_map(|action| {
         let is_other = Some(action.input.fired_timer()?) != usual;

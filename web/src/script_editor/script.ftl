@@ -31,6 +31,13 @@ page-script-fix-first = Correct line { $line } first.
 page-script-answer-first = Answer the question to play on, or press Next.
 
 page-script-no-caption = Start a line with > to write a caption. It appears here.
+page-script-add-caption = Add caption
+page-script-new-caption = Say what happens here.
+page-script-rename = Rename
+page-script-name-of = A new name for { $node }
+page-script-lacks = Not everything could be written down.
+
+page-script-markdown = Markdown
 page-script-picture = Picture
 page-script-strip = Strip
 page-script-gif = GIF

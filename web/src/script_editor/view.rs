@@ -2,18 +2,23 @@
 
 use super::editor::{Editor, Msg, Notice};
 use super::examples::{self, Examples};
+use super::name_dialog::NameDialog;
 use super::{Props, drafts, remarks};
 use crate::actions::user_actions::{Dialog, ShareAs, UserAction};
-use crate::base::lab::protocol_title;
+use crate::base::lab::{Command, Session, protocol_title};
 use crate::base::words;
 use crate::dialog::manual;
 use crate::opening::scenario_loading::loading_text;
 use crate::reader::{Layout, Reader};
 use crate::widgets::icons::{Icon, icon, icon_of_path};
+use crate::widgets::playback_controls::round_button;
+use crate::widgets::shared_widgets::close_button;
+use crate::widgets::timeline::Timeline;
 use yew::prelude::*;
 
 /// The ways to publish, each with its name and its icon.
-const EXPORTS: [(ShareAs, &str, &str); 4] = [
+const EXPORTS: [(ShareAs, &str, &str); 5] = [
+    (ShareAs::Markdown, "page-script-markdown", "M3 6.5h12M3 11.5h12M7.5 3L6 15M12 3l-1.5 12"),
     (ShareAs::Picture, "page-script-picture", "M3 3h12v12H3zM5 15l6.5-6.5L15 12M6.5 6.5v.1"),
     (ShareAs::Strip, "page-script-strip", "M3 3h12v12H3zM7 3v12M11 3v12"),
     (ShareAs::Film, "page-script-gif", "M3 3h12v12H3zM6 3v12M12 3v12M3 7h3M3 11h3m6-4h3m-3 4h3"),
@@ -32,6 +37,7 @@ impl Editor {
                 </div>
                 <div class="script-field" ref={self.host.clone()}></div>
                 <div class="script-status" role="status">{ self.view_status(ctx) }</div>
+                { self.view_name_dialog(ctx) }
                 <div class="script-links">
                     if manual::is_there() {
                         <a class="text-button" href={manual::SCRIPTS} target="_blank"
@@ -94,45 +100,81 @@ impl Editor {
                 } else {
                     <p class="script-hint" aria-live="off">{ words::plain("page-script-hint") }</p>
                 }
+                if !self.lacks.is_empty() {
+                    <div class="script-lacks">
+                        <p tabindex="0">
+                            <b>{ words::plain("page-script-lacks") }</b>
+                            { " " }{ self.lacks.join(" ") }
+                        </p>
+                        { close_button(ctx.link().callback(|_| Msg::HideLacks)) }
+                    </div>
+                }
                 if self.draft.is_unsaved {
                     <p class="script-refusal">{ words::plain("page-script-unsaved") }</p>
                 }
             </>
         }
     }
-}
 
-/// The story as its reader will see it, with the buttons that play and publish it.
-pub(super) fn preview(ctx: &Context<Editor>, has_problem: bool) -> Html {
-    let Props { lab, playing, send, .. } = ctx.props();
-    let export = |(form, word, path): (ShareAs, &str, &'static str)| {
-        let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
-        html! {
-            <button type="button" class="quiet-button" aria-haspopup="dialog" {onclick}>
-                { icon_of_path(path) }{ words::plain(word) }
+    /// The story as its reader will see it, with the buttons that play and publish it.
+    pub(super) fn view_preview(&self, ctx: &Context<Self>) -> Html {
+        let Props { lab, playing, send, .. } = ctx.props();
+        let export = |(form, word, path): (ShareAs, &str, &'static str)| {
+            let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
+            html! {
+                <button type="button" class="quiet-button" aria-haspopup="dialog" {onclick}>
+                    { icon_of_path(path) }{ words::plain(word) }
+                </button>
+            }
+        };
+        let (sign, word) =
+            if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
+        let after_buttons = html! { <>
+            <button type="button" class="quiet-button script-play"
+                onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
+                { icon(sign) }{ words::plain(word) }
             </button>
+            <div class="script-exports">{ for EXPORTS.into_iter().map(export) }</div>
+        </> };
+        let telling = lab.telling();
+        let advice =
+            || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
+        // There may be captions after the line that has the problem.
+        let explanation = (telling.is_none() && self.problem.is_none()).then(advice);
+        let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
+        html! {
+            <div class={classes!("script-preview", asks.then_some("with-question"))}>
+                <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
+                    around_buttons={[self.view_moment(ctx), after_buttons]} />
+            </div>
         }
-    };
-    let (sign, word) =
-        if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
-    let after_buttons = html! { <>
-        <button type="button" class="quiet-button script-play"
-            onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
-            { icon(sign) }{ words::plain(word) }
-        </button>
-        <div class="script-exports">{ for EXPORTS.into_iter().map(export) }</div>
-    </> };
-    let telling = lab.telling();
-    let advice =
-        || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
-    // There may be captions after the line that has the problem.
-    let explanation = (telling.is_none() && !has_problem).then(advice);
-    let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
-    html! {
-        <div class={classes!("script-preview", asks.then_some("with-question"))}>
-            <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
-                around_buttons={[Html::default(), after_buttons]} />
-        </div>
+    }
+
+    /// The row in which the author chooses a moment, and gives it a caption.
+    fn view_moment(&self, ctx: &Context<Self>) -> Html {
+        let Props { lab, view_version, send, .. } = ctx.props();
+        let step = |sign, word, to| round_button(send, sign, word, "", Some(UserAction::Do(to)));
+        html! {
+            <div class="script-moment">
+                { step(Icon::StepBack, "page-step-back", Command::StepBack) }
+                { step(Icon::StepForward, "page-step-on", Command::StepForward) }
+                <Timeline lab={lab.clone()} view_version={*view_version} send={send.clone()}
+                    until={self.moments.reach()} playback_refs={self.playback_refs.clone()} />
+                <span class="clock">{ words::clock(lab.read(Session::moment).time) }</span>
+                <button type="button" class="secondary-button"
+                    onclick={ctx.link().callback(|_| Msg::AddCaption)}>
+                    { words::plain("page-script-add-caption") }
+                </button>
+            </div>
+        }
+    }
+
+    fn view_name_dialog(&self, ctx: &Context<Self>) -> Option<Html> {
+        let (node, refusal) = self.renaming.clone()?;
+        let rename = ctx.link().callback(move |name| Msg::Rename(node, name));
+        let close = ctx.link().callback(|()| Msg::AskName(None));
+        let name = ctx.props().lab.names().of(node);
+        Some(html! { <NameDialog {name} {refusal} {rename} {close} /> })
     }
 }
 

@@ -121,7 +121,12 @@ impl FrameLoop {
 }
 
 fn move_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs) {
-    let place = lab.read(|it| timeline::percent(it.moment().time, timeline::horizon(it)));
+    place_playhead(lab, playback_refs, lab.read(timeline::horizon));
+}
+
+/// Puts the playhead at the current moment, on a timeline that ends at `horizon`.
+pub(crate) fn place_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs, horizon: u64) {
+    let place = timeline::percent(lab.read(Session::moment).time, horizon);
     for (part, attribute) in [(&playback_refs.playhead, "x"), (&playback_refs.played, "x2")] {
         if let Some(element) = part.cast::<Element>() {
             set(&element, attribute, &place);
