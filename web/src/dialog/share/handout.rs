@@ -27,6 +27,7 @@ pub(super) fn HandoutForm(props: &RunProps) -> Html {
         .clone()
         .and_then(Result::ok)
         .map(|file| setting(&outcome).reform(move |deliver: Delivery| deliver(&file)));
+    let steps = &props.run.here.steps;
     let sheet = |file: Rc<HandoutFile>| {
         printing::add_handout_styles();
         // The lab has escaped all texts.
@@ -36,7 +37,7 @@ pub(super) fn HandoutForm(props: &RunProps) -> Html {
         <>
             { props.part_note() }
             { preview(handout.map(|handout| handout.map(sheet))) }
-            if props.run.here.steps.iter().any(|it| it.question.is_some() || it.exercise.is_some()) {
+            if steps.iter().any(|step| step.question.is_some() || step.exercise.is_some()) {
                 { checkbox("page-handout-answers", &answers) }
             }
             { actions(&outcome, props.edit_button(), buttons(deliver.as_ref(), "primary-button")) }

@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// What stands for the site where this page is not hosted.
 const EXAMPLE_SITE: &str = "https://example.org/faultline/";
 /// How many lines of the text are seen at once.
-const ROWS: u32 = 7;
+const ROWS: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Destination {
@@ -45,11 +45,13 @@ pub(crate) struct Written {
     lacks: Vec<String>,
     /// That of a link to the script.
     fragment: String,
+    has_captions: bool,
 }
 
 impl Written {
-    fn new(text: &str, lacks: Vec<String>) -> Self {
-        Self { text: text.trim_end().to_owned(), lacks, fragment: script::link(text) }
+    fn new(text: &str, lacks: Vec<String>, has_captions: bool) -> Self {
+        let fragment = script::link(text);
+        Self { text: text.trim_end().to_owned(), lacks, fragment, has_captions }
     }
 }
 
@@ -57,7 +59,7 @@ type Writer = fn(&Session) -> Result<Written, String>;
 
 static WRITER: Writer = |session| {
     let written = faultline_lab::writing::write_down(session).map_err(|it| it.to_string())?;
-    Ok(Written::new(&written.text, written.lacks))
+    Ok(Written::new(&written.text, written.lacks, true))
 };
 
 chunk!(
@@ -68,7 +70,7 @@ chunk!(
 
 async fn write(run: Rc<Run>) -> Result<Written, String> {
     if let Some(text) = run.unchanged_script() {
-        return Ok(Written::new(&text, Vec::new()));
+        return Ok(Written::new(&text, Vec::new(), !run.here.steps.is_empty()));
     }
     let lab = run.lab().ok_or_else(not_loaded)?;
     let is_loaded = markdown_writer::load().await
@@ -87,12 +89,15 @@ pub(super) fn MarkdownForm(props: &RunProps) -> Html {
         return preview(written.and_then(Result::err).map(advice).map(Err));
     };
     let names = DESTINATIONS.map(|(_, word)| words::plain(word));
+    // A fenced block waits at its first caption.
+    let waits = written.has_captions && DESTINATIONS[*chosen].0 == Destination::Site;
+    let query = if waits { "?figure=1&autoplay=0" } else { "?figure=1" };
     let live = |label: &str, text: String| {
         html! {
             <>
                 <CopyField label={words::plain(label)} {text} rows={ROWS} />
                 { view_setup() }
-                <Frame fragment={written.fragment.clone()} query="?figure=1"
+                <Frame fragment={written.fragment.clone()} {query}
                     send={props.form.send.clone()} />
                 { actions(&Ok(String::new()), props.edit_button(), Html::default()) }
             </>
@@ -163,7 +168,7 @@ fn ForNotes(NotesProps { of, written }: &NotesProps) -> Html {
             { words::plain("page-share-picture") }
         </button>
     };
-    let image = |svg: Rc<String>| html! { <img src={address_of(&svg)} alt={title} /> };
+    let image = |svg: Rc<String>| html! { <img class="long" src={address_of(&svg)} alt={title} /> };
     html! {
         <>
             <CopyField label={words::plain("page-share-github")} {text} rows={ROWS} />

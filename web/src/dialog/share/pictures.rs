@@ -113,9 +113,10 @@ fn Sheet(SheetProps { of, still, suffix }: &SheetProps) -> Html {
         </>
     };
     let enlarges = !*is_enlarged;
+    let size = if enlarges { "fitted" } else { "enlarged" };
     let image = |picture: Rc<Painted>| {
         html! {
-            <img class={if enlarges { "fitted" } else { "enlarged" }} src={&picture.source}
+            <img class={classes!(size, (!is_moment).then_some("long"))} src={&picture.source}
                 alt={[&*picture.still.heading, &picture.still.sentence].join(" ")}
                 onclick={setting(&is_enlarged).reform(move |_: MouseEvent| enlarges)} />
         }
