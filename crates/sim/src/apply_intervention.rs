@@ -104,6 +104,7 @@ impl World {
             Intervention::Hold { on } => network.holding != on,
             Intervention::StepByStep => !self.state.is_step_by_step,
             Intervention::Timers { on } => self.state.has_stopped_timers == on,
+            Intervention::Yield { .. } => false,
             Intervention::CrashSome { .. }
             | Intervention::Choice { .. }
             | Intervention::Clock { .. }
@@ -140,7 +141,7 @@ impl World {
             Intervention::Fire { node, timer, about, skips_wait } => {
                 self.fire(node, self.timer_key(node, timer, about), skips_wait, event, recorder);
             }
-            Intervention::Request { .. } => {}
+            Intervention::Request { .. } | Intervention::Yield { .. } => {}
             Intervention::Members { last } => self.change_members(last.0 + 1, event, recorder),
             Intervention::Cut { groups } => {
                 network.apply_input(input, members);
@@ -371,6 +372,7 @@ impl Network {
             | Intervention::Message(..)
             | Intervention::Hold { .. }
             | Intervention::Timers { .. }
+            | Intervention::Yield { .. }
             | Intervention::Choice { .. }
             | Intervention::StepByStep => {}
         }

@@ -10,6 +10,7 @@ use faultline_kernel::{Damage, NodeId};
 
 const BANDWIDTH: &str = "\nbandwidth\n";
 const TIME_OUT: &str = "\ntime-out\n";
+const YIELD: &str = "\nyield\n";
 const BALLOT: &str = "\nballot\n";
 
 /// An intervention for which [`Input`] has no variant. `Input::from` wraps it, and
@@ -72,6 +73,12 @@ pub enum ExtraInput {
         /// The other node, for timers of which there is one for each peer.
         about: Option<NodeId>,
     },
+    /// The inputs after it wait until so many steps have happened at its time, or until nothing
+    /// else is due then. It is no step itself. This places a planned input within an instant.
+    Yield {
+        /// The number of steps, among which earlier inputs count.
+        steps: u32,
+    },
 }
 
 impl<R> From<ExtraInput> for Input<R> {
@@ -91,6 +98,9 @@ impl<R> From<ExtraInput> for Input<R> {
             ExtraInput::Timers { on } => {
                 let timer = if on { "\ntimers\non" } else { "\ntimers\noff" };
                 Self::Fire { node: NodeId(0), timer: timer.into(), about: None }
+            }
+            ExtraInput::Yield { steps } => {
+                Self::Fire { node: NodeId(0), timer: format!("{YIELD}{steps}"), about: None }
             }
             ExtraInput::Partner { node, partner } => {
                 Self::Fire { node, timer: "\npartner".into(), about: Some(partner) }
@@ -115,6 +125,9 @@ impl ExtraInput {
             "\npartner" => Self::Partner { node, partner: about? },
             _ if timer.starts_with(TIME_OUT) => {
                 Self::TimeOut { node, timer: timer_id(timer).into(), about }
+            }
+            _ if timer.starts_with(YIELD) => {
+                Self::Yield { steps: timer[YIELD.len()..].parse().ok()? }
             }
             _ if timer.starts_with(BALLOT) => {
                 Self::Ballot { node, number: timer[BALLOT.len()..].into() }
@@ -169,6 +182,14 @@ impl<R> Input<R> {
     #[must_use]
     pub fn switches_timers(&self) -> bool {
         matches!(self.extra(), Some(ExtraInput::Timers { .. }))
+    }
+
+    /// The steps that it waits for, if it is an [`ExtraInput::Yield`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn yielded_steps(&self) -> Option<u32> {
+        let Self::Fire { timer, .. } = self else { return None };
+        timer.strip_prefix(YIELD)?.parse().ok()
     }
 
     /// The node whose state it damages.

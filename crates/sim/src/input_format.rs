@@ -46,6 +46,7 @@ enum InputKind {
     Partner,
     Ballot,
     TimeOut,
+    Yield,
 }
 
 /// All keys that an intervention may have.
@@ -100,6 +101,8 @@ pub(crate) struct Flat<R> {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     queue: Option<u32>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    steps: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     on: Option<bool>,
 }
 
@@ -129,6 +132,7 @@ impl<R> Flat<R> {
             by_us: None,
             kbps: None,
             queue: None,
+            steps: None,
             on: None,
         }
     }
@@ -225,6 +229,7 @@ impl<R> Flat<R> {
             InputKind::Bandwidth => self.bandwidth(is_set)?,
             InputKind::Hold => Input::Hold { on: on()? },
             InputKind::Timers => ExtraInput::Timers { on: on()? }.into(),
+            InputKind::Yield => self.yielding().ok_or("it needs steps")?,
             InputKind::Partner => self.partner(node()?).ok_or("it needs about")?,
             InputKind::Ballot => self.ballot(node()?).ok_or("it needs value")?,
         })
@@ -242,6 +247,10 @@ impl<R> Flat<R> {
     fn damage(&self, node: NodeId) -> Option<Input<R>> {
         let damage = Damage::new(self.field.as_ref()?, self.about, self.value.as_ref()?);
         Some(ExtraInput::Damage { node, damage }.into())
+    }
+
+    fn yielding(&self) -> Option<Input<R>> {
+        Some(ExtraInput::Yield { steps: self.steps? }.into())
     }
 
     fn partner(&self, node: NodeId) -> Option<Input<R>> {
@@ -303,7 +312,7 @@ impl<R> Flat<R> {
     }
 
     /// The keys that only some inputs have, and whether they are given here.
-    fn keys(&self) -> [(&'static str, bool); 20] {
+    fn keys(&self) -> [(&'static str, bool); 21] {
         [
             ("node", self.node.is_some()),
             ("rate_ppm", self.rate_ppm.is_some()),
@@ -325,6 +334,7 @@ impl<R> Flat<R> {
             ("by_us", self.by_us.is_some()),
             ("kbps", self.kbps.is_some()),
             ("queue", self.queue.is_some()),
+            ("steps", self.steps.is_some()),
         ]
     }
 
@@ -423,6 +433,7 @@ impl<R: Clone> From<ScheduledInput<R>> for Flat<R> {
             Intervention::Hold { on } => Self { on: Some(on), ..bare(InputKind::Hold) },
             Intervention::StepByStep => bare(InputKind::StepByStep),
             Intervention::Timers { on } => Self { on: Some(on), ..bare(InputKind::Timers) },
+            Intervention::Yield { steps } => Self { steps: Some(steps), ..bare(InputKind::Yield) },
             Intervention::Choice { node, choice } => {
                 at(InputKind::Partner, node).with_choice(choice)
             }

@@ -62,6 +62,8 @@ pub enum Intervention<'a, R> {
     StepByStep,
     /// Timers stop, or run on.
     Timers { on: bool },
+    /// The next input waits for steps of its instant.
+    Yield { steps: u32 },
     /// A choice is made for a node.
     Choice { node: NodeId, choice: Choice },
 }
@@ -132,6 +134,7 @@ impl<R> Input<R> {
                     Intervention::Bandwidth { scope, limit }
                 }
                 Some(ExtraInput::Timers { on }) => Intervention::Timers { on },
+                Some(ExtraInput::Yield { steps }) => Intervention::Yield { steps },
                 Some(ExtraInput::Partner { node, partner }) => {
                     Intervention::Choice { node, choice: Choice::Partner(partner) }
                 }
@@ -192,6 +195,7 @@ impl<R> Intervention<'_, R> {
             | Self::Message(..)
             | Self::Hold { .. }
             | Self::Timers { .. }
+            | Self::Yield { .. }
             | Self::StepByStep => None,
         }
     }
@@ -221,6 +225,7 @@ impl<R> Intervention<'_, R> {
             | Self::Bandwidth { .. }
             | Self::Hold { .. }
             | Self::Timers { .. }
+            | Self::Yield { .. }
             | Self::Choice { .. }
             | Self::StepByStep => self.node().into_iter().collect(),
         }
@@ -240,7 +245,7 @@ impl<R> Intervention<'_, R> {
     /// Whether it only prepares what follows, and is nothing that a reader should see happen.
     #[must_use]
     pub fn is_preparation(&self) -> bool {
-        matches!(self, Self::Timers { .. } | Self::Choice { .. })
+        matches!(self, Self::Timers { .. } | Self::Yield { .. } | Self::Choice { .. })
     }
 
     /// Whether it is done to running nodes, rather than to the network, the disks or the clocks.
@@ -266,6 +271,7 @@ impl<R> Intervention<'_, R> {
             | Self::Message(..)
             | Self::Hold { .. }
             | Self::Timers { .. }
+            | Self::Yield { .. }
             | Self::Choice { .. }
             | Self::StepByStep => false,
         }

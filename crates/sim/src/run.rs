@@ -302,6 +302,12 @@ impl Run {
         self.inputs.push(ScheduledInput { at, after: None, input });
     }
 
+    /// Like [`Run::plan`], but among the interventions that have not acted yet.
+    #[doc(hidden)]
+    pub fn plan_at_index(&mut self, index: usize, at: Time, input: Input<ErasedValue>) {
+        self.inputs.insert(index, ScheduledInput { at, after: None, input });
+    }
+
     /// Intervenes at `time`, at the newest moment. Later interventions stay in the list.
     pub fn intervene(&mut self, time: Time, input: Input<ErasedValue>) {
         self.snapshot_before_input();

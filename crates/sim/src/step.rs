@@ -46,7 +46,9 @@ impl World {
                     self.state.run_timers();
                 }
                 self.state.inputs_done += 1;
-                self.intervene(&input.input, recorder);
+                if input.after.is_some() || input.input.yielded_steps().is_none() {
+                    self.intervene(&input.input, recorder);
+                }
                 continue;
             }
             match self.state.queue.peek() {
@@ -141,7 +143,15 @@ impl World {
         let is_next = self.position() >= input.after.unwrap_or(0) && next >= input.at;
         let is_too_early =
             input.waits_for_boot() && self.state.runtimes.iter().any(NodeHardware::is_new);
-        (is_next && !is_too_early).then_some(input)
+        let yields = || next == input.at && input.input.yielded_steps() > Some(self.steps_at(next));
+        (is_next && !is_too_early && !yields()).then_some(input)
+    }
+
+    /// How many steps have happened at a time, which is not in the past.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn steps_at(&self, time: Time) -> u32 {
+        if time == self.state.now { self.state.steps - self.state.earlier_steps } else { 0 }
     }
 
     fn dispatch(&mut self, entry: QueueEntry, recorder: &mut Recorder<'_>) {

@@ -38,7 +38,9 @@ impl Environment {
         if self.has_stopped_timers && time > self.now && !self.is_step_by_step {
             self.postpone_timers(time.since(self.now));
         }
-        self.now = self.now.max(time);
+        if time > self.now {
+            (self.now, self.earlier_steps) = (time, self.steps);
+        }
     }
 
     #[cold]

@@ -41,6 +41,8 @@ pub(crate) struct Environment {
     pub(crate) events: u32,
     /// The number of steps so far.
     pub(crate) steps: u32,
+    /// How many of them were at earlier times than `now`.
+    pub(crate) earlier_steps: u32,
     /// How many of the events were late notes.
     pub(crate) late_notes: u32,
     /// The first kind of note that is late, if the protocol has such kinds.
@@ -116,6 +118,7 @@ impl World {
             now: Time::ZERO,
             events: 0,
             steps: 0,
+            earlier_steps: 0,
             late_notes: 0,
             first_late_note: None,
             counting: Counting::Events,

@@ -124,6 +124,7 @@ fn renamed(input: &Input, new_name: impl Fn(NodeId) -> NodeId) -> Input {
         | Intervention::Message(..)
         | Intervention::Hold { .. }
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::Choice { .. }
         | Intervention::StepByStep => input.clone(),
     }

@@ -101,6 +101,7 @@ impl Session {
             | Intervention::Message(..)
             | Intervention::Hold { .. }
             | Intervention::Timers { .. }
+            | Intervention::Yield { .. }
             | Intervention::Choice { .. }
             | Intervention::StepByStep => return None,
             Intervention::Request { node, request, client, timeout } => {

@@ -45,7 +45,9 @@ impl RunReader<'_> {
             | Intervention::Message(..)
             | Intervention::Hold { .. }
             | Intervention::StepByStep => true,
-            Intervention::Timers { .. } | Intervention::Choice { .. } => false,
+            Intervention::Timers { .. }
+            | Intervention::Yield { .. }
+            | Intervention::Choice { .. } => false,
         })
     }
 

@@ -1,6 +1,6 @@
 //! What was done to a run, as the journal tells it.
 
-use super::circumstances::{INPUTS_READ_MAX, RunAt};
+use super::circumstances::RunAt;
 use super::journal::JournalIcon;
 use super::side_changes::{self, RECONNECTED};
 use super::wording::{list_text, message};
@@ -11,7 +11,7 @@ use crate::run::input_sentences::{damage_text, percent};
 use crate::run::scenario_run::ScenarioRun;
 use crate::session::network_gestures::kept_cuts;
 use faultline_kernel::illustration::Phrase;
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::internal::{Intervention, MessageAction, Setting};
 use faultline_sim::{EventKind, Party, Record, RequestFate};
 
@@ -41,6 +41,17 @@ impl Action {
         message(run.play, &id.join("-"), &self.phrase.clone()?.with("count", count))
     }
 
+    /// The same in the third person, if the event list does not say it as well.
+    pub(super) fn caption(&self, run: RunAt<'_>, count: u32) -> Option<String> {
+        let id = match self.id().filter(|_| self.request.is_none())? {
+            "delivered" | "dropped" if count == 1 => return None,
+            "see-cut" | "cut-off" => "you-see-cut".to_owned(),
+            "see-parts" => "you-see-parts".to_owned(),
+            id => ["told", id].join("-"),
+        };
+        message(run.play, &id, &self.phrase.clone()?.with("count", count))
+    }
+
     fn sets_sides(&self) -> bool {
         self.icon == JournalIcon::Cut || self.id() == Some(RECONNECTED)
     }
@@ -51,8 +62,8 @@ impl Action {
 }
 
 impl RunAt<'_> {
-    /// The latest actions among the marks of a branch, the oldest first.
-    pub(super) fn actions(self, marks: &[(u32, TimelineMark)]) -> Vec<Action> {
+    /// The latest `count` actions among the marks of a branch, the oldest first.
+    pub(super) fn actions(self, marks: &[(u32, TimelineMark)], count: usize) -> Vec<Action> {
         let (readers, kept) = (self.readers_requests(), kept_cuts(self.play.run.inputs()));
         let action = |(event, _): &(u32, TimelineMark)| {
             let record = self.play.run.log().get(*event)?;
@@ -66,7 +77,7 @@ impl RunAt<'_> {
             }
         };
         let latest = marks.iter().rev().filter(|(_, mark)| mark.kind == MarkLevel::Intervention);
-        let latest: Vec<Action> = latest.take(INPUTS_READ_MAX).filter_map(action).collect();
+        let latest: Vec<Action> = latest.take(count).filter_map(action).collect();
         without_parts_of_resizes(latest.into_iter().rev())
     }
 
@@ -143,6 +154,10 @@ impl RunAt<'_> {
             {
                 return None;
             }
+            // A script orders the messages of one instant by delays of a few microseconds.
+            Intervention::Message(_, MessageAction::Delay(by)) if by < Span::millis(1) => {
+                return None;
+            }
             Intervention::Crash { node } => (Crash, at("crashed", node)),
             Intervention::Pause { node } => (Crash, at("paused", node)),
             Intervention::LoseDisk { node } => (Crash, at("erased-disk", node)),
@@ -158,7 +173,9 @@ impl RunAt<'_> {
             Intervention::Heal => (Repair, Some(Phrase::new("healed"))),
             Intervention::HealLink { .. } => (Repair, None),
             Intervention::StepByStep => (Hand, Some(Phrase::new("stopped-time"))),
-            Intervention::Timers { .. } | Intervention::Choice { .. } => (Hand, None),
+            Intervention::Timers { .. }
+            | Intervention::Yield { .. }
+            | Intervention::Choice { .. } => (Hand, None),
             Intervention::Hold { on } => (Hand, (!on).then(|| Phrase::new("let-run"))),
             Intervention::Message(message, MessageAction::Deliver) => {
                 (Hand, at("delivered", message.to))

@@ -35,9 +35,22 @@ impl<'a> RunAt<'a> {
         self.ask(|narrator, past, around| narrator.outcomes(self.world, past, around))
     }
 
+    /// The same if the requests that the scenario plans count like those of the reader.
+    pub(super) fn outcomes_of_all_requests(self) -> Option<Vec<Sentence>> {
+        let done = self.play.run.inputs()[..self.world.inputs_done()].iter();
+        let requests = done.filter_map(|scheduled| match scheduled.input {
+            Input::Request { node, .. } => Some((scheduled.at, node)),
+            _ => None,
+        });
+        self.ask(|narrator, past, around| {
+            around.readers_requests = requests.collect();
+            narrator.outcomes(self.world, past, around)
+        })
+    }
+
     fn ask<T>(
         self,
-        question: impl FnOnce(Narrator, &dyn Past, &Circumstances<'_>) -> Option<T>,
+        question: impl FnOnce(Narrator, &dyn Past, &mut Circumstances<'_>) -> Option<T>,
     ) -> Option<T> {
         let narrator = protocol_catalogue::entry(self.play.protocol.about.id)?.bundle()?.narrator?;
         let world = self.world;
@@ -64,7 +77,7 @@ impl<'a> RunAt<'a> {
         around.has_clean_sides = world.network().cuts().is_empty();
         around.readers_requests = self.readers_requests();
         around.waiting_requests = self.waiting_requests().into_iter().map(|it| it.1).collect();
-        question(narrator, &past, &around)
+        question(narrator, &past, &mut around)
     }
 
     /// The latest events of a kind with their records, the oldest first.
@@ -123,6 +136,8 @@ fn fault_of<R>(input: &Input<R>) -> Option<Fault> {
         | Intervention::Message(..)
         | Intervention::Hold { .. }
         | Intervention::StepByStep => Fault::Other,
-        Intervention::Timers { .. } | Intervention::Choice { .. } => return None,
+        Intervention::Timers { .. } | Intervention::Yield { .. } | Intervention::Choice { .. } => {
+            return None;
+        }
     })
 }

@@ -191,6 +191,7 @@ pub(crate) fn is_fault<R>(input: &Input<R>) -> bool {
         | Intervention::Bandwidth { .. }
         | Intervention::Hold { .. }
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::Choice { .. }
         | Intervention::StepByStep => false,
     }

@@ -5,7 +5,8 @@ use crate::catalogue::words::{
     TextArgument, plain, say, say_if_known, span, truncate_middle, word,
 };
 use crate::run::event_text::label;
-use crate::run::node_names::NodeNames;
+use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Damage, NodeId, ProtocolInfo, Span, SpanRange};
 use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Bandwidth, MessageScope, Override, Party};
@@ -16,6 +17,35 @@ const NODE_LIST_CHARS_MAX: usize = 120;
 
 /// The id of a message, and its arguments.
 type Sentence = (&'static str, Vec<(&'static str, TextArgument)>);
+
+impl ScenarioRun {
+    /// The input with this number as a sentence. A partition that only joins sides is a repair.
+    pub(crate) fn input_text(&self, number: u32) -> Option<String> {
+        Some(match self.joined_side(number as usize) {
+            Some(side) => {
+                say("input-heal-part", &[("nodes", node_list(self.names(), &side).into())])
+            }
+            None => input_text(self.protocol.about, self.names(), &self.input(number)?),
+        })
+    }
+
+    /// The side that an input makes of several sides of a partition, if it changes nothing else.
+    fn joined_side(&self, index: usize) -> Option<Vec<Party>> {
+        use faultline_sim::Input::{Cut, Heal};
+        let (last, earlier) = self.run.inputs().get(..=index)?.split_last()?;
+        let Cut { groups: new } = &last.input else { return None };
+        let before = earlier.iter().rfind(|it| matches!(it.input, Cut { .. } | Heal))?;
+        let Cut { groups: old } = &before.input else { return None };
+        let side = |sides: &[Vec<Party>], it: &Party| sides.iter().position(|all| all.contains(it));
+        let is_whole = |all: &[Party], sides: &[Vec<Party>]| {
+            all.windows(2).all(|pair| side(sides, &pair[0]) == side(sides, &pair[1]))
+        };
+        let mut joined = new.iter().filter(|all| !is_whole(all, old));
+        let only = joined.next().filter(|_| joined.next().is_none())?;
+        let has_newcomers = new.iter().flatten().any(|party| side(old, party).is_none());
+        (!has_newcomers && old.iter().all(|all| is_whole(all, new))).then(|| only.clone())
+    }
+}
 
 /// An input as a sentence.
 pub(crate) fn input_text(about: &ProtocolInfo, names: &NodeNames, input: &Input) -> String {
@@ -66,6 +96,7 @@ pub(crate) fn input_text(about: &ProtocolInfo, names: &NodeNames, input: &Input)
         Intervention::Hold { on: true } => ("input-hold-on", Vec::new()),
         Intervention::Hold { on: false } => ("input-hold-off", Vec::new()),
         Intervention::StepByStep => ("input-step-by-step", Vec::new()),
+        Intervention::Yield { .. } => ("input-yield", Vec::new()),
         Intervention::Timers { on: true } => ("input-timers-on", Vec::new()),
         Intervention::Timers { on: false } => ("input-timers-off", Vec::new()),
         Intervention::Choice { node: at, choice: Choice::Partner(partner) } => {

@@ -67,6 +67,7 @@ fn changes(play: &ScenarioRun, event: u32, record: &Record) -> Vec<(NodeId, Cond
         | Intervention::Message(..)
         | Intervention::Hold { .. }
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::Choice { .. }
         | Intervention::StepByStep => Vec::new(),
     }

@@ -109,7 +109,9 @@ impl Happenings {
                 | Intervention::Message(..)
                 | Intervention::Hold { .. }
                 | Intervention::StepByStep => scheduled.input.nodes(),
-                Intervention::Timers { .. } | Intervention::Choice { .. } => Vec::new(),
+                Intervention::Timers { .. }
+                | Intervention::Yield { .. }
+                | Intervention::Choice { .. } => Vec::new(),
             };
             faulty.extend(nodes);
             last_fault.get_or_insert(*event);

@@ -106,6 +106,7 @@ pub(crate) fn check_input(
         | Intervention::Message(..)
         | Intervention::Hold { .. }
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::StepByStep => Ok(()),
     }
 }

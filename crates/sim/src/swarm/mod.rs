@@ -328,6 +328,7 @@ pub fn check_inputs<R>(inputs: &[ScheduledInput<R>]) -> Result<(), &'static str>
             Intervention::Damage { .. }
             | Intervention::Members { .. }
             | Intervention::Timers { .. }
+            | Intervention::Yield { .. }
             | Intervention::Choice { .. }
             | Intervention::StepByStep => return Err("a swarm does not support this input"),
             Intervention::Message(..) | Intervention::Hold { .. } => {

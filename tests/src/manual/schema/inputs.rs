@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// The keys that only some inputs have: name, kind, a value in JSON, and description.
-const KEYS: [[&str; 4]; 21] = [
+const KEYS: [[&str; 4]; 22] = [
     ["node", "node", r#""n1""#, "the node"],
     ["rate_ppm", "rate", "1000", "the rate of the clock; 1 000 000 is normal"],
     ["timer", "text", r#""election""#, "the id of the timer"],
@@ -29,6 +29,7 @@ const KEYS: [[&str; 4]; 21] = [
     ["by", "time", "1", "the delay"],
     ["kbps", "positive", "1", "the capacity of each link, in kbit/s"],
     ["queue", "number", "1", "how many messages can wait at each link"],
+    ["steps", "number", "1", "how many steps of this time come first"],
     ["on", "switch", "false", "whether messages are held or timers run; false removes a setting"],
 ];
 

@@ -93,6 +93,7 @@ impl MetricEvaluator<'_> {
                 | Intervention::Message(..)
                 | Intervention::Hold { .. }
                 | Intervention::Timers { .. }
+                | Intervention::Yield { .. }
                 | Intervention::Choice { .. }
                 | Intervention::StepByStep => None,
             },

@@ -105,6 +105,7 @@ fn change(past: &Past<'_>, event: u32) -> Option<(Scope, Option<FaultKind>)> {
         | Intervention::Message(..)
         | Intervention::Hold { .. }
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::Choice { .. }
         | Intervention::StepByStep => return None,
     })
