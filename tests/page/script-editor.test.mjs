@@ -176,13 +176,13 @@ test("a draft outlasts a reload, an example, another tab and a huge text", async
   await line("title Mine too").waitFor();
 
   await field.press("Control+End");
-  await page.keyboard.insertText(`\n# ${"many words ".repeat(8_000)}`);
+  await page.keyboard.insertText(`\n# ${"many words ".repeat(24_000)}`);
   await status.getByText("Line 4 cannot be played.").waitFor();
   await page.reload();
   await status.getByText("Line 4 cannot be played.").waitFor();
   const file = await download(page, "Save as text");
   assert.match(file.name, /^mine-too\.txt$/i);
-  assert.ok(file.buffer.length > 88_000);
+  assert.ok(file.buffer.length > 264_000);
 });
 
 test("a shared script opens as a story, and a wrong one in the editor", async (t) => {

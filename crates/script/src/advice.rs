@@ -117,7 +117,9 @@ fn may_need_heartbeats(script: &Script<'_>, remark: &Remark) -> bool {
         _ => false,
     };
     let mut phrases = script.cast.vocabulary.phrases.iter();
-    is_about_run && phrases.any(|(spellings, _)| spellings.starts_with(HEARTBEATS))
+    is_about_run
+        && script.cast.origin.is_none()
+        && phrases.any(|(spellings, _)| spellings.starts_with(HEARTBEATS))
 }
 
 /// The end of the remark about a line, if that line works once the leader has sent heartbeats.

@@ -40,3 +40,22 @@ fn every_example_gives_the_run_that_it_gave_before() {
     let lines: String = script::examples().iter().map(line).collect();
     assert_current("tests/src/manual/script_examples.log", &lines);
 }
+
+/// Scripts name these starts after `from`, so no line of this file may ever change or go. A
+/// playground that is to start differently needs a start with a new name.
+#[test]
+fn the_starts_of_playgrounds_never_change() {
+    let mut lines = Vec::new();
+    for (about, _) in faultline_lab::protocols() {
+        for start in faultline_lab::playground::STARTS {
+            let name = format!("{}/{start}", about.id);
+            let Some(scenario) = script::play(&format!("from {name}")).scenario else { continue };
+            let mut keys = serde_json::to_value(&scenario).expect("it is JSON");
+            let of_run =
+                ["rng", "seed", "config", "network", "load", "disks", "names", "open_us", "inputs"];
+            keys.as_object_mut().expect("it is a table").retain(|key, _| of_run.contains(&&**key));
+            lines.push(format!("{name}: {keys}\n"));
+        }
+    }
+    assert_current("tests/src/manual/playground_starts.log", &lines.concat());
+}

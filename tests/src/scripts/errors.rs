@@ -149,9 +149,9 @@ fn an_error_also_names_the_first_expectation_that_has_failed_before_it() {
 #[test]
 fn a_script_that_asks_for_too_much_ends_with_an_error() {
     for (text, words) in [
-        (["raft 3\n", &"> A caption.\n".repeat(600)].concat(), "at most 500 lines"),
+        (["raft 3\n", &"> A caption.\n".repeat(2_100)].concat(), "at most 2000 lines"),
         (["raft 3\n", &"> A caption.\n".repeat(300)].concat(), "fewer than 200 captions"),
-        (["raft 3\n> ", &"x".repeat(1 << 20)].concat(), "at most 65536 bytes"),
+        (["raft 3\n> ", &"x".repeat(1 << 20)].concat(), "at most 262144 bytes"),
         (["raft 101\n", &"wait 20s\n".repeat(400)].concat(), "too long"),
     ] {
         let played = script::play(&text);

@@ -28,6 +28,8 @@ mod recognition;
 #[cfg(not(feature = "selection"))]
 mod outline;
 #[cfg(not(feature = "selection"))]
+mod editor;
+#[cfg(not(feature = "selection"))]
 mod network_faults;
 #[cfg(not(feature = "selection"))]
 mod network_gestures;
@@ -54,7 +56,13 @@ mod stored;
 #[cfg(not(feature = "selection"))]
 mod stories;
 #[cfg(not(feature = "selection"))]
+mod story_words;
+#[cfg(not(feature = "selection"))]
 mod textbook;
+#[cfg(not(feature = "selection"))]
+mod origins;
+#[cfg(not(feature = "selection"))]
+mod times;
 
 use faultline_lab::script::{self, RemarkKind};
 use faultline_lab::{HeadlessRun, Scenario, Time};

@@ -25,3 +25,5 @@ pub mod run_outcome;
 pub(crate) mod reading;
 #[cfg(all(test, not(feature = "selection")))]
 pub(crate) mod random_script;
+#[cfg(all(test, not(feature = "selection")))]
+pub(crate) mod random_timed_script;

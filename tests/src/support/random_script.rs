@@ -74,7 +74,7 @@ impl Writer {
         };
         let is_action = |form: &str| {
             let starts =
-                ["NODE: ", "expect ", "wait until ", "KIND", "everything", "the ", "point"];
+                ["NODE: ", "expect ", "wait until ", "KIND", "everything", "the ", "point", "at "];
             !starts.iter().any(|start| form.starts_with(start))
         };
         let is_own = |form: &str| form.starts_with("NODE ") && !form.contains(" times out");
@@ -95,7 +95,7 @@ impl Writer {
         Self { rng: KeyedRng::new(seed, RngPurpose::Chaos, &[]), choices }
     }
 
-    fn below(&mut self, count: usize) -> usize {
+    pub(crate) fn below(&mut self, count: usize) -> usize {
         usize::try_from(self.rng.below(count as u64)).unwrap_or_default()
     }
 

@@ -1,9 +1,7 @@
 //! A run as data for other programs: every event, with the state of its node after it.
 
 use crate::base::json_values::value_to_json;
-use crate::catalogue::protocol_catalogue;
 use crate::run::headless_run::HeadlessRun;
-use crate::run::scenario_run::ScenarioRun;
 use crate::{Error, Scenario};
 use faultline_kernel::{CellState, NodeId, NodeView, Note, StoredIn, StripCell, Time, Value};
 use faultline_sim::{
@@ -241,38 +239,6 @@ impl Exporter {
             firm: cells.iter().filter(|cell| cell.state == CellState::Settled).count(),
             writing: facts.writing,
         }
-    }
-}
-
-impl Scenario {
-    /// The same scenario with the branch that is shown as its trunk, and no other branches.
-    ///
-    /// # Errors
-    /// What is wrong with the scenario.
-    pub fn current_branch(&self) -> Result<Self, Error> {
-        self.check()?;
-        let protocol = protocol_catalogue::protocol(&self.protocol)?;
-        let mut play = ScenarioRun::open(protocol, self, true)?;
-        let mut chain: Vec<&crate::scenario::Branch> = Vec::new();
-        let mut id = self.branch;
-        while let Some(branch) = self.branches.iter().find(|branch| branch.id == id) {
-            // A branch may leave its parent before that has left its own: it has nothing of it.
-            if chain.last().is_none_or(|child| child.at.events > branch.at.events) {
-                chain.push(branch);
-            }
-            id = branch.parent;
-        }
-        let mut end = self.end;
-        for branch in chain.into_iter().rev() {
-            play.play_to(branch.at);
-            let mut inputs = play.inputs();
-            inputs.truncate(play.run.inputs_done());
-            inputs.extend(branch.inputs.iter().cloned());
-            play = play.branch(play.head_events(), &inputs)?;
-            end = branch.end;
-        }
-        let inputs = play.inputs();
-        Ok(Self { inputs, end, branches: Vec::new(), branch: 0, ..self.clone() })
     }
 }
 

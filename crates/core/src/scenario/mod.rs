@@ -12,8 +12,11 @@
 pub(crate) mod expectation;
 pub(crate) mod former_focuses;
 pub(crate) mod guest;
+mod ids_in_texts;
 pub(crate) mod input_validation;
+pub(crate) mod node_names;
 pub(crate) mod node_ranges;
+pub(crate) mod planning;
 pub(crate) mod protocol_parts;
 pub(crate) mod reading;
 mod scenario_validation;

@@ -91,13 +91,24 @@ pub(crate) fn row_after(protocol: &str, title: &str) -> Option<LibraryRow> {
 pub fn missing_protocol(fragment: &str) -> Option<&'static str> {
     let fragment = link::clean(fragment).ok()?;
     let scenario = fragment.split('&').find_map(|part| part.strip_prefix("scene="));
-    if_missing(&link::protocol_of(&fragment)?, scenario)
+    let record = fragment.strip_prefix("s1=").and_then(|record| link::unpack(record).ok());
+    let start = start_in(record.as_ref().unwrap_or(&fragment));
+    if_missing(&link::protocol_of(&fragment)?, start.or(scenario))
+}
+
+/// The start of a playground that a script within this text may name after `from`. The first load
+/// has to tell that without the reader of scripts, and a wrong guess only loads too much.
+pub(crate) fn start_in(text: &str) -> Option<&'static str> {
+    let text = text.to_ascii_lowercase();
+    let is_named =
+        |id: &&str| ["/", "%2f", "=", "%3d"].iter().any(|it| text.contains(&[it, *id].concat()));
+    STARTS.iter().copied().find(is_named)
 }
 
 /// The same for the JSON of a scenario, which may be too long for a link.
 #[must_use]
 pub fn missing_protocol_in_json(json: &str) -> Option<&'static str> {
-    if_missing(&link::protocol_of_json(json)?, None)
+    if_missing(&link::protocol_of_json(json)?, start_in(json))
 }
 
 /// The id of a protocol if it exists and has to be loaded for this scenario, or for its first one.

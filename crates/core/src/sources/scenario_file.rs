@@ -129,7 +129,10 @@ impl ScenarioFile {
         let Some((_, value)) = &self.parsed else { return library::missing_protocol(&self.text) };
         match self.script() {
             Some(text) => script::missing_protocol(text),
-            None => library::if_missing(protocol_of(value)?.id, None),
+            None => library::if_missing(
+                protocol_of(value)?.id,
+                value["script"].as_str().and_then(library::start_in),
+            ),
         }
     }
 

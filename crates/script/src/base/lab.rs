@@ -56,6 +56,41 @@ pub trait Lab {
         members: usize,
     ) -> Result<Input<ErasedValue>, String>;
 
+    /// The scenario that `from` names or carries: its shown branch, with planned inputs only.
+    ///
+    /// # Errors
+    /// Why no script can start from it.
+    fn origin(&self, _written: &str) -> Result<Value, String> {
+        Err("there is no scenario to start from".to_owned())
+    }
+
+    /// The names that `from` takes for the playgrounds.
+    fn playgrounds(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// A scenario whose number of nodes was changed, without its story and all that is about nodes
+    /// which it no longer has.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    fn resized(&self, scenario: Value) -> Result<Value, String> {
+        Ok(scenario)
+    }
+
+    /// What the pictures of a scenario call each node, in the reader's language and in English.
+    fn shown_names(&self, _scenario: &Value) -> Vec<[String; 2]> {
+        Vec::new()
+    }
+
+    /// Checks something that a step points at, in a run of so many nodes.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    fn check_target(&self, _target: &str, _members: usize) -> Result<(), String> {
+        Ok(())
+    }
+
     /// The kind by which a task allows an input.
     fn input_kind(&self, _input: &Input<Value>) -> Option<&'static str> {
         None

@@ -3,11 +3,13 @@
 use faultline_kernel::Span;
 
 /// How many bytes a script may have.
-pub const BYTES_MAX: usize = 64 << 10;
+pub const BYTES_MAX: usize = 256 << 10;
 /// How many lines a script may have, without empty ones and comments.
-pub const LINES_MAX: usize = 500;
+pub const LINES_MAX: usize = 2_000;
 /// How many nodes a script may have.
 pub const NODES_MAX: usize = 200;
+/// How many it may have after `from`: as many as the slider of a playground gives, with spares.
+pub(crate) const ORIGIN_NODES_MAX: usize = 1_020;
 
 /// How many words a line may have, unless it is a text.
 pub(crate) const WORDS_MAX: usize = NODES_MAX + 20;
@@ -32,6 +34,8 @@ pub(crate) const WAIT_MAX: Span = Span::seconds(20);
 /// How long a line can make a message take, and the latest time at which it may then arrive.
 pub(crate) const TRAVEL_MAX: Span = Span::seconds(20);
 pub(crate) const ARRIVAL_MAX: Span = Span::seconds(3_600);
+/// The latest time that `at` can name.
+pub(crate) const AT_MAX: Span = Span::seconds(3_600);
 /// How far a clock may be off at the start.
 pub(crate) const CLOCK_OFFSET_MAX: Span = Span::seconds(60);
 /// How many things a step can point at, and how many characters its callout has, as in any
@@ -40,4 +44,5 @@ pub(crate) const TARGETS_MAX: usize = 6;
 pub(crate) const CALLOUT_CHARS_MAX: usize = 48;
 /// How much work a script may take. An event counts as one, and so does each look at a node or a
 /// message.
-pub(crate) const WORK_MAX: u64 = 200_000;
+#[doc(hidden)]
+pub const WORK_MAX: u64 = 200_000;

@@ -1,5 +1,7 @@
 //! The small parts of the sentences in which a script is criticised.
 
+use faultline_kernel::Time;
+
 /// How many characters of a script an error repeats, and how many items it lists.
 const QUOTED_CHARS_MAX: usize = 60;
 const ITEMS_MAX: usize = 12;
@@ -8,6 +10,13 @@ const ITEMS_MAX: usize = 12;
 pub(crate) fn quoted(text: &str) -> String {
     let start: String = text.chars().take(QUOTED_CHARS_MAX).collect();
     ["“", &start, if start.len() < text.len() { "…”" } else { "”" }].concat()
+}
+
+/// A time as `at` takes it, exactly: `250ms` or `250.12ms`.
+#[must_use]
+pub fn time_text(Time(us): Time) -> String {
+    let millis = format!("{}.{:03}", us / 1_000, us % 1_000);
+    [millis.trim_end_matches('0').trim_end_matches('.'), "ms"].concat()
 }
 
 /// `A`, `A and B`, or `A, B and C`.

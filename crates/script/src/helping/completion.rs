@@ -6,22 +6,48 @@ use crate::base::wording::is_same_name;
 use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
 use crate::reading::story_lines::PARTS;
+use crate::reading::task_lines::TOOLS;
 use crate::reading::words::{self, Words};
-use crate::reading::{self, messages};
+use crate::reading::{self, messages, origin, prose, timing};
 use faultline_kernel::{Knob, Unit};
 
+/// The actions come before `only to`. Only they are offered after a time.
 const KEYWORDS: &str = "times out|crash|restart|pause|resume|partition|cut|heal|deliver|only to|\
-    is lost|is late|is duplicated|takes 30ms|the duplicate|wait until|wait 200ms|expect|\
+    is lost|is late|is duplicated|takes 30ms|the duplicate|wait until|wait 200ms|at 250ms|expect|\
     a violation|no violation|a client waits|the answer is|set|seed|title|view|show|hide|begin|\
-    point at|ask|because|task|goal|hint|using|button|your move|solution";
+    point at|ask|because|task|goal|hint|using|button|your move|solution|name|place|\
+    summary|known_as";
 const AFTER_DELIVER: &str = "the last|the first|the duplicate|from|to";
-const AFTER_POINT: &str = "at|from|to|the client|nothing";
+const AFTER_POINT: &str = "at|from|to|the client|nothing|the link from|the links|the figure|inside";
+const AFTER_GOAL: &str = "every node is up|some node is|at most|the last move was 100ms ago";
 
 /// The words and phrases that suit a line which begins with `start`; none if the first line of the
 /// script is wrong.
 pub fn suggestions(lab: &dyn Lab, text: &str, start: &str) -> Vec<String> {
+    let start = start.trim_start();
+    let is_first = reading::outline::first_line(text).is_none_or(|it| it == start.trim_end());
+    if prose::text_after(start, origin::KEYWORD).is_some() && is_first {
+        return lab.playgrounds();
+    }
     let Ok(script) = reading::read(lab, text) else { return Vec::new() };
-    let (cast, start) = (&script.cast, start.trim_start());
+    match timing::split(lab, start).filter(|_| start.contains(' ')) {
+        None => suiting(&script.cast, start),
+        Some(Err(_)) => Vec::new(),
+        Some(Ok((_, action))) => {
+            let is_untimed = |phrase: &str| {
+                KEYWORDS.split('|').skip_while(|it| *it != "only to").any(|it| it == phrase)
+            };
+            let mut all = suiting(&script.cast, action);
+            all.retain(|phrase| !is_untimed(phrase));
+            if !action.contains(' ') {
+                all.extend(reading::direct::KEYWORDS.split('|').map(str::to_owned));
+            }
+            all
+        }
+    }
+}
+
+fn suiting(cast: &Cast<'_>, start: &str) -> Vec<String> {
     let (keyword, rest) = start.split_once(' ').unwrap_or_default();
     let owned = |phrases: &'static str| phrases.split('|').map(str::to_owned);
     let kinds = messages::names(cast).into_iter().map(str::to_owned);
@@ -38,7 +64,14 @@ pub fn suggestions(lab: &dyn Lab, text: &str, start: &str) -> Vec<String> {
         "point" if rest.contains(':') => return Vec::new(),
         "point" => all.extend(kinds.chain(owned(AFTER_POINT))),
         "deliver" => all.extend(kinds.chain(owned(AFTER_DELIVER))),
-        "expect" | "wait" | "-" | "goal" => all.extend(conditions(cast)),
+        "using" => {
+            let tools = TOOLS.iter().filter_map(|(phrases, _)| phrases.split('|').next());
+            return tools.chain(["the timeline back to 100ms"]).map(str::to_owned).collect();
+        }
+        "name" | "place" if !rest.contains(' ') => all.truncate(cast.names.len()),
+        "place" => return vec!["at 50% 50%".to_owned()],
+        "goal" => all.extend(conditions(cast).into_iter().chain(owned(AFTER_GOAL))),
+        "expect" | "wait" | "-" => all.extend(conditions(cast)),
         _ if start.contains(':') => {
             return Vec::from_iter(forms::states(cast).iter().map(|it| shown(it)));
         }

@@ -16,6 +16,7 @@ const ACTIONS: &str = "NODE times out|crash NODE|restart NODE|pause NODE|resume 
     NODE loses its disk|cut off NODE|cut NODE from NODE|cut NODE to NODE|heal|heal NODE from NODE|\
     deliver|deliver KIND|deliver KIND to NODE|deliver KIND from NODE to NODE|deliver the last KIND|\
     deliver the first KIND|deliver the last KIND to NODE|wait TIME";
+const TIMED: &str = "at TIME|at TIME crash NODE|at TIME step N crash NODE";
 const PARTITION: &str = "partition NODES | NODE";
 const ROUNDS: &str = "round|N rounds|NODE picks NODE|NODE tells NODE|NODE asks NODE";
 const SELECTIONS: &str = "KIND|KIND to NODE|KIND from NODE|KIND from NODE to NODE|everything|\
@@ -23,7 +24,7 @@ const SELECTIONS: &str = "KIND|KIND to NODE|KIND from NODE|KIND from NODE to NOD
 const FATES: &str = "is lost|is late|is duplicated|takes TIME";
 const CLOCKS: &str = "clock TIME behind|clock TIME ahead";
 const STORY: &str = "begin|point at NODE|point at KIND|point at KIND from NODE to NODE|\
-    hide KIND|show KIND";
+    hide KIND|show KIND|point at the link from NODE to NODE|place NODE at 50% 50%";
 const GENERAL_TESTS: &str = "has sent KIND|has sent KIND to NODE|has received KIND|\
     has received KIND from NODE|has clock TIME ahead|has clock TIME behind|has the right time";
 const CLAIMS: &str = "no violation|a violation|a client waits|no client waits|the answer is N";
@@ -82,7 +83,10 @@ pub(crate) fn lines(cast: &Cast<'_>) -> Vec<String> {
         all.extend(conditions.iter().map(|condition| [keyword, condition].concat()));
     }
     all.extend(cast.facts.views.iter().map(|view| ["view ", view].concat()));
-    all.extend(owned(STORY));
+    if cast.origin.is_some() {
+        all.extend(owned(reading::direct::FORMS));
+    }
+    all.extend(owned(STORY).chain(owned(TIMED)));
     all
 }
 

@@ -11,7 +11,7 @@ use crate::reading::cast::Cast;
 use crate::reading::lines::SourceLine;
 use crate::reading::patterns::as_word;
 use crate::reading::words::{self, Words};
-use crate::reading::{messages, prose};
+use crate::reading::{messages, origin, prose, timing};
 
 /// A longer line is near to no form, and a longer word to no keyword.
 const WORDS_MAX: usize = 16;
@@ -51,7 +51,10 @@ impl Piece {
 }
 
 /// Finds the nearest lines for one script.
+#[derive(Clone)]
 pub(crate) struct Teacher<'a> {
+    /// What an `at` line has before the action that is explained.
+    time: &'a str,
     cast: &'a Cast<'a>,
     forms: Vec<String>,
     keywords: Vec<String>,
@@ -67,11 +70,26 @@ impl<'a> Teacher<'a> {
                 keywords.push(word.to_owned());
             }
         }
-        Self { cast, forms, keywords }
+        Self { time: "", cast, forms, keywords }
     }
 
     /// The error of a line, with what can be added to it.
     pub(crate) fn explain(&self, line: &SourceLine, error: &str) -> String {
+        match timing::split(self.cast.lab, &line.text) {
+            _ if origin::misplaced(line).is_some() => error.to_owned(),
+            Some(Ok((_, action))) if action.is_empty() || forms::is_valid(self.cast, action) => {
+                error.to_owned()
+            }
+            Some(Ok((_, action))) => {
+                let time = &line.text[..line.text.len() - action.len()];
+                let teacher = Teacher { time, ..self.clone() };
+                teacher.explain_words(&SourceLine { text: action.to_owned(), ..*line }, error)
+            }
+            _ => self.explain_words(line, error),
+        }
+    }
+
+    fn explain_words(&self, line: &SourceLine, error: &str) -> String {
         let Some(pieces) = self.pieces(&line.text) else { return error.to_owned() };
         // Then the words are right, and the error says what is wrong with a value.
         if self.forms.iter().any(|form| Match::of(form, &pieces).is_exact) {
@@ -94,7 +112,7 @@ impl<'a> Teacher<'a> {
             Some(word) => format!("{word} is not understood: {error}"),
             None => error.to_owned(),
         };
-        format!("{reason}. The nearest valid line is “{nearest}”")
+        format!("{reason}. The nearest valid line is “{}{nearest}”", self.time)
     }
 
     /// `None` if the line is too long.
@@ -181,7 +199,7 @@ impl<'a> Teacher<'a> {
 
     /// Whether a corrected line is valid, and has not become a text that takes any words.
     fn is_valid_statement(&self, line: &str) -> bool {
-        prose::read(line).is_none() && forms::is_valid(self.cast, line)
+        prose::read(line).is_none() && forms::is_valid(self.cast, &[self.time, line].concat())
     }
 
     fn nearest_form(&self, text: &str, pieces: &[Piece]) -> Option<String> {
@@ -199,7 +217,7 @@ impl<'a> Teacher<'a> {
         // Of forms that share nothing with the line, the most usual one is the best example.
         let unrelated: i32 = pieces.iter().map(|_| -LEFT_OUT).sum();
         matches.sort_by_key(|it| -it.score.max(unrelated));
-        matches.iter().take(TRIES_MAX).find_map(|it| it.line(self.cast))
+        matches.iter().take(TRIES_MAX).find_map(|it| it.line(self.cast, self.time))
     }
 }
 
@@ -255,7 +273,7 @@ impl<'a> Match<'a> {
     }
 
     /// A valid line of this form, with as many of the author's words as possible.
-    fn line(&self, cast: &Cast<'_>) -> Option<String> {
+    fn line(&self, cast: &Cast<'_>, time: &str) -> Option<String> {
         let is_named = |name: &str| {
             self.values.iter().flatten().any(|nodes| nodes.split(' ').any(|it| it == name))
         };
@@ -274,7 +292,7 @@ impl<'a> Match<'a> {
             &forms::TEXTS[..if self.form.contains("TEXT") { forms::TEXTS.len() } else { 0 }];
         let mut lines = std::iter::once(with(true, forms::TEXTS[0]))
             .chain(texts.iter().map(|text| with(false, text)));
-        lines.find(|line| forms::is_valid(cast, line))
+        lines.find(|line| forms::is_valid(cast, &[time, line].concat()))
     }
 }
 

@@ -11,6 +11,7 @@ const KINDS_MAX: usize = 4;
 
 /// The end of the remark about a line that fails in this world.
 pub(crate) fn advice(cast: &Cast<'_>, world: &World) -> Option<String> {
+    world.has_stopped_timers().then_some(())?;
     let running = cast.nodes().filter(|node| world.condition(*node) == Condition::Up);
     let mut timers = Vec::from_iter(running.flat_map(|node| {
         world.armed_timers(node).map(move |timer| (timer.deadline, node, timer.kind))

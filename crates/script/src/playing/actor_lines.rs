@@ -8,17 +8,15 @@ use crate::base::declarations::look_up;
 use crate::base::report::Remark;
 use crate::reading::conditions::Condition;
 use crate::reading::statement::{Action, ActorLine};
-use faultline_kernel::{NodeId, Span};
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_sim::{ExtraInput, Input};
 use serde_json::Value;
 
 /// The timer that stands for a node's work on a request.
 const WORK: &str = "work";
-/// So many pieces of work follow one line at most, because some nodes always find more.
-const WORK_STEPS_MAX: usize = 50;
 
-/// Schedules the inputs of a line.
-pub(super) fn start(
+/// Schedules the timeouts that come before a line.
+pub(super) fn prepare(
     stage: &mut Stage<'_>,
     traffic: &mut Traffic<'_>,
     line: &ActorLine,
@@ -32,9 +30,22 @@ pub(super) fn start(
                 traffic.schedule(stage.now + PAUSE, stage.world().timeout_input(node, timer, None));
             }
         }
-        traffic.settle(stage)?;
     }
-    check(stage, &line.before, "this cannot happen here").map_err(|text| traffic.error(text))?;
+    Ok(())
+}
+
+/// Checks what has to be true before a line.
+pub(super) fn check_start(stage: &mut Stage<'_>, line: &ActorLine) -> Result<(), String> {
+    check(stage, &line.before, "this cannot happen here")
+}
+
+/// Schedules the inputs of a line.
+pub(super) fn start(
+    stage: &mut Stage<'_>,
+    traffic: &mut Traffic<'_>,
+    line: &ActorLine,
+) -> Result<(), Remark> {
+    check_start(stage, line).map_err(|text| traffic.error(text))?;
     // Two timeouts at one instant would be one.
     for (order, action) in (0..).zip(&line.actions) {
         for input in inputs(stage, line, action).map_err(|text| traffic.error(text))? {
@@ -118,19 +129,14 @@ fn timeout_about(
     Ok(stage.world().timeout_input(node, timer, Some(peer)))
 }
 
-/// Lets the nodes finish their work, each piece in the time that it was to take.
-pub(super) fn finish_work(stage: &mut Stage<'_>, traffic: &mut Traffic<'_>) -> Result<(), Remark> {
+/// The end of the next piece of work, at the time that it was to take.
+pub(super) fn next_work(stage: &Stage<'_>) -> Option<(Time, Input<Value>)> {
     let kind = stage.cast.about().timers.iter().position(|timer| timer.id == WORK);
-    let Some(kind) = kind.filter(|_| stage.does_work) else { return Ok(()) };
-    for _ in 0..WORK_STEPS_MAX {
-        let work = |node: NodeId| {
-            let timer = stage.world().armed_timers(node).find(|it| usize::from(it.kind) == kind)?;
-            Some((timer.deadline.max(stage.now + Span(1)), node))
-        };
-        let running = stage.cast.nodes().filter(|node| stage.is_up(*node));
-        let Some((at, node)) = running.filter_map(work).min() else { break };
-        traffic.schedule(at, stage.world().timeout_input(node, WORK, None));
-        traffic.settle(stage)?;
-    }
-    Ok(())
+    let kind = kind.filter(|_| stage.does_work)?;
+    let work = |node: NodeId| {
+        let timer = stage.world().armed_timers(node).find(|it| usize::from(it.kind) == kind)?;
+        Some((timer.deadline.max(stage.now + Span(1)), node))
+    };
+    let (at, node) = stage.cast.nodes().filter(|node| stage.is_up(*node)).filter_map(work).min()?;
+    Some((at, stage.world().timeout_input(node, WORK, None)))
 }

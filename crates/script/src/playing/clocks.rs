@@ -18,6 +18,10 @@ pub(super) fn set(stage: &mut Stage<'_>, lines: &[ReadLine]) -> Result<bool, Rem
     let (start, mut traffic, mut known) = (stage.now + PAUSE, None, Vec::new());
     for line in lines.iter().take_while(|line| !is_action(line)) {
         let Ok(Statement::Clock(nodes, offset_us)) = &line.statement else { continue };
+        if stage.runs_freely {
+            let text = "after “from”, the clocks start as that scenario has them";
+            return Err(Remark::error(line.number, text));
+        }
         let traffic = traffic.get_or_insert_with(|| Traffic::new(line.number, &[], stage));
         // At these rates, no microsecond is lost to rounding.
         let (rate_ppm, duration) = match *offset_us > 0 {
@@ -34,5 +38,5 @@ pub(super) fn set(stage: &mut Stage<'_>, lines: &[ReadLine]) -> Result<bool, Rem
             traffic.schedule(start + duration, Input::Clock { node, rate_ppm: TRUE_RATE });
         }
     }
-    traffic.map_or(Ok(false), |mut traffic| traffic.settle(stage).map(|()| true))
+    traffic.map_or(Ok(false), |mut traffic| traffic.settle(stage))
 }

@@ -1,14 +1,18 @@
 //! Plays the statements of a script in the simulator, and records them as a scenario.
 
+mod acting;
 mod actions;
 mod actor_lines;
 mod attempt;
 mod ballots;
 mod clocks;
+mod direct;
 mod effects;
-mod emphasis;
+pub(crate) mod emphasis;
 mod history;
+mod instants;
 mod judging;
+mod moves;
 mod past;
 mod pointing;
 mod reader_moves;
@@ -17,8 +21,9 @@ mod solving;
 mod stage;
 mod start;
 mod story;
-mod task_draft;
+pub(crate) mod task_draft;
 mod traffic;
+mod underway;
 
 use crate::base::lab::Lab;
 use crate::base::plan::Plan;
@@ -27,13 +32,13 @@ use crate::base::wording::list;
 use crate::reading::conditions::{Claim, Condition};
 use crate::reading::statement::{Action, Statement};
 use crate::reading::{self, ReadLine, Script, solutions};
-use actions::Move;
 pub use attempt::{Watch, goal_time, watch_goal};
 use faultline_kernel::Time;
 use serde_json::{Value, json};
 use stage::Stage;
 pub(crate) use start::is_setup;
 use story::Story;
+use underway::Underway;
 
 /// What has become of a script.
 pub struct Outcome {
@@ -121,7 +126,13 @@ struct Player<'a> {
     remarks: Vec<Remark>,
     /// The properties that broke and were not expected so far, each with the line that broke it.
     surprises: Vec<(usize, u8)>,
+    /// How many of the stage's violations were given a line.
+    known_violations: usize,
     plan: Plan,
+    /// The last action, unless it has come to rest.
+    underway: Option<Underway<'a>>,
+    /// The line of the last action or time, and when it began. No `at` can be earlier.
+    latest: (usize, Time),
 }
 
 impl<'a> Player<'a> {
@@ -156,13 +167,19 @@ impl<'a> Player<'a> {
             lines: Vec::new(),
             remarks,
             surprises,
+            known_violations: 0,
             plan: Plan::default(),
+            underway: None,
+            latest: (script.first_line, Time::ZERO),
         };
         let first =
             ReadLine { number: script.first_line, indent: 0, statement: Ok(Statement::Setting) };
         let setup = lines.iter().take_while(|line| start::is_setup(line)).count();
         let rest = player.act(&first, None, &lines[setup..])?;
         if clocks::set(&mut player.stage, lines)? {
+            let clock = lines.iter().find(|it| matches!(it.statement, Ok(Statement::Clock(..))));
+            player.latest = (clock.unwrap_or(&first).number, player.stage.now);
+            player.stage.horizon = instants::Horizon::of(rest, player.stage.now);
             player.story.end_setup(&player.stage);
         }
         let opens_at = player.stage.now;
@@ -211,48 +228,6 @@ impl<'a> Player<'a> {
         Ok(rest)
     }
 
-    /// Plays an action with the lines that belong to it. Without one, the nodes start.
-    fn act(
-        &mut self,
-        line: &'a ReadLine,
-        action: Option<&'a Action>,
-        rest: &'a [ReadLine],
-    ) -> Result<&'a [ReadLine], Remark> {
-        let (next, length) = Move::gather(line, action, rest)?;
-        if action.is_some() {
-            self.story.before_action()?;
-        }
-        let (broken, events) = (self.stage.violations.len(), self.stage.run.log().len());
-        let before = reader_moves::Before::of(&self.stage);
-        let warnings = next.play(&mut self.stage)?;
-        if let Some(((line, at), action)) = self.story.open_move.take().zip(action) {
-            let gestures = before.gestures(&self.stage, action);
-            self.plan.moves.push((at, gestures.map_err(|text| Remark::error(line, text))?));
-        }
-        if matches!(action.map(Action::plain), Some(Action::Request { .. }))
-            && self.stage.last_traffic != events
-        {
-            self.warn_of_refusal(line.number, events, &rest[length..]);
-        }
-        self.remarks.extend(warnings);
-        let new = self.stage.violations[broken..].iter().map(|property| (line.number, *property));
-        self.surprises.extend(new);
-        if let Some(Action::WaitUntil(condition)) = action {
-            self.excuse_violations(condition);
-        }
-        let at = self.story.moment(&self.stage);
-        let played = std::iter::once(line).chain(&rest[..length]);
-        self.lines.extend(played.map(|line| Line { number: line.number, at }));
-        for (line, text, fate) in next.reader_moves {
-            let losses = reader_moves::losses(&self.stage, fate);
-            let (at, gestures) = losses.map_err(|text| Remark::error(line, text))?;
-            self.story.add_move_at((line, text), at, &mut self.stage)?;
-            self.plan.moves.push((at, gestures));
-            self.lines.iter_mut().filter(|it| it.number == line).for_each(|it| it.at = at);
-        }
-        Ok(&rest[length..])
-    }
-
     fn expect(&mut self, line: usize, condition: &Condition) -> Result<(), Remark> {
         self.remarks.push(judging::expect(&mut self.stage, line, condition)?);
         self.excuse_violations(condition);
@@ -284,8 +259,9 @@ impl<'a> Player<'a> {
 
     fn finish(mut self, scenario: &mut Value, opens_at: Time) -> Result<Outcome, Remark> {
         let last_line = self.lines.iter().map(|line| line.number).max().unwrap_or(1);
-        self.report_surprises();
         self.story.finish(&mut self.stage, scenario)?;
+        self.end_last_action()?;
+        self.report_surprises();
         add_in_order(&mut self.remarks, std::mem::take(&mut self.stage.verdicts));
         let (inputs, end) = self.stage.finish();
         scenario["inputs"] = serde_json::to_value(inputs).expect("an input has a form in JSON");
@@ -295,6 +271,8 @@ impl<'a> Player<'a> {
         if opens_at > Time::ZERO {
             scenario["open_us"] = json!(opens_at.0);
         }
+        let has_end = self.latest.0 != self.script.first_line;
+        add_in_order(&mut self.remarks, start::inherit(self.script, scenario, has_end));
         let checked = self.script.cast.lab.start(scenario);
         checked.map_err(|text| Remark::error(last_line, text))?;
         self.lines.sort_unstable_by_key(|line| line.number);

@@ -25,7 +25,7 @@ impl Before {
     /// The gestures for the action, once it has been played.
     pub(super) fn gestures(&self, stage: &Stage<'_>, action: &Action) -> Result<Gestures, String> {
         bounded(match action {
-            Action::Wait(_) | Action::WaitUntil(_) | Action::Rounds(_) => {
+            Action::Wait(_) | Action::WaitUntil(_) | Action::Rounds(_) | Action::At(..) => {
                 return Err("no gesture lets time pass; use “button”, or put this line directly \
                             above a line that loses a message"
                     .to_owned());
@@ -63,10 +63,13 @@ pub(super) fn losses(stage: &Stage<'_>, line: usize) -> Result<(Time, Gestures),
 
 /// Whether a reader can give this input. Only a script chooses partners and ballots.
 pub(super) fn is_gesture(input: &Input<Value>) -> bool {
-    !matches!(input.decode(), Intervention::Choice { .. } | Intervention::Timers { .. })
+    !matches!(
+        input.decode(),
+        Intervention::Choice { .. } | Intervention::Timers { .. } | Intervention::Yield { .. }
+    )
 }
 
-fn bounded(gestures: Gestures) -> Result<Gestures, String> {
+pub(super) fn bounded(gestures: Gestures) -> Result<Gestures, String> {
     match gestures.len() {
         1..=GESTURES_MAX => Ok(gestures),
         count => Err(format!("a move has 1 to {GESTURES_MAX} gestures, and this needs {count}")),

@@ -111,7 +111,10 @@ impl<'a> Task<'a> {
     /// The run at the task. If it `runs_alone`, its only move is to let the timers run.
     fn start(&self, runs_alone: bool) -> Result<Solver<'_>, String> {
         let mut scenario = self.scenario.clone();
-        if let Some(inputs) = scenario["inputs"].as_array_mut() {
+        // A reader's branch keeps a plan that never stops the timers.
+        if let Some(inputs) = scenario["inputs"].as_array_mut()
+            && inputs.iter().any(|input| input["do"] == "timers")
+        {
             inputs.retain(|input| input["at_us"].as_u64() <= Some(self.at.0));
         }
         let watch = Watch { later_tasks: 0, set_at: self.at, from: self.at };

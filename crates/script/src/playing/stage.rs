@@ -1,10 +1,12 @@
 //! The run under construction.
 //!
-//! Its timers are stopped and every message takes the same time, so a script needs inputs only for
-//! what its lines say. These times are part of the stored format: random draws depend on them.
+//! Without `from` and `at`, its timers are stopped and every message takes the same time, so a
+//! script needs inputs only for what its lines say. These times are part of the stored format:
+//! random draws depend on them.
 
 use super::ballots::Ballots;
 use super::history::LogHistory;
+use super::instants::Horizon;
 use super::past::Past;
 use crate::base::limits::{INPUTS_MAX, WORK_MAX};
 use crate::base::report::Remark;
@@ -49,6 +51,13 @@ pub(super) struct Stage<'a> {
     pub(super) last_traffic: u32,
     /// Whether nodes finish their work without a `wait`.
     pub(super) does_work: bool,
+    /// Whether the timers run for good: after `from`, or an action with a time.
+    pub(super) runs_freely: bool,
+    /// Whether captions are at `now` itself, because no pause follows it.
+    pub(super) is_timed: bool,
+    pub(super) horizon: Horizon,
+    /// When the last input acted, and how many steps of that time it completed.
+    pub(super) last_input: (Time, u32),
     work: u64,
 }
 
@@ -90,6 +99,10 @@ impl<'a> Stage<'a> {
             violations,
             last_traffic: 0,
             does_work: cast.has_roles,
+            runs_freely: cast.origin.is_some(),
+            is_timed: false,
+            horizon: Horizon::default(),
+            last_input: (now, 0),
             work: 0,
         }
     }
@@ -149,7 +162,10 @@ impl<'a> Stage<'a> {
                 Who::All => self.cast.nodes().collect(),
                 Who::Leader => {
                     self.spend(self.cast.names.len())?;
-                    vec![self.leader().ok_or("there is no leader at this point")?]
+                    let advice =
+                        if self.runs_freely { "; try “wait until a leader”" } else { "" };
+                    let error = || ["there is no leader at this point", advice].concat();
+                    vec![self.leader().ok_or_else(error)?]
                 }
             };
             let is_new = |node: &NodeId| !std::mem::replace(&mut is_known[node.index()], true);
@@ -161,12 +177,29 @@ impl<'a> Stage<'a> {
 
     /// Adds an input, whose time is later than all that was played.
     pub(super) fn plan(&mut self, at: Time, input: Input<Value>) -> Result<(), String> {
+        self.insert(self.inputs.partition_point(|known| known.at <= at), at, input)
+    }
+
+    /// Adds an input among those that have not acted yet.
+    pub(super) fn insert(
+        &mut self,
+        index: usize,
+        at: Time,
+        input: Input<Value>,
+    ) -> Result<(), String> {
         if self.inputs.len() >= INPUTS_MAX {
             return Err(format!("a script may lose, delay or do at most {INPUTS_MAX} things"));
         }
         let cast = self.cast;
-        self.run.plan(at, cast.lab.decode(cast.about().id, &input, cast.names.len())?);
-        self.inputs.push(ScheduledInput { at, after: None, input });
+        self.run.plan_at_index(
+            index,
+            at,
+            cast.lab.decode(cast.about().id, &input, cast.names.len())?,
+        );
+        self.inputs.insert(index, ScheduledInput { at, after: None, input });
+        for late in self.late.iter_mut().rev().take_while(|late| late.input >= index) {
+            late.input += 1;
+        }
         Ok(())
     }
 
@@ -175,20 +208,43 @@ impl<'a> Stage<'a> {
         self.run.next_due().filter(|time| time.0 < FOR_EVER.0)
     }
 
-    /// Plays all that happens up to a time.
+    /// Plays all that happens up to a time, or up to an action of that time.
     pub(super) fn play_until(&mut self, time: Time) -> Result<(), String> {
-        loop {
-            let before = self.run.log().len();
-            let progress = self.run.step(time);
-            let events = self.run.log().len() - before;
-            self.spend(if progress == Progress::Full { usize::MAX / 2 } else { events as usize })?;
-            if progress == Progress::Done {
-                self.note_violations(before);
-                self.now = time;
-                return Ok(());
-            }
-            self.observe(before);
+        if let Some(instant) = self.horizon.action.filter(|instant| instant.time <= time) {
+            return self.approach(instant);
         }
+        while self.step(time)? {}
+        self.now = time;
+        Ok(())
+    }
+
+    /// Plays a step, and returns whether there was one up to this time.
+    pub(super) fn step(&mut self, until: Time) -> Result<bool, String> {
+        let (before, inputs) = (self.run.log().len(), self.run.inputs_done());
+        let progress = self.run.step(until);
+        let events = self.run.log().len() - before;
+        self.spend(if progress == Progress::Full { usize::MAX / 2 } else { events as usize })?;
+        if progress == Progress::Done {
+            self.note_violations(before);
+            return Ok(false);
+        }
+        if self.run.inputs()[inputs..self.run.inputs_done()]
+            .iter()
+            .any(|it| it.input.yielded_steps().is_none())
+        {
+            let now = self.world().now();
+            self.last_input = (now, self.world().steps_at(now));
+        }
+        self.observe(before);
+        Ok(true)
+    }
+
+    /// The time of a step of the story, so long into the pause after the last line.
+    pub(super) fn in_pause(&self, span: Span) -> Time {
+        let time = if self.is_timed { self.now } else { self.now + span };
+        // At its own time, an action would be in the picture already.
+        let before = |next: Time| Time(next.0.saturating_sub(1)).max(self.now);
+        self.horizon.next.map_or(time, |next| time.min(before(next)))
     }
 
     fn note_violations(&mut self, first_event: u32) {
@@ -228,8 +284,11 @@ impl<'a> Stage<'a> {
 
     /// Holds back a message that has just been sent.
     pub(super) fn hold(&mut self, flight: FlightView) -> Result<(), String> {
-        self.late.push(Late { flight, input: self.inputs.len(), events: self.run.log().len() });
-        self.plan(self.now + Span(1), Input::Delay { message: flight.name, by_us: FOR_EVER.0 })
+        let at = self.now + Span(1);
+        let input = self.inputs.partition_point(|known| known.at <= at);
+        self.insert(input, at, Input::Delay { message: flight.name, by_us: FOR_EVER.0 })?;
+        self.late.push(Late { flight, input, events: self.run.log().len() });
+        Ok(())
     }
 
     /// Lets late messages arrive, each after its time from now. Those with the same time arrive in
@@ -247,8 +306,10 @@ impl<'a> Stage<'a> {
         }
         self.late.retain(|late| messages.iter().all(|(released, _)| released.input != late.input));
         self.spend(self.run.log().len() as usize + inputs.len())?;
+        // An `at` line may be in the middle of its instant.
+        let events = if self.runs_freely { self.run.log().len() - first } else { u32::MAX };
         self.run.rewind(first, inputs);
-        self.run.advance(self.now, u32::MAX);
+        self.run.advance(self.now, events);
         Ok(())
     }
 
@@ -263,6 +324,9 @@ impl<'a> Stage<'a> {
         let at = self.now + PAUSE;
         for late in std::mem::take(&mut self.late) {
             self.set_arrival(&late, at + at.since(late.flight.name.sent_us));
+        }
+        if self.runs_freely {
+            return (std::mem::take(&mut self.inputs), self.now);
         }
         self.inputs.push(ScheduledInput { at, after: None, input: timers(true) });
         (std::mem::take(&mut self.inputs), at - Span(1))

@@ -2,10 +2,11 @@
 
 use super::past::Past;
 use super::stage::Stage;
-use crate::base::report::Remark;
+use crate::base::report::{Remark, RemarkKind};
 use crate::reading::cast::Cast;
 use crate::reading::statement::{Action, Statement, StoryLine};
 use crate::reading::{ReadLine, Script};
+use faultline_kernel::Time;
 use serde_json::{Map, Value, json};
 
 /// Whether a line is about the start or the title, so that the fates of the first messages can
@@ -16,11 +17,17 @@ pub(crate) fn is_setup(line: &ReadLine) -> bool {
         Ok(Statement::Setting
             | Statement::State(..)
             | Statement::Clock(..)
-            | Statement::Story(StoryLine::Title(_)))
+            | Statement::Story(
+                StoryLine::Title(_)
+                    | StoryLine::KnownAs(_)
+                    | StoryLine::Summary(_)
+                    | StoryLine::Name(..)
+                    | StoryLine::Place(..)
+            ))
     )
 }
 
-/// The scenario without its inputs and its story, and its run at the start.
+/// The scenario without a story and the inputs of lines, and its run at the start.
 pub(super) fn start<'a>(
     script: &'a Script<'a>,
     lines: &[ReadLine],
@@ -41,12 +48,19 @@ pub(super) fn start<'a>(
         }
         labels.extend_from_slice(&disk.labels);
         highest_ballot = highest_ballot.max(disk.ballot);
-        scenario["disks"] = with_highest_term(cast, disks.clone()).into();
+        for (node, disk) in with_highest_term(cast, disks.clone()) {
+            scenario["disks"][node] = disk;
+        }
         run = start(&scenario, line.number)?;
     }
     let mut stage = Stage::new(cast, run, labels, highest_ballot);
     stage.past = Past::for_script(script);
-    stage.note_texts(&disks.into());
+    stage.note_texts(&scenario["disks"]);
+    for input in scenario["inputs"].as_array().into_iter().flatten() {
+        stage.note_texts(&input["request"]);
+        let input = serde_json::from_value(input.clone());
+        stage.inputs.push(input.map_err(|it| Remark::error(script.first_line, it.to_string()))?);
+    }
     // An expectation may speak of a value before the line that requests it.
     for line in script.lines.iter().chain(script.solutions.iter().flat_map(|it| &it.lines)) {
         if let Ok(Statement::Action(action)) = &line.statement
@@ -60,12 +74,69 @@ pub(super) fn start<'a>(
 }
 
 fn settings(cast: &Cast<'_>) -> Value {
-    let (mut scenario, mut names) = (cast.bare_scenario(), Map::new());
+    let (mut scenario, mut names) = (unnamed(cast), Map::new());
     let named = cast.nodes().filter(|node| cast.name(*node) != node.to_string());
     names.extend(named.map(|node| (node.to_string(), Value::from(cast.name(node)))));
     scenario["names"] = names.into();
+    scenario
+}
+
+fn unnamed(cast: &Cast<'_>) -> Value {
+    if let Some(origin) = &cast.origin {
+        let keys = origin.scenario.as_object().into_iter().flatten();
+        let kept = keys.filter(|(key, _)| !["steps", "open_us"].contains(&key.as_str()));
+        return kept.map(|(key, value)| (key.clone(), value.clone())).collect();
+    }
+    let mut scenario = cast.bare_scenario();
     scenario["network"] = json!({ "latency_us": [super::stage::HOP.0, super::stage::HOP.0] });
     scenario
+}
+
+/// When the scenario after `from` opens.
+pub(super) fn opening_time(cast: &Cast<'_>) -> Time {
+    Time(cast.origin.as_ref().and_then(|it| it.scenario["open_us"].as_u64()).unwrap_or(0))
+}
+
+/// Takes from the scenario after `from` what the script does not say: its title, its view, its
+/// story and, unless the script `has_end`, its length. Returns the warnings.
+pub(super) fn inherit(script: &Script<'_>, scenario: &mut Value, has_end: bool) -> Vec<Remark> {
+    let Some(origin) = script.cast.origin.as_ref().map(|it| &it.scenario) else {
+        return Vec::new();
+    };
+    let is_view = |it: &ReadLine| matches!(it.statement, Ok(Statement::Story(StoryLine::View(_))));
+    // Once steps point, an empty focus is no longer the graph.
+    if !script.lines.iter().any(is_view) && scenario["steps"][0].is_null() {
+        scenario["focus"] = origin["focus"].as_str().unwrap_or_default().into();
+    }
+    if scenario["title"] == "" && origin["title"].is_string() {
+        scenario["title"] = origin["title"].clone();
+    }
+    let (mut end, mut warnings) = (scenario["golden_us"].as_u64(), Vec::new());
+    if scenario["until_us"].as_u64() < end {
+        scenario["until_us"] = Value::Null;
+    }
+    let story = origin["steps"].as_array().filter(|_| scenario["steps"][0].is_null());
+    if story.is_some() || !has_end {
+        end = end.max(origin["golden_us"].as_u64());
+    }
+    scenario["golden_us"] = json!(end);
+    if let Some(mut steps) = story.cloned() {
+        if steps.iter_mut().map(drop_scripted_parts).filter(|has_lost| *has_lost).count() > 0 {
+            let text = "this story loses the moves and tasks that need its own script".to_owned();
+            warnings.push(Remark::new(script.first_line, RemarkKind::Warning, text));
+        }
+        scenario["steps"] = steps.into();
+    }
+    warnings
+}
+
+/// Removes a move or an open task from a step, and returns whether it had one.
+fn drop_scripted_parts(step: &mut Value) -> bool {
+    let has_open_task = step["exercise"]["goal"]["in_script"] == true;
+    if has_open_task {
+        step["exercise"] = Value::Null;
+    }
+    !step["your_move"].take().is_null() || has_open_task
 }
 
 /// Gives each disk that has a log and no term the highest term of any log.

@@ -1,19 +1,20 @@
 //! Turns captions, questions and tasks into the steps of a story.
 
 mod moves;
+mod places;
+mod questions;
 
-use super::judging::{self, Verdict};
 use super::stage::Stage;
 use super::task_draft::TaskDraft;
 use super::{emphasis, pointing};
-use crate::base::limits::{ANSWERS_MAX, STEPS_MAX, TARGETS_MAX};
+use crate::base::limits::{STEPS_MAX, TARGETS_MAX};
 use crate::base::report::Remark;
 use crate::reading::cast::Cast;
-use crate::reading::conditions::Condition;
 use crate::reading::pointing::Pointed;
 use crate::reading::statement::StoryLine;
 use crate::reading::story_lines::EMPHASIS;
-use faultline_kernel::{Span, Time};
+use faultline_kernel::{NodeId, Span, Time};
+use questions::OpenQuestion;
 use serde_json::{Value, json};
 
 /// The time from the last event of a line to its first caption, and to each further one. All steps
@@ -22,12 +23,15 @@ const FIRST_STEP: Span = Span(100);
 const NEXT_STEP: Span = Span(20);
 /// The time from the last event of the set-up to the beginning of the story.
 const BEGINNING: Span = Span(50);
-/// More nodes than any run has.
-const IMPOSSIBLE_COUNT: u32 = 1_000_000;
 
 pub(super) struct Story<'a> {
     cast: &'a Cast<'a>,
     title: Option<&'a str>,
+    /// The summary and `known_as`, as keys of the scenario.
+    keys: Value,
+    places: Vec<(NodeId, [u16; 2])>,
+    /// The last line of the story.
+    above: Option<&'a StoryLine>,
     steps: Vec<Value>,
     /// How many steps there are since the last action.
     steps_here: u64,
@@ -41,8 +45,8 @@ pub(super) struct Story<'a> {
     /// What the author points at in the last step. It replaces what its caption names.
     pointed: Vec<String>,
     /// The view of the first step, and that of the next one.
-    first_view: &'static str,
-    view: &'static str,
+    first_view: &'a str,
+    view: &'a str,
     hidden: Vec<&'a str>,
     /// The line of a `view`, `show` or `hide` that no step has followed yet.
     unused_line: Option<usize>,
@@ -53,18 +57,14 @@ pub(super) struct Story<'a> {
     pub(super) open_move: Option<(usize, Time)>,
 }
 
-/// A question that the run has not answered yet.
-struct OpenQuestion<'a> {
-    line: usize,
-    step: usize,
-    answers: Vec<(usize, &'a str, Option<&'a Condition>)>,
-}
-
 impl<'a> Story<'a> {
     pub(super) fn new(cast: &'a Cast<'a>) -> Self {
         Self {
             cast,
             title: None,
+            keys: Value::Null,
+            places: Vec::new(),
+            above: None,
             steps: Vec::new(),
             steps_here: 0,
             has_moved: false,
@@ -73,8 +73,8 @@ impl<'a> Story<'a> {
             begins_at: None,
             has_begin_line: false,
             pointed: Vec::new(),
-            first_view: "graph",
-            view: "graph",
+            first_view: cast.first_view(),
+            view: cast.first_view(),
             hidden: Vec::new(),
             unused_line: None,
             question: None,
@@ -90,7 +90,7 @@ impl<'a> Story<'a> {
 
     /// All that has happened so far is set-up, and is not shown.
     pub(super) fn end_setup(&mut self, stage: &Stage<'_>) {
-        (self.begins_at, self.events) = (Some(stage.now + BEGINNING), stage.run.log().len());
+        (self.begins_at, self.events) = (Some(stage.in_pause(BEGINNING)), stage.run.log().len());
     }
 
     pub(super) fn begins_at(&self) -> Option<Time> {
@@ -103,7 +103,7 @@ impl<'a> Story<'a> {
 
     /// The time of the last step since the last action, or else of the first one that may follow.
     pub(super) fn moment(&self, stage: &Stage<'_>) -> Time {
-        stage.now + FIRST_STEP + Span(NEXT_STEP.0 * self.steps_here.saturating_sub(1))
+        stage.in_pause(Span(FIRST_STEP.0 + NEXT_STEP.0 * self.steps_here.saturating_sub(1)))
     }
 
     pub(super) fn before_action(&mut self) -> Result<(), Remark> {
@@ -118,26 +118,28 @@ impl<'a> Story<'a> {
         stage: &mut Stage<'_>,
     ) -> Result<(), Remark> {
         let refuse = |text: &str| Err(Remark::error(line, text));
-        let asks = self.steps_here > 0 && self.question.is_some();
+        let asks = self.steps_here > 0 && self.question.is_some() && self.task.is_none();
         let last = self.steps.len().saturating_sub(1);
+        let above = self.above.replace(told);
         match told {
             StoryLine::Title(_) if self.title.is_some() => {
                 return refuse("there is a title already");
             }
             StoryLine::Title(title) => self.title = Some(title),
+            StoryLine::Summary(_) if self.keys["summary"].is_string() => {
+                return refuse("there is a summary already");
+            }
+            StoryLine::Summary(text) => self.keys["summary"] = json!(text),
+            StoryLine::KnownAs(text) => self.set_known_as(above, text).or_else(refuse)?,
+            StoryLine::Place(node, place) => self.places.push((*node, *place)),
+            StoryLine::Name(..) | StoryLine::Paragraph => {}
             StoryLine::Caption(text) => self.add_step(line, text, stage)?,
             StoryLine::Begin => self.read_begin(stage).or_else(refuse)?,
             StoryLine::Point(pointed, words) => {
                 self.point(pointed, words.as_deref(), stage).or_else(|text| refuse(&text))?;
             }
             StoryLine::View(view) => (self.view, self.unused_line) = (view, Some(line)),
-            StoryLine::Show(parts, is_shown) => {
-                for part in parts {
-                    self.hidden.retain(|hidden| hidden != part);
-                    self.hidden.extend((!is_shown).then_some(part.as_str()));
-                }
-                self.unused_line = Some(line);
-            }
+            StoryLine::Show(parts, is_shown) => self.show(line, parts, *is_shown),
             StoryLine::Button(_) if self.steps_here == 0 => {
                 return refuse(
                     "a button belongs below a caption, before the action that it starts",
@@ -147,17 +149,14 @@ impl<'a> Story<'a> {
             StoryLine::Question(text) => {
                 let step = self.free_step(line, text, stage)?;
                 self.steps[step]["question"] = json!({ "text": text, "because": "" });
-                self.question = Some(OpenQuestion { line, step, answers: Vec::new() });
+                self.question = Some(OpenQuestion::new(line, step));
             }
-            StoryLine::Answer(text, condition) => match &mut self.question {
-                Some(question) if asks => question.answers.push((line, text, condition.as_ref())),
+            StoryLine::Answer(..) | StoryLine::TimedAnswer(..) => match &mut self.question {
+                Some(question) if asks => question.add(line, told),
                 _ => return refuse("an answer belongs directly below an “ask” line"),
             },
             StoryLine::Move(text) => self.add_move(line, text, stage)?,
-            StoryLine::Task(text) => {
-                self.free_step(line, text, stage)?;
-                self.task = Some(TaskDraft::new(line, text));
-            }
+            StoryLine::Task(text) => self.add_task(line, text, stage)?,
             StoryLine::Because(text) if asks => {
                 self.steps[last]["question"]["because"] = json!(text)
             }
@@ -169,6 +168,24 @@ impl<'a> Story<'a> {
                 self.task.as_mut().ok_or(stray).and_then(|task| task.add(told)).or_else(refuse)?;
             }
         }
+        Ok(())
+    }
+
+    fn show(&mut self, line: usize, parts: &'a [String], is_shown: bool) {
+        for part in parts {
+            self.hidden.retain(|hidden| hidden != part);
+            self.hidden.extend((!is_shown).then_some(part.as_str()));
+        }
+        self.unused_line = Some(line);
+    }
+
+    /// A task also shares the step of a question that needs no caption to be decided.
+    fn add_task(&mut self, line: usize, text: &str, stage: &mut Stage<'_>) -> Result<(), Remark> {
+        let is_timed = self.question.as_ref().is_some_and(|it| it.own_time().is_some());
+        if !is_timed || self.steps_here == 0 || self.task.is_some() {
+            self.free_step(line, text, stage)?;
+        }
+        self.task = Some(TaskDraft::new(line, text));
         Ok(())
     }
 
@@ -197,7 +214,8 @@ impl<'a> Story<'a> {
         }
         let mut targets = pointing::targets(stage, pointed, self.earlier_events)?;
         let last = self.steps.len() - 1;
-        if targets.iter().any(|target| self.is_hidden_message(target)) {
+        let is_hidden = targets.iter().any(|target| self.is_hidden_message(target));
+        if is_hidden && !matches!(pointed, Pointed::Part(_)) {
             return Err("these messages are hidden; “show” them above the caption".to_owned());
         }
         let earlier_words = self.steps[last]["point"]["words"].as_str().map(str::to_owned);
@@ -207,7 +225,9 @@ impl<'a> Story<'a> {
         if words.is_some() {
             std::mem::swap(&mut self.pointed, &mut targets);
         }
-        targets.retain(|target| !self.pointed.contains(target));
+        // A label that is named twice stands for two that look alike.
+        let may_repeat = matches!(pointed, Pointed::Part(_));
+        targets.retain(|target| may_repeat || !self.pointed.contains(target));
         self.pointed.append(&mut targets);
         if self.pointed.len() > TARGETS_MAX {
             let count = self.pointed.len();
@@ -250,9 +270,7 @@ impl<'a> Story<'a> {
         let has_moved = self.steps_here == 0;
         self.steps_here += 1;
         let at = self.moment(stage);
-        if let Some(question) = self.question.take() {
-            self.decide(&question, has_moved, at, stage)?;
-        }
+        self.decide(has_moved, at, stage)?;
         if self.steps.is_empty() {
             self.first_view = self.view;
         }
@@ -296,59 +314,20 @@ impl<'a> Story<'a> {
         self.hidden.iter().any(hides)
     }
 
-    /// Lets the run answer a question.
-    ///
-    /// A scenario's own conditions cannot say all that those of a script can. So each answer is
-    /// checked here, and gets a condition that is always true or never.
-    fn decide(
-        &mut self,
-        question: &OpenQuestion<'_>,
-        has_moved: bool,
-        at: Time,
-        stage: &mut Stage<'_>,
-    ) -> Result<(), Remark> {
-        let refuse = |text: &str| Err(Remark::error(question.line, text));
-        let answers = &question.answers;
-        if !(2..=ANSWERS_MAX).contains(&answers.len()) {
-            return refuse("a question needs two to six answers, each as in “- Yes if no leader”");
-        }
-        if !has_moved {
-            return refuse("an action has to follow a question, so that the run can answer it");
-        }
-        if answers.iter().filter(|answer| answer.2.is_none()).count() > 1 {
-            return refuse("only one answer may be without “if”");
-        }
-        let mut right = None;
-        for (index, (line, _, condition)) in answers.iter().enumerate() {
-            let Some(condition) = condition else { continue };
-            match judging::check(stage, *line, condition)? {
-                Verdict::Holds => right = right.or(Some(index)),
-                Verdict::False(_) => {}
-                Verdict::Uncheckable(reason) => {
-                    // No answer can be called right, so the reader is not asked.
-                    stage.verdicts.push(judging::uncheckable(*line, &reason));
-                    self.steps[question.step]["question"] = Value::Null;
-                    return Ok(());
-                }
-            }
-        }
-        let Some(right) = right.or(answers.iter().position(|answer| answer.2.is_none())) else {
-            return refuse("none of the answers is right at the next caption");
-        };
-        let written = answers.iter().enumerate().map(|(index, (_, text, _))| {
-            let (role, nodes) =
-                (self.cast.about().roles[0].id, if index == right { 0 } else { IMPOSSIBLE_COUNT });
-            json!({ "text": text, "if": { "at_us": at.0, "role": role, "nodes": nodes } })
-        });
-        self.steps[question.step]["question"]["answers"] = written.collect();
-        Ok(())
-    }
-
     fn close_task(&mut self, ends_script: bool) -> Result<(), Remark> {
         if let Some((task, step)) = self.task.take().zip(self.steps.last_mut()) {
             step["exercise"] = task.finish(ends_script)?;
         }
         Ok(())
+    }
+
+    /// Whether something follows the last step. After `from`, time alone does not count, and one
+    /// more step must not end a task.
+    fn has_rest(&self, stage: &Stage<'_>) -> bool {
+        let Some(last) = self.steps.last().filter(|_| self.steps_here == 0) else { return false };
+        let is_later = |at: Time| last["at_us"].as_u64() < Some(at.0) && at <= stage.now;
+        self.cast.origin.is_none()
+            || last["exercise"].is_null() && stage.inputs.iter().any(|input| is_later(input.at))
     }
 
     /// Writes the story into its scenario. What follows the last caption gets a step without text,
@@ -360,7 +339,11 @@ impl<'a> Story<'a> {
     ) -> Result<(), Remark> {
         self.close_task(true)?;
         self.check_no_move_waits()?;
-        let has_rest = self.steps_here == 0 && !self.steps.is_empty();
+        let decided_at = self.question.as_ref().and_then(OpenQuestion::own_time);
+        if let Some(time) = decided_at {
+            self.decide(true, time, stage)?;
+        }
+        let has_rest = decided_at < Some(stage.now) && self.has_rest(stage);
         let hides_something = !self.hidden.is_empty() || self.begins_at.is_some();
         let is_hiding = self.steps.is_empty() && hides_something;
         let may_go_on = |last: &Value| last["exercise"]["goal"]["in_script"].is_null();
@@ -371,6 +354,12 @@ impl<'a> Story<'a> {
             self.add_step(line.unwrap_or(usize::MAX), "", stage)?;
         }
         scenario["focus"] = if self.steps.is_empty() { self.view } else { self.first_view }.into();
+        for (key, value) in self.keys.as_object().into_iter().flatten() {
+            scenario[key] = value.clone();
+        }
+        for (node, place) in &self.places {
+            places::set(scenario, *node, *place, self.cast.names.len());
+        }
         scenario["title"] = self.title.unwrap_or_default().into();
         scenario["steps"] = std::mem::take(&mut self.steps).into();
         Ok(())

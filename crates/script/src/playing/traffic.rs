@@ -1,11 +1,12 @@
 //! Lets the messages of a line travel, and applies the lines about their fates.
 
-use super::judging;
+mod reporting;
+
 use super::selecting::{self, Sending, missing};
 use super::stage::{HOP, Late, Loss, PAUSE, Stage};
 use crate::base::limits::{ARRIVAL_MAX, HOPS_MAX};
-use crate::base::report::{Remark, RemarkKind};
-use crate::base::wording::{list, list_with};
+use crate::base::report::Remark;
+use crate::base::wording::list_with;
 use crate::reading::cast::Who;
 use crate::reading::messages::{self, Fate, FateKind, Position, Selection};
 use faultline_kernel::{NodeId, Span, Time};
@@ -16,6 +17,8 @@ use serde_json::Value;
 pub(super) struct Traffic<'a> {
     /// The number of that line.
     line: usize,
+    /// The line that lets time pass now, which may be a later one.
+    pub(super) playing_line: usize,
     rules: Vec<Rule<'a>>,
     /// The inputs that are not planned yet, because events come before them. The earliest is first.
     agenda: Vec<(Time, Input<Value>)>,
@@ -67,20 +70,27 @@ enum Obstacle {
 
 impl<'a> Traffic<'a> {
     pub(super) fn new(line: usize, fates: &[(usize, &'a Fate)], stage: &Stage<'_>) -> Self {
-        let rule = |&(line, fate)| Rule {
+        let (seen, (rules, agenda, kinds)) = (stage.run.log().len(), Default::default());
+        let mut traffic =
+            Self { line, playing_line: line, rules, agenda, first_event: seen, seen, kinds };
+        traffic.add_rules(fates);
+        traffic
+    }
+
+    /// Applies these lines to the messages that are sent from now on.
+    pub(super) fn add_rules(&mut self, fates: &[(usize, &'a Fate)]) {
+        self.rules.extend(fates.iter().map(|&(line, fate)| Rule {
             line,
             fate,
             receivers: Vec::new(),
             obstacle: None,
             counted: Vec::new(),
-        };
-        let (rules, seen) = (fates.iter().map(rule).collect(), stage.run.log().len());
-        Self { line, rules, agenda: Vec::new(), first_event: seen, seen, kinds: Vec::new() }
+        }));
     }
 
-    /// An error at the line of the action.
+    /// An error at the line that is being played.
     pub(super) fn error(&self, text: impl Into<String>) -> Remark {
-        Remark::error(self.line, text)
+        Remark::error(self.playing_line, text)
     }
 
     /// Adds an input for a later time, after those for the same time.
@@ -99,11 +109,26 @@ impl<'a> Traffic<'a> {
         let due = self.agenda.partition_point(|(at, _)| *at <= time);
         let planned = self.agenda.drain(..due).try_for_each(|(at, input)| stage.plan(at, input));
         planned.and_then(|()| stage.play_until(time)).map_err(|text| self.error(text))?;
-        self.decide_fates(stage)
+        // An action that starts the timers ends the plan of this line.
+        if stage.horizon.excludes(time) && !stage.runs_freely {
+            Ok(())
+        } else {
+            self.decide_fates(stage)
+        }
     }
 
-    /// Plays until no message is under way, except late ones.
-    pub(super) fn settle(&mut self, stage: &mut Stage<'_>) -> Result<(), Remark> {
+    /// Plays up to a time, which is not beyond the next `at`.
+    pub(super) fn play_until(&mut self, stage: &mut Stage<'_>, end: Time) -> Result<(), Remark> {
+        while !self.rules.is_empty()
+            && let Some(time) = self.next_due(stage).filter(|time| *time < end)
+        {
+            self.play_instant(stage, time)?;
+        }
+        self.play_instant(stage, end)
+    }
+
+    /// Plays until no message is under way, except late ones; `false` if an `at` comes first.
+    pub(super) fn settle(&mut self, stage: &mut Stage<'_>) -> Result<bool, Remark> {
         let last_planned = self.agenda.last().map_or(stage.now, |(time, _)| *time);
         let latency = |rule: &Rule<'_>| match rule.fate.kind {
             FateKind::Takes(span) => span,
@@ -111,6 +136,9 @@ impl<'a> Traffic<'a> {
         };
         let longest_hop = self.rules.iter().map(latency).fold(HOP, Span::max);
         while let Some(time) = self.next_due(stage) {
+            if stage.horizon.excludes(time) {
+                return Ok(false);
+            }
             if time.since(last_planned).0 > HOPS_MAX * longest_hop.0 {
                 return Err(self.error(format!(
                     "the nodes still send messages after {HOPS_MAX} hops; make one of them late or \
@@ -119,7 +147,7 @@ impl<'a> Traffic<'a> {
             }
             self.play_instant(stage, time)?;
         }
-        Ok(())
+        Ok(true)
     }
 
     /// Applies the rules to the messages that were sent in the last instant.
@@ -151,7 +179,9 @@ impl<'a> Traffic<'a> {
                 Some((FateKind::Lost | FateKind::Only, line)) => {
                     self.lose(stage, line, flight.arrives, &flight)
                 }
-                Some((FateKind::Duplicated, _)) => self.duplicate(stage.now, &flight),
+                Some((FateKind::Duplicated, _)) => {
+                    self.duplicate(stage.now, flight.arrives, &flight)
+                }
                 Some((FateKind::Takes(span), _)) => {
                     self.set_latency(stage, &flight, span).map_err(|text| self.error(text))?;
                 }
@@ -169,8 +199,9 @@ impl<'a> Traffic<'a> {
     }
 
     /// Lets the network make a copy halfway, which arrives one hop later.
-    fn duplicate(&mut self, now: Time, flight: &FlightView) {
-        self.schedule(now + Span(HOP.0 / 2), Input::Duplicate { message: flight.name });
+    fn duplicate(&mut self, now: Time, arrives: Time, flight: &FlightView) {
+        let way = if arrives > now { arrives.since(now).min(HOP) } else { HOP };
+        self.schedule(now + Span(way.0.div_ceil(2)), Input::Duplicate { message: flight.name });
     }
 
     /// Lets a message that has just been sent arrive after this time.
@@ -278,7 +309,9 @@ impl<'a> Traffic<'a> {
                 Some((FateKind::Lost | FateKind::Only, line)) => {
                     self.lose(stage, line, stage.now + HOP, &late.flight);
                 }
-                Some((FateKind::Duplicated, _)) => self.duplicate(stage.now, &late.flight),
+                Some((FateKind::Duplicated, _)) => {
+                    self.duplicate(stage.now, stage.now + HOP, &late.flight)
+                }
                 // The captions of the line before lie within the pause.
                 Some((FateKind::Takes(rest), _)) => {
                     span = arrival(stage.now + PAUSE, rest)?.since(stage.now);
@@ -288,90 +321,6 @@ impl<'a> Traffic<'a> {
             released.push((late, span));
         }
         stage.release(&released)
-    }
-
-    /// Checks that every rule has found its messages, and returns the warnings.
-    pub(super) fn finish(self, stage: &mut Stage<'_>) -> Result<Vec<Remark>, Remark> {
-        if !self.kinds.is_empty() {
-            stage.last_traffic = self.first_event;
-        }
-        let mut warnings = Vec::new();
-        for Rule { line, fate, receivers, obstacle, .. } in &self.rules {
-            let Some(missing) = missing(stage, &fate.selection, receivers) else { continue };
-            if let Some(obstacle) = obstacle {
-                let reason = match obstacle {
-                    Obstacle::Rule(other) => format!("line {other} decides otherwise"),
-                    Obstacle::CutLink => "its link is cut, so it is lost at once".to_owned(),
-                };
-                return Err(Remark::error(*line, format!("this holds for no {missing}: {reason}")));
-            }
-            let text =
-                format!("no {missing} is sent here: {}", self.what_happens(stage, &fate.selection));
-            match fate.kind {
-                FateKind::Lost => warnings.push(Remark::new(*line, RemarkKind::Warning, text)),
-                _ => return Err(Remark::error(*line, text)),
-            }
-        }
-        Ok(warnings)
-    }
-
-    /// The end of a sentence about a line that sends nothing.
-    fn why_silent(&self, stage: &Stage<'_>) -> String {
-        let mut events = stage.run.log().iter_from(self.first_event);
-        let has_request = events.any(|record| record.kind() == EventKind::Request);
-        let usual = stage.cast.vocabulary.when_silent.map(|reason| ["; ", reason].concat());
-        let reason = judging::refusal(stage, self.first_event).or(usual);
-        reason.filter(|_| has_request).unwrap_or_default()
-    }
-
-    /// Between which nodes the line sends the selected kinds, if it sends any.
-    fn other_routes(&self, stage: &Stage<'_>, selection: &Selection) -> Option<String> {
-        let kinds = selection.kinds.as_ref();
-        let mut receivers = vec![Vec::new(); stage.cast.names.len()];
-        for record in stage.run.log().iter_from(self.first_event) {
-            let has_kind = kinds.is_none_or(|(_, kinds)| kinds.contains(&record.subkind()));
-            if record.kind() == EventKind::Send && has_kind {
-                let known = &mut receivers[NodeId(record.node).index()];
-                if !known.contains(&NodeId(record.other)) {
-                    known.push(NodeId(record.other));
-                }
-            }
-        }
-        let senders = stage.cast.names.iter().zip(receivers).filter(|(_, to)| !to.is_empty());
-        let routes = Vec::from_iter(
-            senders.map(|(from, to)| format!("from {from} to {}", list(&stage.cast.names_of(&to)))),
-        );
-        let name = kinds.map_or("messages", |(name, _)| name);
-        (!routes.is_empty()).then(|| format!("{name} only {}", list(&routes)))
-    }
-
-    /// Who still waits for replies, and what the line sends.
-    fn what_happens(&self, stage: &Stage<'_>, selection: &Selection) -> String {
-        let cast = stage.cast;
-        let waits = |node: NodeId| {
-            let view = stage.world().node_view(node);
-            let (_, noun) = cast.vocabulary.counts.iter().find(|it| it.0 == stage.role(&view))?;
-            let (name, votes) = (cast.name(node), view.vote_count?);
-            Some(format!(
-                "{name} has only {} of the {} {noun} it needs",
-                votes.yes.len(),
-                votes.enough
-            ))
-        };
-        let mut reasons: Vec<String> = cast.nodes().filter_map(waits).collect();
-        let mut sent: Vec<&str> = Vec::new();
-        for name in self.kinds.iter().map(|kind| messages::name_of(cast, *kind)) {
-            if !sent.contains(&name) {
-                sent.push(name);
-            }
-        }
-        let sent = match self.other_routes(stage, selection) {
-            Some(routes) => routes,
-            None if sent.is_empty() => ["no message", &self.why_silent(stage)].concat(),
-            None => list(&sent),
-        };
-        reasons.push(format!("line {} sends {sent}", self.line));
-        reasons.join(", and ")
     }
 }
 

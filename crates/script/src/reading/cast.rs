@@ -1,5 +1,6 @@
 //! The protocol and the nodes of a script, and how its lines name them.
 
+use super::origin::Origin;
 use super::ranges::{Range, numbered};
 use super::words::{Gap, Word, Words};
 use crate::base::declarations::Declarations;
@@ -27,6 +28,8 @@ pub(crate) struct Cast<'a> {
     pub(crate) has_actor_lines: bool,
     /// The values that these lines request, by which later ones can name messages.
     pub(crate) labels: Vec<String>,
+    /// What `from` has named.
+    pub(crate) origin: Option<Origin>,
 }
 
 /// What stands for one node or more.
@@ -55,6 +58,17 @@ impl Cast<'_> {
         &self.names[node.index()]
     }
 
+    /// What captions call a node. After `from`, one without a name also has that of the picture.
+    pub(crate) fn names_in_prose(&self, node: NodeId) -> Vec<&str> {
+        let mut names = vec![self.name(node)];
+        if let Some(origin) = self.origin.as_ref().filter(|_| names[0] == node.to_string()) {
+            let shown = origin.shown_names.get_or_init(|| self.lab.shown_names(&origin.scenario));
+            names.extend(shown.get(node.index()).into_iter().flatten().map(String::as_str));
+        }
+        names.dedup();
+        names
+    }
+
     pub(crate) fn names_of(&self, nodes: &[NodeId]) -> Vec<&str> {
         nodes.iter().map(|node| self.name(*node)).collect()
     }
@@ -80,6 +94,11 @@ impl Cast<'_> {
         })
     }
 
+    /// The view until a line chooses another.
+    pub(crate) fn first_view(&self) -> &str {
+        self.origin.as_ref().and_then(|it| it.scenario["focus"].as_str()).unwrap_or("graph")
+    }
+
     pub(crate) fn has_leaders(&self) -> bool {
         self.about().roles.iter().any(|role| role.shape == RoleShape::Crowned)
     }
@@ -89,10 +108,17 @@ impl Cast<'_> {
         self.vocabulary.timer.or(self.about().timers.first().map(|timer| timer.id))
     }
 
-    /// The node with this name. Capitals matter only if two names differ in nothing else.
+    /// The node with this name. Capitals matter only if two names differ in nothing else. After
+    /// `from` its id works too, because a scenario may have names that no line can spell.
     pub(crate) fn node(&self, name: &str) -> Option<NodeId> {
         let exact = self.nodes().find(|node| self.name(*node) == name);
-        exact.or_else(|| self.nodes().find(|node| self.name(*node).eq_ignore_ascii_case(name)))
+        let by_id = || {
+            self.origin.as_ref()?;
+            NodeId::parse(name).filter(|node| node.index() < self.names.len())
+        };
+        exact
+            .or_else(by_id)
+            .or_else(|| self.nodes().find(|node| self.name(*node).eq_ignore_ascii_case(name)))
     }
 
     /// Like [`Self::node`], but `S1` also means `S01`.

@@ -5,7 +5,7 @@ use super::cast::Cast;
 use super::lines::SourceLine;
 use super::role_words::{is_role, is_used_as_node};
 use super::words::{Word, Words};
-use super::{first_line, role_line};
+use super::{first_line, origin, role_line};
 use crate::base::lab::Lab;
 use crate::base::report::{Remark, RemarkKind};
 use crate::base::wording::{is_misspelling, is_name_or_plural, list, quoted};
@@ -14,6 +14,9 @@ use crate::base::wording::{is_misspelling, is_name_or_plural, list, quoted};
 type Reading<'a> = Result<(Cast<'a>, Vec<Remark>), Remark>;
 
 pub(super) fn read<'a>(lab: &'a dyn Lab, first: &SourceLine, others: &[SourceLine]) -> Reading<'a> {
+    if let Some(written) = origin::written_in(first) {
+        return Ok((origin::read(lab, (first, written), others)?, Vec::new()));
+    }
     let reading = read_as_written(lab, first, others);
     let doubt = || misspelt_role(lab, first, others);
     match reading {

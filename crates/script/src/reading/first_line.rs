@@ -158,6 +158,7 @@ pub(super) fn read_protocol<'a>(
         classes: Vec::new(),
         has_actor_lines: false,
         labels: Vec::new(),
+        origin: None,
     };
     let settings = settings.iter().map(|(knob, value)| (knob.as_str(), *value));
     for (knob, value) in vocabulary.defaults.iter().copied().chain(settings) {
@@ -254,7 +255,12 @@ pub(super) fn read_setting(
     let (name, value) = parts.unwrap_or((&text, "1"));
     let mut other_names = cast.declared().phrasebook.settings.iter();
     let name = other_names.find(|(other, _)| is_same_name(other, name)).map_or(name, |it| it.1);
-    let (id, value) = cast.lab.knob(cast.about().id, name, value)?;
+    let knob = cast.lab.knob(cast.about().id, name, value);
+    let is_knob = knob.as_ref().is_ok_and(|(id, _)| has_knob(cast, id));
+    if !is_knob && super::network_settings::read(cast, words)? {
+        return Ok(None);
+    }
+    let (id, value) = knob?;
     let knob = cast.facts.knobs.iter().find(|knob| knob.id == id);
     if parts.is_none() && knob.is_some_and(|knob| knob.unit != Unit::Switch) {
         return Err(format!("{id} needs a value, as in “set {id} = {}”", cast.value_of(&id)));
@@ -340,7 +346,7 @@ pub(super) fn check_distinct(cast: &Cast<'_>) -> Result<(), String> {
     }
 }
 
-pub(super) fn is_keyword(word: &Word) -> bool {
+pub(crate) fn is_keyword(word: &Word) -> bool {
     KEYWORDS.split(' ').any(|keyword| word.is(keyword))
 }
 

@@ -7,15 +7,21 @@ mod casting;
 mod clocks;
 pub(crate) mod conditions;
 pub(crate) mod data_tests;
+pub(crate) mod direct;
 mod doubts;
-mod first_line;
+pub(crate) mod first_line;
 mod forms;
 pub(crate) mod lines;
 pub(crate) mod messages;
+pub(crate) mod naming;
+mod network_settings;
 pub(crate) mod node_tests;
+pub(crate) mod outcomes;
+pub(crate) mod origin;
 pub(crate) mod outline;
 pub(crate) mod patterns;
 mod phrases;
+mod picture_parts;
 pub(crate) mod pointing;
 pub(crate) mod prose;
 pub(crate) mod ranges;
@@ -27,6 +33,7 @@ mod starting_states;
 pub(crate) mod statement;
 pub(crate) mod story_lines;
 pub(crate) mod task_lines;
+pub(crate) mod timing;
 pub(crate) mod values;
 pub(crate) mod variation;
 pub(crate) mod words;
@@ -35,7 +42,7 @@ use crate::base::lab::Lab;
 use crate::base::report::Remark;
 use cast::Cast;
 use lines::SourceLine;
-use statement::{Action, Statement};
+use statement::{Action, Statement, StoryLine};
 
 /// A script that was read, as far as its first lines are right.
 pub(crate) struct Script<'a> {
@@ -72,7 +79,7 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
     for line in &lines {
         let statement = read_statement(&cast, line);
         if let Ok(Statement::Action(action)) = &statement {
-            cast.has_actor_lines |= matches!(action, Action::ByActor(_));
+            cast.has_actor_lines |= matches!(action.untimed(), Action::ByActor(_));
             if let Action::Request { request: Some(request), .. } = action.plain() {
                 // Messages show numbers for many reasons, so a number names none.
                 for label in request.labels.iter().filter(|it| it.parse::<u64>().is_err()) {
@@ -82,8 +89,12 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
                 }
             }
         }
+        if let Ok(Statement::Story(StoryLine::Name(node, name))) = &statement {
+            cast.names[node.index()].clone_from(name);
+        }
         read.push(ReadLine { number: line.number, indent: line.indent, statement });
     }
+    story_lines::join_paragraphs(&lines, &mut read);
     warnings.extend(doubts::about(&lines, &read));
     let solutions = solutions.iter().map(|(line, own)| solutions::read(&mut cast, *line, own));
     Ok(Script {
@@ -97,6 +108,19 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
 }
 
 pub(crate) fn read_statement(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {
+    let untimed = || read_untimed(cast, line);
+    match timing::read(cast, line) {
+        // In a stored script, a value or a node may be called `at`.
+        Some(timed) if cast.origin.is_none() => untimed().or(timed),
+        Some(timed) => timed.or_else(|error| untimed().map_err(|_| error)),
+        None if cast.origin.is_some() && origin::misplaced(line).is_none() => {
+            untimed().or_else(|error| direct::read(cast, line).unwrap_or(Err(error)))
+        }
+        None => untimed().map_err(|error| origin::misplaced(line).unwrap_or(error)),
+    }
+}
+
+fn read_untimed(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {
     // Some messages are called like a keyword, such as `ask` and `deliver`.
     let words = words::split(&line.text).unwrap_or_default();
     if let Some(Ok(fate)) = messages::read_fate(cast, words::Words(&words)) {
@@ -108,6 +132,7 @@ pub(crate) fn read_statement(cast: &Cast<'_>, line: &SourceLine) -> Result<State
         clocks::read(cast, words::Words(&words))
             .or_else(|| actor_lines::read(cast, line))
             .or_else(|| story_lines::read_staging(cast, line))
+            .or_else(|| Some(naming::read(cast, line)?.map(Statement::Story)))
             .unwrap_or(Err(error))
     })
 }

@@ -2,17 +2,19 @@
 //! own. It also works for a script that cannot be played.
 
 use super::lines::{self, SourceLine};
+use super::naming;
 use super::prose::{self, Prose};
 use super::recognition::protocol_name;
 use super::statement::Statement;
 use super::words::{Word, Words};
+use super::{origin, timing};
 use crate::base::lab::Lab;
 use std::cell::LazyCell;
 
 /// The keywords that stand out at the beginning of a line, and those that stand out within one.
 const FIRST_KEYWORDS: &str = "crash|restart|pause|resume|partition|isolate|cut off|cut|heal|\
     deliver|wait until|wait|expect|set|seed|view|show|hide|goal|using|within|round|request|\
-    begin|point at|solution";
+    begin|point at|solution|name|place";
 const INNER_KEYWORDS: &str = "times out|time out|only to|is lost|are lost|is late|are late|picks|\
     loses its disk|crashes|restarts|pauses|resumes|is duplicated|are duplicated|takes";
 
@@ -82,9 +84,18 @@ pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
         let statement = lines.find(|line| line.number == number).map(|line| &line.statement);
         !matches!(statement, None | Some(Err(_) | Ok(Statement::Story(_))))
     };
-    let describe = |SourceLine { number, text, .. }: SourceLine| {
+    let mut follows_gap = false;
+    let describe = |line: SourceLine| {
+        let is_gap = line.caption() == Some("");
+        let is_paragraph = std::mem::replace(&mut follows_gap, is_gap) || is_gap;
+        let text_keyword = naming::keyword(&line).filter(|_| naming::has_text(&line));
+        let SourceLine { number, text, .. } = line;
         let (kind, keywords) = match prose::read(&text).map(|(kind, _)| kind) {
             _ if Some(number) == first => (LineKind::First, vec![0]),
+            None if text_keyword.is_some() && !is_about_run(number) => {
+                (LineKind::Text, (0..text_keyword.unwrap_or_default().split(' ').count()).collect())
+            }
+            Some(Prose::Caption) if is_paragraph => (LineKind::Text, Vec::new()),
             Some(Prose::Caption) => (LineKind::Step, Vec::new()),
             Some(Prose::Answer) => (LineKind::Text, Vec::new()),
             Some(Prose::Title) => (LineKind::Text, vec![0]),
@@ -93,7 +104,7 @@ pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
             }
             Some(Prose::Move) if !is_about_run(number) => (LineKind::Step, vec![0, 1]),
             Some(_) if !is_about_run(number) => (LineKind::Text, vec![0]),
-            _ => (LineKind::Statement, keywords_in(&text, &first_keywords)),
+            _ => (LineKind::Statement, keywords_with_time(lab, &text, &first_keywords)),
         };
         OutlineLine { number, kind, text, keywords }
     };
@@ -103,10 +114,24 @@ pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
 /// [`FIRST_KEYWORDS`], and the verbs of the protocol's requests.
 fn first_keywords(lab: &dyn Lab, text: &str) -> String {
     let name = protocol_name(text, &|name| lab.has_protocol(name));
+    let name = name.or_else(|| {
+        Some(lab.origin(&origin::origin_in(text)?).ok()?["protocol"].as_str()?.to_owned())
+    });
     let vocabulary = name.and_then(|name| lab.protocol(&name).ok()?.vocabulary);
     let requests = vocabulary.iter().flat_map(|vocabulary| vocabulary.requests);
     let verbs = requests.filter_map(|(pattern, _)| pattern.split(' ').next());
-    Vec::from_iter(verbs.chain([FIRST_KEYWORDS])).join("|")
+    Vec::from_iter(verbs.chain([FIRST_KEYWORDS, super::direct::KEYWORDS])).join("|")
+}
+
+/// In an `at` line, the keywords of its action follow those of its time.
+fn keywords_with_time(lab: &dyn Lab, line: &str, first_keywords: &str) -> Vec<usize> {
+    let Some(Ok((instant, action))) = timing::split(lab, line) else {
+        return keywords_in(line, first_keywords);
+    };
+    let before = line[..line.len() - action.len()].split_whitespace().count();
+    let step = instant.step.and(line.split(' ').position(|it| it.eq_ignore_ascii_case("step")));
+    let own = keywords_in(action, first_keywords).into_iter().map(|index| before + index);
+    std::iter::once(0).chain(step).chain(own).collect()
 }
 
 fn keywords_in(line: &str, first_keywords: &str) -> Vec<usize> {
@@ -128,6 +153,12 @@ pub fn continuation(lab: &dyn Lab, above: &str, start: &str) -> Continuation {
         return Continuation::FreeText;
     }
     if first_line(above).is_none() {
+        if let Some(written) = line.as_ref().and_then(origin::written_in)
+            && start.trim_start().contains(' ')
+        {
+            let is_open = !written.contains(['=', ':', ' ']) && lab.origin(written).is_err();
+            return if is_open { Continuation::RequiredWords } else { Continuation::FreeText };
+        }
         let is_past_name = start.trim_start().contains(' ') || lab.has_protocol(start.trim());
         return if is_past_name { Continuation::FreeText } else { Continuation::Protocol };
     }
@@ -136,6 +167,8 @@ pub fn continuation(lab: &dyn Lab, above: &str, start: &str) -> Continuation {
     let has_condition = |answer: &str| !prose::split_answer(&[answer, " "].concat()).1.is_empty();
     if prose::read(&line.text)
         .is_some_and(|(kind, rest)| kind != Prose::Answer || !has_condition(rest))
+        || naming::has_text(&line)
+        || naming::keyword(&line) == Some("name") && start.trim_start().matches(' ').count() > 1
     {
         return Continuation::FreeText;
     }

@@ -8,6 +8,7 @@ use super::lines::{self, SourceLine};
 use super::ranges::{self, Range};
 use super::words::{self, Word, Words};
 use super::{actions, actor_lines, clocks, first_line, messages, role_words, story_lines};
+use super::{origin, timing};
 use crate::base::limits::BYTES_MAX;
 use crate::base::phrasebook::Phrasebook;
 use crate::base::vocabulary::{GENERAL, Vocabulary};
@@ -47,6 +48,9 @@ struct Opening<'a> {
 #[must_use]
 pub fn protocol_name(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> Option<String> {
     let first = lines::all(text).find(|line| line.text_after("title").is_none())?;
+    if let Some(written) = origin::written_in(&first) {
+        return written.split('/').next().filter(|name| is_protocol(name)).map(str::to_owned);
+    }
     let words = first_line::split(&first).ok()?;
     Words(&words).take_name(|name| is_protocol(name).then(|| name.to_owned()))
 }
@@ -62,6 +66,9 @@ pub fn is_script(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> bool {
 #[must_use]
 pub fn is_script_in(text: &str, find: FindVocabulary<'_>) -> bool {
     let lines = Vec::from_iter(lines::all(text).take(LINES_READ));
+    if let Some(is_script) = starts_from_scenario(&lines, find) {
+        return is_script;
+    }
     if lines.first().is_none_or(|first| first.text.len() > BYTES_MAX) {
         return false;
     }
@@ -70,6 +77,30 @@ pub fn is_script_in(text: &str, find: FindVocabulary<'_>) -> bool {
     let unmarked = Vec::from_iter(lines::all(&Vec::from_iter(unmarked).join("\n")));
     are_script(&lines, find, false)
         || !lines.iter().any(has_link) && are_script(&unmarked, find, true)
+}
+
+/// Whether a text whose first line is `from` with a name or a link is a script. A mail can begin
+/// with "From" and an address too, so with that capital it takes a line with `at` to tell.
+fn starts_from_scenario(lines: &[SourceLine], find: FindVocabulary<'_>) -> Option<bool> {
+    let mut lines = lines.iter().filter(|line| !line.is_title());
+    let first = lines.next()?;
+    let written = origin::written_in(first)?;
+    let (protocol, start) = written.split_once('/').unwrap_or((written, ""));
+    if !written.contains('=') {
+        let is_start = ["sandbox", "playground", "blank"].contains(&&*start.to_ascii_lowercase());
+        return (is_start || find(protocol).is_some() && !lines.any(has_link)).then_some(true);
+    }
+    if written.contains(' ') {
+        return None;
+    }
+    let opening = Opening::of(first, find);
+    let is_known = |line| !matches!(opening.form_of(line), Form::Foreign | Form::Unknown);
+    let is_prose = lines.clone().next().is_some() && !lines.clone().any(is_known);
+    Some(
+        written.starts_with("s1=") && !first.text.contains(':')
+            || first.text.starts_with("from ") && !is_prose
+            || lines.any(|line| timing::has_time(&line.text)),
+    )
 }
 
 /// If the lines had marks, as those of a log have times, all of them have to be understood.
@@ -162,12 +193,16 @@ impl<'a> Opening<'a> {
         let (is_story, words) = (story_lines::is_story_line(line), Words(&words));
         if line.caption().is_some() {
             Form::Story
+        } else if timing::has_time(&line.text) {
+            Form::Statement
         } else if is_second(":|->|-->|→") && (is_story || actions::has_keyword(words)) {
             Form::Shared
         } else if is_story {
             Form::Story
         } else if !is_second("->|-->|→") && self.is_statement(words) {
             Form::Statement
+        } else if super::naming::keyword(line).is_some() {
+            if is_second(":") { Form::Shared } else { Form::Story }
         } else if has_foreign_mark(line) || line.text_after(self.first_word()).is_some() {
             Form::Foreign
         } else {

@@ -2,10 +2,12 @@
 
 use super::cast::Who;
 use super::conditions::Condition;
+use super::direct::Direct;
 use super::messages::{Fate, Selection};
 use super::patterns::Filled;
 use super::pointing::Pointed;
 use super::task_lines::Goal;
+use super::timing::Instant;
 use crate::base::plan::Slider;
 use faultline_kernel::{NodeId, Span};
 use serde_json::Value;
@@ -59,6 +61,9 @@ pub(crate) enum Action {
         partners: Vec<Who>,
     },
     ByActor(Box<ActorLine>),
+    Direct(Direct),
+    /// Goes to a time, at which an action may happen.
+    At(Instant, Option<Box<Action>>),
 }
 
 /// What a line such as `A pings B` stands for.
@@ -85,8 +90,21 @@ impl Action {
     pub(crate) fn plain(&self) -> &Self {
         match self {
             Self::ByActor(line) => line.actions.last().unwrap_or(self),
+            Self::At(_, Some(action)) | Self::Direct(Direct::Request { action, .. }) => {
+                action.plain()
+            }
             _ => self,
         }
+    }
+
+    /// The action without its time.
+    pub(crate) fn untimed(&self) -> &Self {
+        if let Self::At(_, Some(action)) = self { action } else { self }
+    }
+
+    /// Whether it only lets time pass.
+    pub(crate) fn is_wait(&self) -> bool {
+        matches!(self, Self::Wait(_) | Self::WaitUntil(_) | Self::At(_, None))
     }
 }
 
@@ -103,7 +121,16 @@ pub(crate) enum Fault {
 /// A line that tells the run, and does not change it.
 pub(crate) enum StoryLine {
     Title(String),
+    Summary(String),
+    /// The words by which stored results know the title, question or answer above it.
+    KnownAs(String),
+    /// What a node is called in the picture, and in the lines that follow.
+    Name(NodeId, String),
+    /// Where a node is, in thousandths of the picture's width and height.
+    Place(NodeId, [u16; 2]),
     Caption(String),
+    /// A further paragraph of the caption above, which has its text, or the `>` before one.
+    Paragraph,
     /// What comes before it is set-up, and is not shown.
     Begin,
     /// What the last caption points at, and the words of its callout.
@@ -116,6 +143,8 @@ pub(crate) enum StoryLine {
     Question(String),
     /// Without a condition it is right if no other answer is.
     Answer(String, Option<Condition>),
+    /// An answer with an expectation, as a scenario writes it.
+    TimedAnswer(String, Value),
     /// What is shown after a question or a task.
     Because(String),
     /// Asks the reader to perform the next action, or to lose the messages of the next line.

@@ -2,6 +2,8 @@
 
 #[path = "../../../src/support/random_script.rs"]
 mod random_script;
+#[path = "../../../src/support/random_timed_script.rs"]
+mod random_timed_script;
 
 use faultline_lab::course::Receipt;
 use faultline_lab::{Scenario, library, library_scenario, link, script};
@@ -109,6 +111,7 @@ fn main() -> io::Result<()> {
 }
 
 /// Each example, a random script that begins like it, and every form of line that it can have.
+/// Then as many with `from` and `at`.
 fn scripts() -> Vec<String> {
     const LINES_PER_SCRIPT: usize = 12;
     let mut texts = Vec::new();
@@ -120,6 +123,7 @@ fn scripts() -> Vec<String> {
             texts.push(format!("{first_line}\n{}", writer.fill(&forms.join("\n"))));
         }
     }
+    texts.extend((0..script::examples().len()).map(random_timed_script::random_timed_script));
     texts
 }
 

@@ -5,6 +5,8 @@ use crate::catalogue::protocol_catalogue::protocol;
 use crate::catalogue::{protocol_names, words};
 use crate::scenario::expectation::{ROLE, field_ids};
 use crate::scenario::input_validation::check_input;
+use crate::scenario::node_names::NodeNames;
+use crate::scenario::story::pointer::check_target;
 use crate::scenario::story::task_rules::input_kind;
 use crate::sources::library;
 use crate::sources::scenario_file::values::{choices, read_knob, read_span};
@@ -89,6 +91,30 @@ impl Lab for TheLab {
         let entry = protocol(id).map_err(said)?;
         check_input(input, entry.about, members).map_err(said)?;
         entry.decode_input(input, members).map_err(said)
+    }
+
+    fn origin(&self, written: &str) -> Result<Value, String> {
+        super::origin::read(written).map_err(said)
+    }
+
+    fn playgrounds(&self) -> Vec<String> {
+        super::origin::playgrounds()
+    }
+
+    fn resized(&self, scenario: Value) -> Result<Value, String> {
+        super::origin::resized(scenario).map_err(said)
+    }
+
+    fn shown_names(&self, scenario: &Value) -> Vec<[String; 2]> {
+        let (Ok(run), Ok(scenario)) = (self.start(scenario), Scenario::from_value(scenario)) else {
+            return Vec::new();
+        };
+        let names = NodeNames::new(&scenario.protocol, run.head(), &scenario.staging);
+        run.head().members().iter().map(|it| [names.of(it.id), names.in_english(it.id)]).collect()
+    }
+
+    fn check_target(&self, target: &str, members: usize) -> Result<(), String> {
+        check_target(target, members).map_err(said)
     }
 
     fn input_kind(&self, input: &Input) -> Option<&'static str> {

@@ -9,7 +9,9 @@
 //! ```
 
 mod lab;
+mod origin;
 mod replay;
+mod rewording;
 pub(crate) mod stored;
 
 #[doc(hidden)]
@@ -17,6 +19,8 @@ pub use faultline_script::Glossary;
 pub use faultline_script::{BYTES_MAX, Line, Remark, RemarkKind};
 #[doc(hidden)]
 pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_line, title};
+#[doc(hidden)]
+pub use rewording::reworded;
 #[doc(hidden)]
 pub use replay::replayed;
 #[doc(hidden)]
@@ -26,6 +30,7 @@ use crate::catalogue::protocol_names;
 use crate::sources::scenario_file::diagrams;
 use crate::sources::{library, link};
 use crate::{Error, Input, Scenario};
+use faultline_kernel::NodeId;
 use faultline_script::Lab;
 use lab::TheLab;
 
@@ -115,15 +120,20 @@ fn is_protocol(name: &str) -> bool {
 /// The id of the protocol that a script names.
 #[must_use]
 pub fn protocol(text: &str) -> Option<&'static str> {
-    Some(protocol_names::find(&faultline_script::protocol_name(text, &is_protocol)?)?.id)
+    Some(named_protocol(text)?.id)
+}
+
+fn named_protocol(text: &str) -> Option<protocol_names::ProtocolName> {
+    let in_link = || origin::protocol_in_link(&faultline_script::origin_in(text)?);
+    protocol_names::find(&faultline_script::protocol_name(text, &is_protocol).or_else(in_link)?)
 }
 
 /// The protocol that has to be loaded before a script can be played, if there is one.
 #[must_use]
 pub fn missing_protocol(text: &str) -> Option<&'static str> {
     // Only the name of a variant needs a story of the library, for its knobs.
-    let name = protocol_names::find(&faultline_script::protocol_name(text, &is_protocol)?)?;
-    library::if_missing(name.id, name.story)
+    let name = named_protocol(text)?;
+    library::if_missing(name.id, library::start_in(text).or(name.story))
 }
 
 /// The fragment of a link that carries a script, right or wrong.
@@ -183,12 +193,73 @@ pub fn line_for(text: &str, input: &Input) -> Option<String> {
     faultline_script::line_for(&TheLab, text, input)
 }
 
+/// What writes the actions of `at` lines for a script that begins with this text.
+pub(crate) fn speller(text: &str) -> Result<faultline_script::Speller<'static>, Error> {
+    faultline_script::Speller::of(&TheLab, text).map_err(Error::new)
+}
+
+/// The ways to cut a script off at a time, the shortest first.
+pub(crate) fn beginnings(
+    text: &str,
+    played: &[Line],
+    time: crate::Time,
+) -> Vec<faultline_script::Beginning> {
+    faultline_script::beginnings(&TheLab, text, played, time)
+}
+
 /// The line that shows the picture of the line `number` in a view, whose id is empty for the usual
 /// one. `None` if the picture has that view already, or the first line is wrong.
 #[doc(hidden)]
 #[must_use]
 pub fn view_line(text: &str, number: usize, view: &str) -> Option<LineEdit> {
     faultline_script::view_line(&TheLab, text, number, view)
+}
+
+/// The script with another name for a node, wherever it is mentioned. An empty name is its id.
+///
+/// # Errors
+/// Why the node cannot be called so.
+#[doc(hidden)]
+pub fn name_node(text: &str, node: NodeId, name: &str) -> Result<String, String> {
+    faultline_script::name_node(&TheLab, text, node, name)
+}
+
+/// The script with a node at this place, in thousandths of the picture's width and height.
+/// Without a place, its `place` lines are removed.
+///
+/// # Errors
+/// If the first line is wrong, or there is no such node.
+#[doc(hidden)]
+pub fn place_node(text: &str, node: NodeId, place: Option<[u16; 2]>) -> Result<String, String> {
+    faultline_script::place_node(&TheLab, text, node, place)
+}
+
+/// See [`faultline_script::write_story`].
+pub(crate) fn write_story(
+    start: &str,
+    scenario: &serde_json::Value,
+    authored: usize,
+) -> Option<faultline_script::WrittenStory> {
+    faultline_script::write_story(&TheLab, start, scenario, authored)
+}
+
+/// The time from which a script goes by the clock, if it ever does.
+#[doc(hidden)]
+#[must_use]
+pub fn timed_from(text: &str, played: &[Line]) -> Option<faultline_kernel::Time> {
+    faultline_script::timed_from(&TheLab, text, played)
+}
+
+/// The lines that add `new` at a time. That is a caption, or actions with one in each line.
+#[doc(hidden)]
+#[must_use]
+pub fn lines_at(
+    text: &str,
+    played: &[Line],
+    time: faultline_kernel::Time,
+    new: &str,
+) -> Option<LineEdit> {
+    faultline_script::lines_at(&TheLab, text, played, time, new)
 }
 
 /// The forms of the lines that a script with this text can have, with placeholders in capitals.
