@@ -113,8 +113,7 @@ page-share-host = For other readers, share from a site that hosts Faultline.
 page-share-no-frames = This site may not allow frames. Open the preview in a new tab.
 page-share-use-files = You can save this run under Files.
 page-share-setup =
-    It becomes the figure below once you add a script tag to your site, or run “faultline figures”
-    on it.
+    It becomes the figure below if your site has a script tag or runs “faultline figures”.
 page-share-scenario = This run (JSON)
 page-share-beginning = The preview shows only the beginning of the file.
 page-cannot-copy = The browser did not allow Faultline to copy this. Save it instead.

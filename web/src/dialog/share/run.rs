@@ -118,13 +118,13 @@ impl Run {
             ShareAs::Link | ShareAs::Embed | ShareAs::Film => true,
             ShareAs::Markdown => self.can_be_written() || self.unchanged_script().is_some(),
             ShareAs::Strip | ShareAs::Handout => self.has_steps(),
-            ShareAs::Sequence => self.lab().is_some(),
+            ShareAs::Sequence => self.lab().is_some() && self.has_steps(),
         }
     }
 
-    /// Whether [`Self::story`] has steps. A swarm has no journal from which to make them.
+    /// Whether [`Self::story`] has steps. Swarms and diagrams have no journal to make them from.
     pub(super) fn has_steps(&self) -> bool {
-        self.lab().is_some() || !self.here.steps.is_empty()
+        self.lab().is_some_and(|lab| !lab.read(Session::is_scripted)) || !self.here.steps.is_empty()
     }
 
     /// Whether its own story has a next step from here.
