@@ -12,7 +12,7 @@ const PLAYGROUND = "p=raft&scene=sandbox&t=100000";
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 async function open(t, fragment, options = {}) {
-  const all = { fragment, story: true, reducedMotion: "reduce", ...options };
+  const all = { fragment, query: "", story: true, reducedMotion: "reduce", ...options };
   return PageUser.open(t, browser, await servePage(t), all);
 }
 
@@ -111,7 +111,7 @@ for (const kind of ["tour", "story", "script"]) {
     await openTab(user, "Stories");
     assert.deepEqual(await shown(user), before);
     await user.press("Stories");
-    await user.page.getByRole("dialog").getByText("A leader is cut off").waitFor();
+    await user.page.getByRole("dialog").getByText("A leader is cut off").first().waitFor();
     assert.deepEqual(user.pageErrors, []);
   });
 }

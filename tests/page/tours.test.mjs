@@ -146,6 +146,7 @@ test("the menus are about Raft while its tour shows another protocol", async (t)
   while (!/three servers/.test(await card.innerText())) await goOn();
   await page.locator(".menu-button").tap();
   await page.getByRole("dialog").getByRole("button", { name: "Playground" }).tap();
+  await page.getByRole("button", { name: "Fresh playground" }).tap();
   await page.waitForURL(/p=raft/);
 });
 

@@ -87,6 +87,13 @@ impl LeftRun {
         self.kept.as_ref()?.carried_as.as_ref()
     }
 
+    fn protocol_of_tour(&self) -> Option<&'static str> {
+        match &self.kept.as_ref()?.screen {
+            Some(Screen::Tour(place)) if !self.story_of.is_empty() => Some(place.protocol),
+            _ => None,
+        }
+    }
+
     fn script(&self) -> Option<&Rc<str>> {
         match &self.kept.as_ref()?.screen {
             Some(Screen::Script(text)) => Some(text),
@@ -131,7 +138,15 @@ pub(super) fn take(request: &ScenarioRequest) -> Option<Kept> {
 
 /// The request for the story, tour or script that was left for a run of this protocol.
 pub(super) fn story(protocol: &str) -> Option<ScenarioRequest> {
-    read(|all| all.iter().rfind(|run| run.story_of == protocol).map(|run| run.request(&run.link)))
+    let suits =
+        |run: &&LeftRun| run.story_of == protocol || run.protocol_of_tour() == Some(protocol);
+    read(|all| all.iter().rfind(suits).map(|run| run.request(&run.link)))
+}
+
+/// The protocol that was the subject there. A tour may have shown a run of another one.
+pub(super) fn subject(protocol: &'static str) -> &'static str {
+    read(|all| all.iter().rfind(|run| run.story_of == protocol)?.protocol_of_tour())
+        .unwrap_or(protocol)
 }
 
 /// The request for the question whose answer has opened the run that is shown.

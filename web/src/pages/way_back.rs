@@ -53,8 +53,8 @@ fn view_runs(all: &[LeftRun], send: &Callback<UserAction>) -> Option<Html> {
             <button type="button" class="quiet-button" onclick={open(latest, link)}>
                 { icon(Icon::Chevron) }{ label }
             </button>
-            <span>{ text }</span>
-            if !earlier.is_empty() {
+            <span class={latest.detour.is_none().then_some("run-name")}>{ text }</span>
+            if !earlier.is_empty() && latest.detour.is_none() {
                 { drop_down("", None, words::plain("page-back-earlier").into(),
                     Html::from_iter(earlier)) }
             }

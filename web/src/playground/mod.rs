@@ -47,8 +47,8 @@ pub(crate) struct Props<'a> {
     pub(crate) options: &'a ViewOptions,
     /// Whether the panels with all settings and details are open.
     pub(crate) details: bool,
-    /// Whether the reader has come from a story, a tour or a script.
-    pub(crate) is_carried: bool,
+    /// The protocol of the story, tour or script from which the reader has come.
+    pub(crate) carried_from: Option<&'static str>,
     pub(crate) send: &'a Callback<UserAction>,
 }
 

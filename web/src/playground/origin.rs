@@ -23,7 +23,7 @@ pub(super) fn view_way_back(props: &Props<'_>) -> Html {
     let branches = props.lab.read(Session::branches);
     let show = |id| vec![UserAction::Do(Command::Branch(id)), UserAction::Do(Command::End)];
     // A frame has no tabs.
-    let lacks_tab = props.is_carried && props.options.embed;
+    let lacks_tab = props.carried_from.is_some() && props.options.embed;
     let (word, actions) = match &branches[..] {
         _ if props.lab.has_story() || lacks_tab => {
             ("page-story-return", vec![UserAction::OpenStories])

@@ -156,10 +156,12 @@ pub(crate) fn view_button(
 
 /// A frame and a course have chosen their own start, which needs no explanation.
 fn view_origin(props: &Props<'_>) -> Option<Html> {
-    let is_chosen = !props.is_carried && (props.options.embed || course_place::open().is_some());
+    let is_chosen =
+        props.carried_from.is_none() && (props.options.embed || course_place::open().is_some());
     props.lab.read(|run| {
         let is_shown = !following::began_here() && !is_chosen && !run.title().is_empty();
-        is_shown.then(|| origin::view(run.protocol(), run.title(), props.send))
+        let protocol = props.carried_from.unwrap_or(run.protocol());
+        is_shown.then(|| origin::view(protocol, run.title(), props.send))
     })
 }
 

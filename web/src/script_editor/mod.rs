@@ -49,6 +49,8 @@ pub(crate) struct ScriptEditorChunk {
     pub(crate) tools: fn(&LabHandle, Option<Tool>, &Callback<UserAction>) -> Html,
     /// Carries out an action in the place of the page, and returns whether it did.
     pub(crate) takes: fn(&UserAction) -> bool,
+    /// Whether a text is one of the examples, and so not the work of the user.
+    pub(crate) is_example: fn(&str) -> bool,
     /// The text as it is now.
     pub(crate) text: fn() -> Option<Rc<str>>,
     /// The action that opens a run in the editor, or says why not. Its protocol has to be loaded.
@@ -63,6 +65,7 @@ static SCRIPT_EDITOR: ScriptEditorChunk = ScriptEditorChunk {
     tools: picture_actions::tools,
     takes: editor::takes,
     write_down: written_down::write_down,
+    is_example: examples::has,
     text: drafts::open_text,
     fragment: drafts::fragment,
 };

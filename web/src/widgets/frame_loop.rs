@@ -150,8 +150,9 @@ pub(crate) fn mark_first_message(lab: &LabHandle) {
 
 /// Sets the text of an element unless `current` says that it has that text already.
 fn set_text_if_changed(element: &yew::NodeRef, current: &mut String, text: String) {
-    if *current != text
-        && let Some(element) = element.cast::<Element>()
+    if let Some(element) = element.cast::<Element>()
+        // The element is new after a screen without a clock.
+        && (*current != text || !element.has_child_nodes())
     {
         set_text(&element, &text);
         *current = text;

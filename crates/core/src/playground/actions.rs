@@ -163,19 +163,17 @@ impl RunAt<'_> {
             Intervention::LoseDisk { node } => (Crash, at("erased-disk", node)),
             Intervention::Damage { node, ref damage } => {
                 let change = damage_text(self.play.protocol.about, self.play.names(), damage);
-                let change = Phrase::text(change);
-                (Crash, at("damaged", node).map(|phrase| phrase.with_phrase("change", change)))
+                (Crash, at("damaged", node).map(|p| p.with_phrase("change", Phrase::text(change))))
             }
             Intervention::Restart { node } => (Repair, at("restarted", node)),
             Intervention::Resume { node } => (Repair, at("resumed", node)),
             Intervention::Cut { groups } => (Cut, cut(self.play, groups)),
             Intervention::CutLink { .. } => (Cut, None),
+            Intervention::Yield { .. } => return None,
             Intervention::Heal => (Repair, Some(Phrase::new("healed"))),
             Intervention::HealLink { .. } => (Repair, None),
             Intervention::StepByStep => (Hand, Some(Phrase::new("stopped-time"))),
-            Intervention::Timers { .. }
-            | Intervention::Yield { .. }
-            | Intervention::Choice { .. } => (Hand, None),
+            Intervention::Timers { .. } | Intervention::Choice { .. } => (Hand, None),
             Intervention::Hold { on } => (Hand, (!on).then(|| Phrase::new("let-run"))),
             Intervention::Message(message, MessageAction::Deliver) => {
                 (Hand, at("delivered", message.to))

@@ -5,12 +5,12 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::settle;
 use crate::support::reading::at_step;
 use faultline_lab::internal::shown_world;
-use faultline_lab::playground::{began_in_playground, carried};
+use faultline_lab::playground::{ControlChange, began_in_playground, carried};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span};
 use faultline_lab::{library, library_scenario, link};
 
 /// By day, one in so many runs is tried.
-const STRIDE: usize = if cfg!(feature = "full") { 1 } else { 3 };
+const STRIDE: usize = if cfg!(feature = "full") { 1 } else { 7 };
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).unwrap();
@@ -41,6 +41,22 @@ fn check(story: &Scenario) {
     let later = run.moment().time + Span::millis(20);
     apply(&mut run, Command::RunTo(later));
     assert!(!run.ended() && !shown_world(&run).has_stopped_timers(), "{name:?}");
+    for control in run.controls() {
+        let value = if control.row.value < control.row.max {
+            control.row.value + 1
+        } else {
+            control.row.min
+        };
+        // A control may also refuse, with a reason for the reader.
+        if let Ok(ControlChange::Scenario(replay)) = run.control_change(&control, value)
+            && !replay.is_swarm()
+        {
+            let mut replay = Session::open(*replay).unwrap();
+            settle(&mut replay);
+            apply(&mut replay, Command::RunTo(later));
+            assert!(!shown_world(&replay).has_stopped_timers(), "{name:?}: {}", control.id);
+        }
+    }
     for button in run.narration().unwrap().buttons {
         apply(&mut run, Command::Intervene(button.input));
     }

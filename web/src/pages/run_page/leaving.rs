@@ -156,10 +156,12 @@ impl RunPage {
             scenario.branch != 0
                 || state.is_none() && scenario.inputs.iter().any(|input| input.after.is_some())
         });
-        match self.screen.behind_question() {
+        match self.screen_to_return_to() {
             _ if request.route == Route::Along || request.continues_playground() => false,
             Some(Screen::First) => false,
-            Some(Screen::Script(_)) => true,
+            Some(Screen::Script(text)) => {
+                script_editor::loaded().is_some_and(|editor| !(editor.is_example)(&text))
+            }
             // The progress has what was done for a task or a goal.
             _ if goes_on => state == Some(ReaderState::Changed),
             // Its editor keeps a program.

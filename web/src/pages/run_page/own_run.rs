@@ -4,6 +4,7 @@ use super::{Msg, RunPage, screen::Screen};
 use crate::actions::allowed::Offer;
 use crate::base::lab::{NodeId, Session};
 use crate::concepts;
+use crate::pages::left_runs;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
 use faultline_wasm::view_options::ViewOptions;
@@ -89,7 +90,8 @@ impl RunPage {
         if extent == Extent::Sentences && lab.has_story() {
             return Html::default();
         }
-        let (details, is_carried) = (self.details, self.carried_as.is_some());
-        (chunk.view)(&playground::Props { lab, extent, options, details, is_carried, send })
+        let subject = || left_runs::subject(lab.read(Session::protocol));
+        let (details, carried_from) = (self.details, self.carried_as.is_some().then(subject));
+        (chunk.view)(&playground::Props { lab, extent, options, details, carried_from, send })
     }
 }

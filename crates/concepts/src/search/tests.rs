@@ -1,0 +1,63 @@
+//! Tests of the ranking and the excerpts.
+
+use super::*;
+
+fn found(typed: &str) -> Vec<usize> {
+    let all = [
+        Searchable::new("Paxos", "Two phases", "A leader is not needed.", ""),
+        Searchable::new("Raft", "A leader crashes", "What becomes of its writes?", ""),
+        Searchable::new("", "Leader", "", "It sends heartbeats."),
+    ];
+    Query::new(typed, &all).rank(&all)
+}
+
+#[test]
+fn titles_come_first_and_words_may_be_in_any_order_and_form() {
+    assert_eq!(found("leader"), [2, 1, 0]);
+    assert_eq!(found("crashed raft"), [1]);
+    assert_eq!(found("heartbeat"), [2]);
+    assert_eq!(found("lea"), [2, 1, 0]);
+    assert_eq!(found(" "), [0, 1, 2]);
+}
+
+#[test]
+fn a_name_with_all_terms_comes_before_a_text_that_mentions_them_often() {
+    let text = "Paxos has phases. ".repeat(8);
+    let concept = Searchable::new("Paxos Commit", "Two-phase commit", "", &text);
+    let story = Searchable::new("Paxos", "Two phases", "", "");
+    let all = [Searchable { is_concept: true, ..concept }, story];
+    assert_eq!(Query::new("phases paxos", &all).rank(&all), [1, 0]);
+}
+
+#[test]
+fn one_of_three_words_may_be_missing_but_not_one_of_two() {
+    assert_eq!(found("why do raft leaders explode"), [1]);
+    assert_eq!(found("crash paxos"), [0; 0]);
+}
+
+#[test]
+fn spanish_is_found_without_accents_and_chinese_without_spaces() {
+    let titles = ["Elección de líder", "El quórum", "领导者选举", "领导者崩溃了", "分布式锁"];
+    let all = titles.map(|title| Searchable::new("", title, "", ""));
+    let found = |typed| Query::new(typed, &all).rank(&all);
+    for typed in ["eleccion", "¿Qué es un LÍDER?", "li\u{301}deres"] {
+        assert_eq!(found(typed), [0], "{typed}");
+    }
+    assert_eq!(found("领导者"), [2, 3]);
+    assert_eq!([found("选举"), found("什么是领导者的选举？"), found("锁")], [[2], [2], [4]]);
+}
+
+#[test]
+fn any_query_is_read() {
+    for typed in ["+", "+++>", "φφφφφ", "ßing", "\0", "’s", &"é+".repeat(100_000)] {
+        assert!(found(typed).len() <= 3);
+    }
+}
+
+#[test]
+fn an_excerpt_has_what_the_title_lacks() {
+    let text = "It is a set. Reads meet writes if R + W > N. Majorities are usual.";
+    let excerpt = |typed| Query::new(typed, &[]).excerpt("Quorum", text);
+    assert_eq!(excerpt("quorum r+w>n"), Some("Reads meet writes if R + W > N."));
+    assert_eq!(excerpt("quorum"), None);
+}
