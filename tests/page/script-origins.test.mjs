@@ -7,7 +7,7 @@ import { open } from "./script-author.mjs";
 
 const CAPTION = "One node is down now.";
 /** @param {string} origin */
-const scriptFrom = (origin) => `from ${origin}\nat 5ms crash n2\n> ${CAPTION}\n`;
+const scriptFrom = (origin) => `from ${origin}\nat 0ms crash n2\n> ${CAPTION}\n`;
 /** @param {object} table */
 const record = (table) => `s1=${deflateRawSync(JSON.stringify(table)).toString("base64url")}`;
 

@@ -29,6 +29,10 @@ pub(super) fn read(written: &str) -> Result<Value, Error> {
     let is_link = written.contains(['=', '#', ':']);
     let found = if is_link { in_link(written)? } else { playground(written)? };
     let mut scenario = found.planned_branch(WORK_MAX)?;
+    // "Playground" is no title for a story.
+    if !is_link {
+        scenario.title.clear();
+    }
     scenario.library_id.clear();
     scenario.expect.clear();
     scenario.staging.script.clear();
