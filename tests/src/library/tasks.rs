@@ -108,7 +108,7 @@ pub(super) fn with_any_tool(scenario: &Scenario) -> Scenario {
     Scenario::from_value(&written).expect("it is sound")
 }
 
-fn flaws(scenario: &Scenario, attempts: &Attempts) -> Vec<String> {
+pub(super) fn flaws(scenario: &Scenario, attempts: &Attempts) -> Vec<String> {
     let without_effect = [json!({ "do": "hold", "on": false })];
     let outcomes = [
         ("the solution", true, outcome(scenario, &attempts.solution)),

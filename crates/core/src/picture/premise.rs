@@ -3,8 +3,8 @@
 use crate::Scenario;
 use crate::catalogue::words::{self, MessageTable, TextArgument, span};
 use crate::run::input_sentences::{groups_text, percent, range};
-use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Knob, Span, SpanRange, Time, Unit};
 use faultline_picture::internal::{Statement, StatementKind as Kind};
 use faultline_sim::internal::{Intervention, Setting};

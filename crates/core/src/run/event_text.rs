@@ -3,9 +3,8 @@
 use crate::base::panels_and_rows::EventRow;
 use crate::base::scene::Moment;
 use crate::catalogue::words::{self, TextArgument, plain, say, say_parts, span, word};
-use crate::run::input_sentences::input_text;
-use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{NodeId, Note, ProtocolInfo, Value};
 use faultline_sim::internal::Reception;
 use faultline_sim::{AnswerFate, EventKind, LossReason, Record, RequestFate};
@@ -277,8 +276,7 @@ impl EventFormatter<'_> {
     }
 
     fn input(&self, record: &Record) -> String {
-        let input = self.play.input(record.other);
-        input.map_or_else(String::new, |input| input_text(self.about, self.play.names(), &input))
+        self.play.input_text(record.other).unwrap_or_default()
     }
 }
 

@@ -5,8 +5,8 @@ use crate::base::panels_and_rows::{Action, FieldRow, MessagePanel, NodePanel};
 use crate::base::scene::{MessageId, Moment};
 use crate::catalogue::words::{plain, say, word};
 use crate::run::event_text::{label, message as message_word, named_value, with_node};
-use crate::run::node_names::NodeNames;
 use crate::run::scenario_run::{NodeSnapshot, ScenarioRun};
+use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Field, NodeId, NodeView, ProtocolInfo, StoredIn, Value};
 use faultline_sim::Condition;
 

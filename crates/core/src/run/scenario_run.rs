@@ -3,7 +3,7 @@
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
-use crate::run::node_names::NodeNames;
+use crate::scenario::node_names::NodeNames;
 use crate::scenario::sites::{Site, sites};
 use crate::scenario::start::Start;
 use crate::{Error, Input, Scenario, Staging};

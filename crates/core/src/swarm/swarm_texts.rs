@@ -5,7 +5,7 @@ use crate::Input;
 use crate::base::typography::group_digits;
 use crate::catalogue::words::{TextArgument, plain, say, say_if_known, seconds, word};
 use crate::run::input_sentences::input_text;
-use crate::run::node_names::NodeNames;
+use crate::scenario::node_names::NodeNames;
 use faultline_kernel::RoleShape;
 use faultline_sim::swarm::{DOWN, SliceCounts, TimeModel};
 

@@ -149,7 +149,7 @@ fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<
 /// the reader's inputs, and has not been played yet.
 ///
 /// # Errors
-/// If the script cannot be read, or the run is too long for it.
+/// If the script cannot be read, leaves this goal to the scenario, or the run is too long for it.
 #[doc(hidden)]
 pub fn watch_goal(
     lab: &dyn Lab,
@@ -159,6 +159,15 @@ pub fn watch_goal(
     deadline: Time,
 ) -> Result<Option<Time>, String> {
     let script = reading::read(lab, text).map_err(|error| error.text)?;
+    let (lines, has_origin) =
+        (task_lines(&script, watch.later_tasks), script.cast.origin.is_some());
+    let mut draft = TaskDraft::new(0, "");
+    draft.has_solution = watch.later_tasks == 0 && !script.solutions.is_empty();
+    lines.iter().try_for_each(|(_, line)| draft.add(line))?;
+    let is_inherited = has_origin && !lines.iter().any(|it| matches!(it.1, StoryLine::Goal(_)));
+    if is_inherited || draft.is_checked_by_keys(has_origin) {
+        return Err("the keys of the scenario decide this goal".to_owned());
+    }
     let mut attempt = Attempt::new(&script, run, watch)?;
     attempt.watch(deadline.max(watch.from + attempt.horizon))?;
     Ok((attempt.lacks.is_none() && !attempt.goals.is_empty()).then_some(attempt.stage.now))

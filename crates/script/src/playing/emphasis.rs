@@ -18,8 +18,8 @@ const AFTER_A_NODE: &str = "and or but can cannot could will would must may migh
 pub(super) fn targets(stage: &Stage<'_>, text: &str, since: u32) -> Vec<String> {
     let cast = stage.cast;
     let compact = text.replace(" = ", "=");
-    let named: Vec<NodeId> =
-        cast.nodes().filter(|node| names_node(text, cast.name(*node))).collect();
+    let is_named = |node: &NodeId| cast.names_in_prose(*node).iter().any(|it| names_node(text, it));
+    let named: Vec<NodeId> = cast.nodes().filter(is_named).collect();
     let mut targets = Vec::new();
     let mut plain = named.clone();
     for label in stage.labels.iter().filter(|label| mentions(&compact, label).next().is_some()) {
@@ -109,7 +109,10 @@ pub(super) fn message_targets(
 }
 
 /// Each place at which a text has this as a word of its own: the text before it, and after it.
-fn mentions<'t>(text: &'t str, word: &'t str) -> impl Iterator<Item = (&'t str, &'t str)> {
+pub(crate) fn mentions<'t>(
+    text: &'t str,
+    word: &'t str,
+) -> impl Iterator<Item = (&'t str, &'t str)> {
     // Chinese has no spaces, so only the letters of alphabets make a word longer.
     let joins = |letter: char| letter < '\u{2e80}' && (letter.is_alphanumeric() || letter == '=');
     let parts =
@@ -120,16 +123,21 @@ fn mentions<'t>(text: &'t str, word: &'t str) -> impl Iterator<Item = (&'t str, 
     })
 }
 
-/// Whether a text names a node. The "A" of "A client writes" does not.
-fn names_node(text: &str, name: &str) -> bool {
-    mentions(text, name).any(|(before, after)| {
+pub(crate) fn names_node(text: &str, name: &str) -> bool {
+    node_mentions(text, name).next().is_some()
+}
+
+/// Each index at which a text names a node. The "A" of "A client writes" does not.
+pub(crate) fn node_mentions<'t>(text: &'t str, name: &'t str) -> impl Iterator<Item = usize> + 't {
+    mentions(text, name).filter_map(move |(before, after)| {
         let begins_sentence = before.trim_end().chars().last().is_none_or(|it| ".!?:".contains(it));
         let next = after.strip_prefix(' ').and_then(|rest| rest.split([' ', ',', '.']).next());
         let is_noun = |next: &str| {
             next.starts_with(|letter: char| letter.is_ascii_lowercase())
                 && !(next.ends_with('s') || AFTER_A_NODE.split(' ').any(|word| word == next))
         };
-        !(name == "a" || name == "A" && begins_sentence && next.is_some_and(is_noun))
+        let is_article = name == "a" || name == "A" && begins_sentence && next.is_some_and(is_noun);
+        (!is_article).then_some(before.len())
     })
 }
 

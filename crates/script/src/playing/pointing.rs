@@ -18,6 +18,7 @@ pub(super) fn targets(
 ) -> Result<Vec<String>, String> {
     match pointed {
         Pointed::Nothing => Ok(Vec::new()),
+        Pointed::Part(target) => Ok(vec![target.clone()]),
         Pointed::Nodes(nodes) => Ok(stage.nodes(nodes)?.iter().map(NodeId::to_string).collect()),
         Pointed::Messages(selection) => messages(stage, selection, since),
         Pointed::Value(value, nodes) => holders(stage, value, nodes),

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 
 /// The time from the last event of a line to its first caption, and to each further one. All steps
 /// of a story fit into one pause.
-const FIRST_STEP: Span = Span(100);
+pub(crate) const FIRST_STEP: Span = Span(100);
 const NEXT_STEP: Span = Span(20);
 /// The time from the last event of the set-up to the beginning of the story.
 const BEGINNING: Span = Span(50);

@@ -1,7 +1,7 @@
 //! Collects the lines of a task into the table that its scenario has.
 //!
-//! The script checks every goal. Where the scenario has keys for a goal, they are written all the
-//! same, because progress is stored under their digest, and a story without its script needs them.
+//! Where the scenario has keys for a goal, they are written even if the script checks it,
+//! because progress is stored under their digest, and a story without its script needs them.
 
 use crate::base::report::Remark;
 use crate::reading::statement::StoryLine;
@@ -17,7 +17,7 @@ const WATCHED_MIN: Span = Span::millis(1);
 const WATCHED_WITH_KEYS: Span = Span::seconds(3);
 const REPEATED: &str = "the task has such a line already";
 
-pub(super) struct TaskDraft {
+pub(crate) struct TaskDraft {
     line: usize,
     table: Value,
     /// Whether the scenario's own keys cannot express it.
@@ -28,7 +28,7 @@ pub(super) struct TaskDraft {
 }
 
 impl TaskDraft {
-    pub(super) fn new(line: usize, text: &str) -> Self {
+    pub(crate) fn new(line: usize, text: &str) -> Self {
         Self {
             line,
             table: json!({ "text": text }),
@@ -38,7 +38,7 @@ impl TaskDraft {
         }
     }
 
-    pub(super) fn add(&mut self, line: &StoryLine) -> Result<(), &'static str> {
+    pub(crate) fn add(&mut self, line: &StoryLine) -> Result<(), &'static str> {
         match line {
             StoryLine::Because(text) => self.table["shows"] = json!(text),
             StoryLine::Goal(goal) => self.add_goal(goal),
@@ -63,6 +63,11 @@ impl TaskDraft {
     fn add_goal(&mut self, goal: &Goal) {
         self.lasts = self.lasts.max(Some(goal.lasts));
         self.is_open |= goal.keys.is_none();
+        // `at most` has a key only beside a lower bound for the same role.
+        let is_upper_bound = |keys: &&Value| keys["nodes"].is_null() && keys["nodes_max"].is_u64();
+        if let Some(keys) = goal.keys.as_ref().filter(is_upper_bound) {
+            self.is_open |= self.table["goal"]["role"].take() != keys["role"];
+        }
         for (key, value) in goal.keys.iter().filter_map(Value::as_object).flatten() {
             let earlier = std::mem::replace(&mut self.table["goal"][key], value.clone());
             self.is_open |= !earlier.is_null();
@@ -72,6 +77,14 @@ impl TaskDraft {
     fn has_keys(&self) -> bool {
         let has_key = |key: &str| !self.table["goal"][key].is_null();
         !self.is_open && ["broken", "role", "waiting_us"].into_iter().any(has_key)
+    }
+
+    /// Whether the session checks it by its keys, as in a file. After `from`, that gives a story
+    /// which was written down the verdicts of its original.
+    pub(super) fn is_checked_by_keys(&self, has_origin: bool) -> bool {
+        self.has_keys()
+            && !self.has_solution
+            && (has_origin || self.table["goal"]["settle_us"].is_u64())
     }
 
     /// How long after the last move its goal counts at least. With a solution, a run that fails is
@@ -85,17 +98,20 @@ impl TaskDraft {
         }
     }
 
-    pub(super) fn finish(mut self, ends_script: bool) -> Result<Value, Remark> {
+    pub(crate) fn finish(mut self, ends_script: bool) -> Result<Value, Remark> {
         let refuse = |text: &str| Err(Remark::error(self.line, text));
         let Some(lasts) = self.lasts else {
             return refuse("a task needs a goal below it, as in “goal 2 leaders”");
         };
         let given = self.table["within_us"].as_u64().map(|us| Span(us).max(lasts + WATCHED_MIN));
         if self.has_keys() && !self.has_solution {
-            if let Some(watched) = given {
+            if let Some(watched) = given.filter(|_| self.table["goal"]["settle_us"].is_null()) {
                 self.table["within_us"] = watched.0.into();
             }
             return Ok(self.table);
+        }
+        if !self.table["start_us"].is_null() {
+            return refuse("with this goal, or with a solution, the reader cannot go back in time");
         }
         if !ends_script {
             return refuse(

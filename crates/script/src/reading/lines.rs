@@ -34,7 +34,7 @@ pub(crate) fn split(text: &str) -> Result<Vec<SourceLine>, Remark> {
 }
 
 /// Every line as it is written.
-pub(super) fn verbatim(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn verbatim(text: &str) -> impl Iterator<Item = &str> {
     // Word processors end a line with a vertical tab or a separator of Unicode.
     let ends = ['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
     text.split('\n').flat_map(move |line| line.trim_end_matches('\r').split(ends))

@@ -3,6 +3,7 @@
 use super::cast::{Cast, Who};
 use super::lines::SourceLine;
 use super::messages::{self, Selection};
+use super::picture_parts;
 use super::statement::StoryLine;
 use super::words::{self, Words, plain_letter};
 use crate::base::limits::CALLOUT_CHARS_MAX;
@@ -16,6 +17,8 @@ pub(crate) enum Pointed {
     Clients,
     /// A value at these nodes. An empty list stands for all that have it.
     Value(String, Vec<Who>),
+    /// A part of the picture or a label in it, as a scenario writes that.
+    Part(String),
 }
 
 /// What follows `point at`, if a line begins like that.
@@ -32,14 +35,19 @@ pub(super) fn read(cast: &Cast<'_>, text: &str) -> Result<StoryLine, String> {
              the picture; say the rest in the caption"
         ));
     }
-    match (read_target(cast, Words(&words::split(target)?))?, callout) {
+    let words = words::split(target)?;
+    let pointed = read_target(cast, Words(&words)).or_else(|error| {
+        let words = words::split_exactly(target)?;
+        picture_parts::read(cast, Words(&words)).unwrap_or(Err(error)).map(Pointed::Part)
+    });
+    match (pointed?, callout) {
         (Pointed::Nothing, Some(_)) => Err("a text needs something to point at".to_owned()),
         (pointed, callout) => Ok(StoryLine::Point(pointed, callout.map(str::to_owned))),
     }
 }
 
 /// Splits at the first colon that is neither in a quoted name nor in a comment.
-fn split_callout(text: &str) -> (&str, Option<&str>) {
+pub(crate) fn split_callout(text: &str) -> (&str, Option<&str>) {
     let mut is_quoted = false;
     for (index, letter) in text.char_indices() {
         match plain_letter(letter) {

@@ -59,6 +59,10 @@ pub(crate) fn text_after<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
 pub(crate) fn split_answer(answer: &str) -> (&str, &str) {
     let is_quote = |letter| plain_letter(letter) == '"';
     let quotation = answer.strip_prefix(is_quote).and_then(|rest| rest.split_once(is_quote));
+    // Straight marks can enclose a text that has a typographic quotation.
+    let straight = answer.strip_prefix('"').and_then(|rest| rest.split_once('"'));
+    let has_pairs = |(text, _): &(&str, &str)| text.matches(is_quote).count() & 1 == 0;
+    let quotation = straight.filter(has_pairs).or(quotation);
     let end = answer.to_ascii_lowercase().find(" if ").unwrap_or(answer.len());
     let (text, rest) = quotation.unwrap_or(answer.split_at(end));
     (text.trim_end_matches(','), rest)

@@ -6,7 +6,7 @@ use super::variation::Variation;
 use super::{ReadLine, first_line, prose, read_statement, story_lines};
 use crate::base::lab::Lab;
 
-pub(super) const KEYWORD: &str = "solution";
+pub(crate) const KEYWORD: &str = "solution";
 pub(crate) const MISPLACED: &str = "a solution belongs below a task at the end of the script";
 
 /// One way to reach the goal of the last task.

@@ -6,7 +6,7 @@ use super::prose::{self, Prose};
 use super::statement::{Statement, StoryLine};
 use super::task_lines::{read_goal, read_limit, read_tools};
 use super::words::{self, Words};
-use super::{conditions, messages, pointing, solutions};
+use super::{ReadLine, conditions, messages, outcomes, pointing, solutions};
 use crate::base::wording::{list, quoted};
 
 /// The outlines around what a caption names. A scenario hides them by not pointing.
@@ -164,12 +164,31 @@ fn read_answer(cast: &Cast<'_>, line: &str) -> Result<StoryLine, String> {
     let (text, rest) = prose::split_answer(line);
     let words = words::split(rest)?;
     let mut words = Words(&words);
-    let condition = match words.take("if") {
-        true => Some(conditions::read(cast, words)?),
-        false => words.finish(None)?,
+    let (owned, exact) = (text.to_owned(), words::split_exactly(rest)?);
+    let exact = Words(exact.get(1..).unwrap_or_default());
+    let answer = match words.take("if").then(|| outcomes::read(cast, exact)) {
+        None => words.finish(StoryLine::Answer(owned, None))?,
+        Some(None) => StoryLine::Answer(owned, Some(conditions::read(cast, words)?)),
+        Some(Some(Ok(keys))) => StoryLine::TimedAnswer(owned, keys),
+        // A phrase of the protocol may end in a time too.
+        Some(Some(Err(error))) => {
+            StoryLine::Answer(owned, Some(conditions::read(cast, words).map_err(|_| error)?))
+        }
     };
-    match text {
-        "" => Err("the text of the answer is missing".to_owned()),
-        text => Ok(StoryLine::Answer(text.to_owned(), condition)),
+    if text.is_empty() { Err("the text of the answer is missing".to_owned()) } else { Ok(answer) }
+}
+
+/// Makes one caption of those that have only a `>` between them, as Markdown does.
+pub(super) fn join_paragraphs(lines: &[SourceLine], read: &mut [ReadLine]) {
+    for index in (2..read.len()).rev().filter(|index| lines[index - 1].caption() == Some("")) {
+        if let [first, gap, second] = &mut read[index - 2..=index]
+            && let Ok(Statement::Story(StoryLine::Caption(text))) = &mut first.statement
+            && let Ok(Statement::Story(StoryLine::Caption(more))) = &second.statement
+        {
+            text.extend(["\n\n", more]);
+            for line in [gap, second] {
+                line.statement = Ok(Statement::Story(StoryLine::Paragraph));
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::cast::{Cast, Who};
 use super::conditions::{self, Claim, Condition, NodeTest};
+use super::outcomes::read_role;
 use super::statement::StoryLine;
 use super::words::Words;
 use crate::base::plan::Slider;
@@ -11,7 +12,7 @@ use faultline_sim::Condition as Health;
 use serde_json::{Value, json};
 
 /// What `using` takes: the words, and the kinds of input that they allow.
-const TOOLS: [(&str, &str); 10] = [
+pub(crate) const TOOLS: [(&str, &str); 24] = [
     ("crashes|crash", "crash"),
     ("restarts|restart", "restart"),
     ("partitions|partition", "cut cut-link heal heal-link"),
@@ -22,6 +23,20 @@ const TOOLS: [(&str, &str); 10] = [
     ("duplicates", "duplicate"),
     ("pauses", "pause resume"),
     ("lost disks", "lose-disk"),
+    ("delays", "delay"),
+    ("clocks", "clock"),
+    ("walls", "cut"),
+    ("cut links", "cut-link"),
+    ("healing", "heal"),
+    ("healed links", "heal-link"),
+    ("pausing", "pause"),
+    ("resuming", "resume"),
+    ("random crashes", "crash-some"),
+    ("held messages", "hold"),
+    ("the loss rate", "loss"),
+    ("the duplication rate", "duplication"),
+    ("the latency", "latency"),
+    ("the disk speed", "disk"),
 ];
 
 /// A part of the goal of a task.
@@ -33,11 +48,14 @@ pub(crate) struct Goal {
     pub(crate) keys: Option<Value>,
 }
 
-pub(super) fn read_tools(cast: &Cast<'_>, words: Words<'_>) -> Result<StoryLine, String> {
+pub(super) fn read_tools(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String> {
+    if words.take("the timeline back to") {
+        return Ok(StoryLine::TaskRule("start_us", cast.span(words)?.0.into()));
+    }
     if let Some((name, range)) = words.split_at("from") {
         return read_slider(cast, &name.text(), range).map(StoryLine::Slider);
     }
-    let kinds = read_list(words, &TOOLS)?.into_iter().flat_map(|kinds| kinds.split(' '));
+    let kinds = read_list(words, &TOOLS)?.into_iter();
     Ok(StoryLine::TaskRule("using", kinds.map(Value::from).collect()))
 }
 
@@ -82,11 +100,55 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
         let condition = Condition { claim, is_wanted: true };
         return Ok(StoryLine::Goal(Goal { condition, lasts, keys }));
     }
+    if words.take("the last move was") {
+        words.take_end("ago");
+        let (lasts, test) = (cast.span(words)?, NodeTest::Health(Health::Up));
+        // It is always true, so only its duration counts.
+        let claim = Claim::Count { count: 0, is_exact: false, test };
+        let keys = Some(json!({ "settle_us": lasts.0 }));
+        let condition = Condition { claim, is_wanted: true };
+        return Ok(StoryLine::Goal(Goal { condition, lasts, keys }));
+    }
     let duration = words.0.iter().rposition(|word| word.is("for")).and_then(|index| {
         Some((Words(&words.0[..index]), cast.span(Words(&words.0[index + 1..])).ok()?))
     });
     let (words, lasts) = duration.unwrap_or((words, Span(0)));
-    let (mut condition, about) = (conditions::read(cast, words)?, cast.about());
+    let (condition, keys) = match conditions::read(cast, words) {
+        Ok(condition) => with_keys(cast, condition),
+        Err(error) => read_bound(cast, words).unwrap_or(Err(error))?,
+    };
+    Ok(StoryLine::Goal(Goal { condition, lasts, keys: if lasts.0 == 0 { keys } else { None } }))
+}
+
+/// A condition, and the keys with which a scenario says the same.
+type Keyed = (Condition, Option<Value>);
+
+/// Reads the words that only a goal has: `every node is up`, and a role after `some node is`, `2 or
+/// more nodes are` or `at most 2 nodes are`.
+fn read_bound(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Keyed, String>> {
+    if words.are("every node is up") {
+        let claim = Claim::Nodes(vec![Who::All], NodeTest::Health(Health::Up));
+        return Some(Ok((Condition { claim, is_wanted: true }, Some(json!({ "all_up": true })))));
+    }
+    let (count, is_wanted, mut keys) = if words.take("some") {
+        (1, true, json!({}))
+    } else if words.take("at most") {
+        let max = words.take_number()?.min(1_000);
+        (max + 1, false, json!({ "nodes_max": max }))
+    } else {
+        let min = words.take_number().filter(|_| words.take("or more"))?.min(1_000);
+        (min, true, json!({ "nodes": min }))
+    };
+    words.take("nodes are|node is");
+    Some(read_role(cast, words).map(|(index, id)| {
+        keys["role"] = id.into();
+        let claim = Claim::Count { count, is_exact: false, test: NodeTest::Role(index) };
+        (Condition { claim, is_wanted }, Some(keys))
+    }))
+}
+
+fn with_keys(cast: &Cast<'_>, mut condition: Condition) -> Keyed {
+    let about = cast.about();
     let keys = match &mut condition.claim {
         _ if !condition.is_wanted => None,
         Claim::Violation(Some(property)) => {
@@ -104,7 +166,7 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
         }
         claim => health_keys(claim),
     };
-    Ok(StoryLine::Goal(Goal { condition, lasts, keys: if lasts.0 == 0 { keys } else { None } }))
+    (condition, keys)
 }
 
 fn role_of(cast: &Cast<'_>, test: &NodeTest) -> Option<&'static str> {
@@ -138,8 +200,10 @@ fn read_list(
             let names = Vec::from_iter(known.iter().filter_map(|(it, _)| it.split('|').next()));
             return Err(format!("{} is none of {}", quoted(words.first_text()), list(&names)));
         };
-        if !found.contains(meaning) {
-            found.push(*meaning);
+        for kind in meaning.split(' ') {
+            if !found.contains(&kind) {
+                found.push(kind);
+            }
         }
     }
     Ok(found)

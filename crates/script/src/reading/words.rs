@@ -64,6 +64,23 @@ pub(crate) fn split(line: &str) -> Result<Vec<Word>, String> {
     Ok(words)
 }
 
+/// Like [`split`], but what stands between straight quotation marks keeps its typography, since it
+/// has to match a text of the run.
+pub(crate) fn split_exactly(line: &str) -> Result<Vec<Word>, String> {
+    let (mut rest, mut words) = (line, Vec::new());
+    while let Some((before, after)) = rest.split_once('"')
+        && let Some((text, after)) = after.split_once('"')
+        && ![" #", " //", " '"].iter().any(|mark| before.contains(mark))
+        && words.len() < WORDS_MAX
+    {
+        words.extend(split(before)?);
+        words.push(Word { text: text.to_owned(), is_quoted: true, gap: Gap::Space });
+        rest = after;
+    }
+    words.extend(split(rest)?);
+    Ok(words)
+}
+
 fn gap_after(word: Option<&Word>, between: &str) -> Gap {
     let gap = if between.contains(['(', ')', '[', ']']) {
         Gap::Bracket

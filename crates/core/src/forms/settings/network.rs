@@ -2,8 +2,8 @@
 //! one link, or between groups of nodes, such as data centres.
 
 use super::SettingUnit;
-use crate::run::node_names::NodeNames;
 use crate::scenario::Network;
+use crate::scenario::node_names::NodeNames;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::session::Session;
 use crate::{Error, Scenario};

@@ -53,7 +53,7 @@ impl Pointer {
     }
 }
 
-fn check_target(written: &str, members: usize) -> Result<(), Error> {
+pub(crate) fn check_target(written: &str, members: usize) -> Result<(), Error> {
     let Target { part, place } = Target::parse(written).ok_or_else(|| {
         Error::new(format!(
             "“{}” is none of n1, n1:TEXT, n1>n2, n1>*, *>n2, n1>n2:TEXT, client, c1, figure, \

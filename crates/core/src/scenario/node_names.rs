@@ -81,8 +81,11 @@ impl NodeNames {
 
     /// The same with its English name.
     pub(crate) fn node_in_english(&self, node: NodeId) -> TextArgument {
-        let name = self.english.get(node.index()).cloned();
-        self.node(node).shown_as(name.unwrap_or_else(|| self.of(node)))
+        self.node(node).shown_as(self.in_english(node))
+    }
+
+    pub(crate) fn in_english(&self, node: NodeId) -> String {
+        self.english.get(node.index()).cloned().unwrap_or_else(|| self.of(node))
     }
 
     /// A value as the argument of a message of a protocol.

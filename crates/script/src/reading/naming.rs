@@ -1,0 +1,107 @@
+//! Reads `name`, `place`, `summary` and `known_as`. These words are not reserved, so a line is read
+//! here only if it has no other meaning.
+
+use super::cast::Cast;
+use super::first_line;
+use super::lines::SourceLine;
+use super::ranges::numbered;
+use super::statement::StoryLine;
+use super::words::{self, Word, Words};
+use crate::base::wording::quoted;
+use faultline_kernel::NodeId;
+
+/// A scenario has places in thousandths of the picture.
+pub(crate) const PLACE_MAX: u16 = 1_000;
+
+type Read = fn(&Cast<'_>, &str) -> Result<StoryLine, String>;
+
+const LINES: [(&str, Read); 5] = [
+    ("name", read_name),
+    ("place", read_place),
+    ("summary", |_, text| whole(text).map(StoryLine::Summary)),
+    ("known_as", |_, text| whole(text).map(StoryLine::KnownAs)),
+    ("known as", |_, text| whole(text).map(StoryLine::KnownAs)),
+];
+
+/// The keyword of such a line, its reader, and the rest. Keys of TOML and arrows are no such lines.
+fn split(line: &SourceLine) -> Option<(&'static str, Read, &str)> {
+    let found = LINES.into_iter().find_map(|(it, read)| Some((it, read, line.text_after(it)?)));
+    found.filter(|(.., rest)| !["=", "->", "-->", "→"].iter().any(|mark| rest.starts_with(mark)))
+}
+
+/// The keyword, if a line begins like one of these in whichever protocol.
+pub(super) fn keyword(line: &SourceLine) -> Option<&'static str> {
+    split(line).map(|(keyword, ..)| keyword)
+}
+
+/// Whether its keyword is followed by a text, and not by words of the grammar.
+pub(super) fn has_text(line: &SourceLine) -> bool {
+    keyword(line).is_some_and(|keyword| !matches!(keyword, "name" | "place"))
+}
+
+/// `None` if the line is none of these.
+pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Option<Result<StoryLine, String>> {
+    let (keyword, read, rest) = split(line)?;
+    let is_taken = cast.node(keyword).is_some() || first_line::check_name(cast, keyword).is_err();
+    // A wrong line about a node or a request of this name keeps its own error.
+    Some(read(cast, rest)).filter(|read| !is_taken || read.is_ok() && !has_text(line))
+}
+
+fn whole(text: &str) -> Result<String, String> {
+    if text.is_empty() { Err("the text is missing".to_owned()) } else { Ok(text.to_owned()) }
+}
+
+/// Reads exactly one node.
+pub(super) fn take_node(cast: &Cast<'_>, words: &mut Words<'_>) -> Result<NodeId, String> {
+    let node = cast.node(words.first_text()).ok_or_else(|| cast.no_node(*words))?;
+    words.next();
+    Ok(node)
+}
+
+fn read_name(cast: &Cast<'_>, text: &str) -> Result<StoryLine, String> {
+    let words = words::split(text)?;
+    let mut words = Words(&words);
+    let node = take_node(cast, &mut words)?;
+    let [name] = words.0 else {
+        return Err("write one name after the node, in quotation marks if it has a space".into());
+    };
+    check_name(cast, node, &name.text)?;
+    Ok(StoryLine::Name(node, name.text.clone()))
+}
+
+/// Checks a new name for a node.
+pub(crate) fn check_name(cast: &Cast<'_>, node: NodeId, name: &str) -> Result<(), String> {
+    first_line::check_name(cast, name)?;
+    let problem = if name.trim().is_empty() {
+        "it is empty"
+    } else if cast.nodes().any(|other| other != node && cast.name(other) == name) {
+        "another node has this name"
+    } else if NodeId::parse(name).is_some_and(|other| other != node) {
+        "it is the id of another node"
+    } else if matches!(numbered(name), Some(("c", _))) {
+        "it is the id of a client"
+    } else {
+        return Ok(());
+    };
+    Err(format!("a node cannot be called {}: {problem}", quoted(name)))
+}
+
+fn read_place(cast: &Cast<'_>, text: &str) -> Result<StoryLine, String> {
+    const ADVICE: &str = "write how far the node is from the left and from the top, each from 0% \
+                          to 100%, as in “at 20% 35.5%”";
+    let words = words::split(&text.replace(" %", "%"))?;
+    let mut words = Words(&words);
+    let node = take_node(cast, &mut words)?;
+    words.take("at");
+    let [left, top] = words.0 else { return Err(ADVICE.to_owned()) };
+    let (left, top) = thousandths(left).zip(thousandths(top)).ok_or(ADVICE)?;
+    Ok(StoryLine::Place(node, [left, top]))
+}
+
+/// Reads `35.5%`.
+fn thousandths(word: &Word) -> Option<u16> {
+    let number = word.text.strip_suffix('%')?;
+    let (whole, tenths) = number.split_once('.').unwrap_or((number, "0"));
+    let sum = u16::from(whole.parse::<u8>().ok()?) * 10 + u16::from(tenths.parse::<u8>().ok()?);
+    (tenths.len() == 1 && sum <= PLACE_MAX).then_some(sum)
+}
