@@ -124,7 +124,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
     await keyboard.press("Enter");
     const headline = page.locator(".answer-card[aria-busy=false] .answer-headline");
     const first = await headline.innerText();
-    await tabTo(user.button("Can this entry be lost?"));
+    await tabTo(user.button("What happens next?"));
     await keyboard.press("Enter");
     await assertHeard(page, headline.filter({ hasNotText: first }));
     await tabTo(user.button("Play this run"));
@@ -147,8 +147,9 @@ slowTest("a control that goes leaves the focus nearby", async (t) => {
   await page.keyboard.press("Escape");
   assert.match(await focused(), /^n2, crashed/);
   await user.button("Undo").press("Enter");
-  assert.equal(await focused(), "Redo");
-  await page.keyboard.press("Enter");
+  assert.equal(await focused(), "Back");
+  await user.button("Redo").press("Enter");
+  assert.ok(await page.locator(".playback-controls :focus").isVisible());
   await user.button("Back to the story").press("Enter");
   assert.equal(await focused(), "Continue");
   await user.button("Share").press("Enter");

@@ -7,12 +7,12 @@ use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, TaskState, Tempo};
+use crate::base::lab::{Command, Session, TaskState, Tempo};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS, TASK_BUTTON};
-use crate::state::lab_handle::opened_runs;
+use crate::state::lab_handle::{LabHandle, opened_runs};
 use faultline_lab::captions::{ReaderState, Telling};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -24,13 +24,12 @@ const WITHOUT_MOTION: Tempo = Tempo::Fixed(100.0);
 pub(super) fn Column(props: &Props) -> Html {
     let Props { place, lab, send, .. } = props.clone();
     let (tour, telling) = (Tour::of(place), lab.telling());
-    use_effect_with(opened_runs(), {
+    let is_away = lab.is_what_if();
+    use_effect_with((opened_runs(), is_away), {
         let lab = lab.clone();
         move |_| {
-            if page_url::view_options().reduced_motion {
-                // Any speed is allowed.
-                let _ = lab.apply(Command::Tempo(WITHOUT_MOTION));
-            }
+            skip_motion(&lab, page_url::view_options().reduced_motion && !is_away);
+            move || skip_motion(&lab, false)
         }
     });
     let at = telling.as_ref().map(|it| (it.step(), it.story.steps.len() == it.story.moments.len()));
@@ -51,7 +50,6 @@ pub(super) fn Column(props: &Props) -> Html {
         move || drop(timer)
     });
     let Some(telling) = telling else { return Html::default() };
-    let is_away = telling.state == ReaderState::Changed;
     let is_recap = place.script == tour.recap() && !is_away;
     let away_class = is_away.then_some("is-away");
     html! { <>
@@ -70,6 +68,15 @@ pub(super) fn Column(props: &Props) -> Html {
             </div>
         }
     </> }
+}
+
+/// Lets the run cut to its next caption, or gives it its usual speed back.
+fn skip_motion(lab: &LabHandle, skips: bool) {
+    if skips != (lab.read(Session::tempo) == WITHOUT_MOTION) {
+        let usual = page_url::view_options().speed.map_or(Tempo::Adaptive, Tempo::Fixed);
+        // Any speed is allowed.
+        let _ = lab.apply(Command::Tempo(if skips { WITHOUT_MOTION } else { usual }));
+    }
 }
 
 /// The selector of the control that the reader needs next. A move is left to them, because
