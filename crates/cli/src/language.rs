@@ -11,8 +11,8 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
 /// The commands that print or write what readers see.
-const WITH_LANGUAGE: [&str; 8] =
-    ["run", "story", "ask", "draw", "problem", "exam", "open", "course"];
+const WITH_LANGUAGE: [&str; 9] =
+    ["run", "story", "ask", "draw", "script", "problem", "exam", "open", "course"];
 /// The list of languages in the page. `web/boot.js` describes it.
 const LIST_START: &str = r#"<meta name="languages" content=""#;
 /// The text with the name of a language in that language.

@@ -43,6 +43,7 @@ mod row_format;
 mod row_output;
 mod run;
 pub mod scenario_source;
+mod script;
 mod serve;
 mod shown;
 mod story;
@@ -81,6 +82,7 @@ faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
                                          draw a moment, or the steps of a story, or a GIF
 faultline figures FOLDER [--check]       check the scripts in a built site, and turn them into
                                          figures
+faultline script SCENARIO                write a run down as a script
 faultline link encode SCENARIO           turn a scenario into a link
 faultline link decode LINK               turn a link into a scenario file
 faultline serve [--port N]               serve the page on this machine
@@ -103,15 +105,15 @@ faultline translate update|status|install|apply …
 
 SCENARIO is a file (TOML, JSON, or a text with a link), an id such as raft/figure-8-lost, or a link,
 of which the part after the # is enough.
-With --lang es, --lang zh or --lang FOLDER, the commands run, story, ask, draw, problem, exam, open
-and course write what readers see in that language.
+With --lang es, --lang zh or --lang FOLDER, the commands run, story, ask, draw, script, problem,
+exam, open and course write what readers see in that language.
 faultline COMMAND --help says more about a command.
 
 Exit code: 0 success; 1 a property broke, a history is not linearizable, or a test is not valid;
 2 bad input; 3 undecided.
 ";
 
-const COMMANDS: [&str; 22] = [
+const COMMANDS: [&str; 23] = [
     "list",
     "run",
     "story",
@@ -122,6 +124,7 @@ const COMMANDS: [&str; 22] = [
     "linearize",
     "draw",
     "figures",
+    "script",
     "link",
     "serve",
     "open",
@@ -184,6 +187,7 @@ fn dispatch(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> 
         Some("draw") => draw::main(parser, out),
         Some("figures") => figures::main(parser, out),
         Some("linearize") => linearize::main(parser, out),
+        Some("script") => script::main(parser, out),
         Some("link") => link::main(parser, out),
         Some("serve") => serve::main(parser, out),
         Some("open") => open::main(parser, out),

@@ -12,7 +12,7 @@ const SCENARIO: &str = "raft/figure-8-lost";
 fn the_help_lists_every_command_and_every_command_has_a_help() {
     let said = faultline(&["--help"]);
     assert_eq!(said.code, 0);
-    for command in ["list", "run", "check", "ask", "sweep", "linearize", "draw", "link"] {
+    for command in ["list", "run", "check", "ask", "sweep", "linearize", "draw", "script", "link"] {
         assert!(said.stdout.contains(&format!("faultline {command}")), "{command}");
         let said = faultline(&[command, "--help"]);
         assert!(

@@ -65,3 +65,17 @@ fn an_explained_run_ends_with_its_violation() {
     assert!(last.contains("Two different values have been chosen"), "{said}");
     assert!(said.contains("A ignored its promise") && !said.contains("forgot"), "{said}");
 }
+
+#[test]
+fn script_writes_a_run_down_up_to_the_time_of_its_link() {
+    let said = faultline(&["script", "#p=raft&scene=sandbox&t=400000"]);
+    let text = &said.stdout;
+    assert!(text.starts_with("from raft/sandbox\n") && text.ends_with("at 400ms\n"), "{text}");
+    let story = faultline(&["script", "raft/figure-8-lost"]).stdout;
+    let said = faultline_with(&["run", "-", "--log", "none"], story.as_bytes());
+    assert_eq!(said.code, 0, "{}", said.stderr);
+    let swarm = b"format = 1\nversion = 1\nseed = 1\n\
+        protocol = \"rumour\"\ntime = \"cycles\"\nslice_us = 100000";
+    let said = faultline_with(&["script", "-"], swarm);
+    assert!(said.code == 2 && said.stderr.contains("Save it as a file"), "{}", said.stderr);
+}

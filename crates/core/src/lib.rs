@@ -29,6 +29,7 @@ pub mod code;
 pub mod recording;
 #[doc(hidden)]
 pub mod diagram;
+pub mod writing;
 #[doc(hidden)]
 pub mod internal;
 
@@ -45,6 +46,7 @@ pub use export::{film, handout};
 pub use forms::settings;
 #[doc(hidden)]
 pub use forms::story::authoring;
+pub use playground::retelling;
 pub use search::chaos;
 #[doc(hidden)]
 pub use search::random_question;

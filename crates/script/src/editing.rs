@@ -120,6 +120,7 @@ pub fn line_for(lab: &dyn Lab, text: &str, input: &Input<Value>) -> Option<Strin
         | Intervention::Hold { .. }
         | Intervention::StepByStep
         | Intervention::Timers { .. }
+        | Intervention::Yield { .. }
         | Intervention::Choice { .. } => None,
     }
 }

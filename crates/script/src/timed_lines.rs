@@ -3,6 +3,7 @@
 use crate::base::lab::Lab;
 use crate::base::report::{Line, RemarkKind};
 use crate::base::wording::time_text;
+use crate::playing::FIRST_STEP;
 use crate::reading::statement::{Action, Statement, StoryLine};
 use crate::reading::{self, Script, lines};
 use crate::view_line::LineEdit;
@@ -44,11 +45,15 @@ pub fn lines_at(
     let Some(running) = future.first().filter(|line| !is_at(&script, line)) else {
         return Some(below(past.last()?, timed));
     };
+    let end = end_of(&script, running, past);
+    if is_caption && end <= time {
+        return lines_at(lab, text, played, running.at, new);
+    }
     // The moment is in the middle of a line. What is told about its result keeps its time.
     let own = future[1..].iter().take_while(|line| !needs_result(&script, line)).count();
     let mut within = below(&future[own], timed.clone());
     if future.get(own + 1).is_some_and(|line| !is_action(&script, line)) {
-        within.text = [&within.text, "\n", &at(running.at)].concat();
+        within.text = [&within.text, "\n", &at(end.max(time))].concat();
     }
     Some(match past.last() {
         // That line has not begun yet, so the picture is still that of the line before.
@@ -58,6 +63,14 @@ pub fn lines_at(
         }
         _ => within,
     })
+}
+
+/// When a line is over. While the timers are stopped, its moment is a little later than that.
+fn end_of(script: &Script<'_>, line: &Line, above: &[Line]) -> Time {
+    let starts_timers =
+        |line| matches!(statement(script, line), Some(Statement::Action(Action::At(_, Some(_)))));
+    let timers_run = script.cast.origin.is_some() || above.iter().any(starts_timers);
+    if timers_run { line.at } else { Time(line.at.0.saturating_sub(FIRST_STEP.0)) }
 }
 
 fn statement<'a>(script: &'a Script<'_>, line: &Line) -> Option<&'a Statement> {

@@ -37,6 +37,7 @@ use faultline_kernel::Time;
 use serde_json::{Value, json};
 use stage::Stage;
 pub(crate) use start::is_setup;
+pub(crate) use story::FIRST_STEP;
 use story::Story;
 use underway::Underway;
 

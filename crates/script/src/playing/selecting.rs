@@ -112,7 +112,7 @@ pub(super) fn missing(
         text.insert_str(0, "duplicate ");
     }
     if let Some(position @ Position::Nth(1..)) = selection.position {
-        text = [position.word(), " ", &text].concat();
+        text = [&position.word(), " ", &text].concat();
     }
     let from = Vec::from_iter(selection.from.iter().map(name));
     for (word, names) in [(" from ", from), (" to ", to)] {

@@ -245,7 +245,7 @@ fn read_predicate(
     ))
 }
 
-fn read_request(
+pub(super) fn read_request(
     cast: &Cast<'_>,
     words: Words<'_>,
     ballot: Option<String>,

@@ -47,8 +47,26 @@ pub(crate) enum Position {
 }
 
 impl Position {
-    pub(crate) fn word(self) -> &'static str {
-        POSITIONS.iter().find(|(_, position)| *position == self).map_or("", |(word, _)| word)
+    pub(crate) fn word(self) -> String {
+        match (POSITIONS.iter().find(|(_, position)| *position == self), self) {
+            (None, Self::Nth(index)) => {
+                let ending = ["st", "nd", "rd"].get(index % 10).filter(|_| index % 100 / 10 != 1);
+                format!("{}{}", index + 1, ending.unwrap_or(&"th"))
+            }
+            (known, _) => known.map_or("", |(word, _)| word).to_owned(),
+        }
+    }
+
+    /// Reads `second`, `last` or `12th`.
+    fn take(words: &mut Words<'_>) -> Option<Self> {
+        if let Some((_, position)) = POSITIONS.iter().find(|(word, _)| words.take(word)) {
+            return Some(*position);
+        }
+        let text = words.first_text();
+        let digits =
+            ["st", "nd", "rd", "th"].iter().find_map(|ending| text.strip_suffix(ending))?;
+        let index = digits.parse::<usize>().ok()?.checked_sub(1)?;
+        words.next().map(|_| Self::Nth(index))
     }
 }
 
@@ -201,7 +219,7 @@ pub(crate) fn take_any_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Na
 pub(crate) fn read_selection(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Selection, String> {
     words.take("the|all|every");
     read_kinds_and_ends(cast, words).or_else(|error| {
-        let position = POSITIONS.iter().find(|(word, _)| words.take(word)).map(|it| it.1);
+        let position = Position::take(&mut words);
         let of_kind = read_kinds_and_ends(cast, words).ok().filter(|_| position.is_some());
         if let Some(selection) = of_kind {
             return Ok(Selection { position, ..selection });

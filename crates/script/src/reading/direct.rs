@@ -1,0 +1,208 @@
+//! Reads the actions that need a time, because they act on a run that goes on by itself: what a
+//! reader does to a message in flight, with a slider, or step by step.
+//!
+//! A line is read like this only if it has no other reading, so these words reserve no name.
+
+use super::actions;
+use super::cast::{Cast, Who};
+use super::lines::SourceLine;
+use super::messages::{self, Selection};
+use super::statement::{Action, Statement};
+use super::words::{self, Words};
+use crate::base::wording::quoted;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_sim::internal::MessageAction;
+use faultline_sim::{Bandwidth, ClientId, ExtraInput, Input, Party};
+use serde_json::Value;
+
+pub(crate) const STEP_BY_STEP: &str = "go step by step";
+pub(crate) const HOLD: &str = "hold all messages";
+pub(crate) const GO_ON: &str = "let the run go on";
+pub(crate) const RUN_TIMERS: &str = "let the timers run";
+pub(crate) const ARRIVES: &str = "arrives at";
+/// The words with which these actions begin.
+pub(crate) const KEYWORDS: &str = "drop|delay|duplicate|loss|duplicates|latency|bandwidth|resize|\
+    fire|go step by step|hold all messages|let the run go on|let the timers run";
+/// Their forms, for errors and completion.
+pub(crate) const FORMS: &str = "drop KIND from NODE to NODE|delay KIND from NODE to NODE by TIME|\
+    duplicate KIND from NODE to NODE|loss N%|duplicates N%|latency TIME to TIME|\
+    bandwidth N kbit/s, queue N|resize to N nodes|NODE clock runs at N%|go step by step|\
+    hold all messages|let the run go on";
+
+/// An action that needs a time.
+pub(crate) enum Direct {
+    /// It is the same whatever has happened before.
+    Input(Input<Value>),
+    /// Something is done to the selected messages in flight.
+    Messages(Selection, MessageAction),
+    /// The selected late messages will arrive at this time.
+    Arrival(Selection, Time),
+    /// The timers start, as they do with any action that has a time.
+    RunTimers,
+    /// A timer runs out. Unless it `skips_wait`, its node can tell that this is early.
+    Timer { node: NodeId, timer: &'static str, about: Option<NodeId>, skips_wait: bool },
+    /// A request of a certain client, or of one that gives up after some time.
+    Request { action: Box<Action>, client: Option<ClientId>, timeout: Option<Span> },
+}
+
+/// `None` if the line is about something else.
+pub(crate) fn read(cast: &Cast<'_>, line: &SourceLine) -> Option<Result<Statement, String>> {
+    let words = words::split(&line.text).ok()?;
+    let words = Words(&words);
+    let read = read_arrival(cast, words)
+        .or_else(|| read_on_messages(cast, words))
+        .or_else(|| Some(read_input(cast, words)?.map(Direct::Input)))
+        .or_else(|| words.are(RUN_TIMERS).then_some(Ok(Direct::RunTimers)))
+        .or_else(|| read_timer(cast, words))
+        .or_else(|| read_request(cast, words))?;
+    Some(read.map(|direct| Statement::Action(Action::Direct(direct))))
+}
+
+fn read_arrival(cast: &Cast<'_>, words: Words<'_>) -> Option<Result<Direct, String>> {
+    let (selection, time) = words.split_at(ARRIVES)?;
+    let selection = messages::read_selection(cast, selection);
+    Some(selection.and_then(|it| Ok(Direct::Arrival(it, Time(cast.span(time)?.0)))))
+}
+
+fn read_on_messages(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Direct, String>> {
+    let action = if words.take("drop|lose") {
+        Ok(MessageAction::Drop)
+    } else if words.take("duplicate") {
+        Ok(MessageAction::Duplicate)
+    } else {
+        words.take("delay").then_some(())?;
+        let Some((selection, span)) = words.split_at("by") else {
+            return Some(Err("say how long the delay is, as in “by 50ms”".to_owned()));
+        };
+        words = selection;
+        cast.span(span).map(MessageAction::Delay)
+    };
+    Some(action.and_then(|it| Ok(Direct::Messages(messages::read_selection(cast, words)?, it))))
+}
+
+fn read_input(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Input<Value>, String>> {
+    Some(if words.are(STEP_BY_STEP) {
+        Ok(Input::STEP_BY_STEP)
+    } else if words.are(HOLD) || words.are(GO_ON) {
+        Ok(Input::Hold { on: words.are(HOLD) })
+    } else if words.take("loss") {
+        read_share(words).map(|ppm| Input::Loss { ppm })
+    } else if words.take("duplicates") {
+        read_share(words).map(|ppm| Input::Duplication { ppm })
+    } else if words.take("latency") {
+        read_latency(cast, words).map(|[min_us, max_us]| Input::Latency { min_us, max_us })
+    } else if words.take("bandwidth") {
+        let advice = "write “bandwidth 800 kbit/s, queue 10”, or “bandwidth unlimited”";
+        read_bandwidth(words).ok_or_else(|| advice.to_owned())
+    } else if words.take("resize to|resize") {
+        read_size(cast, words)
+    } else if words.take("partition|cut off") {
+        Ok(Input::Cut { groups: read_sides_with_clients(cast, words)? })
+    } else {
+        let (node, rate) = words.split_at("clock runs at")?;
+        one_node(cast, node)
+            .and_then(|node| Ok(Input::Clock { node, rate_ppm: read_percent(rate)? }))
+    })
+}
+
+/// Reads `12.5%` as millionths.
+fn read_percent(words: Words<'_>) -> Result<u32, String> {
+    let text = words.text();
+    let ppm =
+        text.strip_suffix('%').map(str::trim).filter(|it| !it.is_empty()).and_then(|number| {
+            let (whole, part) = number.split_once('.').unwrap_or((number, ""));
+            (part.len() <= 4).then(|| format!("{whole}{part:0<4}").parse().ok())?
+        });
+    ppm.ok_or_else(|| format!("{} is no percentage such as 10% or 2.5%", quoted(&text)))
+}
+
+/// Reads a share of all messages.
+pub(super) fn read_share(words: Words<'_>) -> Result<u32, String> {
+    match read_percent(words)? {
+        ppm @ ..=1_000_000 => Ok(ppm),
+        _ => Err("a share of the messages is at most 100%".to_owned()),
+    }
+}
+
+/// Reads `10ms` or `10ms to 15ms` as microseconds.
+pub(super) fn read_latency(cast: &Cast<'_>, words: Words<'_>) -> Result<[u64; 2], String> {
+    let (min, max) = words.split_at("to").unwrap_or((words, words));
+    let (Span(min), Span(max)) = (cast.span(min)?, cast.span(max)?);
+    if min == 0 || min > max {
+        return Err("a latency is more than 0, and the shorter one comes first".to_owned());
+    }
+    Ok([min, max])
+}
+
+fn read_bandwidth(mut words: Words<'_>) -> Option<Input<Value>> {
+    let mut limit = None;
+    if !words.take("unlimited") {
+        let kbps = words.take_number()?.try_into().ok()?;
+        words.take("kbit/s queue").then_some(())?;
+        limit = Some(Bandwidth::new(kbps, words.take_number()?.try_into().ok()?));
+    }
+    words.finish(ExtraInput::Bandwidth { scope: None, limit }.into()).ok()
+}
+
+fn read_size(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Input<Value>, String> {
+    let count = words.take_number();
+    let last = cast.nodes().find(|node| Some(u64::from(node.0) + 1) == count);
+    let last = last.ok_or_else(|| format!("this run can have 1 to {} nodes", cast.names.len()))?;
+    words.take("nodes|node");
+    words.finish(ExtraInput::Members { last }.into())
+}
+
+fn read_sides_with_clients(cast: &Cast<'_>, words: Words<'_>) -> Option<Vec<Vec<Party>>> {
+    let party = |name: &str| {
+        cast.node(name).map(Party::Node).or_else(|| ClientId::parse(name).map(Party::Client))
+    };
+    let mut sides: Vec<Vec<Party>> = Vec::new();
+    for side in words.0.split(|word| word.is("|")) {
+        side.first()?;
+        sides.push(side.iter().map(|word| party(&word.text)).collect::<Option<_>>()?);
+    }
+    Some(sides)
+}
+
+/// Reads `A retry times out for B`, or `fire the retry timer of A`.
+fn read_timer(cast: &Cast<'_>, words: Words<'_>) -> Option<Result<Direct, String>> {
+    let parts = words.split_at("for");
+    let mut rest = parts.map_or(words, |(before, _)| before);
+    let (node, mut timer, skips_wait) = if rest.take("fire the|fire") {
+        rest.split_at("timer of").map(|(timer, node)| (node, timer, false))?
+    } else {
+        (parts.is_some() && rest.take_end("times out")).then_some(())?;
+        rest.0.split_at_checked(1).map(|(node, timer)| (Words(node), Words(timer), true))?
+    };
+    let timers = Vec::from_iter(cast.about().timers.iter().map(|timer| timer.id));
+    let Some(index) = cast.take_one_of(&mut timer, &timers) else {
+        return Some(Err(cast.unknown("timer", &timer.text(), &timers)));
+    };
+    Some(one_node(cast, node).and_then(|node| {
+        let about = parts.map(|(_, peer)| one_node(cast, peer)).transpose()?;
+        timer.finish(Direct::Timer { node, timer: timers[index], about, skips_wait })
+    }))
+}
+
+/// Reads a request that ends with `by c2`, `with timeout 300ms`, or both.
+fn read_request(cast: &Cast<'_>, words: Words<'_>) -> Option<Result<Direct, String>> {
+    let parts = words.split_at("with timeout");
+    let (mut rest, mut client) = (parts.map_or(words, |(before, _)| before), None);
+    if let [request @ .., by, name] = rest.0
+        && by.is("by")
+    {
+        (rest, client) = (Words(request), Some(ClientId::parse(&name.text)?));
+    }
+    (client.is_some() || parts.is_some()).then(|| {
+        let action = Box::new(actions::read_request(cast, rest, None)?);
+        let timeout = parts.map(|(_, span)| cast.span(span)).transpose()?;
+        Ok(Direct::Request { action, client, timeout })
+    })
+}
+
+fn one_node(cast: &Cast<'_>, words: Words<'_>) -> Result<NodeId, String> {
+    match cast.only_nodes(words)?[..] {
+        [Who::Node(node)] => Ok(node),
+        _ => Err(format!("name one node instead of {}", quoted(&words.text()))),
+    }
+}
