@@ -16,7 +16,7 @@ use faultline_lab::drawing::{
     PictureKind, STAGE_SIZE, Still, StoryDrawing, StoryOptions, StoryViewKind, Style, Theme,
 };
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
-use faultline_lab::{Error, Scenario, Time, recording};
+use faultline_lab::{Error, Scenario, Time, recording, retelling};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -24,6 +24,7 @@ faultline draw SCENARIO --at 1.2s [--view graph|spacetime|log] -o picture.svg
 faultline draw STORY --step N | --steps [--view graph|log] -o strip.pdf
 faultline draw STORY --view sequence -o sequence.png
 faultline draw STORY -o film.gif
+faultline draw RUN --retell [--view sequence] -o picture.png|film.gif
 
 Draws a moment of a scenario, or the steps of a story or a script with their captions. It also draws
 a trace that faultline import reads, a recording, or the folder of a test. A file with the text of a
@@ -33,6 +34,8 @@ space-time diagram, or with a sequence diagram of Mermaid or PlantUML, needs no 
                       first finding, or else at its end
   --step N            the picture of this step of the story, from 1, with its caption
   --steps             a strip of all steps, with their captions lettered (a), (b), (c)
+  --retell            draw the run with steps from its journal, after those of a story that it has
+                      left; a strip or a step of a run without a story needs no --retell
   --columns N         how many pictures a row of the strip has
   --view graph        nodes, messages and clients, and the protocol's figure (this is the default)
   --view spacetime    a line for each node, time to the right, messages as arrows; a cross marks a
@@ -73,6 +76,7 @@ struct Options {
     /// The step, the size, the columns and the beginning.
     story: StoryOptions,
     all_steps: bool,
+    retells: bool,
     lists_targets: bool,
     explains: bool,
     vectors: bool,
@@ -97,6 +101,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("at") => options.at = Some(time(parser, "--at")?),
             Arg::Long("step") => options.story.step = Some(count(parser, "--step")?),
             Arg::Long("steps") => options.all_steps = true,
+            Arg::Long("retell") => options.retells = true,
             Arg::Long("columns") => options.story.columns = Some(count(parser, "--columns")?),
             Arg::Long("from") => options.story.from = Some(time(parser, "--from")?),
             Arg::Long("size") => options.story.size = Some(read_size(&text(parser)?)?),
@@ -115,12 +120,23 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let (scenario, own_moment) = subject(&options)?;
+    draw(options, style, out)
+}
+
+fn draw(mut options: Options, style: Style, out: &mut Out) -> Result<ExitStatus, CliError> {
+    let (mut scenario, own_moment) = subject(&options)?;
+    let is_film = options.file.as_deref().is_some_and(|file| file_ending::of(file) == "gif");
+    let has_moment = options.at.is_some() || options.story.step.is_some();
+    options.all_steps |= options.retells && !is_film && !has_moment;
     let has_steps = options.all_steps || options.story.step.is_some();
     let moments = [options.at.is_some(), options.story.step.is_some(), options.all_steps];
     refuse_if(moments.iter().filter(|is_given| **is_given).count() > 1, ONE_MOMENT)?;
     refuse_if(options.story.columns.is_some() && !options.all_steps, "--columns needs --steps")?;
-    let is_film = options.file.as_deref().is_some_and(|file| file_ending::of(file) == "gif");
+    let needs_story = options.story.step.is_some() || (has_steps && options.view != View::Sequence);
+    if options.retells || (needs_story && scenario.steps.is_empty()) {
+        let _progress = Progress::new(|_| "playing the run".to_owned());
+        scenario = retelling::retold_scenario(&scenario)?;
+    }
     if is_film && !options.lists_targets {
         let is_plain = options.view == View::Graph && options.story.from.is_none();
         let is_whole = style == style.theme.into() && !options.explains && !has_steps;

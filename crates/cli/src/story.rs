@@ -7,7 +7,7 @@ use crate::{picture_warnings, scenario_source};
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::handout::Handout;
 use faultline_lab::words::translated;
-use faultline_lab::{HeadlessRun, Question, Scenario, Step, Time, markup};
+use faultline_lab::{HeadlessRun, Question, Scenario, Step, Time, markup, retelling};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -16,7 +16,9 @@ faultline story SCENARIO --handout FILE.html [--answers]
 
 Prints the story of a scenario, step by step. The right answers to its questions are those that the
 run gives; they are marked with *. Inputs that have no effect are named on the standard error.
+A run without a story gets up to about twelve steps from its journal.
 
+  --retell            do the same for a story that was changed, from the first change on
   --events            also print the events between one step and the next
   --handout FILE      write the steps with their pictures as one HTML file, to be printed on A4 or
                       Letter; - is the standard output
@@ -26,7 +28,7 @@ Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before t
 ";
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
-    let (mut name, mut events) = (None, false);
+    let (mut name, mut events, mut retells) = (None, false, false);
     let (mut handout, mut answers) = (None, false);
     while let Some(argument) = parser.next()? {
         match argument {
@@ -34,6 +36,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
                 return out.help(&[HELP, scenario_source::HELP].join("\n"));
             }
             Arg::Long("events") => events = true,
+            Arg::Long("retell") => retells = true,
             Arg::Long("handout") => handout = Some(text(parser)?),
             Arg::Long("answers") => answers = true,
             Arg::Value(value) if name.is_none() => name = Some(value.string()?),
@@ -41,10 +44,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::bad_input("the scenario is missing"))?;
-    let scenario = scenario_source::scenario(&name)?;
-    let Some(end) = scenario.story_end() else {
-        return Err(CliError::bad_input(format!("{name} has no story")));
-    };
+    let mut scenario = scenario_source::scenario(&name)?;
+    if retells || scenario.steps.is_empty() {
+        scenario = retelling::retold_scenario(&scenario)?;
+    }
+    let end = scenario.story_end().unwrap_or_default();
     match handout {
         Some(_) if events => {
             return Err(CliError::bad_input("--events cannot be combined with --handout"));

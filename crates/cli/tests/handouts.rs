@@ -19,12 +19,17 @@ fn a_handout_has_a_picture_for_each_step_and_answers_on_request() {
 }
 
 #[test]
+fn a_run_without_a_story_has_a_handout() {
+    let said = faultline(&["story", "p=raft&scene=none", "--handout", "-"]);
+    assert!(said.code == 0 && said.stdout.contains("won the election"), "{}", said.stderr);
+}
+
+#[test]
 fn a_handout_that_cannot_be_made_is_refused() {
     for (arguments, reason) in [
         (&["story", STORY, "--answers"][..], "--answers needs --handout"),
         (&["story", STORY, "--handout", "-", "--events"], "cannot be combined"),
         (&["story", STORY, "--handout", "no/such/folder/h.html"], "cannot be written"),
-        (&["story", "p=raft&scene=none", "--handout", "-"], "has no story"),
     ] {
         let said = faultline(arguments);
         assert!(said.code == 2 && said.stderr.contains(reason), "{arguments:?}: {}", said.stderr);

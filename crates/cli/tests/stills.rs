@@ -134,6 +134,19 @@ fn a_long_sequence_diagram_goes_on_below_and_says_what_it_leaves_out() {
 }
 
 #[test]
+fn a_run_without_a_story_is_retold_where_steps_are_asked_for() {
+    for (flags, has_steps) in [
+        ("--steps", true),
+        ("--retell", true),
+        ("--retell --view sequence", true),
+        ("--view sequence", false),
+    ] {
+        let texts = draw("#p=paxos&scene=playground", flags);
+        assert_eq!(texts.iter().any(|text| text.words.contains("(b)")), has_steps, "{flags}");
+    }
+}
+
+#[test]
 fn what_cannot_be_drawn_is_refused_with_its_reason() {
     for (scenario, flags, reason) in [
         (PAXOS, "--step 3 -o -", "there is no step 3; the last is 2"),
@@ -142,7 +155,7 @@ fn what_cannot_be_drawn_is_refused_with_its_reason() {
         (PAXOS, "--step 1 --columns 2 -o -", "needs --steps"),
         (PAXOS, "--steps --view spacetime -o -", "needs --at"),
         (PAXOS, "--steps -o refused.gif", "in motion"),
-        ("#p=echo&scene=none", "--steps -o -", "no story"),
+        ("#p=echo&scene=none", "--step 99 -o -", "there is no step 99"),
         ("rumour/ten-thousand", "--view sequence -o -", "a swarm"),
     ] {
         let said =

@@ -11,7 +11,11 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::Explanation;
 use faultline_picture::internal::{self as layout, Hidden, StoryPosition};
 use faultline_sim::Log;
+use faultline_sim::internal::Intervention;
 use std::cell::Cell;
+
+/// With more nodes, a step of a retold run shows only the message that has led to it.
+const RECAP_NODES_MAX: usize = 12;
 
 /// What a sentence points at, and where the layout last put its words.
 pub(crate) struct Remark {
@@ -131,11 +135,31 @@ impl<'a> Direction<'a> {
     /// panel in a strip. In other stories, the author has chosen what each step shows.
     fn recap_since(self) -> Option<Time> {
         self.panel_since.or_else(|| {
-            let story = self.story.filter(|it| it.script().is_some() && !it.staging.is_in_tour)?;
+            let is_script = |it: &Scenario| it.script().is_some() && !it.staging.is_in_tour;
+            let story = self.story.filter(|it| it.staging.is_retold || is_script(it))?;
             let StoryPosition::Step(step) = self.position()? else { return None };
             let before = story.steps[..step].last().map(|step| step.at_us);
             Some(before.or(story.story_begin()).unwrap_or_default())
         })
+    }
+
+    /// Whether the story is a run that was retold, or written down as a script whose timers run.
+    pub(super) fn was_played_by_hand(self) -> bool {
+        self.story.is_some_and(|story| {
+            let stops_timers = || story.inputs.iter().any(|it| it.input.switches_timers());
+            story.staging.is_retold || (story.script().is_some() && !stops_timers())
+        })
+    }
+
+    /// Much may happen between two steps of such a run. At an action, those messages would be taken
+    /// for its result, and among many nodes they would hide the picture, so they are left out.
+    fn earliest_recap(self, nodes: usize) -> Time {
+        let Some((story, now)) = self.story.zip(self.story_time) else { return Time::ZERO };
+        let mut inputs = story.inputs.iter().filter(|it| it.at == now).map(|it| it.input.decode());
+        let is_action =
+            inputs.any(|it| !it.is_preparation() && !matches!(it, Intervention::Message(..)));
+        let is_brief = (is_action || nodes > RECAP_NODES_MAX) && self.was_played_by_hand();
+        if is_brief { Time(now.0.saturating_sub(1)) } else { Time::ZERO }
     }
 
     /// The same for a reader who has selected this node, and whose playground points at this.
@@ -224,7 +248,8 @@ impl<'a> Direction<'a> {
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
             steps: self.steps().iter().enumerate().map(plain_step).collect(),
             position: self.position(),
-            recap_from: recap_since.map(|time| log.count_until(time)),
+            recap_from: recap_since
+                .map(|time| log.count_until(time.max(self.earliest_recap(nodes)))),
             remark: self.remark.map(|Remark { place, .. }| layout::Remark { place }),
         }
     }

@@ -72,6 +72,21 @@ press-node-is-down = { $node } is down, so nothing happens. Restart it first.
 press-node-is-paused = { $node } is paused, so nothing happens until you resume it.
 press-timer-is-off = Nothing happens, because that timer of { $node } is not running.
 
+# The captions of a run that is told as a story.
+told-separated = A partition cuts { $nodes } off from { $others }.
+told-reconnected = The network reconnects { $nodes } with { $others }.
+told-moved = The partition moves, and puts { $nodes } on the side of { $others }.
+told-healed-partition = The partition heals, but some links stay cut.
+told-resized = The number of nodes changes to { $sites }.
+told-delivered = The network delivers { $count } messages.
+told-dropped = The network loses { $count } messages.
+told-beginning = The run begins.
+told-still-opening = The run is still being opened. Try again in a moment.
+told-left-out = { $count ->
+        [one] (One earlier action is left out.)
+       *[other] ({ $count } earlier actions are left out.)
+    }
+
 # A client at the beginning of a sentence: “A client asks n1 to read x.”
 journal-client = A client
 journal-node-is-down = { $request } But { $node } is down.

@@ -1,7 +1,7 @@
 //! The journal: what was done to a run and what came of it. It follows from the log alone.
 
 use super::actions::Action;
-use super::circumstances::RunAt;
+use super::circumstances::{INPUTS_READ_MAX, RunAt};
 use super::narration::SentenceRow;
 use crate::base::scene::Moment;
 use crate::run::event_text::EventFormatter;
@@ -58,13 +58,13 @@ pub enum JournalIcon {
 }
 
 /// A line before it is put into words.
-struct Entry<'a> {
-    event: u32,
+pub(super) struct Entry<'a> {
+    pub(super) event: u32,
     repeats: usize,
-    subject: Subject<'a>,
+    pub(super) subject: Subject<'a>,
 }
 
-enum Subject<'a> {
+pub(super) enum Subject<'a> {
     /// The last of so many actions that share a line.
     Action(&'a Action, u32),
     Outcome(Sentence),
@@ -79,20 +79,8 @@ impl Session {
     pub fn journal(&self) -> Vec<JournalLine> {
         let play = &self.branch_run().play;
         let run = RunAt { play, world: play.run.head(), moment: self.end(), selected: None };
-        let actions = run.actions(self.branch_run().marks());
-        let outcomes = run.outcomes();
-        let mut entries = run.answers(&actions, outcomes.as_deref());
-        entries.extend(match outcomes {
-            Some(outcomes) => run.outcome_entries(outcomes),
-            None => run.milestones(&actions),
-        });
-        entries.extend(actions.iter().map(|it| Entry::new(it.event, Subject::Action(it, 1))));
-        let overflows = |events: &[u32]| first_after_each(&actions, events, JournalIcon::Setback);
-        entries.extend(overflows(play.log_index().overflows(run.moment.events)));
-        let violation = |(event, _)| Entry::new(event, Subject::Event(JournalIcon::Violation));
-        entries.extend(run.violations().into_iter().map(violation));
-        entries.sort_by_key(|entry| entry.event);
-        let entries = folded(entries);
+        let actions = run.actions(self.branch_run().marks(), INPUTS_READ_MAX);
+        let entries = run.entries(&actions, run.outcomes());
         let dropped = entries.len().saturating_sub(JOURNAL_LINES_MAX);
         entries.into_iter().skip(dropped).filter_map(|entry| run.line(entry, &actions)).collect()
     }
@@ -105,6 +93,26 @@ impl<'a> Entry<'a> {
 }
 
 impl RunAt<'_> {
+    /// These actions with all that came of them, in order. `outcomes` are the protocol's own.
+    pub(super) fn entries(
+        self,
+        actions: &[Action],
+        outcomes: Option<Vec<Sentence>>,
+    ) -> Vec<Entry<'_>> {
+        let mut entries = self.answers(actions, outcomes.as_deref());
+        entries.extend(match outcomes {
+            Some(outcomes) => self.outcome_entries(outcomes),
+            None => self.milestones(actions),
+        });
+        entries.extend(actions.iter().map(|it| Entry::new(it.event, Subject::Action(it, 1))));
+        let overflows = |events: &[u32]| first_after_each(actions, events, JournalIcon::Setback);
+        entries.extend(overflows(self.play.log_index().overflows(self.moment.events)));
+        let violation = |(event, _)| Entry::new(event, Subject::Event(JournalIcon::Violation));
+        entries.extend(self.violations().into_iter().map(violation));
+        entries.sort_by_key(|entry| entry.event);
+        folded(entries)
+    }
+
     fn outcome_entries(self, outcomes: Vec<Sentence>) -> Vec<Entry<'static>> {
         let entry = |sentence| {
             Some(Entry::new(*self.reported_events(&sentence).first()?, Subject::Outcome(sentence)))
@@ -163,15 +171,21 @@ impl RunAt<'_> {
             Subject::Event(icon) => explained(icon, SentenceRow::of_event(listed()?)),
             Subject::Outcome(outcome) => explained(self.icon(&outcome), self.sentence_row(outcome)),
         };
-        // What a node has decided is on its disk only once it tells another node.
-        let record = self.play.run.log().get(event)?;
-        let sent = self.play.log_index().first_send_caused_by(record.cause);
-        let is_told = record.kind() == EventKind::Note && sent < next_action(actions, event);
-        let moment = formatter.row_without_text(if is_told { sent } else { event })?.moment;
+        let moment = self.moment_that_shows(event, actions)?;
         Some(JournalLine { text, icon, event, moment, repeats, sentence })
     }
 
-    fn icon(self, outcome: &Sentence) -> JournalIcon {
+    /// What a node has decided is on its disk only once it tells another node.
+    pub(super) fn moment_that_shows(self, event: u32, actions: &[Action]) -> Option<Moment> {
+        let log = self.play.run.log();
+        let record = log.get(event)?;
+        let sent = self.play.log_index().first_send_caused_by(record.cause);
+        let is_told = record.kind() == EventKind::Note && sent < next_action(actions, event);
+        let shown = if is_told { sent } else { event };
+        Some(Moment { events: log.step_end(shown), time: log.get(shown)?.time })
+    }
+
+    pub(super) fn icon(self, outcome: &Sentence) -> JournalIcon {
         let roles = self.play.protocol.about.roles;
         let crowns = |claim: &Claim| match claim {
             Claim::Role(_, role) => roles[usize::from(*role)].shape == RoleShape::Crowned,

@@ -5,7 +5,7 @@ use super::common_sentences;
 use super::controls::ControlRow;
 use super::goals::{GoalRow, goals_of};
 use super::journal::JournalLine;
-use super::wording::{attribute, message, say};
+use super::wording::{attribute, message, say, split_first_sentence};
 use crate::base::scene::Moment;
 use crate::picture::Explanation;
 use crate::run::event_text::EventFormatter;
@@ -116,8 +116,7 @@ impl SentenceRow {
     /// Its text up to the first full stop, and the rest with its leading space.
     #[must_use]
     pub fn headline_and_reason(&self) -> (&str, &str) {
-        let end = |stop: &str| Some(self.text.find(stop)? + stop.trim_end().len());
-        self.text.split_at(end("。").or_else(|| end(". ")).unwrap_or(self.text.len()))
+        split_first_sentence(&self.text)
     }
 
     /// A sentence that is about no node and no event.
@@ -205,7 +204,7 @@ impl HeadlessRun {
 }
 
 impl RunAt<'_> {
-    fn with_common_sentences(self) -> Option<Playground> {
+    pub(super) fn with_common_sentences(self) -> Option<Playground> {
         let mut playground = self.playground()?;
         if self.is_starting() {
             playground.sentences.clear();

@@ -5,7 +5,6 @@ use super::circumstances::RunAt;
 use super::control_changes::keeping_settings;
 use super::wording::say;
 use crate::run::event_text::EventFormatter;
-use crate::run::input_sentences::input_text;
 use crate::{Input, NodeId, Scenario, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_sim::internal::{Intervention, MessageAction};
@@ -39,7 +38,7 @@ pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
 /// The intervention that *Undo* would take back, as a sentence, if it is a single one.
 #[must_use]
 pub fn change_to_undo(session: &Session) -> Option<String> {
-    Some(input_text(session.about(), session.names(), session.input_to_undo()?))
+    session.text_of_input_to_undo()
 }
 
 impl RunAt<'_> {

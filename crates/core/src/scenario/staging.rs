@@ -57,6 +57,8 @@ pub struct Staging {
     /// Files do not have it.
     #[doc(hidden)]
     pub is_in_tour: bool,
+    /// Whether its steps come from a journal. Files do not have it.
+    pub(crate) is_retold: bool,
 }
 
 /// The time of a step, and how many steps before it have that time too.

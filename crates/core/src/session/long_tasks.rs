@@ -73,6 +73,11 @@ impl Session {
         !self.tasks.is_empty()
     }
 
+    /// Whether the scenario has yet to be played up to the moment at which it opens.
+    pub(crate) fn is_opening(&self) -> bool {
+        self.opening
+    }
+
     /// Whether a paused run is still being replayed up to the moment to which it has jumped. Until
     /// it is there, the scene has the state of an earlier moment.
     #[must_use]

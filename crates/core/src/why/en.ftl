@@ -16,6 +16,7 @@ why-resumes = resumes
 why-stores = stores { $entries }
 why-continued = continued:
 why-no-routine = Routine messages, such as heartbeats, are left out.
+why-gaps = Events are left out at { $sign }, because the run is too long to draw in full.
 why-cut-short = The diagram ends early, at { $seconds } s, because it has no space for more.
 why-too-many = No space for { $count } lanes, so this is the graph.
 why-client = Client

@@ -17,6 +17,8 @@ use faultline_sim::LossReason;
 const READ_MAX: usize = 96;
 /// With more links than these that have had messages, a step shows none of them.
 const RECAP_MAX: usize = 48;
+/// Among more nodes, a second arrow on each link would hide the picture.
+const REFUSALS_NODES_MAX: usize = 9;
 /// How many of the messages that wait on ordered channels are shown: the latest.
 const WAITING_MAX: usize = 6;
 
@@ -111,10 +113,32 @@ pub(super) fn add_since_last_step(drawing: &Drawing<'_>, flights: &mut Vec<Fligh
     let others = one_for_each_link(drawing, flights, first);
     let cause = drawing.run.source.cause_of_last_change(first);
     let cause = cause.filter(|it| !traces::tells_of(drawing.run, it.way));
-    for flight in cause.and_then(|it| with_words(drawing, it)).into_iter().chain(others) {
+    let cause = cause.and_then(|it| with_words(drawing, it));
+    for flight in cause.into_iter().chain(others) {
         if is_new(&flight, flights) {
             flights.push(flight);
         }
+    }
+    if drawing.places.count() <= REFUSALS_NODES_MAX {
+        add_refusals(drawing, flights, first);
+    }
+}
+
+/// A request stands for its reply, but not for a refusal. This adds the refusals from the event
+/// `first` on that are the last news on their links.
+fn add_refusals(drawing: &Drawing<'_>, flights: &mut Vec<Flight>, first: u32) {
+    let (run, mut ways) = (drawing.run, Vec::new());
+    let sendings = run.source.sendings().into_iter().rev().take_while(|it| it.event >= first);
+    for sending in sendings.filter(|it| !it.kind.routine).take(RECAP_MAX) {
+        let way @ (from, to) = sending.way;
+        if sending.kind.exchange_role == ExchangeRole::Refusal
+            && !ways.contains(&way)
+            && flights.iter().all(|flight| flight.way != way)
+            && !traces::has_words_between(run, way)
+        {
+            flights.extend(with_words(drawing, sending).filter(Flight::has_arrived));
+        }
+        ways.extend([way, (to, from)]);
     }
 }
 

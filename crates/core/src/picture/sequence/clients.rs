@@ -112,6 +112,7 @@ impl Reading<'_> {
                 all.push((event, is_refused.then_some(event)));
             }
         }
+        all.retain(|(request, end)| !self.skips(*request, *end));
         all.retain(|(request, end)| {
             end.is_none_or(|end| end >= start) && !self.hidden(*request).has("clients")
         });

@@ -83,7 +83,9 @@ impl Reading<'_> {
             let next = bars.get(index + 1).filter(|next| next.node == bar.node).map(|it| it.from);
             let until = bar.until.into_iter().chain(next).min();
             let text = self.run.source.phrase(&bar.cell.text);
-            if until.is_some_and(|until| until <= self.traffic.from.max(bar.from)) {
+            if until.is_some_and(|until| until <= self.traffic.from.max(bar.from))
+                || self.is_in_gap(bar.from, until)
+            {
                 continue;
             }
             let start = self.event_at(sequence, bar.node, bar.from);
@@ -117,6 +119,7 @@ impl Reading<'_> {
     /// Adds the protocol's events as tags, and returns where they are.
     pub(super) fn add_lane_events(&self, sequence: &mut Sequence) -> Vec<At> {
         let all = self.lanes.iter().filter(|_| self.keys.takes("events")).flat_map(|it| &it.events);
+        let all = all.filter(|event| !self.is_in_gap(event.time, Some(event.time)));
         let events: Vec<&LaneEvent> = all.filter(|it| it.time >= self.traffic.from).collect();
         let mut told = Vec::new();
         for (index, event) in events.iter().enumerate() {

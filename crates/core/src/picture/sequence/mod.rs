@@ -7,6 +7,7 @@ pub(crate) mod pseudocode;
 pub(crate) mod past;
 pub(crate) mod texts;
 pub(crate) mod faults;
+mod gaps;
 mod traffic;
 mod arrows;
 mod lane_data;
@@ -62,7 +63,9 @@ pub(crate) fn of_story(
     let direction = direction.staged_by(direction.scenario, "");
     let reader = RunReader::new(play, scene, direction.scenario);
     let run = reader.shown_run(direction, &[]);
-    let keep = Keep::First(DRAWN_EVENTS_MAX.min(DRAWN_AREA_MAX / scene.nodes.len().max(1)));
+    let count = DRAWN_EVENTS_MAX.min(DRAWN_AREA_MAX / scene.nodes.len().max(1));
+    let is_played = direction.was_played_by_hand();
+    let keep = if is_played { Keep::AroundSteps(count) } else { Keep::First(count) };
     read(&reader, &run, direction, (from, keep), letters)
 }
 
@@ -120,12 +123,14 @@ fn read(
     sequence.lanes.extend(nodes.iter().map(lane));
     let Reading { past, traffic, .. } = &reading;
     let last = past.end.saturating_sub(1);
-    let faults = faults::all_during(past, &nodes, traffic.events.start.min(last)..=last);
+    let mut faults = faults::all_during(past, &nodes, traffic.events.start.min(last)..=last);
+    faults.retain(|fault| !reading.skips(fault.start, fault.end));
     faults::add(&mut sequence, past, &faults, traffic.events.start);
     reading.add_arrows(&mut sequence);
     reading.add_states(&mut sequence);
     reading.add_tags(&mut sequence, &requests);
     reading.add_cut(&mut sequence);
+    reading.add_gaps(&mut sequence);
 
     let end = (past.end < whole).then(|| past.record(past.end).time);
     let is_drawn = |time: Time| time >= traffic.from && end.is_none_or(|end| time < end);

@@ -44,7 +44,7 @@ impl Reading<'_> {
         changes.extend(
             nodes.map(|node| ((Time::ZERO, 0), node, Some(past.step_begin(start.max(boots))))),
         );
-        for &handler in self.traffic.handlers.range(boots..) {
+        for &handler in self.traffic.handlers.range(boots..).chain(&self.last_changes_in_gaps()) {
             let end = Some(past.log.step_end(handler));
             changes
                 .extend(past.record(handler).node_id().map(|node| (past.at(handler), node, end)));

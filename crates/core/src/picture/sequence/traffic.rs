@@ -2,6 +2,7 @@
 //!
 //! A routine message is left out, unless the story names it or something comes of it.
 
+use super::gaps;
 use super::past::Past;
 use super::pseudocode::has;
 use crate::picture::Direction;
@@ -27,6 +28,8 @@ const FOLLOWERS_MAX: u8 = 3;
 pub(super) enum Keep {
     First(usize),
     Latest(usize),
+    /// Those that are nearest to the steps of the story.
+    AroundSteps(usize),
 }
 
 pub(super) struct Message {
@@ -50,6 +53,8 @@ pub(super) struct Traffic {
     pub(super) messages: Vec<Message>,
     /// The handlers that do more than routine.
     pub(super) handlers: BTreeSet<u32>,
+    /// The events between two steps for which there is no space.
+    pub(super) gaps: Vec<Range<u32>>,
     pub(super) lacks_routine: bool,
     /// The handlers with a note that is on the timeline, an answer or a violation.
     marked: BTreeSet<u32>,
@@ -66,7 +71,9 @@ impl Traffic {
         let first = from.0.checked_sub(1).map_or(0, |before| past.log.count_until(Time(before)));
         let first = first.min(past.end);
         let events = match keep {
-            Keep::First(_) => first..past.end.min(first.saturating_add(READ_EVENTS_MAX)),
+            Keep::First(_) | Keep::AroundSteps(_) => {
+                first..past.end.min(first.saturating_add(READ_EVENTS_MAX))
+            }
             Keep::Latest(_) => {
                 let earliest = past.end.saturating_sub(LIVE_READ_MAX);
                 first.max(earliest - earliest % (16 * LIVE_STRIDE))..past.end
@@ -75,7 +82,7 @@ impl Traffic {
         let mut traffic = Self { events: events.clone(), from, ..Self::default() };
         traffic.scan(past, events.start.saturating_sub(EARLIER_EVENTS_MAX)..events.end);
         traffic.choose(past, direction);
-        traffic.shorten(past, keep);
+        traffic.shorten(past, direction, keep);
         if traffic.events.start > first {
             traffic.from = past.record(traffic.events.start).time;
         }
@@ -228,7 +235,7 @@ impl Traffic {
         self.handlers = handlers;
     }
 
-    fn shorten(&mut self, past: &Past<'_>, keep: Keep) {
+    fn shorten(&mut self, past: &Past<'_>, direction: Direction<'_>, keep: Keep) {
         let Range { mut start, mut end } = self.events;
         let arrows = self.messages.iter().filter(|it| it.is_drawn).map(|it| it.event);
         let others = self.handlers.iter().copied().filter(|it| !self.arrivals.contains_key(it));
@@ -243,6 +250,14 @@ impl Traffic {
                 let excess = drawn.get(count).copied().or((end < past.end).then_some(end));
                 end = excess.map_or(end, |event| past.log.step_begin(event).max(start + 1));
             }
+            Keep::AroundSteps(count) => {
+                let steps = direction.steps().iter().map(|it| past.log.count_until(it.at_us));
+                self.gaps = gaps::choose(past.log, &drawn, steps, count);
+                // No gap can shorten a single step of the simulator.
+                drawn.retain(|event| !gaps::cover(&self.gaps, *event));
+                let excess = drawn.get(2 * count).copied().or((end < past.end).then_some(end));
+                end = excess.map_or(end, |event| past.log.step_begin(event).max(start + 1));
+            }
             Keep::Latest(count) => {
                 let excess = drawn.len().checked_sub(count + 1).map(|index| drawn[index]);
                 start = excess.map_or(start, |event| start.max(event - event % LIVE_STRIDE));
@@ -250,6 +265,8 @@ impl Traffic {
         }
         self.events = start..end;
         self.handlers.retain(|handler| (start..end).contains(handler));
+        self.handlers.retain(|handler| !gaps::cover(&self.gaps, *handler));
+        self.messages.retain(|message| !gaps::cover(&self.gaps, message.event));
         let from = self.from;
         self.messages.retain_mut(|message| {
             message.ending.take_if(|ending| *ending >= end);
