@@ -80,6 +80,10 @@ async function doHomework(page) {
   await page.locator(".answered").getByText("has been recorded").waitFor();
   assert.doesNotMatch(await page.locator(".story").innerHTML(), /three votes|answer right/);
   await page.locator(".banner").getByRole("button").click();
+  await button(page, "Create").click();
+  await button(page, /^Your own code/).waitFor();
+  assert.equal(await button(page, /^Write this down/).count(), 0);
+  await page.keyboard.press("Escape");
   await button(page, "Share").click();
   await refusal.waitFor();
   await link(bar(page), "Week 5").click();

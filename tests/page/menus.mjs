@@ -4,7 +4,7 @@ const CLOCK = "Speed and position";
 /** The menu of each such control. Those of the header are in a menu only on narrow pages. */
 const MENUS = new Map(Object.entries({
   [CLOCK]: ["Go to the start", "Previous milestone", "Next milestone", "Go to the latest moment"],
-  Create: ["Write a script", "Write your own story", "Your own code", "Your own diagram",
+  Create: ["Write this down", "Write a script", "Your own code", "Your own diagram",
     "Your own course"],
   Menu: ["Help", "Present", "Courses", "Stories", "Playground", "All systems", "Map", "Practise",
     "Create", "Ask"],

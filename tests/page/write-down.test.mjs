@@ -30,8 +30,11 @@ test("a playground's run opens at its moment as a new draft, and ends in Markdow
   await button(page, "Write this down").click();
   await line(/^at \S+ crash n1$/).waitFor();
   await leader(next);
-  assert.equal(await shownMs(page), shown);
-  assert.match(await line("crash n1").locator(".keyword").allTextContents().then(String), /^at,cr/);
+  // The script rounds its times.
+  assert.ok(Math.abs(await shownMs(page) - shown) <= 10);
+  await caption.locator(".current:not(.dimmed)").getByText(`${next} won`).waitFor();
+  const keywords = await line("crash n1").locator(".keyword").allTextContents();
+  assert.deepEqual(keywords, ["at", "crash"]);
   assert.doesNotMatch(await text(), /\bYou\b/);
   await button(page, "Add caption").click();
   await page.keyboard.type("4 of 5 = a majority.");
@@ -67,6 +70,7 @@ test("captions, gestures, names and places become lines of a timed script", asyn
   await node("n3").click();
   await button(page.locator(".actions"), "More").click();
   await button(page, "Rename").click();
+  await page.locator(".script-field .cm-editor").waitFor();
   await page.keyboard.type("n4\n");
   await page.getByRole("dialog").getByRole("alert").getByText(/n4/).waitFor();
   await page.keyboard.press("Control+a");
@@ -109,7 +113,17 @@ slowTest("on a phone, Find writes a story down, and its code takes little space"
   assert.deepEqual([await axeViolations(page), pageErrors], [[], []]);
 });
 
-for (const [kind, link] of [["swarm", "p=rumour&scene=sandbox&n=2000"], ["program", "p=code"]]) {
+slowTest("a what-if in a tour becomes its lines so far, and a line with a time", async (t) => {
+  const { page, pageErrors, line } = await open(t, "tour=raft&chapter=4");
+  await page.locator(".node-button").last().click();
+  await button(page.locator(".actions"), "Crash").click();
+  await button(page, "Write this down").click();
+  await line(/^at .* crash /).waitFor();
+  await line(/^raft /).waitFor();
+  assert.deepEqual(pageErrors, []);
+});
+
+for (const [kind, link] of [["swarm", "p=rumour&scene=ten-thousand"], ["program", "p=code"]]) {
   slowTest(`a ${kind} is refused with the reason, and offered as a file`, async (t) => {
     const { page } = await open(t, link);
     await press(page, "Write this down");

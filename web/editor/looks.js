@@ -62,7 +62,7 @@ const scriptTheme = EditorView.theme({
   ".cm-snippetField.cm-snippetField": { background: tint("--focus") },
   ".keyword": { fontWeight: "700", color: "var(--text-color)" },
   ".fold": { padding: "0 6px", borderRadius: "6px", background: tint("--text-color") },
-  ".told": { color: "var(--focus-text)" },
+  ".told": { color: "var(--focus-text)", fontFamily: "var(--prose-typeface)" },
   ".comment": { color: "var(--secondary-text-color)", fontStyle: "italic" },
   ".holds": { color: "var(--good)" },
   ".warning": { color: "var(--warn)" },

@@ -1,7 +1,8 @@
 //! Where in a course the page is. `course/` says what that means; the rest of the page only keeps
 //! its address, and leads on to what follows it.
 
-use super::user_actions::{Dialog, Tab, UserAction};
+use super::user_actions::{Dialog, UserAction};
+use crate::browser::page_url::ViewOptions;
 use js_sys::Array;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -85,12 +86,17 @@ pub(crate) fn offers_solver() -> bool {
     !is_graded()
 }
 
+/// Whether a run may be shown as a script. In a course that would give its answers away.
+pub(crate) fn offers_writing(options: &ViewOptions) -> bool {
+    options.has_tools() && open().is_none() && !is_graded()
+}
+
 /// Whether an action would give away an answer of graded homework.
 pub(crate) fn withholds(action: &UserAction, waits_for_answer: bool) -> bool {
     match action {
         // These offer handouts with answers, films of the whole story, and ready solutions.
-        UserAction::ShowDialog(Some(Dialog::Share | Dialog::ShareAs(_)))
-        | UserAction::OpenTab(Some(Tab::Story)) => is_graded(),
+        UserAction::ShowDialog(Some(Dialog::Share | Dialog::ShareAs(_))) => is_graded(),
+        UserAction::WriteDown => is_graded(),
         UserAction::Ask(Some(_)) => !offers_solver(),
         // These leave an open question to the run.
         UserAction::TurnPage(true) | UserAction::TurnStory(true) => waits_for_answer && is_graded(),

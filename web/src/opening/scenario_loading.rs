@@ -159,6 +159,7 @@ impl ScenarioRequest {
     /// A warning about a part of the link that could not be understood.
     pub(crate) fn unknown_part(&self) -> Option<String> {
         match &self.source {
+            _ if self.warning.is_some() => self.warning.clone(),
             _ if self.script.is_some() || self.asks_to_write() || self.source.is_tour() => None,
             Source::Link(fragment) => {
                 let nearest = link_reader::loaded().and_then(|nearest| nearest(fragment));
@@ -325,6 +326,16 @@ impl OpeningStatus {
         match self {
             Self::Hidden => Html::default(),
             Self::Slow(title) => loading_banner(loading_text(title)),
+            Self::NoScript(reason) => html! {
+                <div class="banner" role="alert">
+                    <p>{ reason }</p>
+                    <button type="button" class="secondary-button"
+                        onclick={send.reform(|_| UserAction::Save)}>
+                        { words::plain("page-no-script-save") }
+                    </button>
+                    { close_button(send.reform(|_| UserAction::ShowOpening(Self::Hidden))) }
+                </div>
+            },
             Self::Failed(request) => {
                 let again = request.clone();
                 let try_again = send.reform(move |_| UserAction::Request(again.clone()));

@@ -159,6 +159,7 @@ pub(super) trait Page {
                 self.show_dialog(None);
             }
             OpeningStatus::Hidden => self.common().address_bar.follow_run(),
+            OpeningStatus::NoScript(_) => self.common().banner = None,
             OpeningStatus::Slow(_) => {}
         }
         self.common().opening = status;

@@ -5,6 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::Command;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::write_down_button;
 use faultline_lab::playground::{JournalIcon, JournalLine};
 use std::sync::Arc;
 use web_sys::Element;
@@ -56,6 +57,7 @@ pub(super) fn Journal(props: &Props) -> Html {
             <div onpointerenter={hold(Some(props.lines.clone()))} onpointerleave={hold(None)}>
                 <ol>{ for lines.iter().enumerate().map(line) }</ol>
             </div>
+            { write_down_button(&props.send) }
         </section>
     }
 }

@@ -37,7 +37,8 @@ impl Editor {
                 </div>
                 <div class="script-field" ref={self.host.clone()}></div>
                 <div class="script-status" role="status">{ self.view_status(ctx) }</div>
-                { self.view_name_dialog(ctx) }
+                // In an element of its own, so that the field keeps the one that it is in.
+                <div>{ self.view_name_dialog(ctx) }</div>
                 <div class="script-links">
                     if manual::is_there() {
                         <a class="text-button" href={manual::SCRIPTS} target="_blank"

@@ -26,7 +26,7 @@ pub(super) fn write_down(session: &Session) -> UserAction {
     match writing::write_down(session) {
         Ok(script) => {
             let text: Rc<str> = script.text.replace("\r\n", "\n").as_str().into();
-            let shown = session.moment().time;
+            let shown = script.shown;
             WRITTEN.set(Some(Written { text: text.clone(), lacks: script.lacks, shown }));
             UserAction::Request(ScenarioRequest::write(Some(text)))
         }

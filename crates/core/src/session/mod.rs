@@ -15,6 +15,7 @@ mod refusals;
 mod remark;
 pub(crate) mod run_until;
 mod scenario_export;
+mod script_editing;
 pub(crate) mod clients;
 mod session_link;
 mod session_views;

@@ -2,6 +2,7 @@
 //! run of events puts its own page in the place of this one.
 
 use super::{SwarmPage, open_swarm};
+use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::actions::{course_place, handover};

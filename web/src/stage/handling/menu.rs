@@ -233,6 +233,9 @@ fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<I
     let send = |action| Choice::Send(vec![action]);
     match subject {
         Selection::Node(node) => {
+            if super::is_in_editor() {
+                add("page-script-rename", send(UserAction::Rename(node)));
+            }
             if allowed.permits.is_none() && stage.lab.read(|session| session.can_damage(node)) {
                 add("page-damage", send(UserAction::ShowDialog(Some(Dialog::Damage(node)))));
             }
