@@ -17,10 +17,10 @@ pub(super) fn read(cast: &mut Cast<'_>, words: Words<'_>) -> Result<bool, String
     } else if words.take("latency to|latency") {
         scenario["network"]["latency_us"] = json!(read_latency(cast, words)?);
     } else if words.are("load off") {
-        scenario["workload"] = Value::Null;
+        scenario["load"] = Value::Null;
     } else if words.take("load to|load") {
         words.take("every");
-        scenario["workload"]["every_us"] = cast.span(words)?.0.into();
+        scenario["load"]["every_us"] = cast.span(words)?.0.into();
     } else {
         return Ok(false);
     }

@@ -43,8 +43,13 @@ fn try_all(all: &[Scenario], seeds: u64, trial: impl Fn(&mut Reader) -> Result<(
 
 /// Checks that only a rare input is inside `from`, with those before it in its instant.
 fn has_usual_actions_as_lines(reader: &Reader) -> Result<(), String> {
+    has_lines_since(reader, Time::ZERO)
+}
+
+fn has_lines_since(reader: &Reader, since: Time) -> Result<(), String> {
     let text = written(&reader.session)?;
-    let hidden = hidden_inputs(&text);
+    let mut hidden = hidden_inputs(&text);
+    hidden.retain(|(at, _)| *at >= since);
     let is_rare = |input: &Input| match input {
         Input::Request { request: Some(request), .. } => {
             ["client", "register"].iter().any(|key| request.get(key).is_some())
@@ -155,6 +160,7 @@ fn a_run_that_was_taken_into_the_playground_is_written_as_lines() {
             reader.move_in_time();
             reader.make_gesture();
         }
-        has_usual_actions_as_lines(reader)
+        // The script is gone, and no `at` line can say what happened while the timers were stopped.
+        has_lines_since(reader, step)
     });
 }

@@ -155,3 +155,10 @@ fn the_largest_playground_is_written_with_ranges() {
     let text = written(&session).unwrap();
     assert!(text.contains("set nodes = 1000\n") && text.contains(" cut off n1-n500\n"), "{text}");
 }
+
+#[test]
+fn the_load_can_be_set_and_switched_off() {
+    let every = |text| script::play(text).into_scenario().unwrap().workload.map(|it| it.every.0);
+    assert_eq!(every("from raft/sandbox\nset load = every 20ms"), Some(20_000));
+    assert_eq!(every("from balancer/sandbox\nset load = off"), None);
+}
