@@ -63,6 +63,7 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   await page.goBack();
   await user.button("Continue").waitFor();
   await user.press("Ask");
+  await user.example("An entry that a majority has");
   await user.press("Can this entry be lost?");
   await user.answer("Yes. Entry 3 of term 2 can be lost, although a majority has it.");
   assert.equal(await page.locator(".ask .is-marked").count(), 3);
@@ -89,7 +90,7 @@ test("an answer follows the editing, plays, and survives Back and a reload", asy
   await user.press("What happens next?");
   await user.example("Figure 7 of the Raft paper");
   await user.answer(/(is|becomes|now) (the )?leader/);
-  await user.press(/^Play/);
+  await user.press("Play this run");
   await page.locator(".ask").waitFor({ state: "detached" });
   await user.press("Create");
   await page.getByRole("dialog").getByRole("button", { name: /^Write this down/ }).click();

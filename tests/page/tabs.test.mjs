@@ -9,6 +9,7 @@ import { browser } from "./shared-browser.mjs";
 
 const SCRIPT = "raft\nn1 times out\n> One.\nwrite x=1 at n1\n> Two.\ncrash n3\n> Three.\n";
 const PLAYGROUND = "p=raft&scene=sandbox&t=100000";
+const SWARM = "p=rumour&scene=ten-thousand&t=1000000";
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 async function open(t, fragment, options = {}) {
@@ -81,7 +82,7 @@ const DEPARTURES = [
   { to: "h1:has-text('Two phases')", go: (user) => openStory(user.page, "Paxos", "Two phases") },
   { to: "h1:has-text('Echo')", go: (user) => follow(user, "p=echo&scene=playground") },
   { to: "h1:has-text('Paxos')", go: (user) => user.dropFile("paxos\n> A file.\n") },
-  { to: ".page.swarm", go: (user) => follow(user, "p=rumour&n=5000") },
+  { to: ".page.swarm", go: (user) => follow(user, SWARM) },
   { to: ".with-script", go: (user) => follow(user, "write") },
 ];
 
@@ -149,6 +150,7 @@ test("the browser's Back keeps Undo, and a reload keeps the way back", async (t)
   assert.ok(await user.button("Undo").isEnabled());
   await user.press("Fresh playground");
   await user.button("Back to your run").waitFor();
+  assert.equal((await user.page.locator(".header-bar").boundingBox()).y, 0, "the header stays");
   await user.reload();
   await user.press("Back to your run");
   await user.button("You crashed n2.").waitFor();
@@ -163,6 +165,19 @@ slowTest("a tour that has not begun leads to the fresh playground", async (t) =>
   await readOn(user);
   await openTab(user, "Playground");
   await user.page.getByText("From “Raft in ten minutes”").waitFor();
+});
+
+slowTest("a swarm goes on in the playground, and returns to its story", async (t) => {
+  const user = await open(t, PLAYGROUND);
+  await follow(user, SWARM);
+  const clock = user.page.locator(".swarm .clock");
+  await clock.getByText(/10/).waitFor({ state: "attached" });
+  const before = await clock.textContent();
+  await openTab(user, "Playground");
+  await user.page.getByText("From “Ten thousand nodes”").waitFor();
+  await openTab(user, "Stories");
+  await clock.getByText(before, { exact: true }).waitFor({ state: "attached" });
+  assert.deepEqual(user.pageErrors, []);
 });
 
 slowTest("Ask has the logs of a practice problem, and calls an example one", async (t) => {

@@ -1,4 +1,4 @@
-//! The bar above the page that leads back to work which the reader has left.
+//! The bar below the page that leads back to work which the reader has left.
 
 use super::left_runs::{self, LeftRun};
 use crate::actions::scenario_request::WRITE_LINK;
