@@ -210,6 +210,8 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
     const playground = user.page.locator(".story-ways button").last();
     for (const button of [crash, tools.nth(0), split, playground, tools.nth(2)]) {
       await button.click();
+      // The what-if plays on until it is paused.
+      if (button === split) await user.page.keyboard.press("k");
       await user.waitUntilStill();
       assert.deepEqual(await boxes(user, controls), before);
       const clipped = await user.page.locator(".tools-area :is(button, summary):visible")

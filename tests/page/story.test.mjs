@@ -107,7 +107,7 @@ test("an intervention leaves the story, and one press leads back", async (t) => 
   const place = await user.button("Continue").boundingBox();
   await user.actOnNode("n1", "Crash");
   await user.page.locator(".what-if .journal").getByText("You crashed n1.").waitFor();
-  await user.button("Pause").waitFor();
+  await user.press("Pause");
   assert.deepEqual(await user.button("Back to the story").boundingBox(), place);
   await user.page.locator(".current .explanation strong").waitFor();
   assert.deepEqual(await user.nodePositions(), positions);
