@@ -73,13 +73,16 @@ async function storage(user, site, { local, session, fragment }) {
     Object.assign(localStorage, local);
     Object.assign(sessionStorage, session);
   }, [local, session]);
-  await user.visit(`${site}?autoplay=0${LAB_PANELS}#${fragment}`);
-  await user.press("Story");
-  const editor = page.getByRole("region", { name: "Story", exact: true });
+  await user.visit(`${site}?autoplay=0&lang=en#${fragment}`);
+  await user.press("Create");
+  const draft = page.getByRole("region", { name: "Your drafts" }).locator("b");
+  const title = await draft.innerText();
+  await draft.click();
+  await page.getByRole("heading", { name: title }).first().waitFor();
   const kept = {
     theme: await page.evaluate(() => document.documentElement.dataset.theme),
-    title: await editor.getByLabel("Title").inputValue(),
-    step: await editor.getByLabel("What there is to say").first().inputValue(),
+    title,
+    step: await page.locator(".story [aria-current=step] > p").first().innerText(),
     doubted: await visible(page.getByText("You have changed the settings")),
   };
   await user.press("Help");

@@ -39,7 +39,8 @@ async function download(page, name) {
 
 /** What the releases have stored, wherever that has the draft of a story. */
 async function releasedDrafts() {
-  const files = (await readdir(RELEASES, { recursive: true })).filter((it) => /page.jsonl/.test(it));
+  const paths = await readdir(RELEASES, { recursive: true });
+  const files = paths.filter((path) => path.endsWith("page.jsonl"));
   const texts = await Promise.all(files.map((file) => readFile(new URL(file, RELEASES), "utf8")));
   const records = texts.flatMap((text) => text.trim().split("\n")).map((it) => JSON.parse(it));
   return records.filter(({ name }) => name.startsWith("storage/")).map(({ given }) => {

@@ -94,3 +94,20 @@ test("a frame that only shows runs allows nothing but the tour's own move", asyn
   await node("n1").click();
   await page.locator(".node-button[data-node=n1]:not([aria-label*=follower])").waitFor();
 });
+
+test("a reload keeps a what-if, and Ask does not take the toy that opens a tour", async (t) => {
+  const { page, card, node, button } = await open(t, "#tour=raft");
+  await button("Ask").click();
+  await page.locator(".ask").getByText(/an example/i).first().waitFor();
+  await button("Stories").click();
+  await card.getByText("This server stores data").waitFor();
+  await page.goto(page.url().replace(/#.*/, "#tour=raft&chapter=3"));
+  for (const isReloaded of [false, true]) {
+    await page.waitForURL(/#tour=raft/);
+    await node("n3").click();
+    await button("Crash").click();
+    await page.waitForURL(/#s1=/);
+    await (isReloaded ? page.reload() : button("Back to the tour").click());
+  }
+  await button(/^n3, .*crashed/).waitFor();
+});

@@ -3,6 +3,7 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::course_place;
+use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::ask::{self, ask_tab};
 use crate::base::lab::{Command, Session, link};
@@ -10,6 +11,7 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
 use crate::pages::left_runs;
 use crate::pages::page::Page;
+use faultline_lab::playground::start_scene;
 use yew::Html;
 
 impl RunPage {
@@ -24,6 +26,14 @@ impl RunPage {
             && let Some(request) = left_runs::question()
         {
             return self.request(request);
+        }
+        // A tour opens with a toy, such as one server, which no question is meant to be about.
+        if let (Screen::Tour(place), Some(question)) = (&self.screen, &question)
+            && !self.has_begun()
+        {
+            let run = link::library_link(place.protocol, start_scene(place.protocol));
+            let request = ScenarioRequest::link([&run, "&ask=", question].concat());
+            return self.request(ScenarioRequest { route: Route::Along, ..request });
         }
         if question.is_some() != self.screen.is_ask() {
             self.show_dialog(None);

@@ -18,6 +18,7 @@ use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
 use crate::script_editor::script_editor;
 use crate::tour::tour;
+use faultline_lab::captions::ReaderState::Changed;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for RunPage {
@@ -107,6 +108,10 @@ impl RunPage {
             // The address stays empty.
             Screen::First => None,
             Screen::Place(place) => Some(place.fragment()),
+            // The address of a chapter has no what-if, which a reload would then lose.
+            Screen::Tour(_) if self.lab.telling().is_some_and(|it| it.state == Changed) => {
+                self.lab.read(fragment_of)
+            }
             Screen::Tour(place) => Some((tour::loaded()?.fragment)(*place)),
             Screen::Script(_) => (script_editor::loaded()?.fragment)(),
             Screen::Ask { question, .. } => self.fragment_of_question(question),

@@ -92,7 +92,7 @@ impl RunPage {
     }
 
     /// Whether the reader has got to the first caption, or in a tour beyond it, or has acted.
-    fn has_begun(&self) -> bool {
+    pub(super) fn has_begun(&self) -> bool {
         let Some(telling) = self.lab.telling() else { return true };
         match self.screen.behind_question() {
             _ if telling.state == ReaderState::Changed => true,
