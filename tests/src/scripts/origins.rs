@@ -158,3 +158,10 @@ fn a_mail_that_begins_with_from_opens_as_a_link() {
         assert!(file.link().is_some(), "{mail}");
     }
 }
+
+#[test]
+fn an_error_tells_which_id_a_name_of_the_picture_has() {
+    let played = faultline_lab::script::play("from dns/sandbox\nat 10ms crash Resolver");
+    let error = played.error().expect("lines go by ids").to_string();
+    assert!(error.contains("n1 (Resolver)"), "{error}");
+}

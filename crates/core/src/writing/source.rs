@@ -3,10 +3,8 @@
 use super::acts::{self, Act};
 use super::comparing::first_difference;
 use crate::catalogue::words;
-use crate::playground::began_in_playground;
 use crate::playground::retelling::retold;
 use crate::scenario::planning::as_planned;
-use crate::sources::library::protocol_title;
 use crate::{Error, Scenario, Session, Span, Step, Time};
 use faultline_script::WORK_MAX;
 use faultline_sim::{Progress, Run};
@@ -41,10 +39,6 @@ impl Source {
         let events_max = u32::try_from(WORK_MAX).unwrap_or(u32::MAX);
         let budget = events_max.checked_sub(shown.head_events()).ok_or_else(too_long)?;
         let mut told = retold(session)?;
-        if began_in_playground(opened) {
-            let protocol = protocol_title(&told.protocol).into();
-            told.title = words::say("lab-written-title", &[("protocol", protocol)]);
-        }
         let decided = told.steps.iter().filter_map(|it| Some(it.question.as_ref()?.decided_at()));
         let last_times = [
             decided.max(),

@@ -184,7 +184,12 @@ impl Cast<'_> {
 
     /// The error for words that should have begun with a node.
     pub(crate) fn no_node(&self, words: Words<'_>) -> String {
-        let nodes = list(&self.names);
+        // A line cannot use the picture's name, which may be reworded or translated.
+        let nodes =
+            list(&Vec::from_iter(self.nodes().map(|node| match self.names_in_prose(node)[..] {
+                [id, shown, ..] => format!("{id} ({shown})"),
+                _ => self.name(node).to_owned(),
+            })));
         match words.first_text() {
             "" => format!("a node is missing; the nodes are {nodes}"),
             _ if words.are("the leader|leader") => format!("{} has no leader", self.about().id),

@@ -151,9 +151,13 @@ fn too_many_nodes(nodes: usize) -> Error {
 #[must_use]
 pub fn title(protocol: &str, scenario: &str) -> String {
     let protocol = library::protocol_title(protocol);
-    match scenario.is_empty() {
-        true => protocol,
-        false => format!("{protocol} · {}", crate::words::translated(scenario)),
+    let scenario = crate::words::translated(scenario);
+    if scenario.is_empty() {
+        protocol
+    } else if scenario.strip_prefix(&protocol).is_some_and(|rest| rest.starts_with([':', '：'])) {
+        scenario.to_owned()
+    } else {
+        format!("{protocol} · {scenario}")
     }
 }
 

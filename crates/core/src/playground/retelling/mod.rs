@@ -8,10 +8,11 @@ mod lines;
 mod situations;
 
 use super::wording::message;
-use crate::catalogue::words::translated;
+use crate::catalogue::words::{say, translated};
 use crate::scenario::planning::as_planned;
 use crate::scenario::staging::StepStaging;
 use crate::scenario::story::STEPS_MAX;
+use crate::sources::library::protocol_title;
 use crate::{Command, Error, Moment, Scenario, Session, Step};
 use faultline_kernel::Time;
 use faultline_kernel::illustration::Phrase;
@@ -36,6 +37,10 @@ pub fn retold(session: &Session) -> Result<Scenario, Error> {
     let (mut story, left) = (shown_branch(session), departure(session));
     if left.is_none() && !story.steps.is_empty() {
         return Ok(story);
+    }
+    if super::began_in_playground(session.opened_scenario()) {
+        let protocol = protocol_title(&story.protocol).into();
+        story.title = say("lab-written-title", &[("protocol", protocol)]);
     }
     let (mut kept, mut new) = (Vec::new(), steps_of_what_if(session));
     if let Some((event, time)) = left {

@@ -11,33 +11,33 @@ use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Input, Override};
 
 /// The kinds of input, as `do` names them.
-pub(crate) const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire request \
-cut heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay hold";
+pub(crate) const INPUT_KINDS: &str = "crash crash-some restart pause resume lose-disk clock fire \
+request cut heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay \
+hold";
 
 /// The keys that `docs/stories.md` describes under these names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub(crate) struct TaskRules {
     /// The kinds of input that the reader may use; all if it is empty.
-    pub using: Vec<String>,
+    pub(crate) using: Vec<String>,
     /// An earlier time to which the reader may go back.
-    pub start_us: Option<Time>,
+    pub(crate) start_us: Option<Time>,
     /// How long the run is watched after the last intervention.
-    pub within_us: Option<Time>,
+    pub(crate) within_us: Option<Time>,
     /// Shown when an attempt is not enough.
-    pub hint: String,
+    pub(crate) hint: String,
     /// Shown when the task is done.
-    pub shows: String,
+    pub(crate) shows: String,
     /// Part of the goal: at most so many running nodes have its role.
-    pub nodes_max: Option<usize>,
+    pub(crate) nodes_max: Option<usize>,
     /// Part of the goal: exactly so many nodes have crashed.
-    pub down: Option<usize>,
+    pub(crate) down: Option<usize>,
     /// Part of the goal: these nodes run.
-    pub up: Vec<NodeId>,
+    pub(crate) up: Vec<NodeId>,
     /// Part of the goal: the last intervention is at least this long ago.
-    pub settle_us: Option<Time>,
+    pub(crate) settle_us: Option<Time>,
     /// Whether the goal is that of the last task in the scenario's script, and no other.
-    pub in_script: bool,
+    pub(crate) in_script: bool,
 }
 
 impl TaskRules {
