@@ -112,6 +112,18 @@ fn a_live_step_has_the_messages_of_its_panel_in_a_strip() {
 }
 
 #[test]
+fn a_message_from_before_a_cut_is_not_drawn_across_it() {
+    let texts =
+        |lines: &str| drawn(picture(&format!("raft A B C;A times out{lines}"), "")).join("|");
+    assert!(texts("").contains("OK up to 1"), "{}", texts(""));
+    for cut in [";partition A | B C", ";partition A | B C;write x=3 at A", ";cut A B;cut A C"] {
+        assert!(!texts(cut).contains("OK up to 1"), "{cut}: {}", texts(cut));
+    }
+    assert!(texts(";partition A | B C;write x=3 at A").contains("lost"));
+    assert!(texts(";cut B C").contains("OK up to 1"), "a cut elsewhere hides nothing");
+}
+
+#[test]
 fn a_lost_a_late_and_a_delivered_message_on_one_link_have_their_own_lines() {
     let text = include_str!("../../../examples/scripts/raft/unreliable-network.txt");
     let marks = at_step(&holds(text), 1).picture(STAGE).marks.into_iter();

@@ -76,6 +76,7 @@ impl<'a> RunReader<'a> {
             source: self,
             labels: Labels::default(),
         };
+        run.direction.recap_from = run.direction.recap_from.map(|first| self.recap_start(first));
         if let Some(graph) = &mut run.illustration.graph {
             graph.earlier_columns = direction.earlier_chart();
         }
@@ -121,6 +122,22 @@ impl<'a> RunReader<'a> {
     ) -> Option<Box<dyn Drawn>> {
         let read = kit::sequence_view().filter(|_| run.direction.view == super::SEQUENCE_VIEW)?;
         read(self, run, direction, size)
+    }
+
+    /// The event, not before `first`, from which on no past message would seem to cross a cut.
+    fn recap_start(&self, first: u32) -> u32 {
+        let mut since = self.sendings().into_iter().rev().take_while(|it| it.event >= first);
+        since.find(|it| !it.kind.routine && self.crosses_cut(*it)).map_or(first, |it| it.event + 1)
+    }
+
+    /// Whether a message has arrived over a way that is now cut.
+    fn crosses_cut(&self, Sending { event, way, .. }: Sending) -> bool {
+        let is_cut = self.scene.is_partitioned(way.0, way.1)
+            || self.scene.cut_links.iter().any(|it| {
+                (it.cut_forth && (it.from, it.to) == way)
+                    || (it.cut_back && (it.to, it.from) == way)
+            });
+        is_cut && matches!(self.ending_of(event), Some(Ending::Arrived))
     }
 
     /// What the protocol shows in a view.
@@ -278,7 +295,7 @@ impl Source for RunReader<'_> {
         let end = self.scene.moment.events;
         let events = (first.max(end.saturating_sub(LOOKBACK))..end).rev();
         let mut changes = events.filter(|event| self.log().get(*event).is_some_and(is_change));
-        changes.find_map(|event| self.arrival_behind(event))
+        changes.find_map(|event| self.arrival_behind(event)).filter(|it| !self.crosses_cut(*it))
     }
 
     fn waiting(&self) -> Vec<Sending> {
