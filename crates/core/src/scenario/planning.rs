@@ -3,8 +3,9 @@
 use super::{Branch, Scenario};
 use crate::Error;
 use crate::catalogue::protocol_catalogue::protocol;
+use crate::catalogue::words;
 use faultline_kernel::Time;
-use faultline_sim::{Counting, ExtraInput, Progress, Run, ScheduledInput};
+use faultline_sim::{Counting, EventKind, ExtraInput, Progress, Run, ScheduledInput};
 use serde_json::Value;
 
 type Inputs = Vec<ScheduledInput<Value>>;
@@ -49,7 +50,48 @@ fn steps_before(run: &Run, time: Time, position: u32) -> Option<u32> {
     log.position(Counting::Steps, events).checked_sub(log.position(Counting::Steps, earlier))
 }
 
+/// Whether a reader has given this input while a node had yet to start.
+fn is_early(run: &Run, input: &ScheduledInput<Value>) -> bool {
+    let position = input.after.filter(|_| input.at == Time::ZERO);
+    position.and_then(|it| run.log().events_at(run.head().counting(), it)).is_some_and(|events| {
+        let before = run.log().iter_from(0).take(events as usize);
+        let boots = before.filter(|it| it.kind() == EventKind::Boot && it.begins_step());
+        boots.count() < run.head().members().len()
+    })
+}
+
 impl Scenario {
+    /// Its inputs [`as_planned`], given its run. At most so many events are played to check them.
+    ///
+    /// # Errors
+    /// If they give another run: a planned input at a node waits until all nodes have started, but
+    /// a reader need not.
+    pub(crate) fn planned_inputs(&self, run: &Run, events_max: u32) -> Result<Inputs, Error> {
+        let planned = as_planned(run, self.inputs.clone());
+        let first_instant = |inputs: &Inputs| {
+            let scenario = Self { inputs: inputs.clone(), ..self.clone() };
+            let mut run = protocol(&self.protocol)?.start(&scenario, true)?.run;
+            run.advance(Time::ZERO, events_max);
+            let (mut events, mut acts) = (Vec::new(), Vec::new());
+            for record in run.log().iter_from(0) {
+                let entry = (record.kind(), record.subkind(), record.node);
+                match record.kind() {
+                    EventKind::NoEffect => {}
+                    EventKind::Input => acts.extend(record.mark().map(|_| entry)),
+                    _ => events.push(entry),
+                }
+            }
+            Ok::<_, Error>((events, acts))
+        };
+        let first = self.inputs.iter().find(|input| input.after.is_some());
+        if first.is_some_and(|input| is_early(run, input))
+            && first_instant(&self.inputs)? != first_instant(&planned)?
+        {
+            return Err(Error::new(words::plain("lab-unwritten-early")));
+        }
+        Ok(planned)
+    }
+
     /// The same scenario with the branch that is shown as its trunk, and no other branches.
     ///
     /// # Errors
@@ -66,7 +108,8 @@ impl Scenario {
     /// left it.
     ///
     /// # Errors
-    /// If it takes more than so many events to reach the last of the reader's inputs.
+    /// If it takes more than so many events to reach the last of the reader's inputs, or these
+    /// cannot be planned.
     pub(crate) fn planned_branch(&self, events_max: u64) -> Result<Self, Error> {
         let mut shown = self.clone();
         if self.branch != 0 || self.inputs.iter().any(|input| input.after.is_some()) {
@@ -74,9 +117,10 @@ impl Scenario {
             (shown, run) = self.shown_branch(events_max)?;
             for (at, after) in shown.inputs.iter().filter_map(|it| Some((it.at, it.after?))) {
                 play_to(&mut run, (at, after), events_max)?;
-                shown.steps.retain(|step| step.last_moment() <= at);
             }
-            shown.inputs = as_planned(&run, shown.inputs);
+            let left_at = shown.inputs.iter().filter_map(|it| it.after.and(Some(it.at))).min();
+            shown.inputs = shown.planned_inputs(&run, events_max.try_into().unwrap_or(u32::MAX))?;
+            shown.steps.retain(|step| left_at.is_none_or(|at| step.last_moment() <= at));
         }
         let open_us = shown.moment.map(|moment| moment.time).or(shown.open_us);
         let golden_us = Some(shown.default_end());

@@ -54,9 +54,7 @@ impl Source {
         }
         told.inputs = as_planned(&shown.run, told.inputs);
         if let Some(time) = first_difference(shown.run.log(), &told, end)? {
-            // A planned input at a node waits until all nodes have started, but a reader need not.
-            let too_early = (time == Time::ZERO).then(|| words::plain("lab-unwritten-early"));
-            return Err(super::refusal(&too_early.unwrap_or_else(|| super::difference(time))));
+            return Err(super::refusal(&super::difference(time)));
         }
         let left_at = shown.run.inputs().iter().find(|it| it.after.is_some()).map(|it| it.at);
         let is_authored =

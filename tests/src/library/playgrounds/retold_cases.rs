@@ -11,7 +11,7 @@ use faultline_lab::film::{FRAME_MS, Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
 use faultline_lab::playground::buttons_at;
 use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold, retold_scenario};
-use faultline_lab::{Input, Party, Scenario, Session, link};
+use faultline_lab::{Input, Party, Scenario, ScheduledInput, Session, link, script};
 
 fn cut(sides: &[&[u32]]) -> Input {
     let side = |side: &&[u32]| side.iter().map(|node| Party::Node(NodeId(*node))).collect();
@@ -163,4 +163,28 @@ fn a_what_if_keeps_the_steps_before_it_and_an_untouched_story_keeps_all() {
         assert!(own.steps.iter().filter(is_later).all(|it| !after.contains(&it.text)), "{text}");
         assert!(shows_same_run(&mut session, &story), "{}", own.title);
     });
+}
+
+#[test]
+fn an_action_before_all_nodes_have_started_keeps_its_run_or_is_refused() {
+    let node = NodeId(0);
+    for (after, input, is_kept) in [
+        (0, Input::Crash { node }, false),
+        (0, Input::request(node, None), false),
+        (0, Input::Loss { ppm: 100_000 }, true),
+        (1, Input::Crash { node }, true),
+    ] {
+        let mut early = Scenario::plain("raft", 1).expect("the protocol is there");
+        early.inputs = vec![ScheduledInput { at: Time::ZERO, after: Some(after), input }];
+        let mut session = open(&early);
+        wait(&mut session, 400);
+        let from = script::play(&format!("from {}", link::encode_json(&early.to_json())));
+        if is_kept {
+            let story = tells(&session, &[]);
+            assert!(shows_same_run(&mut session, &story) && from.error().is_none());
+        } else {
+            assert!(retold(&session).expect_err("it differs").to_string().contains("have started"));
+            assert!(from.error().expect("it differs").text.contains("have started"));
+        }
+    }
 }

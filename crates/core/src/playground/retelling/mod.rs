@@ -9,7 +9,6 @@ mod situations;
 
 use super::wording::message;
 use crate::catalogue::words::{say, translated};
-use crate::scenario::planning::as_planned;
 use crate::scenario::staging::StepStaging;
 use crate::scenario::story::STEPS_MAX;
 use crate::sources::library::protocol_title;
@@ -28,7 +27,8 @@ pub const RETOLD_STEPS_MAX: usize = 12;
 /// current language. In the page, [`crate::load_protocol`] must have loaded the protocol.
 ///
 /// # Errors
-/// If the session is still being opened, or the story would have too many steps.
+/// If the session is still being opened, the story would have too many steps, or the run depends on
+/// an action at a node before all nodes had started.
 pub fn retold(session: &Session) -> Result<Scenario, Error> {
     if session.is_opening() {
         let text = message(&session.branch_run().play, "told-still-opening", &Phrase::default());
@@ -65,7 +65,7 @@ pub fn retold(session: &Session) -> Result<Scenario, Error> {
     story.stage_steps(stagings);
     (story.staging.focus, story.staging.subject) = (story.focus_for(&view), subject);
     (story.staging.is_retold, story.staging.is_in_tour) = (true, false);
-    story.inputs = as_planned(&session.branch_run().play.run, story.inputs);
+    story.inputs = story.planned_inputs(&session.branch_run().play.run, u32::MAX)?;
     // That may add an event, so only the time says where it ends.
     (story.end, story.golden_us) = (Some(Moment { events: u32::MAX, ..session.end() }), None);
     story.library_id.clear();
