@@ -156,3 +156,9 @@ fn a_node_has_one_line_for_its_place() {
     assert_eq!(holds(&moved).staging.place(NodeId(1)), Some([200, 355]));
     assert_eq!(placed(&moved, None), text);
 }
+
+#[test]
+fn an_answer_in_mixed_quotation_marks_keeps_its_condition() {
+    let story = holds("raft A B C\nask Who?\n- \"A” if “A\" is leader\n- B\nA times out\n> A.");
+    assert_eq!(story.steps[0].question.as_ref().expect("it asks").answers[0].text, "A");
+}

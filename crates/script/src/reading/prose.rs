@@ -62,7 +62,9 @@ pub(crate) fn split_answer(answer: &str) -> (&str, &str) {
     // Straight marks can enclose a text that has a typographic quotation.
     let straight = answer.strip_prefix('"').and_then(|rest| rest.split_once('"'));
     let has_pairs = |(text, _): &(&str, &str)| text.matches(is_quote).count() & 1 == 0;
-    let quotation = straight.filter(has_pairs).or(quotation);
+    let has_condition =
+        |(_, rest): &(&str, &str)| text_after(rest.trim_start_matches([' ', ',']), "if").is_some();
+    let quotation = quotation.filter(has_condition).or(straight.filter(has_pairs)).or(quotation);
     let end = answer.to_ascii_lowercase().find(" if ").unwrap_or(answer.len());
     let (text, rest) = quotation.unwrap_or(answer.split_at(end));
     (text.trim_end_matches(','), rest)

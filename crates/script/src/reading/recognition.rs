@@ -85,6 +85,10 @@ fn starts_from_scenario(lines: &[SourceLine], find: FindVocabulary<'_>) -> Optio
     let mut lines = lines.iter().filter(|line| !line.is_title());
     let first = lines.next()?;
     let written = origin::written_in(first)?;
+    let has_times = lines.clone().any(|line| timing::has_time(&line.text) && !is_sentence(line));
+    if has_times && lines.clone().next().is_some_and(|next| origin::goes_on(written, next)) {
+        return Some(true);
+    }
     let (protocol, start) = written.split_once('/').unwrap_or((written, ""));
     if !written.contains('=') {
         let is_start = ["sandbox", "playground", "blank"].contains(&&*start.to_ascii_lowercase());
@@ -99,8 +103,14 @@ fn starts_from_scenario(lines: &[SourceLine], find: FindVocabulary<'_>) -> Optio
     Some(
         written.starts_with("s1=") && !first.text.contains(':')
             || first.text.starts_with("from ") && !is_prose
-            || lines.any(|line| timing::has_time(&line.text)),
+            || has_times,
     )
+}
+
+/// Whether a line has the capital and the punctuation of "At 300 ms the leader is cut off."
+fn is_sentence(line: &SourceLine) -> bool {
+    line.text.starts_with(char::is_uppercase)
+        && line.text.split(' ').any(|word| word.ends_with(['.', ',', '?', '!']))
 }
 
 /// If the lines had marks, as those of a log have times, all of them have to be understood.
