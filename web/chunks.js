@@ -47,6 +47,7 @@ function linkedProtocol(protocols) {
   const text = (link.get("script") ?? link.get("p") ?? "").toLowerCase();
   const lines = text.split(text.includes("\n") ? "\n" : ";");
   const words = lines.find((line) => /^\s*(?!title\b)\w/.test(line))?.match(/[a-z\d]+/g) ?? [];
+  if (words[0] === "from") words.shift();
   for (let count = 6; count > 0; count--) {
     const names = protocols.find((names) => names.includes(words.slice(0, count).join("")));
     if (names) return names[0];

@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import {
-  OWN_STORY, answerProblem, bar, button, download, drop, heading, link, visit,
+  OWN_STORY, answerProblem, bar, button, courseFragment, download, drop, heading, link, visit,
 } from "./course-user.mjs";
 import { servePage } from "./harness.mjs";
+import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -144,4 +145,36 @@ test("graded homework hides its key until the second link, and a copy is caught"
   await link(bar(page), /^Back to the course/).click();
   await page.locator(".problem-outcome :is(.is-right, .is-wrong)").waitFor();
   assert.deepEqual([...teacher.pageErrors, ...pageErrors], []);
+});
+
+/**
+ * Opens a graded story at the caption before its question.
+ * @param {import("node:test").TestContext} t
+ */
+async function beforeQuestion(t) {
+  const steps = [{ at_us: 100_000, text: "All nodes wait." }, ...OWN_STORY.steps];
+  const items = [{ scenario: { ...OWN_STORY, open_us: 100_000, steps } }];
+  const course = courseFragment({ title: "Week 6", mode: "graded", items });
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), course);
+  await link(page, /^Start: /).click();
+  await page.locator(".story .current").getByText("All nodes wait.").waitFor();
+  return new PageUser(page, page, pageErrors);
+}
+
+test("the playground does not play a graded story past its open question", async (t) => {
+  const { page } = await beforeQuestion(t);
+  await button(page, "Playground").click();
+  await page.waitForURL(/#(p|s1)=/);
+  assert.match(page.url(), /scene=sandbox/);
+});
+
+test("after a reload, the way back to a graded story leads into its course", async (t) => {
+  const user = await beforeQuestion(t);
+  await user.actOnNode("n2", "Crash");
+  await link(bar(user.page), "Week 6").click();
+  await user.button("Back to your run").waitFor();
+  await user.page.reload();
+  await user.press("Back to your run");
+  await user.node("n2").waitFor();
+  assert.match(user.page.url(), /#k1=/);
 });

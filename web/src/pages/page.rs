@@ -2,7 +2,7 @@
 //! show warnings and answer the page that embeds them.
 
 use super::open_from_address::leave_page;
-use super::{page_turn, swarm};
+use super::{left_runs, page_turn, swarm};
 use crate::actions::page_turn::go_beyond_story;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
@@ -97,6 +97,7 @@ pub(super) trait Page {
 
     /// Answers a message of the embedding page.
     fn handle_message(&mut self, message: ReceivedRequest, view_options: &ViewOptions) {
+        let loads = matches!(message.request, HostRequest::Load { .. });
         let reply = match message.opens_place {
             Some(open) => {
                 self.common().send.emit(open);
@@ -104,6 +105,10 @@ pub(super) trait Page {
             }
             None => self.execute(message.request, view_options),
         };
+        // The host decides what its frame shows.
+        if loads && matches!(reply, MessageToHost::Reply) {
+            left_runs::change(Vec::clear);
+        }
         if let Some(host_page) = self.common().host_page.as_ref().filter(|_| message.is_answered) {
             host_page.reply(reply, message.id);
         }

@@ -119,7 +119,9 @@ impl RunPage {
         let goes_on = self.goes_on_to(request);
         let is_story = self.tab() == ColumnTab::Stories && !screen.is_place() && !goes_on;
         let has_work = self.has_work(request, goes_on);
-        let of_run = (has_work && !screen.is_script()).then(|| self.lab.read(fragment_of));
+        // After a reload, the link to its run would open a graded story with its answers.
+        let keeps_address = screen.is_script() || course_place::is_graded() && self.lab.has_story();
+        let of_run = (has_work && !keeps_address).then(|| self.lab.read(fragment_of));
         let detour = match &request.route {
             Route::Detour(texts) => {
                 let question = self.screen.is_ask().then(|| self.fragment()).flatten();

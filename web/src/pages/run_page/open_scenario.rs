@@ -13,7 +13,6 @@ use crate::opening::host_messages::host_messages;
 use crate::opening::host_page::requested_scenario;
 use crate::opening::link_writing::fragment_of;
 use crate::opening::warnings::{cannot_open, failed_check_text};
-use crate::pages::left_runs;
 use crate::pages::open_from_address::{leave_page, open_session};
 use crate::pages::page::{CommonState, Page};
 use crate::script_editor::script_editor;
@@ -200,7 +199,7 @@ impl RunPage {
 
     /// Saves the run as a scenario file.
     pub(super) fn save(&mut self) {
-        // Only the share dialog has the button.
+        // Whatever shows the button has asked for the dialogs.
         let Some(dialogs) = dialogs::loaded() else { return };
         if let Err(reason) = (dialogs.save)(&self.lab) {
             self.warn(reason);
@@ -219,9 +218,7 @@ impl RunPage {
             return Ok(());
         }
         self.show_session(open_session(scenario, view_options)?);
-        // The host decides what its frame shows.
         self.replaced = None;
-        left_runs::change(Vec::clear);
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
         self.common.banner = request.unknown_part();

@@ -71,11 +71,12 @@ impl RunPage {
         let protocol = if is_offered { self.protocol_of_tabs() } else { FEATURED[0] };
         let fresh = ScenarioRequest::library(protocol, start_scene(protocol));
         let has_tabs = !matches!(self.screen, Screen::First | Screen::Place(_));
+        let has_open_question = self.lab.telling().is_some_and(|it| it.open_question.is_some());
         if !is_offered || !has_tabs && !(self.screen.is_place() && self.is_changed()) {
             return self.request(fresh);
         } else if has_tabs && self.tab() == ColumnTab::Playground {
             return self.ask(None);
-        } else if course_place::is_graded() && self.lab.read(Session::waits_for_answer) {
+        } else if course_place::is_graded() && has_open_question {
             // The run would give the answer away.
             return self.request(fresh);
         } else if !self.has_begun() {

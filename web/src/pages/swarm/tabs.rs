@@ -29,7 +29,11 @@ impl SwarmPage {
 
     fn set_aside(&self, request: &ScenarioRequest) {
         RESUMED.set(left_runs::take(request));
-        let (swarm, link) = (&self.swarm, self.fragment().unwrap_or_default());
+        // Only the course's link leads back into it. A graded story must not open elsewhere.
+        let needs_course =
+            !self.is_changed() || course_place::is_graded() && self.swarm.has_story();
+        let link = course_place::fragment().filter(|_| needs_course).or_else(|| self.fragment());
+        let (swarm, link) = (&self.swarm, link.unwrap_or_default());
         let goes_on = request.route == Route::Along || request.continues_playground();
         let left = LeftRun {
             address: link.clone(),

@@ -2,7 +2,7 @@
 //! does that. If there are more it opens the menu, and if there is none a sentence says why. The
 //! target of a `your move` always acts at once.
 
-use super::{Handling, HandlingProps, closest, gestures, inboxes, lit_names, offers};
+use super::{Handling, HandlingProps, closest, inboxes, lit_names, offers};
 use crate::actions::allowed::{Inspection, Offer};
 use crate::actions::user_actions::{Selection, Tool, UserAction};
 use crate::base::lab::{Command, Condition, Input, NodeId, RequestState, Session};
@@ -116,11 +116,8 @@ impl HandlingProps {
     }
 }
 
-/// The node on whose button an event happens, unless the editor of stories takes that event.
+/// The node on whose button an event happens.
 fn clicked_node(event: &Event) -> Option<Subject> {
-    if gestures::is_picking(event) {
-        return None;
-    }
     closest(event, ".node-button").and(lit_names::node_of(event)).map(Subject::Node)
 }
 

@@ -12,7 +12,7 @@ use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::stroke_effect::{CLICK_MAX_PX, TAP_MAX_PX};
 use crate::diagram::svg_element::toggle;
 use faultline_lab::picture::Subject;
-use web_sys::{Event, PointerEvent};
+use web_sys::PointerEvent;
 
 /// How far from a mark a mouse and a finger still hit it, in pixels of the screen.
 const MOUSE_REACH: f32 = 9.0;
@@ -131,7 +131,6 @@ impl Handling {
         let draws = event.pointer_type() == "mouse" || props.finger_draws();
         let cuts = has_cut_tool || draws && viewport.zoom <= 1.0 && node.is_none();
         let purpose = match node.and_then(|node| Some((node, props.outline(node)?))) {
-            _ if is_picking(event) => Purpose::Pan,
             None if !has_cut_tool && props.drag_scrolls() => {
                 Purpose::Scroll(props.stage.lab.read(Session::moment).time)
             }
@@ -231,7 +230,7 @@ impl Handling {
             strokes::carry_out(effect, &props.stage);
         } else if let Some(Drag { node, ghost: Some(centre), .. }) = press.drag() {
             props.drop_node(node, centre);
-        } else if !press.is_on_node && !is_picking(event) {
+        } else if !press.is_on_node {
             if !press.has_moved {
                 self.click_in_picture(props, press.mark, event);
             } else if matches!(press.purpose, Purpose::Pan) && props.viewport().zoom <= 1.0 {
@@ -343,9 +342,4 @@ impl HandlingProps {
         }
         self.stage.send.emit(UserAction::Redraw);
     }
-}
-
-/// Whether the author of a story is choosing what a step points at. The editor takes that click.
-pub(super) fn is_picking(event: &Event) -> bool {
-    closest(event, ".page:has(.pointing.picking)").is_some()
 }
