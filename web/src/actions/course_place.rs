@@ -86,16 +86,16 @@ pub(crate) fn offers_solver() -> bool {
     !is_graded()
 }
 
-/// Whether a run may be shown as a script. In a course that would give its answers away.
+/// Whether a run may be shown as a script. In graded homework that would give answers away.
 pub(crate) fn offers_writing(options: &ViewOptions) -> bool {
-    options.has_tools() && open().is_none() && !is_graded()
+    options.has_tools() && !is_graded()
 }
 
 /// Whether an action would give away an answer of graded homework.
 pub(crate) fn withholds(action: &UserAction, waits_for_answer: bool) -> bool {
     match action {
         // These offer handouts with answers, films of the whole story, and ready solutions.
-        UserAction::ShowDialog(Some(Dialog::Share | Dialog::ShareAs(_))) => is_graded(),
+        UserAction::ShowDialog(Some(Dialog::Share)) => is_graded(),
         UserAction::WriteDown => is_graded(),
         UserAction::Ask(Some(_)) => !offers_solver(),
         // These leave an open question to the run.

@@ -72,6 +72,7 @@ impl RunPage {
     pub(super) fn script_to_edit(&self, options: &ViewOptions) -> Option<Rc<str>> {
         if self.screen.is_script()
             || self.tour().is_some()
+            || course_place::open().is_some()
             || !course_place::offers_writing(options)
         {
             return None;
