@@ -81,3 +81,52 @@ slowTest("titles are found although the texts cannot be loaded", async (t) => {
   await user.page.keyboard.press("Enter");
   await user.heading(/Two phases/).waitFor();
 });
+
+for (const viewport of [{ width: 1280, height: 800 }, { width: 320, height: 640 }]) {
+  test(`a concept opens at the sentence that was quoted: ${viewport.width}`, async (t) => {
+    const user = await PageUser.open(t, browser, await servePage(t), { viewport, story: true });
+    const { page } = user;
+    const marks = page.locator(".concept-text mark");
+    // The second time, the concept is open already.
+    for (const query of ["concurrent events", "concurrent events", "3f+1", "Kaminsky"]) {
+      await page.keyboard.press("Control+k");
+      await page.locator("[role=listbox][aria-busy=false]").waitFor();
+      await page.locator(".palette-input").fill(query);
+      const quote = page.locator("#palette-result-0 small");
+      const sentence = await quote.textContent();
+      await quote.click();
+      await page.waitForFunction((wanted) => {
+        const all = [...document.querySelectorAll(".concept-text mark")];
+        const isSeen = (mark) => [...mark.getClientRects()].every(({ x, y, width, height }) =>
+          width < 2 || document.elementFromPoint(x + width / 2, y + height / 2) === mark);
+        return all.map((it) => it.textContent).join("") === wanted
+          && all.every((it) => it.checkVisibility() && isSeen(it))
+          && document.querySelector(".concept-text :focus mark");
+      }, sentence);
+      await page.locator(".fold:has(mark) > summary").click();
+    }
+    await page.goBack();
+    await marks.first().waitFor({ state: "detached" });
+    await page.goForward();
+    await user.heading(/Name service/).waitFor();
+    assert.equal(await marks.count(), 0, "a later visit has no mark");
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+test("the gallery finds a system by a short name, and opens its first story", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { story: true });
+  await user.press("All systems");
+  const field = user.page.getByRole("searchbox", { name: "Find a system" });
+  const first = user.page.locator(".system-card h4").first();
+  await field.pressSequentially("xylophone");
+  await user.page.getByText("No system matches these words").waitFor();
+  for (const [name, title] of [["2pc", /^Atomic commit/], ["", /^Raft/], ["PBFT", /^Practical/]]) {
+    await field.fill(name);
+    assert.match(await first.innerText(), title);
+  }
+  assert.deepEqual(await axeViolations(user.page), []);
+  await first.click();
+  await user.heading(/A request in three phases/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -8,6 +8,7 @@ import { DIST, axeViolations, openMonitoredPage, servePage } from "./harness.mjs
 import { press } from "./menus.mjs";
 import { editorOf, open } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare } from "./sharing.mjs";
 
 const SCRIPT = `raft A B C D E
 B times out
@@ -197,8 +198,8 @@ test("a shared script opens as a story, and a wrong one in the editor", async (t
   await leader("C");
   const right = await share();
   assert.ok(right.length < 500, right);
-  await button(page, "Embed").click();
-  await page.getByRole("dialog").getByRole("button", { name: "Embed", pressed: true }).waitFor();
+  const frame = (await openShare(page, "Embed")).getByRole("textbox", { name: /^HTML/ });
+  assert.ok((await frame.inputValue()).includes(new URL(right).hash));
   await page.keyboard.press("Escape");
   await write("rafft A B\ntitle Mine\nA times out\ncrash B");
   await page.locator(".remark", { hasText: "rafft" }).waitFor();

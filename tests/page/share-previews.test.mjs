@@ -30,7 +30,9 @@ test("a run without steps has every form, and each file is its preview", async (
   const { page, pageErrors } = await openOwnRun(t);
   for (const form of ["Picture", "Strip", "Sequence diagram"]) {
     const shown = await previewedSvg(await openShare(page, form));
-    assert.equal(String((await savePicture(page, "SVG", form)).bytes), shown, form);
+    const file = await savePicture(page, "SVG", form);
+    assert.equal(String(file.bytes), shown, form);
+    assert.match(file.name, /^raft-an-example-run\./, form);
     assert.match(shown, form === "Picture" ? /crashed/ : /\(a\)[^]*n2 crash/, form);
     if (form === "Sequence diagram") assert.match(shown, /Vote/i, "it begins with the election");
   }
@@ -39,7 +41,9 @@ test("a run without steps has every form, and each file is its preview", async (
 
   const handout = await openShare(page, "Handout");
   const shown = await handout.locator(".handout").textContent();
-  const [, body] = String((await save(handout, "Save as HTML")).bytes).split("</style>");
+  const saved = await save(handout, "Save as HTML");
+  assert.match(saved.name, /^raft-an-example-run\./);
+  const [, body] = String(saved.bytes).split("</style>");
   const inFile = await page.evaluate((html) =>
     new DOMParser().parseFromString(html, "text/html").body.textContent, body);
   assert.equal(inFile.trim(), shown.trim());

@@ -8,6 +8,7 @@ import { press } from "./menus.mjs";
 import { PageUser } from "./page-object.mjs";
 import { editorOf, open } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
+import { openShare } from "./sharing.mjs";
 
 const TIMED = "from raft/sandbox\nat 300ms crash n1\n> n1 is down.\nat 900ms\n> Another leads.";
 
@@ -15,7 +16,7 @@ const timeline = (page) => page.locator(".timeline");
 const shownMs = async (page) => Number(await timeline(page).getAttribute("aria-valuenow"));
 
 async function markdown(page) {
-  await button(page, "Markdown").click();
+  await openShare(page, "Markdown");
   return page.getByRole("dialog").getByRole("textbox").first().inputValue();
 }
 

@@ -113,7 +113,9 @@ async function writeScript(guide) {
   await guide.press("Next");
   await write(script.replace("A B | C D E", "A B C | D E"));
   await page.locator(".remark.fails", { hasText: "x=3 is committed" }).waitFor();
-  for (const name of ["Picture", "Strip", "GIF", "Embed"]) await guide.control(name).waitFor();
+  await guide.press("Share");
+  for (const name of ["Picture", "Strip", "Film", "Embed"]) await guide.control(name).waitFor();
+  await page.keyboard.press("Escape");
 }
 
 async function giveLecture(guide) {

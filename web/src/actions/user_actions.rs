@@ -218,8 +218,6 @@ impl From<OpenView> for LowerView {
 pub(crate) enum Dialog {
     /// Links, HTML for other pages, and files.
     Share,
-    /// The same dialog, opened at one of its parts.
-    ShareAs(ShareAs),
     /// What the marks mean, and the keyboard shortcuts.
     Help,
     /// The library, at the stories of the open protocol.
@@ -238,27 +236,6 @@ pub(crate) enum Dialog {
     Damage(NodeId),
     /// Keeps the page for use without a network.
     Offline,
-}
-
-/// The form in which the user wants to publish a run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum ShareAs {
-    Link,
-    /// HTML for another page.
-    Embed,
-    /// Its script in a fenced block.
-    Markdown,
-    /// A picture of this moment.
-    Picture,
-    /// A lettered strip with a picture for each step.
-    Strip,
-    /// The sequence diagram of the whole run.
-    Sequence,
-    /// A GIF.
-    Film,
-    Handout,
-    /// Its scenario, a web page, or its events.
-    Files,
 }
 
 /// A panel that opens with a tab on narrow windows.

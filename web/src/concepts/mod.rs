@@ -17,6 +17,7 @@ mod region;
 mod concept_links;
 mod fetch;
 mod linked_text;
+mod passage;
 pub(crate) mod visits;
 
 use crate::actions::concepts_page::ConceptsPage;

@@ -11,6 +11,7 @@ use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
+use crate::actions::quotation::Quotation;
 use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::lab::Time;
 use crate::base::words;
@@ -182,6 +183,7 @@ impl ConceptPage<'_> {
             <>
                 <div>{ first }</div>
                 <ConceptText concept={self.concept} page={PtrEqPage(self.page.clone())}
+                    quotation={Quotation::at(self.props.place)}
                     figure={self.figure_at(FigurePlace::InText)} send={self.props.send.clone()} />
             </>
         }

@@ -2,8 +2,10 @@
 
 use super::fetch::scenario_link;
 use super::linked_text::paragraphs;
+use super::passage::{self, Marker, pair};
 use crate::actions::concepts_page::link;
 use crate::actions::course_place;
+use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::lab::{library, protocol_title};
@@ -14,6 +16,7 @@ use crate::widgets::icons::{Icon, icon};
 use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
 use faultline_lab::problem::kinds_for_concept;
+use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -32,6 +35,7 @@ impl PartialEq for PtrEqPage {
 pub(super) struct Props {
     pub(super) concept: &'static ConceptSummary,
     pub(super) page: PtrEqPage,
+    pub(super) quotation: Option<Quotation>,
     pub(super) figure: Option<Html>,
     pub(super) send: Callback<UserAction>,
 }
@@ -45,19 +49,48 @@ const DEPTHS: [(&str, &str); 3] = [
     ("deep", "page-depth-deep"),
 ];
 
-/// The folds, and the link to what comes next.
-#[component]
-pub(super) fn ConceptText(props: &Props) -> Html {
+fn depths(text: &Text) -> [&str; 3] {
+    [&text.intuition, &text.definition, &text.deep_dive]
+}
+
+/// The depth that is shown. A quotation changes to its own depth, and is then brought into sight.
+#[hook]
+fn use_depth(text: &Text, quotation: Option<Quotation>) -> UseStateHandle<usize> {
     let saved = || {
         let depth = load_setting(StorageKey::Depth);
         DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or_default()
     };
     let depth = use_state(saved);
+    let has_it = |it: &&str| quotation.is_some_and(|q| it.replace('*', "").contains(q.sentence));
+    let (quoted_depth, shown) = (depths(text).iter().position(has_it), depth.setter());
+    use_effect_with(quotation, move |_| {
+        if let Some(depth) = quoted_depth {
+            shown.set(depth);
+        }
+        // By then that depth is drawn, and the page has scrolled to its top.
+        let reveal = quotation.map(|_| Timeout::new(0, passage::reveal));
+        move || {
+            drop(reveal);
+            if let Some(quotation) = quotation {
+                quotation.forget();
+            }
+        }
+    });
+    depth
+}
+
+/// The folds, and the link to what comes next.
+#[component]
+pub(super) fn ConceptText(props: &Props) -> Html {
+    let depth = use_depth(&props.page.0.text, props.quotation);
+    let quoted = props.quotation.map(|it| it.sentence);
     let starts_for_child =
         use_memo((), |()| load_setting(StorageKey::Depth).as_deref() == Some(CHILD));
     let other = DEPTHS[*depth].0;
     let ontoggle = Callback::from(move |event: Event| {
-        let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
+        // A fold that has opened for a quotation is not the reader's choice.
+        let fold = event.target_unchecked_into::<Element>();
+        let is_open = fold.matches("[open]:not(:has(mark))").unwrap_or(false);
         // Without storage the fold is closed after a reload.
         let _ = save_setting(StorageKey::Depth, if is_open { CHILD } else { other });
     });
@@ -74,32 +107,33 @@ pub(super) fn ConceptText(props: &Props) -> Html {
             <button type="button" aria-pressed={chosen} {onclick}>{ words::plain(word) }</button>
         }
     };
-    let shown = [&text.intuition, &text.definition, &text.deep_dive][*depth];
+    let shown = depths(text)[*depth];
     let in_depth = html! {
         <>
             <>{ for props.figure.clone() }</>
             <div class="depths" role="group" aria-label={words::plain("page-depths")}>
                 { for DEPTHS.iter().enumerate().map(tab) }
             </div>
-            <div class="depth-text">{ paragraphs(shown, concept) }</div>
-            { view_systems(text) }
-            { view_terms(concept) }
-            { view_sources(text) }
+            <div class="depth-text">{ paragraphs(shown, concept, quoted) }</div>
+            { view_systems(text, quoted) }
+            { view_terms(concept, quoted) }
+            { view_sources(text, quoted) }
         </>
     };
     let questions = html! {
-        <>{ view_questions(text) }{ view_problems(concept) }{ view_own_diagram(concept) }</>
+        <>{ view_questions(text, quoted) }{ view_problems(concept) }{ view_own_diagram(concept) }</>
     };
+    let for_child = paragraphs(&text.child, concept, quoted);
     let fold = |title: &str, content: Html| {
         html! { <details class="fold">{ view_folded(concept, title, content) }</details> }
     };
     html! {
         <div class="concept-text">
             <details class="fold" open={*starts_for_child} {ontoggle}>
-                { view_folded(concept, "page-depth-child", paragraphs(&text.child, concept)) }
+                { view_folded(concept, "page-depth-child", for_child) }
             </details>
             { fold("page-in-depth", in_depth) }
-            { fold("page-misconceptions", view_misconceptions(text)) }
+            { fold("page-misconceptions", view_misconceptions(text, quoted)) }
             { fold("page-questions", questions) }
             { fold("page-similar-stories", view_scenarios(concept)) }
             { view_next(concept, &props.send) }
@@ -159,7 +193,7 @@ pub(super) fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html
     }
 }
 
-fn view_misconceptions(text: &Text) -> Html {
+fn view_misconceptions(text: &Text, quoted: Option<&str>) -> Html {
     let item = |it: &faultline_concepts::Misconception| {
         let see = it.scenario.as_deref().map(|scenario| {
             html! {
@@ -168,16 +202,16 @@ fn view_misconceptions(text: &Text) -> Html {
                 </a></>
             }
         });
-        html! {
-            <li><b>{ "“" }{ &it.claim }{ "”" }</b><p>{ &it.correction }<>{ for see }</></p></li>
-        }
+        let [claim, correction] = pair([&format!("“{}”", it.claim), " ", &it.correction], quoted);
+        html! { <li><b>{ claim }</b><p>{ correction }<>{ for see }</></p></li> }
     };
     html! { <ul class="misconceptions">{ for text.misconceptions.iter().map(item) }</ul> }
 }
 
-fn view_questions(text: &Text) -> Html {
+fn view_questions(text: &Text, quoted: Option<&str>) -> Html {
     let item = |it: &faultline_concepts::Question| {
-        html! { <details><summary>{ &it.question }</summary><p>{ &it.answer }</p></details> }
+        let [question, answer] = pair([&it.question, " ", &it.answer], quoted);
+        html! { <details><summary>{ question }</summary><p>{ answer }</p></details> }
     };
     text.questions.iter().map(item).collect()
 }
@@ -218,9 +252,10 @@ fn view_scenarios(concept: &ConceptSummary) -> Html {
     html! { <ul class="scenario-cards">{ for concept.more.iter().filter_map(link) }</ul> }
 }
 
-fn view_systems(text: &Text) -> Html {
+fn view_systems(text: &Text, quoted: Option<&str>) -> Html {
     let item = |it: &faultline_concepts::System| {
-        html! { <li><b>{ &it.name }</b>{ " " }{ &it.choice }</li> }
+        let [name, choice] = pair([&it.name, " ", &it.choice], quoted);
+        html! { <li><b>{ name }</b>{ " " }{ choice }</li> }
     };
     html! {
         <section>
@@ -230,12 +265,13 @@ fn view_systems(text: &Text) -> Html {
     }
 }
 
-fn view_terms(concept: &ConceptSummary) -> Html {
+fn view_terms(concept: &ConceptSummary, quoted: Option<&str>) -> Html {
     if concept.terms.is_empty() {
         return Html::default();
     }
     let item = |it: &faultline_concepts::GlossaryTerm| {
-        html! { <div><dt>{ &it.words[0] }</dt><dd>{ &it.sentence }</dd></div> }
+        let [word, sentence] = pair([&it.words[0], ": ", &it.sentence], quoted);
+        html! { <div><dt>{ word }</dt><dd>{ sentence }</dd></div> }
     };
     html! {
         <section>
@@ -273,11 +309,12 @@ fn view_next(concept: &ConceptSummary, send: &Callback<UserAction>) -> Html {
     next.unwrap_or_default()
 }
 
-fn view_sources(text: &Text) -> Html {
+fn view_sources(text: &Text, quoted: Option<&str>) -> Html {
+    let item = |it: &String| html! { <li>{ Marker::new(it, quoted).draw(it) }</li> };
     html! {
         <section class="sources">
             <h2>{ words::plain("page-sources") }</h2>
-            <ul>{ for text.sources.iter().map(|source| html! { <li>{ source }</li> }) }</ul>
+            <ul>{ for text.sources.iter().map(item) }</ul>
         </section>
     }
 }

@@ -4,6 +4,7 @@ use super::Modal;
 use crate::actions::concepts_page;
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
 use crate::actions::early_keys;
+use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
 use crate::base::lab::{Command, Input, LibraryRow, Session, library, protocol_title};
@@ -46,6 +47,8 @@ pub(crate) struct PaletteEntry {
     summary: String,
     /// From this a sentence is shown instead, if only that has the words of the query.
     text: &'static str,
+    /// The concept whose text that is.
+    concept: Option<&'static str>,
     words: Searchable,
     /// What choosing it does.
     action: UserAction,
@@ -55,19 +58,29 @@ impl PaletteEntry {
     /// An entry that is found by its name alone.
     pub(crate) fn new(name: String, action: UserAction) -> Self {
         let words = Searchable::new("", &name, "", "");
-        Self { name, summary: String::new(), text: "", words, action }
+        Self { name, summary: String::new(), text: "", concept: None, words, action }
     }
 
     /// An entry whose name begins with what it belongs to.
     fn in_group(group: &str, title: &str, summary: &str, action: UserAction) -> Self {
         let (name, words) = ([group, " · ", title], Searchable::new(group, title, summary, ""));
-        Self { name: name.concat(), summary: summary.to_owned(), text: "", words, action }
+        Self { summary: summary.to_owned(), words, ..Self::new(name.concat(), action) }
     }
 
-    /// The line below the name.
-    fn about(&self, query: &Query) -> String {
-        let shown = [&self.name, " ", &*self.summary].concat();
-        query.excerpt(&shown, self.text).unwrap_or(&self.summary).to_owned()
+    /// The sentence that is shown in place of the summary.
+    fn excerpt(&self, query: &Query) -> Option<&'static str> {
+        query.excerpt(&[&self.name, " ", &*self.summary].concat(), self.text)
+    }
+
+    /// Closes the dialog, and does what the entry stands for.
+    fn choice(&self, query: &Query, send: &Callback<UserAction>) -> Callback<()> {
+        let quoted = self.concept.zip(self.excerpt(query));
+        let (send, action) = (send.clone(), self.action.clone());
+        Callback::from(move |()| {
+            Quotation::choose(quoted);
+            send.emit(UserAction::ShowDialog(None));
+            send.emit(action.clone());
+        })
     }
 }
 
@@ -131,27 +144,17 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
             highlighted.set(0);
         })
     };
-    let choose = {
-        let send = props.send.clone();
-        move |action: UserAction| {
-            send.emit(UserAction::ShowDialog(None));
-            send.emit(action);
-        }
-    };
-    let chosen = results.get(*highlighted).filter(|_| typed.enter).map(|it| it.action.clone());
-    use_effect_with((), {
-        let choose = choose.clone();
-        move |()| chosen.into_iter().for_each(choose)
-    });
+    let choices: Vec<_> = results.iter().map(|entry| entry.choice(&asked, &props.send)).collect();
+    let chosen = choices.get(*highlighted).cloned().unwrap_or_default();
+    let chosen_ahead = if typed.enter { chosen.clone() } else { Callback::noop() };
+    use_effect_with((), move |()| chosen_ahead.emit(()));
     let onkeydown = {
-        let (highlighted, choose) = (highlighted.clone(), choose.clone());
-        let actions: Vec<UserAction> = results.iter().map(|entry| entry.action.clone()).collect();
+        let (highlighted, count) = (highlighted.clone(), results.len().max(1));
         Callback::from(move |event: KeyboardEvent| {
-            let count = actions.len().max(1);
             match event.key().as_str() {
                 "ArrowDown" => highlighted.set((*highlighted + 1) % count),
                 "ArrowUp" => highlighted.set((*highlighted + count - 1) % count),
-                "Enter" => actions.get(*highlighted).cloned().into_iter().for_each(&choose),
+                "Enter" => chosen.emit(()),
                 _ => return,
             }
             event.prevent_default();
@@ -167,14 +170,13 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
         }
     });
     let row = |(index, entry): (usize, &&PaletteEntry)| {
-        let (choose, action) = (choose.clone(), entry.action.clone());
-        let onclick = Callback::from(move |_: MouseEvent| choose(action.clone()));
+        let onclick = choices[index].reform(|_: MouseEvent| ());
         let current = index == *highlighted;
         html! {
             <li key={index} id={format!("palette-result-{index}")} role="option" {onclick}
                 class={classes!(current.then_some("current"))}
                 aria-selected={current.to_string()}>
-                { &entry.name }<small>{ entry.about(&asked) }</small>
+                { &entry.name }<small>{ entry.excerpt(&asked).unwrap_or(&entry.summary) }</small>
             </li>
         }
     };
@@ -301,6 +303,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
             name: [&words::plain("page-concept"), " · ", &concept.title].concat(),
             summary: concept.sentence.clone(),
             text: texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default(),
+            concept: Some(&concept.id),
             words: Searchable::concept(concept, texts),
             action: UserAction::Request(ScenarioRequest::link(page)),
         }

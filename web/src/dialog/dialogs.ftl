@@ -2,6 +2,9 @@
 page-playground-about = Try it yourself, with an explanation of whatever happens.
 page-library-count = { $done } of { $count } done
 page-library-done = (read)
+page-library-find = Find a system
+page-library-found = Matching systems
+page-library-none = No system matches these words
 page-library-go-on = Go on: { $title }
 page-practice = Practice problems
 page-practice-about = Solve exam-style problems, or print exam sheets.

@@ -5,6 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, StoryPhase};
 use crate::base::words;
 use crate::browser::clock::now_ms;
+use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
@@ -108,7 +109,7 @@ async fn film(lab: &LabHandle, send: &Callback<UserAction>) -> Result<(), JsValu
     let recorded = Promise::new(&mut |resolve: js_sys::Function, _| {
         recorder.set_ondataavailable(Some(&resolve))
     });
-    let title = lab.read(|session| session.title().to_owned());
+    let title = lab.read(|session| file_title(session.protocol(), session.title()));
     recorder.start()?;
     send.emit(UserAction::Banner(Some(words::plain("page-film-runs"))));
     send.emit(UserAction::Do(Command::Play));

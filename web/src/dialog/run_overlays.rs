@@ -11,6 +11,7 @@ use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
+use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use yew::prelude::*;
@@ -50,11 +51,10 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
     let (lab, send) = (page.lab.clone(), page.send.clone());
     match dialog {
-        Dialog::Share | Dialog::ShareAs(_) => {
-            let form = if let Dialog::ShareAs(form) = dialog { Some(form) } else { None };
+        Dialog::Share => {
             let tour = (page.tour_targets)();
             let subject = Callback::from(move |()| share::Subject::of_session(&lab, tour.clone()));
-            html! { <Share key={page.view_version.epoch} {subject} {form} {send} /> }
+            html! { <Share key={page.view_version.epoch} {subject} {send} /> }
         }
         Dialog::Help => html! {
             <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}
@@ -109,6 +109,7 @@ fn save(lab: &LabHandle) -> Result<(), String> {
         return local_files::save(&name, &json).ok_or_else(|| words::plain("page-cannot-save"));
     }
     let scenario = lab.read(Session::scenario);
-    let name = local_files::file_name(&scenario.title, ".faultline.json");
+    let title = file_title(&scenario.protocol, &scenario.title);
+    let name = local_files::file_name(&title, ".faultline.json");
     local_files::save(&name, &scenario.to_json()).ok_or_else(|| words::plain("page-cannot-save"))
 }

@@ -12,10 +12,13 @@ use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::shared_widgets::open_playground;
+use faultline_concepts::search::{Query, Searchable};
 use faultline_lab::course::Progress;
+use faultline_lab::internal::library::aliases;
 use faultline_lab::listings::{DESCRIPTIONS, GROUPS, TOPICS};
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// What the library is given.
@@ -55,13 +58,14 @@ pub(super) fn ScenarioLibrary(props: &Props) -> Html {
             });
         }
     });
+    let typed = use_state(String::new);
     let thumbnails = use_thumbnails(system.is_none());
     let (mut rows, progress) = (library(), use_progress());
     rows.retain(|row| faultline_lab::is_listed(row.protocol, row.id));
     let shelf = Shelf { props, rows: &rows, progress: &progress, system: system.setter() };
     let (title, content) = match *system {
         Some(protocol) => (protocol_title(protocol), shelf.view_system(protocol)),
-        None => (words::plain("page-all-systems"), shelf.view_gallery(&thumbnails)),
+        None => (words::plain("page-all-systems"), shelf.view_gallery(&typed, &thumbnails)),
     };
     html! {
         <Modal {title} menu="library" send={props.send.clone()}>
@@ -80,13 +84,51 @@ struct Shelf<'a> {
 }
 
 /// A protocol in the gallery.
+#[derive(Clone, Copy)]
 struct System {
     id: &'static str,
     summary: &'static str,
 }
 
 impl Shelf<'_> {
-    fn view_gallery(&self, thumbnails: &Thumbnails) -> Html {
+    fn view_gallery(&self, typed: &UseStateHandle<String>, thumbnails: &Thumbnails) -> Html {
+        let (setter, label) = (typed.setter(), words::plain("page-library-find"));
+        let oninput = move |event: InputEvent| {
+            setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+        };
+        let found = (!typed.trim().is_empty()).then(|| self.systems_for(typed));
+        let is_in_vain = found.as_ref().is_some_and(Vec::is_empty);
+        let heading = if is_in_vain { "page-library-none" } else { "page-library-found" };
+        html! {
+            <div key="gallery" class="gallery">
+                <input type="search" value={(**typed).clone()} {oninput} autocomplete="off"
+                    aria-label={label.clone()} placeholder={label} />
+                if let Some(found) = found {
+                    <h3 aria-live="polite">{ words::plain(heading) }</h3>
+                    <ul>{ for found.iter().map(|system| self.view_card(system, thumbnails)) }</ul>
+                } else {
+                    { self.view_groups(thumbnails) }
+                }
+            </div>
+        }
+    }
+
+    /// The systems whose names, summaries or stories have these words, the best first.
+    fn systems_for(&self, typed: &str) -> Vec<System> {
+        let systems: Vec<_> =
+            fields(GROUPS).map(|[id, _, summary]| System { id, summary }).collect();
+        let searchable = |&System { id, summary }: &System| {
+            let stories = self.rows.iter().filter(|row| row.protocol == id);
+            let stories: Vec<_> = stories.map(|row| words::translated(&row.title)).collect();
+            let (names, title) = ([id, &aliases(id).join(" ")].join(" "), protocol_title(id));
+            Searchable::new(&names, &title, words::translated(summary), &stories.join(" "))
+                .first_for(&[id, &title])
+        };
+        let all: Vec<_> = systems.iter().map(searchable).collect();
+        Query::new(typed, &all).rank(&all).into_iter().map(|place| systems[place]).collect()
+    }
+
+    fn view_groups(&self, thumbnails: &Thumbnails) -> Html {
         let view_group = |(group, systems): (&str, Vec<System>)| {
             html! {
                 <section>
@@ -99,14 +141,14 @@ impl Shelf<'_> {
             html! { <li>{ self.view_tour(tour, words::translated(tour.title).to_owned()) }</li> }
         };
         html! {
-            <div key="gallery" class="gallery">
+            <>
                 <div class="library-starts">{ self.view_go_on(None) }</div>
                 <section class="library-tours">
                     <h3>{ words::plain("page-tours") }</h3>
                     <ul>{ for LISTINGS.iter().map(view_tour) }</ul>
                 </section>
                 <>{ for groups().into_iter().map(view_group) }</>
-            </div>
+            </>
         }
     }
 
@@ -116,9 +158,10 @@ impl Shelf<'_> {
             (stories.clone().count(), stories.filter(|row| self.is_read(row)).count());
         let word = if read == 0 { "page-library-stories" } else { "page-library-read" };
         let title = protocol_title(id);
-        // Without a tour, a system is introduced by its first story.
-        let tour = tours::of_system(id).next().map(|tour| tours::link(tour.id));
-        let introduce = self.follow(tour.unwrap_or_else(|| ["p=", id].concat()));
+        // Without a tour, a system is introduced by the first story in its list.
+        let first = topics(id, self.rows).into_iter().flat_map(|(_, rows)| rows).next();
+        let tour = tours::of_system(id).next().map(|tour| self.follow(tours::link(tour.id)));
+        let introduce = tour.or_else(|| first.map(|row| self.open(id, row.id)));
         html! {
             <li class="system-card">
                 { thumbnails.view(id) }

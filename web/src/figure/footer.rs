@@ -48,8 +48,20 @@ pub(crate) struct Parts {
 
 /// The title of a figure. That of a playground names only its protocol.
 pub(crate) fn title(protocol: &str, scenario: &str) -> String {
-    let is_playground = scenario == in_english(|| words::plain("page-playground"));
-    drawing::title(protocol, if is_playground { "" } else { scenario })
+    drawing::title(protocol, if is_playground(scenario) { "" } else { scenario })
+}
+
+/// The title after which the files of a run are named. A playground has that of its retold story.
+pub(crate) fn file_title(protocol: &str, scenario: &str) -> String {
+    if is_playground(scenario) {
+        words::say("lab-written-title", &[("protocol", drawing::title(protocol, "").into())])
+    } else {
+        scenario.to_owned()
+    }
+}
+
+fn is_playground(title: &str) -> bool {
+    title == in_english(|| words::plain("page-playground"))
 }
 
 /// What is below the picture of this page.

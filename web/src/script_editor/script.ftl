@@ -36,9 +36,3 @@ page-script-new-caption = Say what happens here.
 page-script-rename = Rename
 page-script-name-of = A new name for { $node }
 page-script-lacks = Not everything could be written down.
-
-page-script-markdown = Markdown
-page-script-picture = Picture
-page-script-strip = Strip
-page-script-gif = GIF
-page-script-embed = Embed

@@ -4,26 +4,17 @@ use super::editor::{Editor, Msg, Notice};
 use super::examples::{self, Examples};
 use super::name_dialog::NameDialog;
 use super::{Props, drafts, remarks};
-use crate::actions::user_actions::{Dialog, ShareAs, UserAction};
+use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, protocol_title};
 use crate::base::words;
 use crate::dialog::manual;
 use crate::opening::scenario_loading::loading_text;
 use crate::reader::{Layout, Reader};
-use crate::widgets::icons::{Icon, icon, icon_of_path};
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::round_button;
 use crate::widgets::shared_widgets::close_button;
 use crate::widgets::timeline::Timeline;
 use yew::prelude::*;
-
-/// The ways to publish, each with its name and its icon.
-const EXPORTS: [(ShareAs, &str, &str); 5] = [
-    (ShareAs::Markdown, "page-script-markdown", "M3 6.5h12M3 11.5h12M7.5 3L6 15M12 3l-1.5 12"),
-    (ShareAs::Picture, "page-script-picture", "M3 3h12v12H3zM5 15l6.5-6.5L15 12M6.5 6.5v.1"),
-    (ShareAs::Strip, "page-script-strip", "M3 3h12v12H3zM7 3v12M11 3v12"),
-    (ShareAs::Film, "page-script-gif", "M3 3h12v12H3zM6 3v12M12 3v12M3 7h3M3 11h3m6-4h3m-3 4h3"),
-    (ShareAs::Embed, "page-script-embed", "M6 5L2 9l4 4M12 5l4 4-4 4"),
-];
 
 impl Editor {
     pub(super) fn view_text(&self, ctx: &Context<Self>) -> Html {
@@ -117,26 +108,17 @@ impl Editor {
         }
     }
 
-    /// The story as its reader will see it, with the buttons that play and publish it.
+    /// The story as its reader will see it, with the buttons that play it.
     pub(super) fn view_preview(&self, ctx: &Context<Self>) -> Html {
         let Props { lab, playing, send, .. } = ctx.props();
-        let export = |(form, word, path): (ShareAs, &str, &'static str)| {
-            let onclick = send.reform(move |_| UserAction::ShowDialog(Some(Dialog::ShareAs(form))));
-            html! {
-                <button type="button" class="quiet-button" aria-haspopup="dialog" {onclick}>
-                    { icon_of_path(path) }{ words::plain(word) }
-                </button>
-            }
-        };
         let (sign, word) =
             if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
-        let after_buttons = html! { <>
+        let after_buttons = html! {
             <button type="button" class="quiet-button script-play"
                 onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
                 { icon(sign) }{ words::plain(word) }
             </button>
-            <div class="script-exports">{ for EXPORTS.into_iter().map(export) }</div>
-        </> };
+        };
         let telling = lab.telling();
         let advice =
             || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };

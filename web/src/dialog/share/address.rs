@@ -2,9 +2,8 @@
 
 use super::pane::{folded, radios, setting, toggle};
 use super::run::Run;
-use super::subject::{Place, Subject, Target};
+use super::subject::{Place, ShareAs, Subject, Target};
 use super::{CopyField, FormProps};
-use crate::actions::user_actions::ShareAs;
 use crate::base::lab::link;
 use crate::base::words;
 use crate::browser::page_url::share_url;
@@ -87,7 +86,7 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
     let Address { target, run, fragment, target_choice, moment_option, whole_option } =
         use_address(props);
     let url = share_url(&fragment, "");
-    let name = run.map_or(target.title, |run| words::translated(&run.here.title).to_owned());
+    let name = run.map_or(target.title, |run| words::translated(&run.file_title()).to_owned());
     html! {
         <>
             { target_choice }

@@ -74,7 +74,7 @@ pub(super) fn FilesForm(props: &RunProps) -> Html {
     let names: Vec<_> = files.iter().map(|it| it.word).chain(web_page).map(words::plain).collect();
     let (content, buttons) = match file {
         Some(file) => {
-            let name = local_files::file_name(&run.here.title, file.ending);
+            let name = local_files::file_name(&run.file_title(), file.ending);
             (view_text(run, file, &text), text_buttons(name, text, setting(&outcome)))
         }
         None => view_web_page(props, setting(&outcome)),
@@ -132,7 +132,7 @@ fn view_web_page(RunProps { run, form }: &RunProps, report: Callback<Outcome>) -
             <Frame fragment={fragment.clone()} query={EMBED} send={form.send.clone()} />
         </>
     };
-    let title = run.here.title.clone();
+    let title = run.file_title();
     let save = Callback::from(move |_| {
         let (fragment, title, report) = (fragment.clone(), title.clone(), report.clone());
         report.emit(Ok(words::plain("page-file-on-its-way")));

@@ -3,7 +3,7 @@
 use super::film_preview::FilmPreview;
 use super::pane::{Outcome, Task, actions, checkbox, folded, radios, select, setting};
 use super::run::{Run, RunProps};
-use crate::actions::user_actions::ShareAs;
+use super::subject::ShareAs;
 use crate::base::words;
 use crate::dialog::documents::{self, FilmOrder};
 use crate::dialog::picture_export;
@@ -34,7 +34,7 @@ pub(super) fn FilmForm(props: &RunProps) -> Html {
         move |_: MouseEvent| {
             progress.emit((!is_saving).then_some(0));
             report.emit(Ok(String::new()));
-            let (title, on_progress) = (run.here.title.clone(), progress.reform(Some));
+            let (title, on_progress) = (run.file_title(), progress.reform(Some));
             let work = save(Rc::clone(&run), part, FilmOrder { title, size, repeats, on_progress });
             let (progress, report) = (progress.clone(), report.clone());
             let work = async move {

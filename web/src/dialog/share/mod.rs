@@ -23,12 +23,12 @@ pub(crate) use subject::{Subject, Target, TourTargets};
 
 use super::Modal;
 use crate::actions::keyboard_shortcuts::focus;
-use crate::actions::user_actions::{ShareAs, UserAction};
+use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon, icon_of_path};
 use address::Choices;
 use std::rc::Rc;
-use subject::Form;
+use subject::{Form, ShareAs};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -38,9 +38,6 @@ use yew::prelude::*;
 pub(crate) struct Props {
     /// It is called once, when the dialog opens.
     pub(crate) subject: Callback<(), Subject>,
-    /// The form at which the dialog opens, if not at the first.
-    #[prop_or_default]
-    pub(crate) form: Option<ShareAs>,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -67,7 +64,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let subject = use_memo((), |()| props.subject.emit(()));
     let choices = use_state(|| Choices::of(&subject));
     let kinds = || subject.forms.iter().map(|form| form.kind);
-    let first = kinds().find(|kind| Some(*kind) == props.form).or_else(|| kinds().next());
+    let first = kinds().next();
     let open = use_state(|| first.unwrap_or(ShareAs::Link));
     let send = props.send.clone();
     let given = FormProps { subject: Rc::clone(&subject), choices, open: *open, send };

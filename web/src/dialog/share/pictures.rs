@@ -6,7 +6,7 @@ use super::pane::{
     use_made,
 };
 use super::run::{Run, RunProps};
-use crate::actions::user_actions::ShareAs;
+use super::subject::ShareAs;
 use crate::base::words;
 use crate::dialog::documents;
 use crate::dialog::picture_export::{png, theme};
@@ -97,7 +97,7 @@ fn Sheet(SheetProps { of, still, suffix }: &SheetProps) -> Html {
     let key = (still.clone(), style, screen.is_some());
     let painted = use_made(key, paint(still.clone(), style, screen));
     let ready = painted.clone().and_then(Result::ok);
-    let name = local_files::file_name(&of.run.here.title, &format!("{suffix}.{ending}"));
+    let name = local_files::file_name(&of.run.file_title(), &format!("{suffix}.{ending}"));
     let copy = button(ready.clone(), &outcome, |picture| async move {
         copied(copy_picture(Rc::clone(&picture.svg)).await)
     });

@@ -1,8 +1,9 @@
 //! The run that is shared, as it was when the dialog opened.
 
 use super::FormProps;
+use super::subject::ShareAs;
 use crate::actions::course_place::offers_writing;
-use crate::actions::user_actions::{ShareAs, UserAction};
+use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Scenario, Session, StoryPhase, link, load_protocol};
 use crate::base::words;
 use crate::browser::page_url;
@@ -148,6 +149,11 @@ impl Run {
     /// The title of its figure.
     pub(super) fn title(&self) -> String {
         footer::title(&self.here.protocol, &self.here.title)
+    }
+
+    /// The title after which its files are named.
+    pub(super) fn file_title(&self) -> String {
+        footer::file_title(&self.here.protocol, &self.here.title)
     }
 
     /// The scenario for a link, which opens at the moment that is shown or else at its beginning.

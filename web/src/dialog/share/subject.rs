@@ -9,7 +9,6 @@ use super::handout::HandoutForm;
 use super::markdown::MarkdownForm;
 use super::pictures::{MomentForm, StoryForm};
 use super::run::{Run, RunProps, Sliders};
-use crate::actions::user_actions::ShareAs;
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::code;
@@ -31,6 +30,27 @@ pub(crate) struct Subject {
     /// Where a link or a frame can lead. The first is the default.
     pub(super) targets: Vec<Target>,
     pub(super) forms: Vec<Form>,
+}
+
+/// The form in which the user wants to publish a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ShareAs {
+    Link,
+    /// HTML for another page.
+    Embed,
+    /// Its script in a fenced block.
+    Markdown,
+    /// A picture of this moment.
+    Picture,
+    /// A lettered strip with a picture for each step.
+    Strip,
+    /// The sequence diagram of the whole run.
+    Sequence,
+    /// A GIF.
+    Film,
+    Handout,
+    /// Its scenario, a web page, or its events.
+    Files,
 }
 
 /// An entry in the list of forms. It brings its view, so that a screen loads only its own forms.

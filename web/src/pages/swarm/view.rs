@@ -224,7 +224,7 @@ impl SwarmPage {
     fn view_overlays(&self, editable: bool) -> Html {
         let send = &self.common.send;
         let dialog = self.common.dialog.get().map(|dialog| match dialog {
-            Dialog::Share | Dialog::ShareAs(_) => self.view_share(),
+            Dialog::Share => self.view_share(),
             Dialog::Help => html! {
                 <Help keys={&SHORTCUTS[..]} shortcuts={self.shortcuts} send={send.clone()}
                     manual={crate::dialog::manual::SWARMS} />
