@@ -143,3 +143,12 @@ slowTest("on a small phone the arrow keys reach every form, and its buttons are 
     }
     assert.deepEqual(pageErrors, []);
   });
+
+test("a link to the moment of an answer has its reason, and Back still asks", async (t) => {
+  const user = await open(t, "p=paxos&scene=duel-ended&t=167300");
+  const verdict = user.page.locator(".story .verdict");
+  assert.match(await verdict.innerText(), /^The answer is .*red is chosen.*3\sms earlier/);
+  await user.press("Back");
+  await user.page.locator(".story .answer:enabled").first().waitFor();
+  assert.deepEqual([await verdict.count(), user.pageErrors], [0, []]);
+});

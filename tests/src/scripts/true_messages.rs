@@ -119,7 +119,7 @@ fn a_message_from_before_a_cut_is_not_drawn_across_it() {
     for cut in [";partition A | B C", ";partition A | B C;write x=3 at A", ";cut A B;cut A C"] {
         assert!(!texts(cut).contains("OK up to 1"), "{cut}: {}", texts(cut));
     }
-    assert!(texts(";partition A | B C;write x=3 at A").contains("lost"));
+    assert!(texts(";partition A | B C;write x=3 at A;> A takes a write.").contains("lost"));
     assert!(texts(";cut B C").contains("OK up to 1"), "a cut elsewhere hides nothing");
 }
 

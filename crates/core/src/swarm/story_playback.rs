@@ -44,7 +44,9 @@ impl Telling {
         let stop = stops.rfind(|stop| swarm.time_that_shows(*stop) == swarm.time());
         let story = swarm.story()?;
         let now = stop.filter(|stop| *stop >= story.moments[story.steps.len() - 1]);
-        Self::new(&swarm.story, story, now.unwrap_or(swarm.time()), swarm.playing, None)
+        let now = now.unwrap_or(swarm.time());
+        let story = swarm.story.with_verdict_at(now, story, &|it| swarm.right_answer(it));
+        Self::new(&swarm.story, story, now, swarm.playing, None)
     }
 }
 

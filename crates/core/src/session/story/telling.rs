@@ -78,6 +78,7 @@ impl Telling {
         // A story that waits a moment before its first step already shows that caption.
         let near = (session.opens_with_first_step() && !session.playing).then(|| story.moments[0]);
         let now = near.unwrap_or(session.cursor.time);
+        let story = session.story.with_verdict_at(now, story, &|it| session.right_answer(it));
         let task = if session.moves_of_solved_task().is_some() { None } else { session.task() };
         let mut telling = Self::new(&session.story, story, now, session.playing, task)?;
         let your_move =

@@ -114,6 +114,26 @@ impl StoryProgress {
         }
     }
 
+    /// Adds the verdict of a question that was passed over, if `now` is the moment of that verdict.
+    /// A link to this moment then shows what its sender saw.
+    pub(crate) fn with_verdict_at(
+        &self,
+        now: Time,
+        mut story: StoryView,
+        right_answer: &dyn Fn(&Question) -> usize,
+    ) -> StoryView {
+        let place = self.step_at(now);
+        if story.state != StoryPhase::Left(true)
+            && matches!(self.reply(place), AnswerState::Open | AnswerState::Skipped)
+            && let Some(step) = self.steps.get(place).filter(|step| step.at_us < now)
+            && let Some(question) = step.question.as_ref().filter(|it| it.decided_at() == now)
+            && let Some(shown) = story.steps.get_mut(place).and_then(|it| it.question.as_mut())
+        {
+            shown.outcome = Some((right_answer(question), translated(&question.because).into()));
+        }
+        story
+    }
+
     fn question_view(&self, place: usize, question: &Question) -> QuestionView {
         let (chosen, right) = match self.reply(place) {
             AnswerState::Given { chosen, right } => (chosen, right),
