@@ -41,7 +41,7 @@ pub(crate) enum Route {
     /// Back to the run with this number in `pages/left_runs.rs`.
     Back(u32),
     /// For a short visit, with the label of the button that leads back and a text beside it.
-    Detour([String; 2]),
+    Detour(Rc<[String; 2]>),
 }
 
 /// Where a scenario comes from.

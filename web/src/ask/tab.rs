@@ -98,7 +98,8 @@ impl Component for AskTab {
                 // Without a story, nothing else would tell the reader what to do.
                 let has_task = scenario.steps.is_empty() && !scenario.summary.is_empty();
                 let caption = words::translated(if has_task { &scenario.summary } else { &*title });
-                let route = Route::Detour([words::plain("page-ask-return"), caption.to_owned()]);
+                let route =
+                    Route::Detour([words::plain("page-ask-return"), caption.to_owned()].into());
                 ctx.props().send.emit(UserAction::Request(ScenarioRequest::made(&scenario, route)));
             }
         }

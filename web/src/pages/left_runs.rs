@@ -45,7 +45,7 @@ pub(super) struct LeftRun {
 /// The way back from a [`Route::Detour`].
 pub(super) struct Detour {
     pub(super) link: String,
-    pub(super) texts: [String; 2],
+    pub(super) texts: Rc<[String; 2]>,
 }
 
 /// What a link does not have.

@@ -34,7 +34,7 @@ fn view_runs(all: &[LeftRun], send: &Callback<UserAction>) -> Option<Html> {
     let latest = offered.next()?;
     let label = if latest.link == WRITE_LINK { "page-back-to-script" } else { "page-back-to-run" };
     let (link, [label, text]) = match &latest.detour {
-        Some(detour) => (&detour.link, detour.texts.clone()),
+        Some(detour) => (&detour.link, (*detour.texts).clone()),
         None => (&latest.link, [words::plain(label), latest.name.clone()]),
     };
     let mut earlier = Vec::new();

@@ -80,7 +80,7 @@ fn view_ask_button(variant: &Variant, send: &Callback<UserAction>) -> Html {
     let Variant { kind, problem, .. } = variant.clone();
     let ask = send.reform(move |()| {
         let run = Scenario { open_us: None, ..problem.solution.clone() };
-        let route = Route::Detour([words::plain("page-practice-back"), kind.title()]);
+        let route = Route::Detour([words::plain("page-practice-back"), kind.title()].into());
         let request = ScenarioRequest::link(link::encode(&run) + "&ask=");
         UserAction::Request(ScenarioRequest { route, ..request })
     });

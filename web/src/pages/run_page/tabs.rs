@@ -72,7 +72,8 @@ impl RunPage {
         let fresh = ScenarioRequest::library(protocol, start_scene(protocol));
         let has_tabs = !matches!(self.screen, Screen::First | Screen::Place(_));
         let has_open_question = self.lab.telling().is_some_and(|it| it.open_question.is_some());
-        if !is_offered || !has_tabs && !(self.screen.is_place() && self.is_changed()) {
+        let has_own_run = has_tabs || self.screen.is_place() && self.is_changed();
+        if !is_offered || !has_own_run {
             return self.request(fresh);
         } else if has_tabs && self.tab() == ColumnTab::Playground {
             return self.ask(None);
