@@ -130,3 +130,14 @@ test("the gallery finds a system by a short name, and opens its first story", as
   await user.heading(/A request in three phases/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("another name of a system leads to the story that suits it", async (t) => {
+  const user = await PageUser.open(t, browser, await servePage(t), { story: true });
+  await user.press("All systems");
+  await user.page.getByRole("searchbox", { name: "Find a system" }).fill("Consistent hashing");
+  await user.page.locator(".system-card h4").first().click();
+  await user.heading(/A place on a ring/).waitFor();
+  await user.press(/^Find/);
+  await user.page.getByRole("combobox", { name: /^Find/ }).fill("dynamo stale read");
+  await user.page.getByRole("option", { name: /One is enough/ }).waitFor();
+});

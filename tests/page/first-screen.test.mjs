@@ -43,6 +43,8 @@ test("the first screen has a cluster with a leader, a sentence and two ways in",
   assert.ok(labels.length <= 30, labels.join());
   await page.getByRole("button", { name: "Pause" }).click();
   await page.clock.runFor(1_000);
+  // This layer comes with a later chunk.
+  await page.locator(".picture .highlights").waitFor({ state: "attached" });
   const picture = await page.locator(".picture").innerHTML();
   await page.clock.fastForward(2 * ADDRESS_MS);
   assert.equal(await page.locator(".picture").innerHTML(), picture);

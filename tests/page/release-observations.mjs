@@ -75,7 +75,7 @@ async function storage(user, site, { local, session, fragment }) {
   }, [local, session]);
   await user.visit(`${site}?autoplay=0&lang=en#${fragment}`);
   await user.press("Create");
-  const draft = page.getByRole("region", { name: "Your drafts" }).locator("b");
+  const draft = page.getByRole("region", { name: "Your drafts" }).locator("b").last();
   const title = await draft.innerText();
   await draft.click();
   await page.getByRole("heading", { name: title }).first().waitFor();

@@ -76,7 +76,6 @@
     - button "Run" [pressed]
     - button "Settings"
     - button "Many runs"
-    - button "Story"
   - region "n4 · crashed":
     - heading "n4 · crashed" [level=2]
     - table:

@@ -320,13 +320,6 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
         PaletteEntry { words, ..PaletteEntry::in_group(&name, &title, &summary, action) }
     });
     let playgrounds: Vec<_> = playgrounds.collect();
-    let scenarios = rows.into_iter().map(|(row, text)| {
-        let action = UserAction::Request(ScenarioRequest::library(row.protocol, row.id));
-        let protocol = protocol_title(row.protocol);
-        let [title, summary] = [&row.title, &row.summary].map(|it| words::translated(it));
-        let words = Searchable::new(&protocol, title, summary, text);
-        PaletteEntry { text, words, ..PaletteEntry::in_group(&protocol, title, summary, action) }
-    });
     let next_theme = UserAction::ChooseTheme(Theme::current().next());
     let theme = PaletteEntry::new(words::plain("page-find-theme"), next_theme);
     let (name, menu) = (words::plain("page-language"), UserAction::ShowDialog(Some(Dialog::Menu)));
@@ -356,8 +349,24 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     concepts
         .chain(playgrounds)
         .chain(tours)
-        .chain(scenarios)
+        .chain(story_entries(rows))
         .chain([courses, practice, script, own_code, diagram, offline, theme, language])
+}
+
+fn story_entries(rows: Vec<(LibraryRow, &'static str)>) -> impl Iterator<Item = PaletteEntry> {
+    let (mut system, mut names) = ("", String::new());
+    rows.into_iter().map(move |(row, text)| {
+        if system != row.protocol {
+            (system, names) = (row.protocol, aliases(row.protocol).join(" "));
+        }
+        let action = UserAction::Request(ScenarioRequest::library(row.protocol, row.id));
+        let protocol = protocol_title(row.protocol);
+        let [title, summary] = [&row.title, &row.summary].map(|it| words::translated(it));
+        // With the other names of its system, “dynamo stale read” finds a story.
+        let whole_text = [text, " ", &names].concat();
+        let words = Searchable::new(&protocol, title, summary, &whole_text);
+        PaletteEntry { text, words, ..PaletteEntry::in_group(&protocol, title, summary, action) }
+    })
 }
 
 /// The names of a system. An alias such as “quorum” is left to the concept of that name.

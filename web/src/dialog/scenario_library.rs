@@ -88,6 +88,8 @@ struct Shelf<'a> {
 struct System {
     id: &'static str,
     summary: &'static str,
+    /// The other name by which the reader has found it, which may be that of a variant.
+    alias: Option<&'static str>,
 }
 
 impl Shelf<'_> {
@@ -115,9 +117,12 @@ impl Shelf<'_> {
 
     /// The systems whose names, summaries or stories have these words, the best first.
     fn systems_for(&self, typed: &str) -> Vec<System> {
-        let systems: Vec<_> =
-            fields(GROUPS).map(|[id, _, summary]| System { id, summary }).collect();
-        let searchable = |&System { id, summary }: &System| {
+        let name = Vec::from_iter(typed.split_whitespace()).join("-");
+        let alias = |id| aliases(id).into_iter().find(|alias| alias.eq_ignore_ascii_case(&name));
+        let systems: Vec<_> = fields(GROUPS)
+            .map(|[id, _, summary]| System { id, summary, alias: alias(id) })
+            .collect();
+        let searchable = |&System { id, summary, .. }: &System| {
             let stories = self.rows.iter().filter(|row| row.protocol == id);
             let stories: Vec<_> = stories.map(|row| words::translated(&row.title)).collect();
             let (names, title) = ([id, &aliases(id).join(" ")].join(" "), protocol_title(id));
@@ -152,16 +157,17 @@ impl Shelf<'_> {
         }
     }
 
-    fn view_card(&self, &System { id, summary }: &System, thumbnails: &Thumbnails) -> Html {
+    fn view_card(&self, &System { id, summary, alias }: &System, thumbnails: &Thumbnails) -> Html {
         let stories = self.rows.iter().filter(|row| row.protocol == id);
         let (count, read) =
             (stories.clone().count(), stories.filter(|row| self.is_read(row)).count());
         let word = if read == 0 { "page-library-stories" } else { "page-library-read" };
         let title = protocol_title(id);
-        // Without a tour, a system is introduced by the first story in its list.
+        // Without a tour, a system is introduced by the story of that name, or else by its first.
         let first = topics(id, self.rows).into_iter().flat_map(|(_, rows)| rows).next();
         let tour = tours::of_system(id).next().map(|tour| self.follow(tours::link(tour.id)));
-        let introduce = tour.or_else(|| first.map(|row| self.open(id, row.id)));
+        let variant = alias.map(|alias| self.follow(["p=", alias].concat()));
+        let introduce = tour.or(variant).or_else(|| first.map(|row| self.open(id, row.id)));
         html! {
             <li class="system-card">
                 { thumbnails.view(id) }
@@ -301,7 +307,7 @@ fn fields(listing: &'static str) -> impl Iterator<Item = [&'static str; 3]> {
 fn groups() -> Vec<(&'static str, Vec<System>)> {
     let mut groups: Vec<(&str, Vec<System>)> = Vec::new();
     for [id, group, summary] in fields(GROUPS) {
-        let system = System { id, summary };
+        let system = System { id, summary, alias: None };
         match groups.iter_mut().find(|(name, _)| *name == group) {
             Some((_, systems)) => systems.push(system),
             None => groups.push((group, vec![system])),

@@ -188,3 +188,14 @@ fn an_action_before_all_nodes_have_started_keeps_its_run_or_is_refused() {
         }
     }
 }
+
+#[test]
+fn a_story_ends_with_the_outcome_and_not_with_what_led_to_it() {
+    let mut session = raft();
+    act(&mut session, Input::Crash { node: NodeId(2) }, 40);
+    ask(&mut session, 0, 100);
+    act(&mut session, Input::Restart { node: NodeId(2) }, 130);
+    let story = tells(&session, &["n3 restarts", "n3 caught up"]);
+    let ending = &story.steps.last().expect("it has steps").text;
+    assert!(!ending.contains("restarted"), "{ending}");
+}

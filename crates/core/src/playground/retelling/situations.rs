@@ -115,10 +115,9 @@ impl Story<'_> {
         }
         let log = self.play.run.log();
         match self.drafts.last() {
-            Some(last) if last.needs_situation => {}
-            Some(last) if last.has_outcome || log.count_until(last.time) == log.len() => {
-                self.explain(index - 1)
-            }
+            // The playground may still speak of what came before the outcome.
+            Some(last) if last.needs_situation || last.has_outcome => {}
+            Some(last) if log.count_until(last.time) == log.len() => self.explain(index - 1),
             _ => {
                 if let Some(statement) = self.situation(index, end) {
                     self.insert(index, end, statement);
