@@ -79,11 +79,17 @@ pub(super) fn shows_same_run(session: &mut Session, story: &Scenario) -> bool {
     let mut told = open(&Scenario::from_json(&story.to_json()).expect("it is valid"));
     told.tell_story();
     go_to(session, session.end().time + Span(1));
+    // A planned input comes after all nodes have started, so another node may have acted last.
+    let nodes = |session: &Session| {
+        let mut nodes = session.scene().nodes;
+        nodes.iter_mut().for_each(|node| node.touched &= session.moment().time.0 > 0);
+        nodes
+    };
     story.steps.iter().all(|step| {
         go_to(session, step.at_us);
         go_to(&mut told, step.at_us);
         told.story().is_some_and(|view| !matches!(view.state, StoryPhase::Left(_)))
-            && told.scene().nodes == session.scene().nodes
+            && nodes(&told) == nodes(session)
     })
 }
 

@@ -20,9 +20,9 @@ pub use faultline_script::{BYTES_MAX, Line, Remark, RemarkKind};
 #[doc(hidden)]
 pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_line, title};
 #[doc(hidden)]
-pub use rewording::reworded;
-#[doc(hidden)]
 pub use replay::replayed;
+#[doc(hidden)]
+pub use rewording::reworded;
 #[doc(hidden)]
 pub use stored::enable_player;
 
