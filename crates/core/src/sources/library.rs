@@ -124,8 +124,8 @@ pub fn protocol_ids() -> Vec<&'static str> {
 
 /// The other names that work wherever the id of this protocol does.
 pub fn aliases(protocol: &str) -> Vec<&'static str> {
-    let names = protocol_names::aliases().map(|alias| alias.name);
-    names.filter(|name| protocol_names::id_of(name) == protocol).collect()
+    let own = protocol_names::aliases().filter(|alias| alias.id == protocol);
+    own.map(|alias| alias.name).filter(|name| protocol_names::id_of(name) == protocol).collect()
 }
 
 /// A name such as `gossip` or `gossip/spreads`, with the id of its protocol: `rumour/spreads`.
