@@ -111,3 +111,26 @@ test("a reload keeps a what-if, and Ask does not take the toy that opens a tour"
   }
   await button(/^n3, .*crashed/).waitFor();
 });
+
+test("the changed run of a concept can be shared", async (t) => {
+  const site = await servePage(t);
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
+  await page.goto(`${site}#c=partition`);
+  await page.getByRole("link", { name: "See it run" }).click();
+  await page.locator(".node-button[data-node=n3]").click();
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.goto(await page.getByRole("textbox", { name: /^Link/ }).inputValue());
+  await page.reload();
+  await page.getByRole("button", { name: /^n3, .*crashed/ }).waitFor();
+  assert.deepEqual(pageErrors, []);
+});
+
+test("a story with one step is played again from its start", async (t) => {
+  const site = await servePage(t);
+  const { page } = await openMonitoredPage(t, browser, [site]);
+  await page.goto(`${site}#script=${encodeURIComponent("raft A B C\nC times out\n> C leads.")}`);
+  await page.getByRole("button", { name: "Go to the start", disabled: false }).click();
+  await page.getByRole("button", { name: /^C, (follower|candidate)/ }).waitFor();
+  await page.getByRole("button", { name: /^C, leader/ }).waitFor();
+});

@@ -12,7 +12,7 @@ use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
 use crate::actions::quotation::Quotation;
-use crate::actions::user_actions::{Tool, UserAction};
+use crate::actions::user_actions::{Dialog, Tool, UserAction};
 use crate::base::lab::Time;
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
@@ -117,6 +117,13 @@ impl ConceptPage<'_> {
                 <>
                     <div class="opening-area">{ for opening }</div>
                     { view_task(&concept.live.task, send) }
+                    // The address of a concept does not have the reader's changes.
+                    if lab.can_undo() {
+                        <button type="button" class="to-playground"
+                            onclick={send.reform(|_| UserAction::ShowDialog(Some(Dialog::Share)))}>
+                            { words::plain("page-share") }
+                        </button>
+                    }
                     { playground_button(send, protocol, "to-playground", "page-playground-go") }
                 </>
             }),

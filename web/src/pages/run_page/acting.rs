@@ -24,6 +24,7 @@ impl RunPage {
                 self.intervene(command, view_options);
             }
             UserAction::Do(command @ Command::SeekTime(_)) => self.seek(command),
+            UserAction::Do(Command::ReadAgain) => self.read_again(),
             UserAction::Do(command) => self.command(command),
             UserAction::DoAll(inputs) => {
                 self.intervene(Command::InterveneAll(inputs), view_options)
@@ -104,6 +105,17 @@ impl RunPage {
             }
         } else if has_waited && self.lab.is_what_if() {
             self.command(Command::Play);
+        }
+    }
+
+    /// A story that ends at its first step is there already, so the way to it is played again.
+    fn read_again(&mut self) {
+        let (now, start) = self.lab.read(|it| (it.moment().time, it.opened_scenario().open_us));
+        self.command(Command::ReadAgain);
+        let start = start.unwrap_or_default();
+        if start < now && self.lab.read(|it| !it.pending() && it.moment().time == now) {
+            self.command(Command::SeekTime(start));
+            self.command(Command::Continue);
         }
     }
 
