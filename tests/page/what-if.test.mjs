@@ -118,7 +118,7 @@ test("the changed run of a concept can be shared", async (t) => {
   await page.goto(`${site}#c=partition`);
   await page.getByRole("link", { name: "See it run" }).click();
   await page.locator(".node-button[data-node=n3]").click();
-  await page.keyboard.press("Enter");
+  await page.getByRole("group", { name: /^n3 · / }).getByRole("button", { name: "Crash" }).click();
   await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.goto(await page.getByRole("textbox", { name: /^Link/ }).inputValue());
   await page.reload();
