@@ -73,10 +73,7 @@ impl RunPage {
             UserAction::Save => self.save(),
             UserAction::FullScreen => self.present(view_options),
             UserAction::ChooseTheme(theme) => theme.choose(),
-            UserAction::Shortcuts(enabled) => {
-                self.shortcuts = enabled;
-                set_shortcuts_enabled(enabled);
-            }
+            UserAction::Shortcuts(enabled) => self.switch_shortcuts(enabled),
             UserAction::Banner(Some(text)) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::CloseMenu => self.menu = None,
@@ -117,6 +114,11 @@ impl RunPage {
             self.command(Command::SeekTime(start));
             self.command(Command::Continue);
         }
+    }
+
+    fn switch_shortcuts(&mut self, enabled: bool) {
+        self.shortcuts = enabled;
+        set_shortcuts_enabled(enabled);
     }
 
     fn try_value(&mut self, value: u64) {
