@@ -117,6 +117,7 @@ for (const [kind, start] of Object.entries(SCREENS)) {
   check(`every screen leads back to the work in a ${kind}`, async (t) => {
     const user = await start(t);
     if (kind !== "script") await crash(user, "n2");
+    if (kind === "story") await user.button("You crashed n2.").waitFor();
     const [before, tab] = [await shown(user), kind === "playground" ? "Playground" : "Stories"];
     const seconds = await askedMoment(user, tab);
     for (const { to, go } of DEPARTURES.filter((it) => it.to !== `.with-${kind}`)) {
