@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, openStory } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { holdChunk } from "./timing.mjs";
 
 const SCRIPT = "raft\nn1 times out\n> One.\nwrite x=1 at n1\n> Two.\ncrash n3\n> Three.\n";
 const PLAYGROUND = "p=raft&scene=sandbox&t=100000";
@@ -151,6 +152,18 @@ test("the browser's Back keeps Undo, and a reload keeps the way back", async (t)
   await user.press("Back to your run");
   await user.button("You crashed n2.").waitFor();
   assert.deepEqual([await shown(user), user.pageErrors], [before, []]);
+});
+
+slowTest("the tabs and their column stay while the playground is loading", async (t) => {
+  const user = await SCREENS.story(t);
+  const arrive = await holdChunk(user.page, "playground_panel");
+  const tabs = user.page.locator(".column-tabs");
+  const before = await tabs.boundingBox();
+  await openTab(user, "Playground");
+  assert.deepEqual(await tabs.boundingBox(), before);
+  await arrive();
+  await user.button("Fresh playground").waitFor();
+  assert.deepEqual([await tabs.boundingBox(), user.pageErrors], [before, []]);
 });
 
 slowTest("a tour that has not begun leads to the fresh playground", async (t) => {

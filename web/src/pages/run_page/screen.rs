@@ -157,6 +157,10 @@ impl RunPage {
                 let details = if self.shows_panel() { " with-details" } else { "" };
                 page_class(options, Column::default(), self.lab.has_story()) + details
             }
+            // The tabs and the column keep their places while the playground is loading.
+            Layout::Story if self.own_run.extent.is_some() && !self.lab.has_story() => {
+                playground_class(options, self.column())
+            }
             Layout::Story => page_class(options, self.column(), self.lab.has_story()),
             Layout::Diagram => options.class(),
             Layout::First => first_screen::CLASS.to_owned(),
