@@ -72,6 +72,7 @@ slowTest("a slider keeps the focus and the playing state, and a button plays the
     await user.actOnNode("n2", "Request");
     await user.press("All settings");
     await user.press("Details");
+    await user.waitUntilBuilt();
     assert.match((await user.events()).at(-1), /n2 answers c\d+: .*leader/);
     await user.press("Back from Details");
     await user.press("Can this break?");
@@ -316,6 +317,8 @@ slowTest("no button of any playground shifts the graph", async (t) => {
     await page.evaluate((to) => void (location.hash = to), scenarioFragment("playground", id));
     await page.waitForFunction((before) => document.title !== before, title);
     await page.locator(".playground-buttons button").last().click();
+    // The way back to the previous playground takes a row of the window.
+    if (await page.locator(".way-back").count()) await user.press("Hide this bar");
     assert.deepEqual(await sizes(), usual, id);
   }
   assert.deepEqual(user.pageErrors, []);
@@ -326,6 +329,9 @@ slowTest("an explanation offers its setting, which replays the run", async (t) =
   const { user, situation } = await open(t, { fragment });
   await user.press(/babble/i);
   const offer = situation.getByRole("button", { name: "Switch on “Bus guardian”" });
+  // Playing until a unit starves would take half a minute.
+  await user.press("Pause");
+  await user.seekUntil(() => offer.isVisible());
   await offer.press("Enter");
   await offer.waitFor({ state: "detached" });
   assert.ok(await user.page.getByLabel("Bus guardian", { exact: true }).isChecked());
