@@ -249,6 +249,8 @@ slowTest("the header and the playback controls stay in place", async (t) => {
   assert.deepEqual(await boxes(fixed), before);
   await user.page.getByRole("link", { name: "Paxos" }).click();
   await user.page.locator(".playground").waitFor();
+  // The crash can still be redone, so a row of the window leads back to its run.
+  await user.press("Hide this bar");
   assert.deepEqual(await boxes(fixed), before);
 });
 
