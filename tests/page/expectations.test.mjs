@@ -18,6 +18,7 @@ test("the menu of a node opens where it was the last time", async (t) => {
   const user = await open(t);
   const place = async () => {
     await user.node("n1").click();
+    await user.page.locator(".actions[aria-busy=false]").waitFor();
     await user.waitUntilStill();
     return user.button("Write here").boundingBox();
   };
