@@ -66,6 +66,8 @@ test("the library and Find list all tours, and a system or a concept opens its o
   await page.getByRole("searchbox").fill("swim");
   await page.keyboard.press("Enter");
   await heading(page, "Gossip at work").waitFor();
+  // The tour begins with another protocol.
+  await page.locator(".tour").getByText("Who has crashed?").filter({ visible: true }).waitFor();
   await press(page, "Find");
   await page.getByRole("combobox", { name: /^Find a concept/ }).fill("tours");
   for (const { title } of TOURS) {

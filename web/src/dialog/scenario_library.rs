@@ -186,7 +186,7 @@ impl Shelf<'_> {
     /// Without a tour, a system is introduced by the story of that name, or else by its first.
     fn introduction(&self, &System { id, alias, .. }: &System) -> Option<UserAction> {
         let first = topics(id, self.rows).into_iter().flat_map(|(_, rows)| rows).next();
-        let tour = tours::of_system(id).next().map(|tour| tours::link(tour.id));
+        let tour = tours::link_for_system(id);
         let link = tour.or(alias.map(|alias| ["p=", alias].concat())).map(ScenarioRequest::link);
         link.or(first.map(|row| ScenarioRequest::library(id, row.id))).map(UserAction::Request)
     }

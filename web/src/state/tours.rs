@@ -7,6 +7,8 @@ pub(crate) use faultline_lab::tour::{LISTINGS, Listing};
 
 /// What the fragment of a tour begins with. Its id follows.
 pub(crate) const TOUR_PREFIX: &str = "tour=";
+/// What precedes a protocol in the link to a tour.
+pub(crate) const SYSTEM: &str = "&system=";
 /// What the stored status of a finished tour begins with.
 pub(crate) const FINISHED: &str = "finished";
 const WHAT_IF_KEY: &str = "faultline-what-if";
@@ -15,6 +17,14 @@ const WHAT_IF_KEY: &str = "faultline-what-if";
 pub(crate) fn of_system(protocol: &str) -> impl Iterator<Item = &'static Listing> {
     let tours = LISTINGS.iter().zip(SUBJECTS);
     tours.filter_map(move |(tour, subjects)| subjects.systems.contains(&protocol).then_some(tour))
+}
+
+/// The link to the tour that introduces a protocol. In a tour of several, it leads to its chapter.
+pub(crate) fn link_for_system(protocol: &str) -> Option<String> {
+    let mut tours = LISTINGS.iter().zip(SUBJECTS);
+    let (tour, subjects) = tours.find(|(_, subjects)| subjects.systems.contains(&protocol))?;
+    let whole = link(tour.id);
+    Some(if subjects.systems.len() > 1 { whole + SYSTEM + protocol } else { whole })
 }
 
 /// Whether a tour is about certain protocols, and this is none of them.

@@ -10,7 +10,7 @@ use crate::base::words;
 use crate::browser::{mount_page, page_url};
 use crate::glossary::glossary;
 use crate::opening::scenario_loading::{LoadOutcome, load_views};
-use crate::state::tours::{Listing, TOUR_PREFIX};
+use crate::state::tours::{Listing, SYSTEM, TOUR_PREFIX};
 use faultline_lab::script;
 use faultline_wasm::view_options::excerpt;
 use std::sync::Once;
@@ -79,12 +79,21 @@ fn tour_in(text: &str) -> Result<&'static str, String> {
     Listing::named(&name).map(|tour| tour.id).ok_or_else(unknown)
 }
 
-/// A link leads to where the reader was, unless it names another chapter.
+/// The first script that shows a protocol, unless the reader's `current` one does.
+fn first_script_of(tour: Tour, protocol: &str, current: usize) -> Option<usize> {
+    let shows_it = |text: &&str| script::protocol(text) == Some(protocol);
+    tour.scripts.iter().position(shows_it).filter(|_| !shows_it(&tour.scripts[current]))
+}
+
+/// A link leads to where the reader was, unless it names another chapter or protocol.
 fn place_in(tour: Tour, text: &str) -> Result<TourPlace, String> {
     let Record { script, step, .. } = Record::of(tour);
     let (id, protocol) = (tour.id, tour.playground);
     let last = TourPlace { id, protocol, script, step, is_one_chapter: false };
-    let Some(number) = value_in(text, CHAPTER)? else { return Ok(last) };
+    let Some(number) = value_in(text, CHAPTER)? else {
+        let start = value_in(text, SYSTEM)?.and_then(|id| first_script_of(tour, &id, script));
+        return Ok(start.map_or(last, |script| TourPlace { script, step: 0, ..last }));
+    };
     let chapters = tour.chapters();
     let chapter = number.parse().ok().and_then(|it: usize| chapters.get(it.checked_sub(1)?));
     let Some((_, scripts)) = chapter else {
