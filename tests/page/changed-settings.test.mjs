@@ -83,11 +83,15 @@ test("a branch that was left has a name, and opens in Two runs", async (t) => {
 slowTest("the offer of PreVote calms a cut link, and leads to Compare", async (t) => {
   const script = "from raft/sandbox\nat 300ms cut n1 from n2\nwait 1500ms";
   const fragment = `script=${encodeURIComponent(script)}`;
-  const options = { fragment, story: true, query: "t=1700" };
+  const viewport = { width: 1280, height: 760 };
+  const options = { fragment, story: true, query: "t=1700", viewport };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   await user.page.locator(".column-tabs").getByText("Playground").click();
   await user.press(/PreVote/);
   await user.page.getByText(/^Replayed with PreVote. 1 election instead of \d+/).waitFor();
+  const hidden = await user.page.locator(".explanation > p")
+    .evaluate((text) => text.scrollHeight - text.clientHeight);
+  assert.equal(hidden, 0, "the report leaves the explanation its space");
   await user.press("Compare all values");
   await user.page.getByText("Click a dot to watch that run.").waitFor();
   assert.deepEqual(user.pageErrors, []);
