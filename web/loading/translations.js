@@ -4,8 +4,11 @@
 /// <reference path="loader.d.ts" />
 /* global faultlineLoader */
 
-/** Filled in by the build. @type {{ ending: string, parts: string[] }} */
-const { ending, parts } = JSON.parse("{}");
+/**
+ * Filled in by the build.
+ * @type {{ ending: string, parts: string[], partOf: (file: string) => string }}
+ */
+const { ending, parts, partOf } = JSON.parse("{}");
 const readFile = /** @type {Loader["read"]} */ (faultlineLoader.read);
 
 /** The parts that are needed, and that the program does not have yet. @type {Set<string>} */
@@ -16,12 +19,6 @@ const texts = new Map();
 let tag = "";
 /** @type {((text: string) => void) | undefined} */
 let addToProgram;
-
-/** The pages of all concepts share one part. @param {string} file */
-function partOf(file) {
-  if (file.startsWith("concepts/")) return file.endsWith("/map.json") ? "map" : "concept_pages";
-  return file.replace("./", "").split("-")[0];
-}
 
 /** A failure is forgotten, so that it can be tried again. @param {string} part */
 function fetchPart(part) {

@@ -23,10 +23,13 @@ const NAME_LENGTH_MAX = 24;
 /** Needles are looked up by so many bytes. Shorter ones are in every file. */
 const PREFIX_BYTES = 3;
 
-/** The same as in `translations.js`. @param {string} file */
+/**
+ * The pages of all concepts share one part. This function is also copied into `translations.js`.
+ * @param {string} file
+ */
 function partOf(file) {
   if (file.startsWith("concepts/")) return file.endsWith("/map.json") ? "map" : "concept_pages";
-  return file.split("-")[0];
+  return file.replace("./", "").split("-")[0];
 }
 
 /** @param {string} file */
@@ -49,7 +52,8 @@ export async function divideLanguages(folder, page, chunks, target) {
     writeFileSync(join(folder, name), text);
     page.packed.set(name, await gzip(page.read(name)));
   }
-  const settings = JSON.stringify({ ending, parts: [...new Set(all.map(({ part }) => part))] });
+  const parts = JSON.stringify([...new Set(all.map(({ part }) => part))]);
+  const settings = `{ ending: "${ending}", parts: ${parts}, partOf: ${partOf} }`;
   return replaced(source("web/loading/translations.js"), 'JSON.parse("{}")', settings);
 }
 
