@@ -41,11 +41,18 @@ pub(crate) fn add_texts() {
     static TEXTS: Once = Once::new();
     TEXTS.call_once(|| {
         words::add(include_str!(concat!(env!("OUT_DIR"), "/dialogs.txt")));
+        add_frame_styles();
         // Without them the dialogs are ugly, and still say everything.
         let _ = crate::browser::mount_page::add_styles(include_str!("share.css"));
         let _ = crate::browser::mount_page::add_styles(include_str!("menus.css"));
         let _ = crate::browser::mount_page::add_styles(include_str!("damage.css"));
     });
+}
+
+/// Adds the styles that a [`Modal`] needs by itself.
+pub(crate) fn add_frame_styles() {
+    static STYLES: Once = Once::new();
+    STYLES.call_once(|| drop(crate::browser::mount_page::add_styles(include_str!("dialog.css"))));
 }
 
 /// The dialog that is open, if any. The run is paused behind it, unless it is only a menu.

@@ -1,6 +1,7 @@
 //! How scenarios and requests reach the page: links, files, and the page that embeds this one.
 //! It loads what they need and hands them on; it never knows the page that shows them.
 
+pub(crate) mod banners;
 pub(crate) mod drafts;
 pub(crate) mod frame;
 mod frame_sight;

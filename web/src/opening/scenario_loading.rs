@@ -9,13 +9,13 @@ use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::{loader, page_url};
 use crate::concepts::{self, Fetched};
+use crate::opening::banners::loading_text;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_files::scenario_files;
 use crate::opening::script_player;
 use crate::opening::sequence_view;
 use crate::opening::warnings::unknown_fragment_text;
 use crate::state::tours::{self, TOUR_PREFIX};
-use crate::widgets::shared_widgets::close_button;
 use faultline_lab::playground::{STARTS, load_playground};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -360,64 +360,4 @@ fn may_quote_other_parts(scenario: &Scenario) -> bool {
 pub(crate) async fn load_views(scenario: &Scenario) -> bool {
     scenario.has_only_usual_view()
         || load_protocol(&scenario.protocol).await && sequence_view::load_for(scenario).await
-}
-
-/// That a protocol is being loaded.
-pub(crate) fn loading_text(protocol: &str) -> String {
-    words::say("page-loading", &[("protocol", protocol.into())])
-}
-
-impl OpeningStatus {
-    /// The message that something is being loaded, or cannot be.
-    pub(crate) fn view(&self, send: &Callback<UserAction>) -> Html {
-        match self {
-            Self::Hidden => Html::default(),
-            Self::Slow(text) => loading_banner(text.clone()),
-            Self::NoScript(reason) => html! {
-                <div class="banner" role="alert">
-                    <p>{ reason }</p>
-                    <button type="button" class="secondary-button"
-                        onclick={send.reform(|_| UserAction::Save)}>
-                        { words::plain("page-no-script-save") }
-                    </button>
-                    { close_button(send.reform(|_| UserAction::ShowOpening(Self::Hidden))) }
-                </div>
-            },
-            Self::Failed(request) => {
-                let again = request.clone();
-                let try_again = send.reform(move |_| UserAction::Request(again.clone()));
-                let close = send.reform(|_| UserAction::ShowOpening(Self::Hidden));
-                not_loaded_banner(request.protocol_title(), request.fragment(), try_again, close)
-            }
-        }
-    }
-}
-
-/// The message that something is being loaded.
-pub(crate) fn loading_banner(text: String) -> Html {
-    html! { <div class="banner" role="status"><p>{ text }</p></div> }
-}
-
-/// The message that something could not be loaded. It may help to reload the page, which then opens
-/// the scenario of this fragment.
-pub(crate) fn not_loaded_banner(
-    title: String,
-    fragment: String,
-    try_again: Callback<MouseEvent>,
-    close: Callback<MouseEvent>,
-) -> Html {
-    let button = |word: &str, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" class="secondary-button" {onclick}>{ words::plain(word) }</button>
-        }
-    };
-    let reload = Callback::from(move |_| page_url::reload_with(&fragment));
-    html! {
-        <div class="banner" role="alert">
-            <p>{ words::say("page-not-loaded", &[("protocol", title.into())]) }</p>
-            { button("page-try-again", try_again) }
-            { button("page-reload", reload) }
-            { close_button(close) }
-        </div>
-    }
 }

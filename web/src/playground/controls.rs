@@ -5,9 +5,11 @@ use super::last_change;
 use crate::actions::keyboard_shortcuts::{focus, moves_slider};
 use crate::actions::user_actions::UserAction;
 use crate::actions::{focus_keeper, handover};
-use crate::base::lab::{Scenario, Session, link};
+use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::browser::mount_page;
+use crate::opening::banners::not_loaded;
+use crate::opening::link_writing::link_writer;
 use crate::panel::change::making;
 use crate::panel::setting_field::{self, SettingFieldProps};
 use crate::panel::side_effects;
@@ -18,6 +20,7 @@ use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Once;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -176,7 +179,8 @@ impl Controls {
                 send.emit(lab.read(|run| making::from_now_on(run, shown, Some(row), inputs)));
             }
             Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
-                send.emit(open_resized(control, &lab.read(Session::scenario), &scenario));
+                let from = lab.read(Session::scenario);
+                spawn_local(open_swarm(control.id, from, *scenario, send.clone()));
             }
             Ok(ControlChange::Scenario(scenario)) => {
                 send.emit(lab.read(|run| making::replay(run, row, value, *scenario)));
@@ -268,10 +272,24 @@ thread_local! {
     static LEAVING: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
-/// Opens the scenario to which a slider leads, from a graph to a swarm or back.
-pub(crate) fn open_resized(control: &ControlRow, from: &Scenario, to: &Scenario) -> UserAction {
-    LEAVING.set(Some(control.id));
-    handover::open_undoably(link::encode(from), link::encode(to))
+/// Opens the link to which a slider leads, from a graph to a swarm or back.
+pub(crate) fn open_resized(slider: &'static str, from: String, to: String) -> UserAction {
+    LEAVING.set(Some(slider));
+    handover::open_undoably(from, to)
+}
+
+/// Loads the writer of links first, which the playground needs for nothing else.
+async fn open_swarm(
+    slider: &'static str,
+    from: Scenario,
+    to: Scenario,
+    send: Callback<UserAction>,
+) {
+    link_writer::load().await;
+    send.emit(match link_writer::loaded().map(|writer| writer.scenario) {
+        Some(encode) => open_resized(slider, encode(&from), encode(&to)),
+        None => UserAction::Banner(Some(not_loaded())),
+    });
 }
 
 /// Gives the focus back to that slider once it has been lost with the previous page.

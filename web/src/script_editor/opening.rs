@@ -44,6 +44,7 @@ pub(super) fn prepare() {
         script::enable_player();
         faultline_lab::picture::enable_sequence_view();
         words::add(include_str!(concat!(env!("OUT_DIR"), "/script.txt")));
+        crate::dialog::add_frame_styles();
         // Without its styles the editor is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("script.css"));
     });

@@ -8,7 +8,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, protocol_title};
 use crate::base::words;
 use crate::dialog::manual;
-use crate::opening::scenario_loading::loading_text;
+use crate::opening::banners::loading_text;
 use crate::reader::{Layout, Reader};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::round_button;

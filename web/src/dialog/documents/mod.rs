@@ -14,6 +14,7 @@ use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::clock::{end_of_task, now_ms};
+use crate::opening::banners::not_loaded;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{Still, StoryDrawing, StoryOptions, Style, Theme};
@@ -77,11 +78,6 @@ chunk!(
 pub(super) async fn load() -> Result<&'static DocumentsChunk, String> {
     let loaded = document_makers::load().await.then(document_makers::loaded).flatten();
     loaded.ok_or_else(not_loaded)
-}
-
-/// What is said if a chunk could not be loaded.
-pub(super) fn not_loaded() -> String {
-    words::say("page-not-loaded", &[("protocol", words::plain("page-part").into())])
 }
 
 /// A QR code with the empty space around it.

@@ -8,6 +8,7 @@ use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::printing;
 use crate::dialog::documents::{self, HandoutContent, HandoutFile};
+use crate::opening::banners::not_loaded;
 use crate::opening::local_files;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -31,7 +32,7 @@ pub(super) fn HandoutForm(props: &RunProps) -> Html {
     let is_whole = whole.is_some();
     let handout = use_made((is_whole, with_answers), async move {
         let content = if let Some(whole) = whole {
-            whole.emit(()).await.ok_or_else(documents::not_loaded)?
+            whole.emit(()).await.ok_or_else(not_loaded)?
         } else {
             let story = Scenario::clone(&*run.story().await?);
             let (title, stories) = (story.title.clone(), Rc::new(vec![story]));

@@ -9,6 +9,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::{close_and, documents, picture_export};
 use crate::figure::footer;
+use crate::opening::banners::not_loaded;
 use crate::playground::{self, following};
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still};
@@ -185,7 +186,7 @@ impl Run {
         let Some(lab) = self.lab() else { return Ok(Rc::clone(&self.here)) };
         let documents = documents::load().await?;
         if !load_protocol(lab.read(Session::protocol)).await {
-            return Err(documents::not_loaded());
+            return Err(not_loaded());
         }
         self.story.get_or_init(|| lab.read(documents.retold).map(Rc::new)).clone()
     }

@@ -7,7 +7,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
-use crate::opening::scenario_loading::{loading_banner, not_loaded_banner};
+use crate::opening::banners::{loading_banner, not_loaded_banner};
 use crate::pages::page::Page;
 use crate::widgets::shared_widgets::banner;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use super::slider::Slider;
 use super::{Msg, SwarmPage};
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input};
+use crate::base::lab::{Command, Input, link};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::left_runs;
@@ -76,7 +76,8 @@ impl SwarmPage {
         match changed {
             Ok(to) => {
                 self.note_change(&control.row, value);
-                self.common.send.emit(open_resized(&control, &self.swarm.scenario_here(), &to))
+                let from = link::encode(&self.swarm.scenario_here());
+                self.common.send.emit(open_resized(control.id, from, link::encode(&to)));
             }
             Err(reason) => self.warn(reason.to_string()),
         }

@@ -57,8 +57,11 @@ pub(super) fn resized(scenario: &Value) -> Result<Value, Error> {
     Ok(json_of(&scenario))
 }
 
+/// By way of the text, because `to_value` would add a second serialiser to every tour's download.
 fn json_of(scenario: &Scenario) -> Value {
-    serde_json::to_value(scenario).expect("every part of a scenario has a form in JSON")
+    serde_json::to_string(scenario)
+        .and_then(|text| serde_json::from_str(&text))
+        .expect("every part of a scenario has a form in JSON")
 }
 
 fn name_of_playground(protocol: &str) -> String {
