@@ -144,6 +144,7 @@ async function playsASwarm({ tab, site }) {
   }
   const [chart, stage] = [await tab.box(".curve"), await tab.box(".stage")];
   assert.ok(chart.height > 60 && chart.bottom <= stage.bottom, `the chart ends at ${chart.bottom}`);
+  await tab.click(".column-panel button", "Settings");
   await tab.waitFor(".swarm input[type=number]");
   const hidden = await tab.evaluate(() => [...document.querySelectorAll("input[type=number]")]
     .filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.value));

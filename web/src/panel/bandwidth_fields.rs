@@ -1,7 +1,7 @@
 //! The fields for the capacity and the queue of links. They apply from now on.
 
 use super::change::making::from_now_on;
-use super::setting_field::input_of;
+use super::setting_field::{input_of, width_class};
 use super::settings::SettingsProps;
 use crate::base::words;
 use faultline_lab::settings::SettingScope;
@@ -35,7 +35,7 @@ pub(super) fn view(props: &SettingsProps, part: SettingScope) -> Html {
                 <label>
                     <span>{ words::plain(label) }</span>
                     <input type="number" min="0" max={max.to_string()} required=true
-                        value={value.to_string()} {onchange} />
+                        value={value.to_string()} class={width_class(value.into())} {onchange} />
                     <span class="unit" />
                 </label>
             </div>

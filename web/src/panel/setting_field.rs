@@ -125,6 +125,11 @@ pub(crate) fn select(props: &SettingFieldProps, choice: &SettingChoice) -> Html 
     }
 }
 
+/// The field of a short number leaves more space for its label.
+pub(super) fn width_class(value: u64) -> Option<&'static str> {
+    (value < 10_000).then_some("few-digits")
+}
+
 /// A number, which can be typed. Outside the list of all settings it also has a slider, on which
 /// small values have more space.
 fn number(props: &SettingFieldProps) -> Html {
@@ -158,7 +163,7 @@ fn number(props: &SettingFieldProps) -> Html {
                 { label(props, &row.name) }
                 <input type="number" min={row.min.to_string()} max={row.max.to_string()}
                     value={row.value.to_string()} aria-invalid={(!refused.is_empty()).to_string()}
-                    {onchange} />
+                    class={width_class(row.value)} {onchange} />
                 <span class="unit">{ unit }</span>
             </label>
             <input type="range" hidden={!has_slider} min="0" max={SLIDER_STEPS.to_string()}
