@@ -164,8 +164,12 @@ slowTest("the editor takes drafts and links, and two tabs do not overwrite a cou
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "write");
   await page.getByRole("textbox", { name: "The text of the script" }).press("Control+a");
-  await page.keyboard.insertText("title My draft\nraft A B C\n> Look at this.");
+  const script = "title My draft\nraft A B C\n> Look at this.";
+  await page.keyboard.insertText(script);
   await page.getByRole("region", { name: "Caption" }).getByText("Look at this.").waitFor();
+  // The editor's preview is offered only as a draft, so the same script is opened as a story.
+  await page.goto(`${site}#script=${encodeURIComponent(script)}`);
+  await page.locator(".story-steps").getByText("Look at this.").waitFor();
   await button(page, /^Find/).click();
   await page.getByRole("combobox", { name: /^Find/ }).fill("homework");
   await page.getByRole("option", { name: /^Courses/ }).click();
