@@ -135,6 +135,7 @@ slowTest("Escape closes only Compare, which on a phone also makes way for Settin
   const user = await open(t, BALANCER);
   const [compare, settings] = [".compare", ".settings"].map((it) => user.page.locator(it));
   await user.chooseView("Compare settings");
+  await compare.waitFor();
   await user.press("All settings");
   await settings.waitFor();
   await compare.press("Escape");

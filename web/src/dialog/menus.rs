@@ -38,6 +38,8 @@ pub(crate) enum Subject {
     Swarm,
     /// The tab *Ask*.
     Question,
+    /// *Compare*, which hides the column in a narrow window.
+    Comparison,
     /// A user's program, recording or diagram.
     OwnWork,
     /// The map, a concept or a course.
@@ -65,7 +67,10 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
     let show = |word, dialog| item(word, UserAction::ShowDialog(Some(dialog)));
     let options = page_url::view_options();
     let present = if is_full_screen() { "page-present-stop" } else { "page-present" };
-    let is_of_library = matches!(page.subject, Subject::Run | Subject::Swarm | Subject::Question);
+    let is_question = matches!(page.subject, Subject::Question | Subject::Comparison);
+    let is_of_library = matches!(page.subject, Subject::Run | Subject::Swarm) || is_question;
+    let has_settings = page.editable && options.panels.has_column();
+    let settings = || item("page-settings", UserAction::ShowPanel(Some(Panel::Settings)));
     html! {
         <>
             // What a wide window has in its header and above its column.
@@ -86,12 +91,15 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
                 </div>
                 { item("page-map", open_link("map")) }
             </div>
-            if !matches!(page.subject, Subject::Text | Subject::Question) {
+            if page.subject == Subject::Comparison && has_settings {
+                <div class="menu-group">{ settings() }</div>
+            }
+            if page.subject != Subject::Text && !is_question {
                 <div class="menu-group">
                     { item(present, UserAction::FullScreen) }
                     if page.subject == Subject::Run && page.editable {
-                        if options.panels.has_column() {
-                            { item("page-settings", UserAction::ShowPanel(Some(Panel::Settings))) }
+                        if has_settings {
+                            { settings() }
                         }
                         if offers_solver() {
                             { item("page-menu-search", UserAction::ask_if_it_breaks()) }

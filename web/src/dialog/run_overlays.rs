@@ -31,6 +31,8 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) is_lab: bool,
     /// Whether it is the first screen.
     pub(crate) is_first: bool,
+    /// Whether *Compare* has the place of the stage.
+    pub(crate) is_comparing: bool,
     /// Whether the user may change the run.
     pub(crate) editable: bool,
     /// Whether single keys are shortcuts.
@@ -86,6 +88,8 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
                 Subject::FirstScreen
             } else if !page.is_lab {
                 Subject::Text
+            } else if page.is_comparing {
+                Subject::Comparison
             } else if !page.shows_run {
                 Subject::Question
             } else if lab.has_program() || lab.read(Session::is_scripted) {

@@ -55,6 +55,7 @@ impl RunPage {
             tour_targets: &|| self.tour().map(|(tour, place)| (tour.share)(place)),
             is_lab: !self.screen.is_place() && !is_first,
             is_first,
+            is_comparing: self.screen.comparison().is_some(),
             editable,
             shortcuts: self.shortcuts,
             send,
