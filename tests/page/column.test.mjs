@@ -121,6 +121,8 @@ for (const [edit, width] of [[0, 800], [1, 480]]) {
     const user = await open(t, { scene: "first-leader", query, viewport: { width, height: 420 } });
     const menu = user.page.locator(".view-menu");
     assert.ok(await menu.evaluate((it) => it.checkVisibility({ checkOpacity: true })));
+    // Up to 440 pixels there is no space below the picture.
+    await user.page.setViewportSize({ width, height: 460 });
     await user.chooseView("Chart");
     await region(user, "Chart").waitFor();
   });
