@@ -39,6 +39,12 @@ fn warnings(lines: &str, part: &str) -> Vec<bool> {
 }
 
 #[test]
+fn without_a_partition_the_count_of_servers_cannot_be_taken_for_one_of_votes() {
+    assert_says("raft A B C;crash A", "", &["2 of 3 running: a majority"], &[]);
+    assert_says("raft A B C;crash A;crash B", "", &["1 of 3 running: no majority"], &[]);
+}
+
+#[test]
 fn each_side_counts_by_the_configurations_that_its_servers_know() {
     let adding = "raft A B C, spares D;A times out;partition A D | B C;add D at A";
     let sides = ["2 of 3: a majority", "2 of 4: no majority"];

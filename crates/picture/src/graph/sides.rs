@@ -29,6 +29,7 @@ pub(super) struct Verdict {
     count: usize,
     whole: usize,
     /// How many of the counted nodes are down. They do not look as if they counted.
+    /// For a quorum without a partition, how many voters are not running.
     crashed: usize,
     colour: Colour,
 }
@@ -120,9 +121,13 @@ fn name_wall(drawing: &mut Drawing<'_>) {
 /// Without a partition, a quorum is counted only when a voter is missing.
 fn name_whole(drawing: &mut Drawing<'_>) {
     let run = drawing.run;
-    let Some(verdict) = verdict(run, &drawing.places.present) else { return };
+    let Some(mut verdict) = verdict(run, &drawing.places.present) else { return };
     let is_quorum =
         matches!(drawing.graph.count, SideCount::Quorums(_) | SideCount::QuorumsByNode(_));
+    if is_quorum {
+        // No wall shows what is counted, so the text may have to say it.
+        verdict.crashed = verdict.whole - verdict.count;
+    }
     let text = verdict.text(run);
     // A count would only distract from a step about something else, unless the graph alone has to
     // say that a quorum is lacking.

@@ -475,8 +475,14 @@ raft-picture-focus-clients = What clients see
 raft-picture-focus-timeline = Leaders and writes over time
 
 raft-picture-election-timer = election timer
-raft-picture-has-quorum = { $count } of { $whole }: a majority
-raft-picture-lacks-quorum = { $count } of { $whole }: no majority
+raft-picture-has-quorum = { $crashed ->
+    [0] { $count } of { $whole }: a majority
+   *[other] { $count } of { $whole } running: a majority
+}
+raft-picture-lacks-quorum = { $crashed ->
+    [0] { $count } of { $whole }: no majority
+   *[other] { $count } of { $whole } running: no majority
+}
 raft-picture-term = term { $term }
 raft-picture-votes = votes
 raft-picture-voted-for = voted for
