@@ -22,6 +22,15 @@ async function assertOneColumn({ page }) {
   assert.ok(stage.height > 120 && panel.height > 150, boxes);
 }
 
+slowTest("Details puts the tool away, so that a click selects a node", async (t) => {
+  const user = await open(t, { scene: "sandbox" });
+  await user.press("Crash");
+  await user.chooseView("Details");
+  await user.page.locator(".node-button[data-node=n5]").click();
+  await user.page.locator(".inspector .field-table").first().waitFor();
+  assert.equal(await user.button("You crashed n5.").count(), 0);
+});
+
 for (const [width, height] of [[1280, 800], ...atNight([320, 568], [800, 700], [667, 375])]) {
   test(`keys lead to Details and Settings, and back: ${width} pixels`, async (t) => {
     const user = await open(t, { scene: "first-leader", viewport: { width, height } });

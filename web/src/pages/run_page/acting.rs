@@ -3,7 +3,7 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::handover;
-use crate::actions::user_actions::{LowerView, UserAction};
+use crate::actions::user_actions::{LowerView, Panel, UserAction};
 use crate::base::lab::{Command, Input, Session, StoryPhase, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
@@ -47,7 +47,7 @@ impl RunPage {
             UserAction::Explain(event) => self.ask_why(event),
             UserAction::ExplainCurrent => self.ask_why(None),
             UserAction::ExplainRule(event) => self.ask_for_rule(event),
-            UserAction::ShowPanel(panel) => self.common.column.show(panel),
+            UserAction::ShowPanel(panel) => self.show_panel(panel),
             UserAction::PlayInstead(scenario) => self.play_instead(*scenario, view_options),
             UserAction::Set(setting, value) => self.set(setting, value),
             UserAction::Change(change) => self.change(change, view_options),
@@ -82,6 +82,12 @@ impl RunPage {
             | UserAction::UseStage
             | UserAction::Redraw => {}
         }
+    }
+
+    /// *Details* asks the reader to select a node, which a tool would crash instead.
+    fn show_panel(&mut self, panel: Option<Panel>) {
+        self.tool.take_if(|_| panel == Some(Panel::Details));
+        self.common.column.show(panel);
     }
 
     /// Intervenes. A run that only waited for its reader plays on, to show what comes of it.
