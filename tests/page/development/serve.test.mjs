@@ -135,6 +135,17 @@ for (const { path, fragment, query = "", edit, mistake } of TEXTS) {
   });
 }
 
+test("a tour stays at the step whose caption is changed", async (t) => {
+  const { page } = await open(t);
+  await page.goto(`${site}#tour=raft`);
+  await page.locator(".story-continue").click();
+  const place = () => localStorage.getItem("faultline-tour-raft.place");
+  await page.waitForFunction(`(${place})().endsWith(" 1")`);
+  let count = 0;
+  change(t, TEXTS[1].path, (text) => text.replace(/^> /gm, () => `> Caption ${++count}. `));
+  await page.locator(".tour .current").getByText("Caption 2.").waitFor();
+});
+
 test("a compile error shows in the page and in the terminal, until it is mended", async (t) => {
   const user = await open(t);
   const notice = user.page.locator("#build-notice");

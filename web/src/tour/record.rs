@@ -32,7 +32,7 @@ impl Record {
     fn stored(tour: Tour) -> Option<Self> {
         let text = local_storage()?.get_item(&key(tour)).ok()??;
         let [chapter, chapters_read, sum, step] = numbers(&text)?;
-        match tour.scripts.iter().position(|script| checksum(script) == sum) {
+        match (0..tour.scripts.len()).find(|script| checksum(tour, *script) == sum) {
             Some(script) => Some(Self { script, step, chapters_read }),
             None => Self::at_start_of(tour, chapter, chapters_read),
         }
@@ -70,7 +70,7 @@ pub(super) fn keep(place: TourPlace, ends_script: bool) {
     if chapter != RECAP && is_last_script && ends_script && has_advanced {
         read |= 1 << (chapter - 1);
     }
-    let sum = checksum(tour.scripts[script]);
+    let sum = checksum(tour, script);
     // If the storage is full, the tour only forgets.
     let _ = storage.set_item(&key(tour), &format!("{chapter} {read} {sum} {step}"));
     let all = all_bits(tour.chapters().len());
@@ -93,6 +93,9 @@ fn numbers<const COUNT: usize>(text: &str) -> Option<[usize; COUNT]> {
 }
 
 /// It is stored, so it cannot use the standard library's hasher, which may change.
-fn checksum(script: &str) -> usize {
-    script.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
+/// It is that of the compiled script, so that an author who saves a caption stays at its step.
+fn checksum(tour: Tour, script: usize) -> usize {
+    let compiled = super::scripts::compiled(tour.id).and_then(|it| it.scripts.get(script));
+    let text = compiled.unwrap_or(&tour.scripts[script]);
+    text.bytes().fold(0, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }

@@ -3,14 +3,19 @@
 use crate::browser::chunk::chunk;
 use faultline_lab::tour::Tour;
 
+/// The tour with this id, once it is loaded.
+pub(crate) fn loaded(id: &str) -> Option<Tour> {
+    compiled(id).map(Tour::with_edits)
+}
+
 macro_rules! tour_chunks {
     ($(($id:literal, $chunk:ident, $tour:path))*) => {
         $(chunk!($chunk, $tour, faultline_lab::tour::Tour);)*
 
-        /// The tour with this id, once it is loaded.
-        pub(crate) fn loaded(id: &str) -> Option<Tour> {
+        /// Like [`loaded`], without the edits that `cargo xtask serve` has sent.
+        pub(super) fn compiled(id: &str) -> Option<Tour> {
             match id {
-                $($id => $chunk::loaded().copied().map(Tour::with_edits),)*
+                $($id => $chunk::loaded().copied(),)*
                 _ => None,
             }
         }

@@ -162,6 +162,7 @@ impl QuickPage {
         if has_new_tools {
             self.bindgen.discard_optimised();
         }
+        eprintln!("Running wasm-bindgen");
         let mut bindgen = self.bindgen.command();
         reporting::run(bindgen.arg(compiled).arg(&self.bound).arg("page"), "wasm-bindgen")?;
         // The single file takes every program that it finds.
