@@ -225,9 +225,10 @@ fn browser_tests(filters: &[String]) -> Result<TestCounts> {
         "building the terminal",
     )?;
     let files = test_files("tests/page")?;
-    // At night every file runs alone, which shows that none depends on another.
+    // At night every file runs alone, which shows that none depends on another. With all its
+    // sizes and languages, it may take as long as a group does by day.
     let mut node = match nightly::is_running() {
-        true => node_tests(&files, FILE_MINUTES_MAX, filters)?,
+        true => node_tests(&files, GROUP_MINUTES_MAX, filters)?,
         false => node_tests(&test_groups::write(&files)?, GROUP_MINUTES_MAX, filters)?,
     };
     node.env("FAULTLINE_PROGRAM", paths::target().join("debug/faultline"));
