@@ -1,5 +1,6 @@
 //! `cargo xtask tidy`: rules for the repository that no compiler checks.
 
+mod assertions;
 mod crates;
 mod features;
 mod function_length;
@@ -95,6 +96,9 @@ const RULES: &[Rule] = &[
     ("the page names no protocol", |workspace| protocols::named_in_page(&workspace.sources)),
     ("the program has the standard library wherever its tests have it", |workspace| {
         features::missing_std(&workspace.metadata)
+    }),
+    ("the tests check every debug assertion", |workspace| {
+        assertions::never_checked(&workspace.sources)
     }),
     ("every dependency is explained", |workspace| {
         crates::unexplained_dependencies(&workspace.metadata, &workspace.sources)
