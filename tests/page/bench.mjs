@@ -61,7 +61,8 @@ function measureFirstMotion() {
   let before = new Map();
   const onFrame = () => {
     const now = new Map();
-    for (const message of document.getElementsByClassName("message")) {
+    // A prerendered message changes too, while its HTML arrives.
+    for (const message of document.querySelectorAll(".page:not(.prerendered) .message")) {
       now.set(message, message.outerHTML);
     }
     const moved = [...now].some(([message, position]) =>
