@@ -27,7 +27,8 @@ const GUESTS: [(&str, &str); 3] =
     [("code", "../code/src"), ("recording", "src/recording"), ("diagram", "src/diagram")];
 
 /// Texts that are loaded with the code that uses them: the compiled file, and its source.
-const TEXTS_OF_CHUNKS: [(&str, &str); 5] = [
+const TEXTS_OF_CHUNKS: [(&str, &str); 6] = [
+    ("premise.txt", "src/picture/premise.ftl"),
     ("feedback.txt", "src/sources/script/feedback.ftl"),
     ("compare.txt", "src/analysis/compare/en.ftl"),
     ("playground.txt", "src/playground/en.ftl"),
@@ -57,12 +58,8 @@ fn main() {
         write(&format!("{id}.txt"), words::write(&words::read(&file, |_| true)));
     }
     write("words.txt", words::write(&messages));
-    let mut premises = words::read(&[here.join("src/picture/premise.ftl")], |_| true);
     for id in &ids {
-        let is_premise = |id: &str| id.contains("-knob-") && id.ends_with("-premise");
         let mut messages = words::read(&[words_of(id)], |_| true);
-        premises.extend(messages.clone().into_iter().filter(|it| is_premise(&it.0)));
-        messages.retain(|id, _| !is_premise(id));
         if *id == ids[0] {
             write("first_load.txt", words::write(&messages));
         }
@@ -71,8 +68,11 @@ fn main() {
         write(&format!("{id}.txt"), words::write(&messages));
     }
     let former = words::read(&[here.join("src/picture/former_wordings.ftl")], |_| true);
-    write("former_wordings.txt", words::write(&former));
-    write("premise.txt", words::write(&premises));
+    for id in ids.iter().map(String::as_str).chain(GUESTS.map(|(id, _)| id)) {
+        let mut own = former.clone();
+        own.retain(|key, _| key.starts_with(&format!("{id}-")) || key.starts_with("picture-"));
+        write(&format!("former_{id}.txt"), words::write(&own));
+    }
     for (name, file) in TEXTS_OF_CHUNKS {
         write(name, words::write(&words::read(&[here.join(file)], |_| true)));
     }
@@ -151,6 +151,7 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
             ),
         };
         statics += &message_table(&name, id);
+        statics += &message_table(&format!("{name}_FORMER"), &format!("former_{id}"));
         let later = (!is_guest).then(|| later_fields(&this, &folder));
         statics += &bundle(&name, &name, &scenario_texts(id, &scenarios, usize::MAX), later);
         let included = match in_chunks {
@@ -221,8 +222,8 @@ fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) ->
     let later = later.as_deref().unwrap_or(without);
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
-         words: &{name}_WORDS, picture_kit: &crate::picture::{kit}, {later}, \
-         scenarios: &[{scenarios}] }};\n"
+         words: &{name}_WORDS, former_words: &{protocol}_FORMER_WORDS, \
+         picture_kit: &crate::picture::{kit}, {later}, scenarios: &[{scenarios}] }};\n"
     )
 }
 

@@ -1,7 +1,7 @@
 // Protocols are loaded when they are first opened, without a reload of the page.
 
 import assert from "node:assert/strict";
-import { statSync } from "node:fs";
+import { readFileSync, readdirSync, statSync } from "node:fs";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { sharedPlayground } from "./first-load.mjs";
@@ -79,6 +79,16 @@ test("a figure fetches its protocol together with the program, by any name", asy
     const request = page.waitForRequest(new RegExp(`/${id}-\\w+\\.wasm`));
     await Promise.all([request, page.goto(url, { waitUntil: "commit" })]);
   }
+});
+
+test("the first load has the settings and labels of no protocol but the first", () => {
+  const program = readdirSync(DIST).find((name) => /^page-\w+\.wasm$/.test(name));
+  // In a compiled text, each message follows a zero and begins with a line that has its id.
+  const ids = readFileSync(DIST + program, "latin1")
+    .matchAll(/\0([a-z]+)-(?:knob|picture)-[\w-]+(?<!-title)\n/g);
+  const owners = new Set([...ids].map(([, owner]) => owner));
+  owners.delete("page");
+  assert.deepEqual([...owners], ["raft"]);
 });
 
 /** A single call from one chunk into another can add hundreds of kB. */

@@ -1,14 +1,10 @@
 //! The wording of commit 4c887e09, which targets of the form `PART:TEXT` mean for good.
 
-use crate::catalogue::words::{self, MessageTable, TextArgument};
+use crate::catalogue::protocol_catalogue;
+use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::Value;
 use faultline_picture::internal::Argument;
-use std::sync::LazyLock;
-
-/// The messages of `former_wordings.ftl`.
-static FORMER: LazyLock<MessageTable> =
-    LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/former_wordings.txt"))));
 
 /// A message as it was released; without an id, its arguments as a list.
 pub(super) fn say(
@@ -30,7 +26,13 @@ fn say_former(
         let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
         return (!parts.is_empty()).then(|| parts.join(", "));
     }
-    words::say_from(&FORMER, id, &arguments).or_else(|| words::say_if_known(&[id], &arguments))
+    if_reworded(play, id, &arguments).or_else(|| words::say_if_known(&[id], &arguments))
+}
+
+/// The message of `former_wordings.ftl` with this id.
+fn if_reworded(play: &ScenarioRun, id: &str, arguments: &[(&str, TextArgument)]) -> Option<String> {
+    let bundle = protocol_catalogue::entry(play.protocol.about.id)?.bundle()?;
+    words::say_from(bundle.former_words, id, arguments)
 }
 
 fn argument(play: &ScenarioRun, argument: &Argument) -> TextArgument {
@@ -41,7 +43,7 @@ fn argument(play: &ScenarioRun, argument: &Argument) -> TextArgument {
         Argument::Value(value) => {
             let today = play.names().argument(protocol, *value);
             let Value::Word(word) = value else { return today };
-            match words::say_from(&FORMER, &[protocol, "word", word].join("-"), &[]) {
+            match if_reworded(play, &[protocol, "word", word].join("-"), &[]) {
                 Some(former) => today.shown_as(former),
                 None => today,
             }

@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 const PARTS_MAX: usize = 4;
 const CHANGES_MAX: usize = 16;
 
-/// The texts of `premise.ftl`, and the attribute `.premise` of every knob that has one.
+/// The texts of `premise.ftl`. A knob's attribute `.premise` is loaded with its protocol.
 static TEXTS: LazyLock<MessageTable> =
     LazyLock::new(|| words::table(include_str!(concat!(env!("OUT_DIR"), "/premise.txt"))));
 
@@ -101,8 +101,8 @@ fn knob_text(play: &ScenarioRun, scenario: &Scenario, knob: &Knob) -> String {
     let (protocol, value) = (play.protocol, value_of(knob, scenario));
     let mut arguments = vec![("value", argument(knob, scenario))];
     arguments.extend(protocol.knobs.iter().map(|it| (it.id, argument(it, scenario))));
-    let id = [protocol.about.id, "-knob-", knob.id, "-premise"].concat();
-    if let Some(own) = words::say_from(&TEXTS, &id, &arguments) {
+    let id = [protocol.about.id, "knob", knob.id, "premise"];
+    if let Some(own) = words::say_if_known(&id, &arguments) {
         return own;
     }
     let (label, names) = protocol.label_and_values(knob.id);
