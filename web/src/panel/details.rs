@@ -26,7 +26,7 @@ static DETAILS: DetailsChunk = DetailsChunk { view };
 chunk!(details, crate::panel::details::DETAILS, crate::panel::details::DetailsChunk);
 
 fn view(props: &Props, editable: bool) -> Html {
-    super::add_styles();
+    crate::widgets::run_data::add_styles();
     html! {
         <>
             <Inspector ..props.clone() />

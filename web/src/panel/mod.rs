@@ -16,10 +16,8 @@ pub(crate) mod change;
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::EventRow;
-use crate::browser::mount_page;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::shared_widgets::milestone_class;
-use std::sync::Once;
 use yew::prelude::*;
 
 /// What a panel is given.
@@ -29,12 +27,6 @@ pub(crate) struct Props {
     pub(crate) view_version: ViewVersion,
     pub(crate) selection: Option<Selection>,
     pub(crate) send: Callback<UserAction>,
-}
-
-/// Adds the styles of *Details*. Whatever shows a table, a log cell or an event calls this before.
-pub(crate) fn add_styles() {
-    static STYLES: Once = Once::new();
-    STYLES.call_once(|| drop(mount_page::add_styles(include_str!("panels.css"))));
 }
 
 /// The classes of an event in a list.

@@ -36,7 +36,7 @@ static LOWER_VIEW: LowerViewChunk = LowerViewChunk {
     view: |view, props| {
         static STYLES_AND_TEXTS: Once = Once::new();
         STYLES_AND_TEXTS.call_once(|| {
-            crate::panel::add_styles();
+            crate::widgets::run_data::add_styles();
             // Without them the views are ugly, and still there.
             let _ = mount_page::add_styles(include_str!("lower_view.css"));
             words::add(include_str!(concat!(env!("OUT_DIR"), "/lower_view.txt")));

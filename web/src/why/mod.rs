@@ -62,7 +62,7 @@ static PANEL: WhyChunk = WhyChunk {
 pub(crate) fn add_styles_and_texts() {
     static ADDED: Once = Once::new();
     ADDED.call_once(|| {
-        crate::panel::add_styles();
+        crate::widgets::run_data::add_styles();
         // Without them the panel is ugly, and still there.
         let _ = mount_page::add_styles(include_str!("why.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/why.txt")));

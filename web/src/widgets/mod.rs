@@ -8,5 +8,6 @@ pub(crate) mod frame_loop;
 pub(crate) mod header;
 pub(crate) mod icons;
 pub(crate) mod playback_controls;
+pub(crate) mod run_data;
 pub(crate) mod shared_widgets;
 pub(crate) mod timeline;

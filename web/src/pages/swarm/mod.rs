@@ -161,7 +161,7 @@ fn render(start: PageStart) -> Result<(), String> {
     swarm.start(&view_options, view_options.plays_without_reader())?;
     static STYLES: Once = Once::new();
     STYLES.call_once(|| {
-        crate::panel::add_styles();
+        crate::widgets::run_data::add_styles();
         // Without them the page is ugly, and still says everything.
         let _ = mount_page::add_styles(include_str!("styles.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/swarm.txt")));
