@@ -114,7 +114,7 @@ async function stop(title, text, ...details) {
   const panel = element("main", "", {
     maxWidth: "44rem", margin: "2rem auto", padding: "0 1rem", font: "1rem/1.5 sans-serif",
   });
-  panel.append(announcement, ...details, element("p", ""));
+  panel.append(announcement, ...details, element("p", "", { margin: "1rem 0" }));
   panel.append(button("Reload", () => location.reload()));
   if (location.hash) panel.append(button("Reload without the scenario", reloadWithoutScenario));
   document.body.replaceChildren(panel);
