@@ -25,7 +25,7 @@
   notice.setAttribute("role", "status");
   notice.tabIndex = 0;
   Object.assign(notice.style, {
-    position: "fixed", zIndex: "1000", bottom: "0", left: "0", boxSizing: "border-box",
+    position: "fixed", zIndex: "1000", boxSizing: "border-box",
     maxWidth: "100%", maxHeight: "70%", overflow: "auto", margin: "0", padding: "0.5rem 1rem",
     font: "0.875rem/1.4 monospace", color: "white", whiteSpace: "pre-wrap",
   });
@@ -40,7 +40,10 @@
   function showNotice({ state, text }) {
     notice.textContent = { building: "Building the page…", failed: text, ready: mistakes }[state];
     if (!notice.textContent) return notice.remove();
-    notice.style.background = state === "building" ? "black" : "darkred";
+    // The page stays in use during a build, so that notice keeps clear of its buttons.
+    Object.assign(notice.style, state === "building"
+      ? { background: "black", inset: "0 auto auto 50%", pointerEvents: "none" }
+      : { background: "darkred", inset: "auto auto 0 0", pointerEvents: "auto" });
     // The program replaces all that is in the body.
     document.documentElement.append(notice);
   }
