@@ -37,7 +37,9 @@ pub(super) fn check_names_a_run(fragment: &str) -> Result<(), Error> {
     } else if has(&"tour") && !PARAMETERS.iter().any(has) {
         Err(Error::new("the link leads to a tour, not to a scenario; open it in a browser"))
     } else if !fragment.is_empty() && !PARAMETERS.iter().any(has) {
-        Err(Error::new("the link has neither p=, a protocol, nor s1=, a record"))
+        Err(Error::new(
+            "the link has neither p= nor s1=; a link to a story ends in #p=PROTOCOL&scene=STORY",
+        ))
     } else {
         Ok(())
     }
