@@ -2,11 +2,13 @@
 //! wrong one, and a line that would help.
 //!
 //! In a script a leader sends no heartbeats by itself, which authors forget more often than
-//! anything else. They are suggested only after the script has been tried with them.
+//! anything else. They are suggested only after the script has been tried with them, and so are
+//! the timers that a failing expectation may be waiting for.
 
 use crate::base::lab::Lab;
 use crate::base::report::{Remark, RemarkKind};
 use crate::helping::nearest_line::Teacher;
+use crate::helping::trying::{self, NODE_MICROSECONDS_MAX};
 use crate::helping::{numbered_names, stopped_timers};
 use crate::playing::{self, Outcome};
 use crate::reading::conditions::Claim;
@@ -20,8 +22,6 @@ use std::cell::LazyCell;
 const HEARTBEATS: &str = "sends heartbeats";
 /// How often they are tried. A leader may take entries for lost only at the second.
 const REPETITIONS: [&str; 3] = ["", " twice", " three times"];
-/// Each try plays the script again, so a run that lasts longer gets no suggestion.
-const NODE_MICROSECONDS_MAX: u64 = 30_000_000;
 /// How many wrong lines get their nearest valid line: the first ones.
 const TAUGHT_LINES_MAX: usize = 8;
 
@@ -41,7 +41,7 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
         remark.text += &advice;
         advised_line = Some(remark.line);
     }
-    add_stopped_timers(&script, &mut outcome, advised_line);
+    add_stopped_timers(&script, text, &mut outcome, advised_line);
     add_nearest_lines(&script, text, &mut outcome.remarks);
     let numbers = numbered_names::warning(&script.cast);
     let numbers = numbers.map(|text| Remark::new(script.first_line, RemarkKind::Warning, text));
@@ -52,17 +52,21 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
     outcome
 }
 
-/// Plays the scenario once more, and looks at the timers wherever a line has failed.
-fn add_stopped_timers(script: &Script<'_>, outcome: &mut Outcome, advised_line: Option<usize>) {
+/// Plays the scenario once more, and looks at the timers where the first line has failed that they
+/// could help. Later failures are often its consequences.
+fn add_stopped_timers(
+    script: &Script<'_>,
+    text: &str,
+    outcome: &mut Outcome,
+    advised_line: Option<usize>,
+) {
     let Outcome { scenario: Some(scenario), lines, remarks } = outcome else { return };
     let needs_advice = |it: &&mut Remark| Some(it.line) != advised_line && may_wait(script, it);
-    let mut remarks = remarks.iter_mut().filter(needs_advice).peekable();
-    let Some(Ok(mut run)) = remarks.peek().map(|_| script.cast.lab.start(scenario)) else { return };
-    for remark in remarks {
-        let before = lines.iter().take_while(|line| line.number <= remark.line);
-        run.advance(before.map(|line| line.at).max().unwrap_or_default(), u32::MAX);
-        remark.text.extend(stopped_timers::advice(&script.cast, run.head()));
-    }
+    let Some(remark) = remarks.iter_mut().find(needs_advice) else { return };
+    let Ok(mut run) = script.cast.lab.start(scenario) else { return };
+    let before = lines.iter().take_while(|line| line.number <= remark.line);
+    run.advance(before.map(|line| line.at).max().unwrap_or_default(), u32::MAX);
+    remark.text.extend(stopped_timers::advice(script, text, remark.line, run.head()));
 }
 
 /// Whether a timer could bring about what a line misses.
@@ -124,11 +128,7 @@ fn may_need_heartbeats(script: &Script<'_>, remark: &Remark) -> bool {
 
 /// The end of the remark about a line, if that line works once the leader has sent heartbeats.
 fn missing_heartbeats(script: &Script<'_>, text: &str, number: usize) -> Option<String> {
-    let mut tried = Vec::from_iter(
-        lines::all(text)
-            .take_while(|line| line.number <= number)
-            .map(|line| " ".repeat(line.indent) + &line.text),
-    );
+    let mut tried = trying::lines_up_to(text, number);
     let (cast, position) = (&script.cast, tried.len() - 1);
     for times in REPETITIONS {
         tried.insert(position, ["the leader ", HEARTBEATS].concat());

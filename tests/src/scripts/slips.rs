@@ -99,3 +99,23 @@ fn a_failing_line_names_the_stopped_timer_and_the_time_that_it_has_left() {
         only_remark(&too_soon, Fails, too_soon.lines().count());
     }
 }
+
+#[test]
+fn a_failing_line_blames_no_timer_that_would_not_help() {
+    for text in [
+        "raft A B C\nC times out\nexpect C is candidate",
+        "raft A B C\nC times out\ncrash A B\nwrite x=1 at C\nexpect x=1 is committed",
+    ] {
+        let said = only_remark(text, Fails, text.lines().count());
+        assert!(!said.contains("timers"), "{said}");
+    }
+}
+
+#[test]
+fn a_failing_line_names_a_timeout_that_makes_it_hold() {
+    for name in ["A", "B", "C"] {
+        let said = only_remark(&format!("raft A B C\nexpect {name} is leader"), Fails, 2);
+        let timeout = said.split(['“', '”']).find(|it| it.ends_with("times out")).expect(&said);
+        holds(&format!("raft A B C\n{timeout}\nexpect {name} is leader"));
+    }
+}

@@ -7,3 +7,4 @@ pub(crate) mod nearest_line;
 mod likeness;
 pub(crate) mod numbered_names;
 pub(crate) mod stopped_timers;
+pub(crate) mod trying;
