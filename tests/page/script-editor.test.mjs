@@ -186,6 +186,18 @@ test("a draft outlasts a reload, an example, another tab and a huge text", async
   assert.ok(file.buffer.length > 264_000);
 });
 
+test("a reload keeps the cursor's line, and so the moment of the picture", async (t) => {
+  const { page, write, line, cursorAt, leader, caption } = await open(t);
+  await write(SCRIPT);
+  await leader("C");
+  await line("B takes a write").click();
+  await caption.getByText("B takes a write").waitFor();
+  await page.reload();
+  await cursorAt("B takes a write");
+  await caption.getByText("B takes a write").waitFor();
+  await leader("B");
+});
+
 test("a shared script opens as a story, and a wrong one in the editor", async (t) => {
   const { page, pageErrors, write, text, line, leader, status } = await open(t);
   const share = async () => {

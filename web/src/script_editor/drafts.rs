@@ -14,6 +14,8 @@ use std::rc::Rc;
 const TAB_KEY: &str = "faultline-open-script";
 /// The tab has this entry while its text is a change that could not be stored as a draft.
 const UNSAVED_KEY: &str = "faultline-open-script-unsaved";
+/// The cursor's line in the tab's text.
+const LINE_KEY: &str = "faultline-open-script-line";
 
 thread_local! {
     /// Makes the browser ask before the page is left, also after the editor has been closed.
@@ -67,6 +69,17 @@ fn keep_in_tab(text: &str, is_unsaved: bool) -> Option<()> {
     storage.set_item(TAB_KEY, text).ok()?;
     if is_unsaved { storage.set_item(UNSAVED_KEY, "") } else { storage.remove_item(UNSAVED_KEY) }
         .ok()
+}
+
+/// Keeps the cursor's line for a reload. It is no loss if that fails.
+pub(super) fn keep_line(line: usize) {
+    let _ = tab_storage().map(|storage| storage.set_item(LINE_KEY, &line.to_string()));
+}
+
+/// The line at which this tab has left a text, if that is its last one.
+pub(super) fn kept_line(text: &str) -> Option<usize> {
+    let line = tab_entry(LINE_KEY)?.parse().ok()?;
+    (tab_entry(TAB_KEY)? == text && (1..=text.split('\n').count()).contains(&line)).then_some(line)
 }
 
 /// The text that the editor has, or had last.

@@ -35,6 +35,8 @@ pub(super) struct Editor {
     pub(super) draft: OpenDraft,
     /// The cursor's line. It is 0 until a new script has been played.
     pub(super) line: usize,
+    /// The line at which the cursor was before a reload.
+    pub(super) kept_line: Option<usize>,
     pub(super) moments: Moments,
     pub(super) replay: Replay,
     /// The most serious of the remarks that are shown.
@@ -136,6 +138,8 @@ impl Component for Editor {
         let write_view = ctx.link().callback(Msg::View);
         VIEW_WRITER.set(Some(write_view.clone()));
         let Props { text, lab, .. } = ctx.props();
+        let is_reloaded = drafts::open_text().is_none();
+        let kept_line = drafts::kept_line(text).filter(|_| is_reloaded);
         let (mut draft, written) = (OpenDraft::new(text.clone()), written_down::take(text));
         if written.is_some() {
             draft.store_as_new();
@@ -146,6 +150,7 @@ impl Component for Editor {
             field: None,
             draft,
             line: 0,
+            kept_line,
             moments: Moments::default(),
             replay: Replay::default(),
             problem: None,
@@ -228,6 +233,9 @@ impl Component for Editor {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         place_playhead(&ctx.props().lab, &self.playback_refs, self.moments.reach().0);
+        if self.line > 0 {
+            drafts::keep_line(self.line);
+        }
         if let Some(host) = self.host.cast().filter(|_| first) {
             self.field = Field::open(&host, &self.draft.text, ctx.link().callback(Msg::Reported));
             self.with_field(|field| field.focus());
@@ -250,7 +258,7 @@ impl Editor {
     }
 
     fn replace(&mut self, text: &str) {
-        self.line = 0;
+        (self.line, self.kept_line) = (0, None);
         self.lacks.clear();
         self.with_field(|field| field.replace(text));
         self.with_field(|field| field.focus());

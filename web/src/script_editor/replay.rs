@@ -91,7 +91,9 @@ impl Editor {
             let error = self.replay.played.as_ref().and_then(Played::error).map(|it| it.line);
             let shown = stays_at.or(self.moments.span.map(|(start, _)| start));
             let is_new = *text == *examples::blank();
-            let line = error.or(is_new.then_some(2)).or_else(|| self.moments.line_at(shown?));
+            let kept = self.kept_line.take().filter(|_| stays_at.is_none());
+            let line = kept.or(error).or(is_new.then_some(2));
+            let line = line.or_else(|| self.moments.line_at(shown?));
             self.line = line.unwrap_or(1);
             self.with_field(|field| field.move_to(self.line));
         }
