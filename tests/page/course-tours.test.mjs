@@ -10,7 +10,6 @@ import {
 } from "./course-user.mjs";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
-import { waitForRedraw } from "./timing.mjs";
 import { findScript, scriptsOf } from "./tour-scripts.mjs";
 
 const CRASHES = /^ +solution\s+crash((?: n\d)+)$(?!\n {4})/m;
@@ -27,9 +26,13 @@ const score = async (page) => parseInt(await page.locator(".course-score").inner
 async function solve(page) {
   const crash = page.locator(".actions").getByRole("button", { name: "Crash" });
   for (const name of CRASHES.exec(SCRIPT.text)?.[1].trim().split(" ") ?? []) {
-    await page.locator(`.node-button[data-node="${name}"]`).click();
-    await waitForRedraw(page);
+    const node = page.locator(`.node-button[data-node="${name}"]`);
+    const crashed = node.and(page.locator('[aria-label*="crashed" i]'));
+    await node.click();
+    // The click takes effect when the handling of the stage has been loaded.
+    await crashed.or(crash).first().waitFor();
     if (await crash.count()) await crash.click();
+    await crashed.waitFor();
   }
   await readTourUntil(page, page.locator(".exercise.done"));
 }

@@ -125,7 +125,9 @@ export async function answerProblem(scope) {
  */
 export async function readTourUntil(scope, wanted) {
   const answer = scope.locator(".tour .answer:enabled");
-  const next = answer.or(scope.locator(".tour .story-continue:not([aria-disabled])")).first();
+  // While the run moves, the button may get another meaning before a click arrives.
+  const main = scope.locator(".tour .story-continue:not([aria-disabled], [data-state=moving])");
+  const next = answer.or(main).first();
   for (let answers = 0, steps = 0; steps < 200; steps++) {
     await wanted.or(next).first().waitFor();
     if (await wanted.count()) return answers;
