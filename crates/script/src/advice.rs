@@ -52,6 +52,12 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
     outcome
 }
 
+/// The same without any advice.
+#[doc(hidden)]
+pub fn play_plainly(lab: &dyn Lab, text: &str) -> Outcome {
+    reading::read(lab, text).map_or_else(playing::refused, |script| playing::play(&script))
+}
+
 /// Plays the scenario once more, and looks at the timers where the first line has failed that they
 /// could help. Later failures are often its consequences.
 fn add_stopped_timers(

@@ -16,7 +16,8 @@ pub struct Beginning {
 }
 
 /// The lines that were `played` by a time; and then the same with the next action, which may have
-/// begun by then.
+/// begun by then. After these come the same without one of the last action's lines about messages,
+/// because a reader may have acted before that line was carried out.
 pub fn beginnings(lab: &dyn Lab, text: &str, played: &[Line], time: Time) -> Vec<Beginning> {
     let Ok(script) = reading::read(lab, text) else { return Vec::new() };
     let all = &script.lines[..];
@@ -27,8 +28,9 @@ pub fn beginnings(lab: &dyn Lab, text: &str, played: &[Line], time: Time) -> Vec
     let done = all.iter().take_while(is_done).count();
     let solution = script.solutions.first().map_or(usize::MAX, |solution| solution.line);
     let solution = script.mistakes.first().map_or(solution, |it| solution.min(it.line));
-    let beginning = |length: usize| {
-        let open = open_lines(&all[..length], done);
+    let beginning = |(length, left_out): (usize, Option<&ReadLine>)| {
+        let mut open = open_lines(&all[..length], done);
+        open.extend(left_out);
         let last = all[..length].last().map_or(0, |line| line.number).max(script.first_line);
         let is_kept = |(number, _): &(usize, &str)| {
             *number < solution && open.iter().all(|line| line.number != *number)
@@ -40,7 +42,19 @@ pub fn beginnings(lab: &dyn Lab, text: &str, played: &[Line], time: Time) -> Vec
     };
     let mut lengths = vec![done, done + length_of_action(&all[done..])];
     lengths.dedup();
-    lengths.into_iter().map(beginning).collect()
+    let whole = lengths.iter().map(|length| (*length, None));
+    let thinned = lengths
+        .iter()
+        .flat_map(|length| last_fates(&all[..*length]).map(move |fate| (*length, Some(fate))));
+    whole.chain(thinned).map(beginning).collect()
+}
+
+/// The lines about messages that follow the last action, the last one first.
+fn last_fates(lines: &[ReadLine]) -> impl Iterator<Item = &ReadLine> {
+    let ends_them =
+        |line: &ReadLine| matches!(&line.statement, Ok(Statement::Action(it)) if !it.is_wait());
+    let since_action = lines.iter().rev().take_while(move |line| !ends_them(line));
+    since_action.filter(|line| matches!(line.statement, Ok(Statement::Fate(_))))
 }
 
 fn told(line: &ReadLine) -> Option<&StoryLine> {

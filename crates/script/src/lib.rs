@@ -19,7 +19,7 @@ mod spelling;
 mod view_line;
 mod timed_lines;
 
-pub use advice::play;
+pub use advice::{play, play_plainly};
 #[doc(hidden)]
 pub use base::declarations::Declarations;
 #[doc(hidden)]

@@ -103,7 +103,7 @@ pub fn action_words(session: &Session, text: &str, input: &Input) -> Option<Stri
 /// The script with this opening and its scenario, if that gives the same events.
 fn checked(source: &Source, opening: Opening) -> Result<(WrittenDown, Scenario), Error> {
     let written = lines::script_from(source, opening)?;
-    let played = script::play(&written.text);
+    let played = script::play_plainly(&written.text);
     if let Some(error) = played.error() {
         return Err(Error::new(&error.text));
     }

@@ -43,18 +43,20 @@ pub(super) fn of_script(
     let left_at = source.acts.get(shared).map_or(source.played_until, |act| act.at);
     let mut openings = Vec::new();
     for beginning in script::beginnings(text, &played.lines, left_at) {
-        // The delay of a late message depends on when the script ends.
-        let Some(longer) = script::play(&format!("{}\nwait 1ms", beginning.text)).scenario else {
-            continue;
-        };
-        let (given, mut acts) = (acts::usual_form(&longer)?, source.acts.clone());
-        let mut late = Vec::new();
+        // The delay of a late message depends on when the script ends, so two endings differ in it.
+        let ending =
+            |ms| script::play_plainly(&format!("{}\nwait {ms}ms", beginning.text)).scenario;
+        let [Some(one), Some(other)] = [1, 2].map(ending) else { continue };
+        let plans = [acts::usual_form(&one)?, acts::usual_form(&other)?];
+        let (mut acts, mut late) = (source.acts.clone(), Vec::new());
         for (index, act) in acts.iter_mut().enumerate() {
-            let is_planned = given.iter().any(|it| act.is(it));
+            let is_planned = plans.iter().all(|plan| plan.iter().any(|it| act.is(it)));
             act.is_given = index < shared || is_planned && !act.input.switches_timers();
             if let (Input::Delay { message, .. }, true) = (&act.input, act.is_given && !is_planned)
             {
-                late.push(*message);
+                // If the line that made it late is left out, the delay needs a line of its own.
+                act.is_given = plans[0].iter().any(|it| is_delay_of(&it.input, *message));
+                late.extend(act.is_given.then_some(*message));
             }
         }
         if shared < own.len() {
@@ -65,6 +67,10 @@ pub(super) fn of_script(
         openings.push(Opening { text, acts, left_at: Some(left_at), late, lacks });
     }
     Ok(openings)
+}
+
+fn is_delay_of(input: &Input, delayed: MessageId) -> bool {
+    matches!(input, Input::Delay { message, .. } if *message == delayed)
 }
 
 /// The first of a reader's acts has ended what the script still planned. So it keeps its exact

@@ -6,6 +6,7 @@ use crate::library::tours::{scripts, tours};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{IS_FULL, iterations};
 use faultline_lab::playground::{STARTS, carried, start_scene};
+use faultline_lab::writing::write_down;
 use faultline_lab::{
     Command, Input, Scenario, Time, library, library_scenario, link, protocols, script,
 };
@@ -128,6 +129,12 @@ fn a_what_if_in_a_tour_continues_its_script() {
     let chapters = tours().into_iter().flat_map(|tour| scripts(&tour)).step_by(STRIDE);
     try_all(&Vec::from_iter(chapters), seeds(10), |reader| {
         ask_what_if(reader);
+        // Where blocks are found once an hour, a single step goes beyond what `at` can name.
+        if reader.session.end().time > Time(3_600_000_000) {
+            let said =
+                write_down(&reader.session).err().map(|it| it.to_string()).unwrap_or_default();
+            return if said.contains("3600 s at most. Save it") { Ok(()) } else { Err(said) };
+        }
         let (text, own) = (written(&reader.session)?, reader.session.opened_scenario().script());
         let continues = script::first_line(&text) == own.and_then(script::first_line);
         if continues { Ok(()) } else { Err(format!("it begins otherwise\n{text}")) }

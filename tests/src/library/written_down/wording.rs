@@ -70,6 +70,28 @@ fn a_what_if_keeps_the_lines_so_far_and_the_arrival_of_a_late_message() {
 }
 
 #[test]
+fn a_what_if_leaves_out_a_line_about_messages_that_it_has_prevented() {
+    let so_far = "raft A B C\nat 10ms A times out\n";
+    let mut session =
+        of_script(&format!("{so_far}  RequestVote to C takes 4ms\nat 16ms\n> A asks."));
+    act(&mut session, 12_000, Input::Crash { node: NodeId(1) });
+    apply(&mut session, Command::RunTo(Time(100_000)));
+    let text = written(&session).unwrap();
+    assert_eq!(actions(text.strip_prefix(so_far).expect(&text)), ["at 12ms crash B"]);
+}
+
+#[test]
+fn a_what_if_before_the_last_wait_keeps_the_arrival_of_a_late_message() {
+    let so_far = "raft A B C\nA times out\n  RequestVote to C is late\n> A leads.\n";
+    let mut session = of_script(&format!("{so_far}wait 1ms"));
+    let step = session.opened_scenario().steps[0].at_us;
+    act(&mut session, step.0, Input::Crash { node: NodeId(1) });
+    apply(&mut session, Command::RunTo(Time(300_000)));
+    let text = written(&session).unwrap();
+    assert!(text.starts_with(so_far) && text.contains("from A to C arrives at"), "{text}");
+}
+
+#[test]
 fn a_what_if_can_follow_the_end_of_a_script_or_an_earlier_what_if() {
     let mut text = "raft A B C\nA times out\n> A leads.\n".to_owned();
     for (us, input) in

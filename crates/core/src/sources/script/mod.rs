@@ -87,8 +87,17 @@ impl Played {
 /// Plays a script. In the page its [protocol](missing_protocol) has to be loaded first.
 #[must_use]
 pub fn play(text: &str) -> Played {
-    let faultline_script::Outcome { scenario, lines, remarks } =
-        faultline_script::play(&TheLab, text);
+    played(faultline_script::play(&TheLab, text))
+}
+
+/// Plays a script without advice for its author, as suits one that was written down from a run.
+pub(crate) fn play_plainly(text: &str) -> Played {
+    played(faultline_script::play_plainly(&TheLab, text))
+}
+
+fn played(
+    faultline_script::Outcome { scenario, lines, remarks }: faultline_script::Outcome,
+) -> Played {
     let scenario = scenario.and_then(|scenario| Scenario::from_value(&scenario).ok());
     Played { scenario, lines, remarks }
 }
