@@ -8,6 +8,7 @@ import { DIST, axeViolations, openMonitoredPage, servePage, slowTest } from "./h
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { openShare, previewedSvg, save, saveFile, savePicture } from "./sharing.mjs";
+import { holdChunk } from "./timing.mjs";
 
 const STORY = "p=raft&scene=leader-cut-off";
 const FORMS = ["Link", "Embed", "Markdown", "Picture", "Strip", "Sequence diagram", "Film",
@@ -124,6 +125,18 @@ slowTest("a picture is copied as it is saved", async (t) => {
     return [width, height];
   });
   assert.deepEqual(size, [bytes.readUInt32BE(16), bytes.readUInt32BE(20)]);
+});
+
+test("a PNG is reported before its fonts are checked, and a later report stays", async (t) => {
+  const { page } = await open(t, STORY, { permissions: ["clipboard-read", "clipboard-write"] });
+  const arrive = await holdChunk(page, "document_makers");
+  await savePicture(page, "PNG");
+  await page.getByText(/^Look for .* in your downloads/).waitFor();
+  await page.getByRole("button", { name: "Copy" }).click();
+  const copied = page.getByText("Copied", { exact: true });
+  await copied.waitFor();
+  await arrive();
+  assert.ok(await copied.isVisible());
 });
 
 slowTest("on a small phone the arrow keys reach every form, and its buttons are in sight",

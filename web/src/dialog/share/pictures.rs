@@ -106,10 +106,12 @@ fn Sheet(SheetProps { of, still, suffix }: &SheetProps) -> Html {
     let ready = painted.clone().and_then(Result::ok);
     let title = run.map(Run::file_title).or_else(|| Some(ready.as_ref()?.still.heading.clone()));
     let name = local_files::file_name(&title.unwrap_or_default(), &format!("{suffix}.{ending}"));
-    let copy = button(ready.clone(), &outcome, |picture| async move {
-        copied(copy_picture(Rc::clone(&picture.svg)).await)
+    let copy = button(ready.clone(), &outcome, |picture, report| async move {
+        report.emit(copied(copy_picture(Rc::clone(&picture.svg)).await));
     });
-    let save = button(ready.clone(), &outcome, move |picture| save(picture, format, name.clone()));
+    let save = button(ready.clone(), &outcome, move |picture, report| {
+        save_and_check(picture, format, name.clone(), report)
+    });
     let (disabled, formats) = (ready.is_none(), FORMATS.map(|(_, it)| it.to_ascii_uppercase()));
     let buttons = html! {
         <>
@@ -155,16 +157,13 @@ fn view_left_out(labels: &[String]) -> Html {
 }
 
 /// The handler of a button that does something with the picture, and says what came of it.
-fn button<W: Future<Output = Outcome> + 'static>(
+fn button<W: Future<Output = ()> + 'static>(
     picture: Option<Rc<Painted>>,
     outcome: &UseStateHandle<Outcome>,
-    act: impl Fn(Rc<Painted>) -> W + 'static,
+    act: impl Fn(Rc<Painted>, Callback<Outcome>) -> W + 'static,
 ) -> Option<Callback<MouseEvent>> {
-    let (picture, outcome) = (picture?, outcome.setter());
-    Some(Callback::from(move |_| {
-        let (work, outcome) = (act(Rc::clone(&picture)), outcome.clone());
-        spawn_local(async move { outcome.set(work.await) });
-    }))
+    let (picture, report) = (picture?, setting(outcome));
+    Some(Callback::from(move |_| spawn_local(act(Rc::clone(&picture), report.clone()))))
 }
 
 /// The session, if the user has zoomed into its diagram or opened a view below it.
@@ -191,24 +190,35 @@ async fn paint(
     Ok(Painted { still, style, svg: svg.into(), source, left_out })
 }
 
-async fn save(picture: Rc<Painted>, format: Format, name: String) -> Outcome {
-    let Painted { still, style, svg, .. } = &*picture;
+/// The check of the fonts may have to wait for a chunk, so the file is reported before it.
+async fn save_and_check(
+    picture: Rc<Painted>,
+    format: Format,
+    name: String,
+    report: Callback<Outcome>,
+) {
+    let outcome = save(&picture, format, &name).await;
+    let needs_check = outcome.is_ok() && format == Format::Png && !picture.svg.is_ascii();
+    report.emit(outcome);
+    if needs_check
+        && let Ok(documents) = documents::load().await
+        && let Some(warning) = (documents.font_warning)(&picture.svg)
+    {
+        report.emit(Err(warning));
+    }
+}
+
+async fn save(picture: &Painted, format: Format, name: &str) -> Outcome {
+    let Painted { still, style, svg, .. } = picture;
     match format {
-        Format::Svg => saved(&name, local_files::save(&name, svg)),
+        Format::Svg => saved(name, local_files::save(name, svg)),
         Format::Pdf => {
-            (documents::load().await?.pdf)(&name, still, *style)?;
-            saved(&name, Some(()))
+            (documents::load().await?.pdf)(name, still, *style)?;
+            saved(name, Some(()))
         }
         Format::Png => {
             let pixels = png(svg).await.ok_or_else(|| words::plain("page-share-no-png"))?;
-            let report = saved(&name, local_files::save_blob(&name, &pixels))?;
-            if !svg.is_ascii()
-                && let Ok(documents) = documents::load().await
-                && let Some(warning) = (documents.font_warning)(svg)
-            {
-                return Err(warning);
-            }
-            Ok(report)
+            saved(name, local_files::save_blob(name, &pixels))
         }
     }
 }
