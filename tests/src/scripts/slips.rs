@@ -119,3 +119,28 @@ fn a_failing_line_names_a_timeout_that_makes_it_hold() {
         holds(&format!("raft A B C\n{timeout}\nexpect {name} is leader"));
     }
 }
+
+#[test]
+fn a_failing_line_does_not_speak_of_waiting_if_only_a_timeout_helps() {
+    let said = only_remark("raft A B C\nA times out\nexpect B is leader", Fails, 3);
+    assert!(said.contains("“B times out”") && !said.contains("wait"), "{said}");
+}
+
+#[test]
+fn a_line_that_ends_too_early_says_what_is_missing() {
+    for (lines, words) in [
+        ("wait", "a duration such as 200ms or 2s is missing"),
+        ("expect", "a condition is missing"),
+        ("expect all", "comes “is” or “has”"),
+        ("expect A is", "the role is missing"),
+        ("expect A has", "the field is missing"),
+        ("set", "the setting is missing"),
+        ("view", "the view is missing"),
+        ("hide", "name a message, a field, or one of"),
+        ("task Go on.\n goal 2 leaders\n using", "name at least one of"),
+    ] {
+        let text = ["raft A B C\n", lines].concat();
+        let said = only_remark(&text, Error, text.lines().count());
+        assert!(said.contains(words) && !said.contains("“”"), "{said}");
+    }
+}

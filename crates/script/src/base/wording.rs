@@ -12,6 +12,14 @@ pub(crate) fn quoted(text: &str) -> String {
     ["“", &start, if start.len() < text.len() { "…”" } else { "”" }].concat()
 }
 
+/// Says that a text of the author is not this kind of thing, or that the line ends without one.
+pub(crate) fn is_no(text: &str, kind: &str) -> String {
+    match text {
+        "" => format!("a {kind} is missing"),
+        _ => format!("{} is no {kind}", quoted(text)),
+    }
+}
+
 /// A time as `at` takes it, exactly: `250ms` or `250.12ms`.
 #[must_use]
 pub fn time_text(Time(us): Time) -> String {

@@ -32,7 +32,7 @@ pub(crate) fn advice(
     {
         let timeout = own_timeout(cast, expectation)?;
         let helps = holds_after_any(cast.lab, text, number, [timeout.clone()]);
-        return helps.then(|| format!("{OPENING}“{timeout}”"));
+        return helps.then(|| format!("; it holds if “{timeout}” is the line before it"));
     }
     let lines = Vec::from_iter(timers.iter().map(|(line, ms)| format!("“{line}” ({ms} ms left)")));
     Some([OPENING, &list(&lines).replace(") and “", ") or “")].concat())

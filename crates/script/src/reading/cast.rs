@@ -7,7 +7,7 @@ use crate::base::declarations::Declarations;
 use crate::base::lab::{Lab, ProtocolFacts};
 use crate::base::phrasebook::Role;
 use crate::base::vocabulary::Vocabulary;
-use crate::base::wording::{is_name_or_plural, list, quoted};
+use crate::base::wording::{is_name_or_plural, is_no, list, quoted};
 use faultline_kernel::{NodeId, ProtocolInfo, RoleShape, Span};
 
 /// What the first line and the settings decide.
@@ -208,12 +208,13 @@ impl Cast<'_> {
     /// The error for a name that the protocol does not have.
     pub(crate) fn unknown(&self, kind: &str, written: &str, known: &[&str]) -> String {
         let (id, name) = (self.about().id, quoted(written));
-        match known.is_empty() {
-            true => format!("{id} has no {kind}"),
-            false => {
-                let known = self.lab.nearest_first(written, known);
-                format!("{id} has no {kind} {name}; it has {known}")
-            }
+        if known.is_empty() {
+            return format!("{id} has no {kind}");
+        }
+        let known = self.lab.nearest_first(written, known);
+        match written {
+            "" => format!("the {kind} is missing; {id} has {known}"),
+            _ => format!("{id} has no {kind} {name}; it has {known}"),
         }
     }
 
@@ -236,7 +237,7 @@ impl Cast<'_> {
         let units = [("milliseconds", "ms"), ("seconds", "s"), ("second", "s")];
         let short = units.iter().find_map(|(long, unit)| Some([text.strip_suffix(long)?, unit]));
         let span = self.lab.span(&short.map_or(text.clone(), |parts| parts.concat()));
-        span.ok_or_else(|| format!("{} is no duration such as 200ms or 2s", quoted(&text)))
+        span.ok_or_else(|| is_no(&text, "duration such as 200ms or 2s"))
     }
 
     /// What follows a node, with a phrase of the protocol replaced by the words that it stands for.

@@ -6,7 +6,7 @@ pub(crate) use super::node_tests::NodeTest;
 use super::node_tests::{self, whole_role};
 use super::request_counts::{self, RequestCount};
 use super::words::{Word, Words};
-use crate::base::wording::{is_same_name, quoted};
+use crate::base::wording::{is_no, is_same_name};
 
 /// Something that is true or false at a moment of the run.
 pub(crate) struct Condition {
@@ -156,8 +156,8 @@ fn read_about_nodes(cast: &Cast<'_>, words: Words<'_>) -> Result<(Claim, bool), 
         return Err(match rest.split_at("is|are|has|have") {
             Some(_) => cast.no_node(rest),
             None => format!(
-                "{} is no condition; write one such as “{} is down” or “no violation”",
-                quoted(&words.text()),
+                "{}; write one such as “{} is down” or “no violation”",
+                is_no(&words.text(), "condition"),
                 cast.names[0]
             ),
         });

@@ -188,7 +188,11 @@ pub(super) fn read_general(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Node
         return words.finish(role).map_err(|text| [&text, "; ", ONE_THING].concat());
     }
     if !words.take("has|have") {
-        return Err(format!("after the nodes comes “is” or “has”, not {}", quoted(&words.text())));
+        let rule = "after the nodes comes “is” or “has”";
+        return Err(match words.is_empty() {
+            true => rule.to_owned(),
+            false => format!("{rule}, not {}", quoted(&words.text())),
+        });
     }
     let test = read_log(cast, words).map_or_else(|| read_field(cast, words), Ok);
     // Only a word of the protocol, such as "has left", can have a verb in it.

@@ -181,7 +181,10 @@ fn take_part(
     } else {
         let names = Vec::from_iter(PARTS.iter().filter_map(|(it, _)| it.split('|').next()));
         let (word, names) = (quoted(words.first_text()), list(&names));
-        Err(format!("{word} is no message, no field, and none of {names}"))
+        Err(match words.is_empty() {
+            true => format!("name a message, a field, or one of {names}"),
+            false => format!("{word} is no message, no field, and none of {names}"),
+        })
     }
 }
 

@@ -217,7 +217,10 @@ pub(super) fn read_list(
     while !words.is_empty() || found.is_empty() {
         let Some((_, meaning)) = known.iter().find(|(phrases, _)| words.take(phrases)) else {
             let names = Vec::from_iter(known.iter().filter_map(|(it, _)| it.split('|').next()));
-            return Err(format!("{} is none of {}", quoted(words.first_text()), list(&names)));
+            return Err(match words.is_empty() {
+                true => format!("name at least one of {}", list(&names)),
+                false => format!("{} is none of {}", quoted(words.first_text()), list(&names)),
+            });
         };
         for kind in meaning.split(' ') {
             if !found.contains(&kind) {
