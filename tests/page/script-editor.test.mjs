@@ -277,3 +277,13 @@ test("typing over a line with an error leaves the next line alone", async (t) =>
   await line("A leads").click();
   await caption.getByText("A leads.").waitFor();
 });
+
+test("on a phone the cursor stays in sight when a reason appears above it", async (t) => {
+  const { page, field, type } = await open(t, "write", { viewport: { width: 390, height: 844 } });
+  await type("raft A B C\nA times out\ncrash B\ncrash C\nwrite x=1 at A\nexpect x=1 is committed");
+  await page.keyboard.press("Enter");
+  await field.locator(".remark.fails").waitFor();
+  await page.waitForFunction((line) => line.getBoundingClientRect().bottom
+    <= line.closest(".cm-scroller").getBoundingClientRect().bottom + 1,
+  await field.locator(".cm-activeLine").elementHandle());
+});

@@ -47,6 +47,8 @@ export class ScriptEditor {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #announced = "";
+  /** Whether the next remarks are the page's answer to a key. */
+  #hasTyped = false;
 
   /**
    * @param {HTMLElement} host
@@ -98,7 +100,7 @@ export class ScriptEditor {
 
   #report() {
     const [change, { state }, start] = [this.#change, this.view, performance.now()];
-    [this.#change, this.#isDue] = [undefined, false];
+    [this.#change, this.#isDue, this.#hasTyped] = [undefined, false, change === "typed"];
     this.tell(cursorLine(state), change && state.doc.toString(), change);
     // The page works in a microtask of its own.
     if (change) queueMicrotask(() => void (this.#restsUntil = 2 * performance.now() - start));
@@ -117,9 +119,11 @@ export class ScriptEditor {
   /** @param {string} json a list of the type `Remark` */
   mark(json) {
     this.view.dispatch({ effects: setRemarks.of(JSON.parse(json)) });
-    // The reason is below its line, which may be the last one in sight.
+    // The reason is below its line, which may be the last one in sight. A reason above the line
+    // in which the user types pushes that line down.
     const { head } = this.view.state.selection.main;
-    if (this.#announce()) this.view.dispatch({ effects: this.#scrollTo(head) });
+    if (this.#announce() || this.#hasTyped) this.view.dispatch({ effects: this.#scrollTo(head) });
+    this.#hasTyped = false;
   }
 
   /** @param {string} json a list of the type `OutlineLine` */
