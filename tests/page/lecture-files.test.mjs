@@ -190,3 +190,12 @@ slowTest("a picture has the view below the diagram, and the part that is zoomed 
     assert.equal((await savePicture(user.page, "PNG")).bytes.toString("latin1", 1, 4), "PNG");
     assert.deepEqual(user.pageErrors, []);
   });
+
+test("the warning about a long link counts the characters that are copied", async (t) => {
+  const user = await open(t, AT_STEP);
+  await user.press("Share");
+  await unfold(user.page);
+  await user.page.getByRole("checkbox", { name: /carries the whole scenario/ }).check();
+  const warning = await user.page.getByText(/Some programs cut links off/).innerText();
+  assert.ok(warning.includes(`has ${(await sharedLink(user)).length} characters`), warning);
+});

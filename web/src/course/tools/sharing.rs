@@ -2,7 +2,6 @@
 
 use super::teachers_copy;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::link::{LENGTH_MAX, LENGTH_WARNING};
 use crate::base::words;
 use crate::browser::{loader, page_url};
 use crate::course::files::blob;
@@ -12,7 +11,7 @@ use crate::course::practice;
 use crate::course::shelf::{self, OpenCourse};
 use crate::course::teacher;
 use crate::dialog::qr_code::QrCode;
-use crate::dialog::share::{CopyField, HandoutButtons, iframe_html};
+use crate::dialog::share::{CopyField, HandoutButtons, iframe_html, length_warning};
 use crate::opening::local_files::{file_name, save_blob};
 use crate::opening::single_file;
 use faultline_lab::course::{Course, Mode, scorm_package};
@@ -39,7 +38,7 @@ pub(super) fn Sharing(Props { open, send }: &Props) -> Html {
     let links = html! {
         <>
             <CopyField label={words::plain("page-course-share-link")} text={url.clone()} rows=3 />
-            { view_length(url.len()) }
+            { length_warning(&url) }
             <QrCode {url} name={open.title().to_owned()} />
             <CopyField label={words::plain("page-course-share-frame")} text={frame} rows=3 />
         </>
@@ -98,12 +97,6 @@ fn view_solutions(course: &Course, send: &Callback<UserAction>) -> Html {
 fn exam_link(course: &Course) -> String {
     let kinds = course.items().iter().filter_map(|item| item.problem_kind());
     practice::Page::Exam(kinds.collect()).fragment()
-}
-
-fn view_length(length: usize) -> Html {
-    let word = if length > LENGTH_MAX { "page-share-too-long" } else { "page-share-long" };
-    let text = words::say(word, &[("count", length.into())]);
-    html! { <p class="warning" hidden={length <= LENGTH_WARNING}>{ text }</p> }
 }
 
 fn view_files(open: &OpenCourse, send: &Callback<UserAction>) -> Html {

@@ -91,7 +91,7 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
         <>
             { target_choice }
             <CopyField label={words::plain(target.labels[0])} text={url.clone()} rows=4 />
-            { length_warning(&fragment) }
+            { length_warning(&url) }
             { moment_option }
             <QrCode {url} {name} />
             { whole_option.map(folded) }
@@ -100,11 +100,11 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
 }
 
 /// A warning if the link is so long that some programs cut it off.
-pub(super) fn length_warning(fragment: &str) -> Html {
-    let id = match fragment.len() {
+pub(crate) fn length_warning(url: &str) -> Html {
+    let id = match url.len() {
         length if length > link::LENGTH_MAX => "page-share-too-long",
         length if length > link::LENGTH_WARNING => "page-share-long",
         _ => return Html::default(),
     };
-    html! { <p class="warning">{ words::say(id, &[("count", fragment.len().into())]) }</p> }
+    html! { <p class="warning">{ words::say(id, &[("count", url.len().into())]) }</p> }
 }

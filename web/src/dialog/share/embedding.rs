@@ -51,7 +51,7 @@ pub(super) fn EmbedForm(props: &FormProps) -> Html {
             { target_choice }
             <CopyField label={words::plain(target.labels[1])} {text} rows=2 />
             { reach_warning() }
-            { length_warning(&fragment) }
+            { length_warning(&url) }
             if run.is_some() {
                 <div class="choice-row">
                     { moment_option }

@@ -175,7 +175,7 @@ fn ForNotes(NotesProps { of, written }: &NotesProps) -> Html {
             <CopyField label={words::plain("page-share-github")} {text} rows={ROWS} />
             <p>{ words::plain("page-share-picture-place") }</p>
             { reach_warning() }
-            { length_warning(&written.fragment) }
+            { length_warning(&url) }
             { preview(strip.map(|strip| strip.map(image))) }
             { actions(&outcome, of.edit_button(), save) }
         </>

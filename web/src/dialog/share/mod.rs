@@ -17,6 +17,7 @@ mod run;
 mod subject;
 
 pub(crate) use super::documents::HandoutContent;
+pub(crate) use address::length_warning;
 pub(crate) use copying::CopyField;
 pub(crate) use embedding::iframe_html;
 pub(crate) use files::open_button;
