@@ -52,7 +52,7 @@ slowTest("a scenario with something like a vector clock opens as a scenario", as
   await button(page, "Share").waitFor();
   const keys = '"format": 1, "protocol": "raft", "version": 1, "seed": 1, "config": {"servers": 3}';
   await drop(page, { "noted.json": `// note\n{${keys}, "title": "With a note"}` });
-  await page.getByText("With a note").first().waitFor();
+  await page.getByText("From “With a note”").waitFor();
   await drop(page, { "damaged.toml": `protocol = "raft"\ntitle = '{"n1":2}'\nseed = = 1` });
   await page.getByRole("alert").getByText(/line 3, column/).waitFor();
   assert.deepEqual(pageErrors, []);

@@ -139,8 +139,8 @@ test("a tour stays at the step whose caption is changed", async (t) => {
   const { page } = await open(t);
   await page.goto(`${site}#tour=raft`);
   await page.locator(".story-continue").click();
-  const place = () => localStorage.getItem("faultline-tour-raft.place");
-  await page.waitForFunction(`(${place})().endsWith(" 1")`);
+  const isAtSecondStep = () => localStorage.getItem("faultline-tour-raft.place")?.endsWith(" 1");
+  await page.waitForFunction(isAtSecondStep);
   let count = 0;
   change(t, TEXTS[1].path, (text) => text.replace(/^> /gm, () => `> Caption ${++count}. `));
   await page.locator(".tour .current").getByText("Caption 2.").waitFor();
