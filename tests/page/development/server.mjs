@@ -49,12 +49,13 @@ export async function start(command, args, ready) {
 export function change(t, path, edit) {
   const file = join(ROOT, path);
   const original = readFileSync(file, "utf8");
-  assert.notEqual(edit(original), original, `the edit does not apply to ${path}`);
+  const edited = edit(original);
+  assert.notEqual(edited, original, `the edit does not apply to ${path}`);
   const restore = () => {
     if (readFileSync(file, "utf8") !== original) writeFileSync(file, original);
   };
   t.after(restore);
-  writeFileSync(file, edit(original));
+  writeFileSync(file, edited);
   return restore;
 }
 
