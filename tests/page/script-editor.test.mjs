@@ -287,3 +287,20 @@ test("on a phone the cursor stays in sight when a reason appears above it", asyn
     <= line.closest(".cm-scroller").getBoundingClientRect().bottom + 1,
   await field.locator(".cm-activeLine").elementHandle());
 });
+
+test("while a script cannot start, the timeline stays with the picture", async (t) => {
+  const { page, field, type } = await open(t);
+  const timeline = page.getByRole("slider", { name: "Timeline" });
+  const range = () => timeline.evaluate((slider) => [slider.ariaValueNow, slider.ariaValueMax]);
+  await type("raft A B C\nwait 100ms\nexpect A is follower\n");
+  await page.locator(".sign.holds").waitFor();
+  const before = await range();
+  assert.ok(Number(before[0]) >= 100, before.join(" of "));
+
+  await page.keyboard.type("set");
+  await field.getByText("the setting is missing").waitFor();
+  assert.deepEqual(await range(), before);
+  const track = await timeline.boundingBox();
+  const knob = await timeline.locator(".playhead circle").boundingBox();
+  assert.ok(knob.x <= track.x + track.width, `the knob is at ${knob.x}`);
+});

@@ -14,6 +14,8 @@ pub(super) struct Moments {
     pub(super) span: Option<(Time, Time)>,
     /// The time from which the script goes by the clock.
     timed_from: Option<Time>,
+    /// How far the picture of an earlier text goes, while this one has no run.
+    kept_until: Time,
 }
 
 struct PlayedLine {
@@ -36,7 +38,12 @@ impl Moments {
             (first.at_us, last.question.as_ref().map_or(last.at_us, |it| it.decided_at()))
         });
         let of_lines = lines.first().zip(lines.last()).map(|(first, last)| (first.at, last.at));
-        Self { lines, span: of_story.or(of_lines), timed_from }
+        Self { lines, span: of_story.or(of_lines), timed_from, kept_until: Time::ZERO }
+    }
+
+    /// For a text without a run: the picture that is `shown` stays, and so does its timeline.
+    pub(super) fn forget_lines(&mut self, shown: Time) {
+        *self = Self { kept_until: self.reach().max(shown), ..Self::default() };
     }
 
     /// Whether a new action at this moment names its time.
@@ -47,7 +54,7 @@ impl Moments {
     /// The latest moment that the author can go to.
     pub(super) fn reach(&self) -> Time {
         let last_line = self.lines.last().map(|line| line.at);
-        let end = self.span.map(|(_, end)| end).max(last_line).unwrap_or_default();
+        let end = self.span.map(|(_, end)| end).max(last_line).unwrap_or(self.kept_until);
         if self.timed_from.is_some() { Time(end.0 + BEYOND_US_MIN.max(end.0 / 4)) } else { end }
     }
 

@@ -128,8 +128,11 @@ impl Editor {
     fn show_run(&mut self, ctx: &Context<Self>) -> bool {
         let Props { lab, send, .. } = ctx.props();
         let Some(played) = &self.replay.played else { return false };
+        let Some(scenario) = &played.scenario else {
+            self.moments.forget_lines(lab.read(Session::moment).time);
+            return false;
+        };
         self.moments = Moments::new(&self.replay.outline, played, self.replay.timed_from);
-        let Some(scenario) = &played.scenario else { return false };
         let is_another = !lab.take_story(scenario);
         if is_another {
             let Ok(mut session) = Session::open(scenario.clone()) else { return false };
@@ -143,7 +146,8 @@ impl Editor {
     }
 
     fn load(&mut self, ctx: &Context<Self>, protocol: &'static str) {
-        (self.moments, self.replay) = Default::default();
+        self.moments.forget_lines(ctx.props().lab.read(Session::moment).time);
+        self.replay = Replay::default();
         self.show_remarks();
         self.notice.take_if(|notice| !matches!(notice, Notice::Replaced));
         self.notice.get_or_insert(Notice::Loading(protocol));
