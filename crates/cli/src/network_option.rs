@@ -16,6 +16,9 @@ part that is named before them:
   n1+n2/n3+n4:latency=80ms  messages between these groups, such as data centres
 ";
 
+const PART_HINT: &str = "write n3, n1>n2 or n1+n2/n3";
+const SETTING_HINT: &str = "write latency=80ms..90ms, loss=5%, duplicates=1% or disk=2ms";
+
 /// What one `--network` asks for: a part of the network, or all of it, and its settings.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct NetworkOption {
@@ -34,9 +37,15 @@ impl NetworkOption {
 
     fn parse(text: &str) -> Result<Self, String> {
         let (part, settings) = match text.split_once(':') {
+            Some((part, _)) if part.trim().is_empty() => {
+                return Err(format!("“{text}” names no part before the colon; {PART_HINT}"));
+            }
             Some((part, settings)) => (parse_part(part)?, settings),
             None => (Map::new(), text),
         };
+        if settings.split(',').any(|setting| setting.trim().is_empty()) {
+            return Err(format!("a setting is missing; {SETTING_HINT}"));
+        }
         let settings = settings.split(',').map(parse_setting).collect::<Result<_, _>>()?;
         Ok(Self { part, settings })
     }
@@ -78,16 +87,15 @@ fn parse_part(text: &str) -> Result<Map<String, Value>, String> {
     let known: Result<ScopedNetwork, _> = serde_json::from_value(part.clone());
     match (known, part) {
         (Ok(_), Value::Object(keys)) => Ok(keys),
-        _ => Err(format!("“{text}” names no part; write n3, n1>n2 or n1+n2/n3")),
+        _ => Err(format!("“{text}” names no part; {PART_HINT}")),
     }
 }
 
 /// `latency=80ms..90ms` becomes `latency_us = [80000, 90000]`.
 fn parse_setting(text: &str) -> Result<(String, Value), String> {
     let bad = |what: &str| format!("“{text}” {what}");
-    let (name, value) = text.split_once('=').ok_or_else(|| {
-        bad("is not a setting; write latency=80ms..90ms, loss=5%, duplicates=1% or disk=2ms")
-    })?;
+    let (name, value) =
+        text.split_once('=').ok_or_else(|| bad(&format!("is not a setting; {SETTING_HINT}")))?;
     let range = || {
         let (min, max) = value.split_once("..").unwrap_or((value, value));
         let range = duration(min).zip(duration(max)).map(|(min, max)| json!([min.0, max.0]));
@@ -163,7 +171,10 @@ mod tests {
             ("speed=5ms", "“speed=5ms” is none of"),
             ("server3:loss=5%", "“server3” names no part"),
             ("n1>:loss=5%", "“n1>” names no part"),
-            (":loss=5%", "“” names no part"),
+            (":loss=5%", "“:loss=5%” names no part before the colon"),
+            ("n3:", "a setting is missing"),
+            ("loss=5%,", "a setting is missing"),
+            ("", "a setting is missing"),
         ] {
             let error = NetworkOption::parse(text).expect_err(text);
             assert!(error.contains(culprit), "{error}");
