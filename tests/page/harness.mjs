@@ -1,5 +1,5 @@
 // What all browser tests need: servers for the page and for a page that embeds it, and a browser.
-// The browser is the Chromium at `CHROMIUM`, or the one that Debian installs.
+// The browser is the Chromium at `CHROMIUM`, or one on the path.
 
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
@@ -8,6 +8,7 @@ import { extname, join, normalize } from "node:path";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
+import { chromiumPath } from "./chromium-path.mjs";
 import { openTab } from "./profiles.mjs";
 
 export const DIST = new URL("../../dist/", import.meta.url).pathname;
@@ -125,7 +126,7 @@ export function serveHost(t, html) {
 
 /** Starts a headless Chromium. One that is measured runs as a reader's does. */
 export function launch({ isMeasured = false, flags = [] } = {}) {
-  const executablePath = process.env.CHROMIUM || "/usr/bin/chromium";
+  const executablePath = chromiumPath(process.env);
   const args = [...FLAGS, ...(isMeasured ? [] : THRIFTY_FLAGS), ...flags];
   return chromium.launch({ executablePath, args, chromiumSandbox: false });
 }
