@@ -63,6 +63,10 @@ test("a question, a solved task and the recap are there again after a what-if", 
   const { page, card, node, button, step } = await open(t, "#tour=raft&chapter=4");
   for (const part of [".tour .answer:enabled", ".tour .done", ".recap"]) {
     await turnUntil(page, part);
+    // The task ends the chapter, and the chunk that notes this may not have been loaded yet.
+    if (part === ".tour .done") {
+      await page.waitForFunction(() => localStorage.getItem("faultline-progress"));
+    }
     const before = await step();
     await node("n2").click();
     await button(/^(Crash|Restart)$/).click();
