@@ -158,7 +158,7 @@ export async function tour({ page }, site, given) {
       isRecap: document.querySelector(".tour.recap") !== null,
       stored: keys.map((key) => localStorage.getItem(key)),
     };
-  }, Object.keys(given.local ?? {}).filter((key) => !key.endsWith(".place")));
+  }, Object.keys(given.local ?? {}).filter((key) => /^faultline-tour-[^.]+$/.test(key)));
 }
 
 /**
@@ -177,11 +177,11 @@ export async function fence({ page }, site, { script, caption }, hostPage) {
 
 /**
  * Any address, in a browser that has stored `local`: the language, and which of the user's own
- * `texts` the page shows or, if there are none, whether it warns.
+ * `texts` the page shows or, if there are none, whether it warns. `choices` are values of lists.
  * @type {Observation}
  */
 export async function screen({ page }, site, given) {
-  const { texts = [], hasReceipt } = given;
+  const { texts = [], choices, hasReceipt } = given;
   await openWithStorage(page, site, given);
   await page.getByRole("button").first().waitFor();
   return async () => {
@@ -191,10 +191,12 @@ export async function screen({ page }, site, given) {
     for (const text of texts) {
       shows[text] = values.includes(text) || await page.getByText(text).count() > 0;
     }
+    const chosen = await page.locator("select").evaluateAll((all) => all.map((it) => it.value));
     const alerts = page.getByRole("alert").filter({ visible: true, hasText: /\S/ });
     return {
       language: (await page.locator("html").getAttribute("lang"))?.split("-")[0],
       ...(texts.length ? { shows } : { warns: await alerts.count() > 0 }),
+      chosen: choices?.filter((/** @type {string} */ choice) => chosen.includes(choice)),
       receipt: hasReceipt && { ...await shownReceipt(page), release: undefined },
     };
   };

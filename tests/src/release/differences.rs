@@ -39,13 +39,13 @@ fn compare(path: &str, released: &Value, today: Option<&Value>, found: &mut Vec<
     }
 }
 
-/// A knob may allow more than it did.
+/// A knob may allow more than it did, and work in a tour may earn more.
 fn is_wider_bound(path: &str, released: &Value, today: &Value) -> bool {
     let Some((released, today)) = released.as_u64().zip(today.as_u64()) else { return false };
     match path.strip_prefix("/knobs/").and_then(|rest| rest.split_once('/')) {
         Some((_, "min")) => today < released,
         Some((_, "max" | "max_in_swarm")) => today > released,
-        _ => false,
+        _ => path.ends_with("/points_min") && today > released,
     }
 }
 
@@ -69,4 +69,11 @@ fn the_range_of_a_knob_may_grow_but_not_shrink() {
     };
     assert_eq!(paths(&knob(2, 3, 4), &knob(1, 3, 5)), [""; 0]);
     assert_eq!(paths(&knob(1, 3, 5), &knob(2, 4, 4)).len(), 3);
+}
+
+#[test]
+fn work_in_a_tour_may_gain_points_but_not_lose_any() {
+    let work = |points: u8| json!({ "points_min": points, "answers": points });
+    assert_eq!(paths(&work(2), &work(3)), ["/answers"]);
+    assert_eq!(paths(&work(2), &work(1)), ["/answers", "/points_min"]);
 }

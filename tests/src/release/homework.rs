@@ -4,7 +4,7 @@
 use crate::records::text;
 use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{AssignmentCheck, Course, CourseFile, Progress, Receipt, StudentId};
-use faultline_lab::{Command, Scenario, Session, Tempo, script};
+use faultline_lab::{Command, Scenario, Session, TaskState, Tempo, script};
 use serde_json::Value;
 use std::error::Error;
 use std::fs;
@@ -73,22 +73,30 @@ impl Student {
     }
 }
 
-/// Makes the moves of a script's first solution, and watches the outcome.
+/// Opens a script at its task, and solves it.
 fn solved(story: &Scenario) -> Result<Session, Box<dyn Error>> {
     let mut session = opened(story.clone())?;
     session.tell_story();
     execute(&mut session, Command::Tempo(Tempo::Fixed(1.0)))?;
     execute(&mut session, Command::RunTo(story.steps.last().ok_or("it has no task")?.at_us))?;
-    let solutions = script::plan(story.script().unwrap_or_default()).solutions;
+    solve(&mut session, story.script().unwrap_or_default())?;
+    Ok(session)
+}
+
+/// Makes the moves of a script's first solution at its task, and watches the outcome.
+pub(crate) fn solve(session: &mut Session, script: &str) -> Result<(), Box<dyn Error>> {
+    let solutions = script::plan(script).solutions;
     for (at, input) in solutions.into_iter().next().ok_or("its task has no solution")? {
         if session.moment().time < at {
-            go_to(&mut session, at)?;
+            go_to(session, at)?;
         }
-        execute(&mut session, Command::Intervene(input))?;
+        execute(session, Command::Intervene(input))?;
     }
-    execute(&mut session, Command::Play)?;
+    if session.task().is_some_and(|task| task.state == TaskState::Watching) {
+        execute(session, Command::Play)?;
+    }
     while session.playing() {
         session.tick(16.0);
     }
-    Ok(session)
+    Ok(())
 }

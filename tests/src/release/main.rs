@@ -6,6 +6,7 @@
 mod catalogue;
 mod changed_rules;
 mod commands;
+mod comparisons;
 mod conditions;
 mod corrections;
 mod courses;
@@ -30,12 +31,15 @@ mod searches;
 mod sessions;
 mod shared_runs;
 mod situations;
+mod tour_homework;
+mod tour_work;
+mod what_ifs;
 
 use faultline_tests::{folders, parallel};
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.
-const TOPICS: [&Topic; 25] = [
+const TOPICS: [&Topic; 28] = [
     &scenarios::WHOLE_LINKS,
     &sessions::LIBRARY_LINKS,
     &shared_runs::SHARED_RUNS,
@@ -61,6 +65,9 @@ const TOPICS: [&Topic; 25] = [
     &scripts::SCRIPTS,
     &scripts::SCRIPT_LINKS,
     &conditions::CONDITIONS,
+    &tour_work::TOUR_WORK,
+    &what_ifs::WHAT_IFS,
+    &comparisons::COMPARISONS,
 ];
 
 #[test]
@@ -186,4 +193,19 @@ fn links_to_scripts_keep_their_texts_and_their_moments() {
 #[test]
 fn true_conditions_of_scripts_hold_and_end_a_wait_at_the_same_moment() {
     conditions::CONDITIONS.hold();
+}
+
+#[test]
+fn work_in_courses_with_tours_keeps_its_points_and_its_chapter() {
+    tour_work::TOUR_WORK.hold();
+}
+
+#[test]
+fn links_to_what_ifs_open_as_they_were_shared() {
+    what_ifs::WHAT_IFS.hold();
+}
+
+#[test]
+fn links_to_comparisons_compare_the_same_runs() {
+    comparisons::COMPARISONS.hold();
 }

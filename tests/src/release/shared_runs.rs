@@ -19,7 +19,7 @@ const SCENARIOS_PER_PROTOCOL: usize = 4;
 
 pub(crate) const SHARED_RUNS: Topic = Topic { file: "shared-runs", inputs, observe };
 
-fn observe(folder: &Path, given: &Value) -> Observed {
+pub(crate) fn observe(folder: &Path, given: &Value) -> Observed {
     let fragment = text(given, "link");
     let scenario = link::decode(fragment)?;
     if scenario.is_swarm() {
