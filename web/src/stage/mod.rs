@@ -1,6 +1,7 @@
 //! The stage: the diagram with a button for each node, and the tools. What a pointer does there is
 //! in a chunk, `handling`. It sends actions, and never knows the panels or the dialogs around it.
 
+mod arrow_keys;
 pub(crate) mod facts;
 pub(crate) mod handling;
 mod node_buttons;

@@ -1,11 +1,13 @@
 //! The nodes as a list of buttons, for the keyboard and for screen readers.
 
+use super::arrow_keys::{Sweep, direction_of};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Condition, NodeId, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
-use crate::diagram::geometry::Rect;
+use std::cell::RefCell;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// With more nodes than these, buttons that are larger than their nodes would cover each other.
@@ -28,6 +30,7 @@ pub(super) struct NodeButtons {
     current: usize,
     /// How many nodes were drawn, and how many interventions the run had, at the last change.
     counts: (usize, usize),
+    sweep: Rc<RefCell<Sweep>>,
 }
 
 impl Component for NodeButtons {
@@ -65,25 +68,21 @@ impl Component for NodeButtons {
         let ids = scene.nodes.iter().map(|node| node.id);
         let present: Vec<usize> =
             ids.filter(|id| !absent.contains(id)).map(NodeId::index).collect();
-        let count = present.len().max(1);
-        let position = present.iter().position(|index| *index == self.current).unwrap_or(0);
-        let [previous, current, next] = [count - 1, 0, 1]
-            .map(|step| present.get((position + step) % count).copied().unwrap_or(0));
-        let (buttons, lab) = (list.clone(), stage.lab.clone());
+        let count = present.len();
+        let current = present.iter().find(|index| **index == self.current).or(present.first());
+        let current = current.copied().unwrap_or(0);
+        let (buttons, lab, sweep) = (list.clone(), stage.lab.clone(), self.sweep.clone());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let nearest = |sign| {
-                lab.with_painter(|it| in_next_row(&it.outlines, &present, current, sign)).flatten()
-            };
-            let target = match (event.key().as_str(), event.shift_key()) {
-                ("ArrowRight", false) => next,
-                ("ArrowDown", false) => nearest(1.0).unwrap_or(next),
-                ("ArrowLeft", false) => previous,
-                ("ArrowUp", false) => nearest(-1.0).unwrap_or(previous),
-                _ => return,
-            };
+            let Some(direction) = direction_of(&event.key()) else { return };
+            if event.shift_key() {
+                return;
+            }
+            let target = lab.with_painter(|painter| {
+                sweep.borrow_mut().next(&painter.outlines, &present, current, direction)
+            });
             event.prevent_default();
             event.stop_propagation();
-            focus_item(&buttons, target);
+            focus_item(&buttons, target.flatten().unwrap_or(current));
         });
         let items = scene.nodes.iter().enumerate().map(|(index, node)| {
             let id = node.id;
@@ -109,15 +108,6 @@ impl Component for NodeButtons {
             </ul>
         }
     }
-}
-
-/// The nearest of the `present` nodes below a node if `sign` is 1, or above it if that is −1.
-fn in_next_row(outlines: &[Rect], present: &[usize], node: usize, sign: f32) -> Option<usize> {
-    let own = outlines.get(node)?;
-    let ways =
-        present.iter().filter_map(|it| Some((*it, outlines.get(*it)?.centre() - own.centre())));
-    let beyond = ways.filter(|(_, way)| way.y * sign > own.size().y / 2.0);
-    beyond.min_by_key(|(_, way)| way.length() as u32).map(|(index, _)| index)
 }
 
 fn focus_item(list: &NodeRef, index: usize) {

@@ -6,6 +6,7 @@ use crate::actions::keyboard_shortcuts::is_for_run;
 use crate::actions::user_actions::UserAction;
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::diagram::geometry::Point;
+use crate::stage::arrow_keys::direction_of;
 use web_sys::KeyboardEvent;
 
 /// How far a key moves a node, and how far it pans, in pixels.
@@ -48,13 +49,7 @@ impl Handling {
 /// Returns whether the key was used. The view follows when the picture is drawn.
 fn move_or_zoom(props: &HandlingProps, event: &KeyboardEvent) -> bool {
     let (key, node) = (event.key(), lit_names::node_of(event));
-    let direction = match (key.as_str(), event.shift_key()) {
-        ("ArrowLeft", true) => Some(Point::new(-1.0, 0.0)),
-        ("ArrowRight", true) => Some(Point::new(1.0, 0.0)),
-        ("ArrowUp", true) => Some(Point::new(0.0, -1.0)),
-        ("ArrowDown", true) => Some(Point::new(0.0, 1.0)),
-        _ => None,
-    };
+    let direction = direction_of(&key).filter(|_| event.shift_key());
     let is_on_slider = closest(event, "[role=slider]").is_some();
     match (key.as_str(), direction, node) {
         (_, Some(direction), Some(node)) => {
