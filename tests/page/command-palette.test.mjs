@@ -120,8 +120,15 @@ test("the gallery finds a system by a short name, and opens its tour or first st
   await user.press("All systems");
   const field = user.page.getByRole("searchbox", { name: "Find a system" });
   const first = user.page.locator(".system-card h4").first();
-  await field.pressSequentially("xylophone");
+  await field.waitFor();
+  await user.page.keyboard.type("xylophone");
   await user.page.getByText("No system matches these words").waitFor();
+  // These words are only in the texts of stories and concepts.
+  for (const [words, title] of [["shopping cart", /clocks/i], ["split brain", /Raft|Primary/],
+    ["ZooKeeper", /lock/i]]) {
+    await field.fill(words);
+    await user.page.locator(".system-card h4").filter({ hasText: title }).first().waitFor();
+  }
   for (const [name, title] of [["2pc", /^Atomic commit/], ["", /^Raft/], ["PBFT", /^Practical/]]) {
     await field.fill(name);
     assert.match(await first.innerText(), title);

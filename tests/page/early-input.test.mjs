@@ -78,6 +78,16 @@ test("what is typed while the dialogs load is for Find, and Escape takes it back
   assert.deepEqual(user.pageErrors, []);
 });
 
+test("what is typed while the gallery loads is for its search field", async (t) => {
+  const { user, page, keyboard } = await open(t);
+  const arrive = await holdChunk(page, "dialogs");
+  await user.press("All systems");
+  await keyboard.type("2p");
+  await arrive();
+  await keyboard.type("c");
+  assert.equal(await page.getByRole("searchbox", { name: "Find a system" }).inputValue(), "2pc");
+});
+
 slowTest("the last click counts while a panel loads, and a scenario closes no later dialog",
   async (t) => {
     const { user, page, keyboard, find } = await open(t);

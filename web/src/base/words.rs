@@ -35,11 +35,16 @@ pub(crate) fn plain(id: &str) -> String {
     say(id, &[])
 }
 
+/// Whether the device is operated with a finger.
+pub(crate) fn has_coarse_pointer() -> bool {
+    let query = gloo::utils::window().match_media("(pointer: coarse)").ok().flatten();
+    query.is_some_and(|query| query.matches())
+}
+
 /// An instruction for a mouse, with the words for a finger if the device has only that.
 pub(crate) fn for_pointer(instruction: &str) -> String {
-    let query = gloo::utils::window().match_media("(pointer: coarse)").ok().flatten();
     let mut text = instruction.to_owned();
-    if query.is_some_and(|query| query.matches()) {
+    if has_coarse_pointer() {
         for (click, tap) in
             plain("page-words-for-touch").split(';').filter_map(|it| it.split_once('='))
         {

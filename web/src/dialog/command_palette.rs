@@ -49,6 +49,8 @@ pub(crate) struct PaletteEntry {
     text: &'static str,
     /// The concept whose text that is.
     concept: Option<&'static str>,
+    /// The protocol that it is about, under which *All systems* finds it.
+    pub(super) system: Option<&'static str>,
     words: Searchable,
     /// What choosing it does.
     action: UserAction,
@@ -58,7 +60,7 @@ impl PaletteEntry {
     /// An entry that is found by its name alone.
     pub(crate) fn new(name: String, action: UserAction) -> Self {
         let words = Searchable::new("", &name, "", "");
-        Self { name, summary: String::new(), text: "", concept: None, words, action }
+        Self { name, summary: String::new(), text: "", concept: None, system: None, words, action }
     }
 
     /// An entry whose name begins with what it belongs to.
@@ -94,15 +96,15 @@ pub(crate) struct Props {
 
 /// What the keys have done that were pressed before the palette was shown.
 #[derive(Default, PartialEq, Debug)]
-struct TypedAhead {
-    text: String,
+pub(super) struct TypedAhead {
+    pub(super) text: String,
     /// How many results the highlight has moved down.
     down: isize,
-    enter: bool,
+    pub(super) enter: bool,
 }
 
 impl TypedAhead {
-    fn of(keys: &[String]) -> Self {
+    pub(super) fn of(keys: &[String]) -> Self {
         let mut typed = Self::default();
         for key in keys {
             match key.as_str() {
@@ -128,7 +130,7 @@ impl TypedAhead {
 pub(crate) fn CommandPalette(props: &Props) -> Html {
     let typed = use_state(|| TypedAhead::of(&early_keys::take()));
     let query = use_state(|| typed.text.clone());
-    let (listed, has_texts) = use_entries(&props.entries);
+    let (listed, has_texts) = use_entries(Some(&props.entries));
     let (entries, all) = &*listed;
     let asked = Query::new(&query, all);
     let mut results: Vec<_> = asked.rank(all).into_iter().map(|place| &entries[place]).collect();
@@ -203,19 +205,26 @@ pub(crate) fn CommandPalette(props: &Props) -> Html {
 }
 
 /// The entries, and apart from them their words. They are listed again when the texts have come.
-type Listed = (Vec<PaletteEntry>, Vec<Searchable>);
+pub(super) type Listed = (Vec<PaletteEntry>, Vec<Searchable>);
 
-/// Everything that can be found, and whether the texts are there once that is known.
+/// Everything that can be found, and whether the texts are there once that is known. Nothing is
+/// fetched as long as there are no `entries`.
 #[hook]
-fn use_entries(entries: &Callback<(), Vec<PaletteEntry>>) -> (Rc<Listed>, Option<bool>) {
+pub(super) fn use_entries(
+    entries: Option<&Callback<(), Vec<PaletteEntry>>>,
+) -> (Rc<Listed>, Option<bool>) {
     let has_texts = use_state_eq(|| None);
     let fetched = has_texts.setter();
-    use_effect_with((), |()| spawn_local(async move { fetched.set(Some(fetch_texts().await)) }));
-    let listed = use_memo((entries.clone(), *has_texts), |(entries, _)| {
+    use_effect_with(entries.is_some(), |is_wanted| {
+        if *is_wanted {
+            spawn_local(async move { fetched.set(Some(fetch_texts().await)) });
+        }
+    });
+    let listed = use_memo((entries.cloned(), *has_texts), |(entries, _)| {
         static STYLES: Once = Once::new();
         // Without them the list is ugly, and still works.
         STYLES.call_once(|| drop(add_styles(include_str!("command_palette.css"))));
-        let entries = entries.emit(());
+        let entries = entries.as_ref().map(|list| list.emit(())).unwrap_or_default();
         let words = entries.iter().map(|entry| entry.words.clone()).collect();
         (entries, words)
     });
@@ -306,6 +315,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
             summary: concept.sentence.clone(),
             text: texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default(),
             concept: Some(&concept.id),
+            system: concept.live.scenario.split_once('/').map(|(protocol, _)| protocol),
             words: Searchable::concept(concept, texts),
             action: UserAction::Request(ScenarioRequest::link(page)),
         }
@@ -370,7 +380,8 @@ fn story_entries(rows: Vec<(LibraryRow, &'static str)>) -> impl Iterator<Item = 
         let whole_text = [text, " ", &names].concat();
         let words = Searchable::new(&protocol, title, summary, &whole_text);
         let words = words.first_for(&own_aliases(row.protocol, Some(row.id)));
-        PaletteEntry { text, words, ..PaletteEntry::in_group(&protocol, title, summary, action) }
+        let entry = PaletteEntry::in_group(&protocol, title, summary, action);
+        PaletteEntry { text, words, system: Some(row.protocol), ..entry }
     })
 }
 

@@ -21,6 +21,7 @@ pub(crate) mod run_overlays;
 mod scenario_library;
 pub(crate) mod script_link;
 pub(crate) mod share;
+mod system_search;
 mod thumbnails;
 pub(crate) mod partition;
 

@@ -1,8 +1,11 @@
 //! The library: a gallery with a picture of each system, and the stories of one, by topic.
 
-use super::library_order::{System, fields, groups, topics};
+use super::command_palette::TypedAhead;
+use super::library_order::{System, groups, topics};
+use super::system_search::{FoundSystems, use_found_systems};
 use super::thumbnails::{Thumbnails, use_thumbnails};
 use super::{Modal, close_and};
+use crate::actions::early_keys;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
@@ -13,10 +16,8 @@ use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::shared_widgets::open_playground;
-use faultline_concepts::search::{Query, Searchable};
 use faultline_lab::course::Progress;
-use faultline_lab::internal::library::aliases;
-use faultline_lab::listings::{DESCRIPTIONS, GROUPS};
+use faultline_lab::listings::DESCRIPTIONS;
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -43,8 +44,11 @@ pub(super) fn ScenarioLibrary(props: &Props) -> Html {
     });
     let system = use_state(|| props.system);
     // The button that has led here is gone. The focus also scrolls the dialog to its top.
-    use_effect_with(*system, |_| {
-        focus(gloo::utils::document().query_selector(".library header button").ok().flatten());
+    use_effect_with(*system, |system| {
+        // On a touch screen, the keyboard of the search field would cover the gallery.
+        let types = system.is_none() && !words::has_coarse_pointer();
+        let first = if types { ".gallery > input" } else { ".library header button" };
+        focus(gloo::utils::document().query_selector(first).ok().flatten());
     });
     // The summaries of its stories come with a protocol. If that cannot be loaded, titles must do.
     let redraw = use_force_update();
@@ -59,14 +63,20 @@ pub(super) fn ScenarioLibrary(props: &Props) -> Html {
             });
         }
     });
-    let typed = use_state(String::new);
+    let ahead = use_state(|| TypedAhead::of(&early_keys::take()));
+    let typed = use_state(|| ahead.text.clone());
+    let found = use_found_systems(&typed);
     let thumbnails = use_thumbnails(system.is_none());
     let (mut rows, progress) = (library(), use_progress());
     rows.retain(|row| faultline_lab::is_listed(row.protocol, row.id));
     let shelf = Shelf { props, rows: &rows, progress: &progress, system: system.setter() };
+    let open_best = shelf.open_best(found.as_ref());
+    let opened_ahead = if ahead.enter && *typed == ahead.text { open_best } else { None };
+    let has_result = opened_ahead.is_some();
+    use_effect_with(has_result, |_| opened_ahead.into_iter().for_each(|open| open.emit(())));
     let (title, content) = match *system {
         Some(protocol) => (protocol_title(protocol), shelf.view_system(protocol)),
-        None => (words::plain("page-all-systems"), shelf.view_gallery(&typed, &thumbnails)),
+        None => (words::plain("page-all-systems"), shelf.view_gallery(&typed, found, &thumbnails)),
     };
     html! {
         <Modal {title} menu="library" send={props.send.clone()}>
@@ -85,56 +95,49 @@ struct Shelf<'a> {
 }
 
 impl Shelf<'_> {
-    fn view_gallery(&self, typed: &UseStateHandle<String>, thumbnails: &Thumbnails) -> Html {
+    /// What Enter does: it closes the dialog, and opens the first of the systems that were found.
+    fn open_best(&self, found: Option<&FoundSystems>) -> Option<Callback<()>> {
+        let (open, send) = (self.introduction(found?.systems.first()?)?, self.props.send.clone());
+        Some(Callback::from(move |()| {
+            send.emit(UserAction::ShowDialog(None));
+            send.emit(open.clone());
+        }))
+    }
+
+    fn view_gallery(
+        &self,
+        typed: &UseStateHandle<String>,
+        found: Option<FoundSystems>,
+        thumbnails: &Thumbnails,
+    ) -> Html {
         let (setter, label) = (typed.setter(), words::plain("page-library-find"));
         let oninput = move |event: InputEvent| {
             setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
         };
-        let found = (!typed.trim().is_empty()).then(|| self.systems_for(typed));
-        let best = found.iter().flatten().next().and_then(|system| self.introduction(system));
-        let send = self.props.send.clone();
+        let best = self.open_best(found.as_ref());
         let onkeydown = move |event: KeyboardEvent| {
             if let Some(open) = &best
                 && event.key() == "Enter"
             {
                 // The key must not also press the button that gets the focus back.
                 event.prevent_default();
-                send.emit(UserAction::ShowDialog(None));
-                send.emit(open.clone());
+                open.emit(());
             }
         };
-        let is_in_vain = found.as_ref().is_some_and(Vec::is_empty);
+        let is_in_vain = found.as_ref().is_some_and(|it| it.systems.is_empty() && !it.is_waiting);
         let heading = if is_in_vain { "page-library-none" } else { "page-library-found" };
         html! {
             <div key="gallery" class="gallery">
                 <input type="search" value={(**typed).clone()} {oninput} autocomplete="off"
                     aria-label={label.clone()} placeholder={label} {onkeydown} />
-                if let Some(found) = found {
+                if let Some(FoundSystems { systems, .. }) = found {
                     <h3 aria-live="polite">{ words::plain(heading) }</h3>
-                    <ul>{ for found.iter().map(|system| self.view_card(system, thumbnails)) }</ul>
+                    <ul>{ for systems.iter().map(|it| self.view_card(it, thumbnails)) }</ul>
                 } else {
                     { self.view_groups(thumbnails) }
                 }
             </div>
         }
-    }
-
-    /// The systems whose names, summaries or stories have these words, the best first.
-    fn systems_for(&self, typed: &str) -> Vec<System> {
-        let name = Vec::from_iter(typed.split_whitespace()).join("-");
-        let alias = |id| aliases(id).into_iter().find(|alias| alias.eq_ignore_ascii_case(&name));
-        let systems: Vec<_> = fields(GROUPS)
-            .map(|[id, _, summary]| System { id, summary, alias: alias(id) })
-            .collect();
-        let searchable = |&System { id, summary, .. }: &System| {
-            let stories = self.rows.iter().filter(|row| row.protocol == id);
-            let stories: Vec<_> = stories.map(|row| words::translated(&row.title)).collect();
-            let (names, title) = ([id, &aliases(id).join(" ")].join(" "), protocol_title(id));
-            Searchable::new(&names, &title, words::translated(summary), &stories.join(" "))
-                .first_for(&[id, &title])
-        };
-        let all: Vec<_> = systems.iter().map(searchable).collect();
-        Query::new(typed, &all).rank(&all).into_iter().map(|place| systems[place]).collect()
     }
 
     fn view_groups(&self, thumbnails: &Thumbnails) -> Html {
