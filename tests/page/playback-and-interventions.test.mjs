@@ -6,6 +6,7 @@ import { servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { controlClock } from "./timing.mjs";
 
 async function open(t, scene, options) {
   const site = await servePage(t);
@@ -22,6 +23,26 @@ test("a run plays, and stays where it is when it is paused", async (t) => {
   const paused = await user.seconds();
   await user.waitUntilStill();
   assert.equal(await user.seconds(), paused);
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("the marks of the timeline follow its scale while no event happens", async (t) => {
+  const options = { fragment: "p=commit&scene=sandbox", prepare: controlClock };
+  const user = await open(t, undefined, options);
+  const position = async (part, attribute) =>
+    parseFloat(await user.page.locator(`.timeline ${part}`).first().getAttribute(attribute));
+  await user.page.locator(".timeline").click();
+  await user.waitUntilStill();
+  await user.actOnNode("n1", "Crash");
+  const before = await position(".intervention", "cx");
+  await user.press("Play");
+  for (let presses = 0; presses < 4; presses += 1) await user.page.keyboard.press(".");
+  for (let frames = 0; (await position(".intervention", "cx")) > before / 1.9; frames += 1) {
+    assert.ok(frames < 200, "the mark has moved to the left with each new scale");
+    await user.page.clock.fastForward(100);
+  }
+  const lag = (await position(".playhead", "x")) - (await position(".branch-lane", "x2"));
+  assert.ok(await user.seconds() > 0.6 && lag < 25, "the slider and its lane follow too");
   assert.deepEqual(user.pageErrors, []);
 });
 

@@ -7,6 +7,7 @@ use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::node_names::NodeNames;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
+use crate::state::time_scale::CoarseTime;
 use faultline_lab::playground::{Follower, Narration};
 use faultline_wasm::view_options::ViewOptions;
 use std::cell::{Cell, RefCell};
@@ -64,6 +65,8 @@ pub(crate) struct ViewVersion {
     pub(crate) revision: u64,
     /// How many events have happened at the current moment.
     pub(crate) events: u32,
+    /// Time also passes without events, and moves the marks of the timeline and the bars of waits.
+    time: CoarseTime,
 }
 
 impl PartialEq for LabHandle {
@@ -108,6 +111,7 @@ impl LabHandle {
             epoch,
             revision: session.revision(),
             events: session.moment().events,
+            time: CoarseTime::of(session.moment().time),
         })
     }
 

@@ -6,6 +6,7 @@ use crate::base::lab::{Command, MarkLevel, Session, StoryView, Time};
 use crate::base::words;
 use crate::diagram::pointer_place::share_of_width;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use crate::state::time_scale::horizon_for;
 use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::shared_widgets::milestone_class;
@@ -50,18 +51,13 @@ enum Press {
 }
 
 /// The time at the right end, in microseconds. With a story it is the story's end. Otherwise it is
-/// beyond the recorded part of the run, so that the playhead is seen to move.
+/// beyond the recorded part of the run.
 pub(crate) fn horizon(session: &Session) -> u64 {
     let newest = session.branches().iter().map(|row| row.end.time.0).max().unwrap_or(0);
     if let Some(end) = session.story_end().filter(|end| end.0 >= newest) {
         return end.0;
     }
-    let wanted = newest.max(session.moment().time.0) as f64 * 1.04;
-    let mut horizon = 500_000.0;
-    while horizon < wanted {
-        horizon *= 1.4;
-    }
-    horizon as u64
+    horizon_for(Time(newest).max(session.moment().time))
 }
 
 /// The position of a moment on the timeline, in percent.
