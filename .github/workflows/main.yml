@@ -23,9 +23,17 @@ env:
   RUST_VERSION: "1.95"
 
 jobs:
+  # The stages of `.ci/run`, side by side. Stages that share a build share a job.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: [unit full release, tidy format lint no-std, wasm page browser]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
+    env:
+      # The page has a job to itself here, so there is time to test the one that is released.
+      FAULTLINE_RELEASE_PAGE: "1"
     steps:
       - uses: actions/checkout@v7
         with:
@@ -33,7 +41,11 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
-      - run: .ci/run
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ strategy.job-index }}
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+      - run: cargo xtask test ${{ matrix.stages }}
 
   site:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'

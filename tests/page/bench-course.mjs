@@ -6,7 +6,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fenced } from "./built-site.mjs";
 import { temporaryFolder } from "./engines/programs.mjs";
-import { DIST, launch, openMonitoredPage, serveFolders } from "./harness.mjs";
+import { DIST, launchForBenchmark, openMonitoredPage, serveFolders } from "./harness.mjs";
 import { read } from "./manual-pages.mjs";
 
 const RUNS = 5;
@@ -66,7 +66,7 @@ const nextButton = (page) => page.locator("fault-line").first().locator("iframe:
  * @param {string} site @param {string} form
  */
 async function memory(site, form) {
-  const browser = await launch({ isMeasured: true });
+  const browser = await launchForBenchmark();
   try {
     const { page } = await openMonitoredPage({ after() {} }, browser, [site]);
     await page.goto(`${site}${form}.html`);

@@ -2,7 +2,7 @@
 // picture. If `SHIVIZ` names a checkout of ShiViz, that is given the same logs.
 
 import { drop } from "./course-user.mjs";
-import { launch, openMonitoredPage, serveFolders, servePage } from "./harness.mjs";
+import { launchForBenchmark, openMonitoredPage, serveFolders, servePage } from "./harness.mjs";
 
 const EVENTS = [1_000, 10_000, 100_000];
 const HOSTS = 8;
@@ -52,7 +52,7 @@ async function shiviz(page, site, text) {
 
 /** The time until the frame after the first picture, in ms; `null` if there is none. */
 async function firstPicture(side, site, text) {
-  const browser = await launch({ isMeasured: true });
+  const browser = await launchForBenchmark();
   try {
     const { page } = await openMonitoredPage({ after() {} }, browser, [site]);
     await page.route((url) => url.protocol.startsWith("http") && !url.href.startsWith(site),

@@ -11,7 +11,7 @@ import { measureLinks } from "./bench-links.mjs";
 import { measureScript } from "./bench-script.mjs";
 import { measureSite } from "./bench-site.mjs";
 import { firstLoad, total } from "./first-load.mjs";
-import { DIST, launch, servePage, openMonitoredPage } from "./harness.mjs";
+import { DIST, launchForBenchmark, servePage, openMonitoredPage } from "./harness.mjs";
 
 const RUNS = 11;
 const SLOW_RUNS = 5;
@@ -261,7 +261,7 @@ async function jumps(browser, site, t, servers, seconds) {
 
 const cleanups = [];
 const t = { after: (cleanup) => cleanups.push(cleanup) };
-const browser = await launch({ isMeasured: true });
+const browser = await launchForBenchmark();
 try {
   const site = await servePage(t);
   const groups = {

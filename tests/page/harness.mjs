@@ -1,6 +1,7 @@
 // What all browser tests need: servers for the page and for a page that embeds it, and a browser.
 // The browser is the Chromium at `CHROMIUM`, or one on the path.
 
+import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -12,6 +13,8 @@ import { chromiumPath } from "./chromium-path.mjs";
 import { openTab } from "./profiles.mjs";
 
 export const DIST = new URL("../../dist/", import.meta.url).pathname;
+/** Whether that is the page that is released, and not the larger one that is built for tests. */
+export const IS_RELEASE_PAGE = !existsSync(join(DIST, ".for-tests"));
 export const CONTENT_TYPES = {
   ".css": "text/css",
   ".html": "text/html; charset=utf-8",
@@ -129,6 +132,12 @@ export function launch({ isMeasured = false, flags = [] } = {}) {
   const executablePath = chromiumPath(process.env);
   const args = [...FLAGS, ...(isMeasured ? [] : THRIFTY_FLAGS), ...flags];
   return chromium.launch({ executablePath, args, chromiumSandbox: false });
+}
+
+/** Starts the Chromium in which the page in `dist/` is measured. */
+export function launchForBenchmark() {
+  if (!IS_RELEASE_PAGE) throw new Error("dist/ was built for the tests: run `cargo xtask build`");
+  return launch({ isMeasured: true });
 }
 
 /**

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { firstLoad, total } from "./first-load.mjs";
-import { atNight, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import { IS_RELEASE_PAGE, atNight, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
@@ -38,7 +38,8 @@ test("the page opens with a running cluster, without errors and without requests
 
 for (const [compresses, limit] of [[true, FIRST_LOAD_MAX], [false, PLAIN_FIRST_LOAD_MAX]]) {
   const server = compresses ? "with brotli" : "that does not compress";
-  test(`the first load is within its limit, from a server ${server}`, async (t) => {
+  const skip = !IS_RELEASE_PAGE && "it needs FAULTLINE_RELEASE_PAGE=1";
+  test(`the first load is within its limit, from a server ${server}`, { skip }, async (t) => {
     const files = await firstLoad(t, browser, { compresses });
     const programs = files.filter(({ path }) => path.includes(".wasm"));
     assert.equal(programs.length, 1, "the program is counted, and sent once");

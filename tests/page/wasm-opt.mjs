@@ -1,4 +1,5 @@
-// `node wasm-opt.mjs [--debug-names] FILE…` makes WebAssembly files small, each in its place.
+// `node wasm-opt.mjs [--debug-names | --only-strip] FILE…` makes WebAssembly files small, each in
+// its place.
 //
 // For the program it does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects
 // -Oz` does, and for most chunks a part of that. Binaryen is itself WebAssembly here, and
@@ -10,7 +11,7 @@ import binaryen from "binaryen";
 import { withSortedNames } from "./function-order.mjs";
 
 const { values, positionals: files } = parseArgs({
-  options: { "debug-names": { type: "boolean" } },
+  options: { "debug-names": { type: "boolean" }, "only-strip": { type: "boolean" } },
   allowPositionals: true,
 });
 
@@ -40,8 +41,8 @@ const SORTED = /(_bg|_swarms|chunk_\d+)\.wasm$/;
 
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
-binaryen.setGenerateStackIR(true);
-binaryen.setOptimizeStackIR(true);
+binaryen.setGenerateStackIR(!values["only-strip"]);
+binaryen.setOptimizeStackIR(!values["only-strip"]);
 // The stack ends at address 0, so that nothing else is there: addresses can be combined.
 binaryen.setLowMemoryUnused(true);
 // Functions that stay apart are compiled only if they run.
@@ -76,4 +77,15 @@ function optimise(file) {
   writeFileSync(file, changed(file, withSortedNames(optimised, functionCount), sort));
 }
 
-files.forEach(optimise);
+/**
+ * Reads a file and writes it again, which drops its names and its unused types. The splitter gives
+ * every chunk all types of the program, and they make it slow to load.
+ */
+function strip(file) {
+  const module = binaryen.readBinary(readFileSync(file));
+  module.setFeatures(module.getFeatures() | FEATURES);
+  writeFileSync(file, module.emitBinary());
+  module.dispose();
+}
+
+files.forEach(values["only-strip"] ? strip : optimise);

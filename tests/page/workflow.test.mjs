@@ -77,7 +77,8 @@ test("no release is made if every system has failed", (t) => {
 });
 
 test("the container for Linux is given every variable of ours that its job sets", () => {
-  const variables = [...WORKFLOW.matchAll(/^ +(FAULTLINE_\w+):/gm)].map((match) => match[1]);
+  const job = WORKFLOW.slice(WORKFLOW.indexOf("\n  program:"));
+  const variables = [...job.matchAll(/^ +(FAULTLINE_\w+):/gm)].map((match) => match[1]);
   const given = [...WORKFLOW.matchAll(/--env (FAULTLINE_\w+)/g)].map((match) => match[1]);
   assert.ok(variables.includes("FAULTLINE_QUICKJS"));
   assert.deepEqual(given, variables);

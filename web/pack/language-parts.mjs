@@ -38,10 +38,10 @@ const isWholeLanguage = (file) => Object.values(WHOLE_LANGUAGES).includes(partOf
 /**
  * Replaces the whole languages by their parts, in `folder` and in `page.packed`. Gives the script
  * that fetches them. The arguments are those of `writeSite`.
- * @type {(folder: string, page: PlainPage, chunks: string, target: string) => Promise<string>}
+ * @type {(folder: string, page: PlainPage, chunks: string, builds: string) => Promise<string>}
  */
-export async function divideLanguages(folder, page, chunks, target) {
-  const all = languageParts(page, chunks, target);
+export async function divideLanguages(folder, page, chunks, builds) {
+  const all = languageParts(page, chunks, builds);
   for (const name of [...page.packed.keys()].filter(isWholeLanguage)) {
     page.packed.delete(name);
     for (const file of [name, `${name}.xz`]) rmSync(join(folder, file));
@@ -58,12 +58,12 @@ export async function divideLanguages(folder, page, chunks, target) {
 }
 
 /**
- * @type {(page: PlainPage, chunks: string, target: string) =>
+ * @type {(page: PlainPage, chunks: string, builds: string) =>
  *   { tag: string, part: string, text: string }[]}
  */
-function languageParts(page, chunks, target) {
+function languageParts(page, chunks, builds) {
   const [[firstProtocol]] = protocolNames();
-  const folder = outputFolder(page, target);
+  const folder = outputFolder(page, builds);
   const read = (/** @type {string} */ name) => readFileSync(join(folder, name), "utf8");
   /** @type {Record<string, Origin>} */
   const origins = JSON.parse(read("origins.json"));
@@ -101,10 +101,9 @@ function mayBeQuoted(origin, firstProtocol) {
 /**
  * What the build script of `crates/languages` has written. Cargo keeps the folders of earlier
  * builds, so this takes the one whose packs are in the page.
- * @type {(page: PlainPage, target: string) => string}
+ * @type {(page: PlainPage, builds: string) => string}
  */
-function outputFolder({ packed, read }, target) {
-  const builds = join(target, "wasm32-unknown-unknown/web/build");
+function outputFolder({ packed, read }, builds) {
   const chunks = [...packed.keys()].filter(isWholeLanguage).map(read);
   const isInPage = (/** @type {string} */ pack) =>
     chunks.some((chunk) => chunk.includes(/** @type {Bytes} */ (readFileSync(pack))));

@@ -1,6 +1,6 @@
 // The last step of `cargo xtask build`: makes the site and the single file of the plain page.
 //
-//     node web/pack/main.mjs FOLDER [target/page/chunks.txt]
+//     node web/pack/main.mjs FOLDER [target/page/chunks.txt target/wasm32-unknown-unknown/web/build]
 //
 // A page without chunks stays as it is, and only gains the editor, the element and the single file.
 
@@ -12,9 +12,9 @@ import { readPlainPage } from "./plain-page.mjs";
 import { singleFile } from "./single-file.mjs";
 import { writeSite } from "./site.mjs";
 
-const [folder, chunks] = process.argv.slice(2);
+const [folder, chunks, builds] = process.argv.slice(2);
 writeFileSync(join(folder, EDITOR), await bundleEditor());
 await writeElement(folder);
 const page = await readPlainPage(folder);
 writeFileSync(join(folder, "faultline.html"), await singleFile(page));
-if (chunks) await writeSite(folder, page, readFileSync(chunks, "utf8"), join(chunks, "../.."));
+if (chunks) await writeSite(folder, page, readFileSync(chunks, "utf8"), builds);

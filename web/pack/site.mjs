@@ -19,10 +19,10 @@ const START_SCRIPTS = ["web/loading/site.js", "web/boot.js", "web/loading/preren
 
 /**
  * Rewrites the plain page in `folder`. `chunks` has a line for each chunk, with its files.
- * `target` is the folder in which cargo builds.
- * @type {(folder: string, page: PlainPage, chunks: string, target: string) => Promise<void>}
+ * `builds` is the folder with the output of cargo's build scripts.
+ * @type {(folder: string, page: PlainPage, chunks: string, builds: string) => Promise<void>}
  */
-export async function writeSite(folder, page, chunks, target) {
+export async function writeSite(folder, page, chunks, builds) {
   const { names, styles } = page;
   /** @type {(name: string, content: string | Bytes) => void} */
   const write = (name, content) => writeFileSync(join(folder, name), content);
@@ -35,7 +35,7 @@ export async function writeSite(folder, page, chunks, target) {
   const [program, plainScript] = [page.read(names.program), String(page.read(names.script))];
   const openings = await renderOpenings(page);
   const openingsHash = await writeOpenings(folder, openings);
-  const translations = await divideLanguages(folder, page, chunks, target);
+  const translations = await divideLanguages(folder, page, chunks, builds);
   const { concepts, bytes } = writePacked(folder, page);
   const editor = add("editor", "js", String(page.read(EDITOR)));
   bytes[editor] = (await gzip(page.read(EDITOR))).length;

@@ -3,6 +3,7 @@
 //! Each benchmark is a program that prints such lines itself; this file only builds and starts it,
 //! so that a new measurement touches one place.
 
+use crate::build::PageBuild;
 use crate::{browser, build, paths, setup, shell, sizes, test, wasm_opt};
 use anyhow::{Result, bail};
 use serde_json::json;
@@ -84,7 +85,7 @@ fn program() -> Result<PathBuf> {
 
 /// What ten times the blocks cost `faultline figures`, and how soon its figures work.
 fn figures() -> Result<()> {
-    build::ensure_built(false)?;
+    build::ensure_built(PageBuild::Release)?;
     let mut node = shell::command("node");
     node.arg(paths::page_tests().join("bench.mjs")).arg("site");
     node.env("FAULTLINE_PROGRAM", program()?).env("CHROMIUM", browser::find_or_install()?);
@@ -110,7 +111,7 @@ fn real_time() -> Result<()> {
 /// What ten times the events cost in a trace, and how long the page takes to show one.
 fn traces() -> Result<()> {
     run_native("traces")?;
-    build::ensure_built(false)?;
+    build::ensure_built(PageBuild::Release)?;
     run_for_page("bench-traces.mjs")
 }
 
@@ -132,14 +133,14 @@ pub(crate) fn reproduce(arguments: &[String]) -> Result<()> {
 
 /// The same benchmark in WebAssembly, in Node.
 fn node() -> Result<()> {
-    let module = module(true)?;
+    let module = module(PageBuild::Release)?;
     let script = paths::in_repo("tests/bench/node.mjs");
     run_or_fail("the benchmark in Node", shell::command("node").arg(script).arg(module))
 }
 
 /// The same benchmark in WebAssembly, in Chromium.
 fn chromium() -> Result<()> {
-    let module = module(true)?;
+    let module = module(PageBuild::Release)?;
     let mut node = shell::command("node");
     node.arg(paths::in_repo("tests/bench/chromium.mjs"))
         .arg(module)
@@ -164,17 +165,16 @@ pub(crate) fn native_logs() -> Result<PathBuf> {
 }
 
 /// The benchmark as a JavaScript module, compiled like the page but without chunks; returns its
-/// folder. It is built once. Binaryen takes
-/// minutes for it, so only measurements and the nightly tests ask for that.
-pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
+/// folder. It is built once.
+pub(crate) fn module(build: PageBuild) -> Result<PathBuf> {
     static BUILT: Mutex<Option<PathBuf>> = Mutex::new(None);
     let mut built = BUILT.lock().expect("building returns errors, and does not panic");
     if let Some(folder) = &*built {
         return Ok(folder.clone());
     }
-    let mut cargo = shell::command("cargo");
-    cargo.arg(if with_binaryen { "rustc" } else { "build" });
-    let compiled = build::compile(&mut cargo, BENCH_PACKAGE, |cargo| {
+    let with_binaryen = build != PageBuild::Test;
+    let subcommand = if with_binaryen { "rustc" } else { "build" };
+    let compiled = build::compile(subcommand, BENCH_PACKAGE, build, |cargo| {
         cargo.arg("--lib");
         if with_binaryen {
             // The page has link-time optimisation, which cargo drops if it also builds an rlib.
@@ -186,7 +186,7 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
             // The lab is compiled anew, without chunks. It only starts the runs that are compared.
             for package in ["faultline-core", "faultline-ask", "faultline-teaching", BENCH_PACKAGE]
             {
-                cargo.arg(format!("--config=profile.web.package.{package}.opt-level=0"));
+                cargo.arg(format!("--config=profile.web-test.package.{package}.opt-level=0"));
             }
         }
     })?;
@@ -194,14 +194,14 @@ pub(crate) fn module(with_binaryen: bool) -> Result<PathBuf> {
     let folder = paths::target().join("modules").join(&name);
     let wasm = build::bind(&compiled, &folder, &name)?.program;
     if with_binaryen {
-        wasm_opt::optimise([&wasm], false)?;
+        wasm_opt::optimise([&wasm], build)?;
     }
     Ok(built.insert(folder).clone())
 }
 
 /// How much a visitor loads, and how long he waits, in Chromium.
 fn page() -> Result<()> {
-    build::ensure_built(false)?;
+    build::ensure_built(PageBuild::Release)?;
     let sizes = sizes::of_dist()?;
     for size in &sizes {
         let line = json!({

@@ -11,6 +11,7 @@ use crate::{
 };
 use anyhow::{Result, ensure};
 use std::ffi::OsStr;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -20,6 +21,9 @@ use std::time::Instant;
 /// folder in which cargo builds, or a file of the page may have been changed by hand: then the page
 /// is built again.
 const FINGERPRINT: &str = ".built-from";
+
+/// An empty file in a page that was built for the tests. `tests/page/harness.mjs` looks for it.
+const TEST_PAGE_MARK: &str = ".for-tests";
 
 /// Our wasm-bindgen. It is not optimised: compiling it takes longer than all that it does.
 pub(crate) const BINDGEN: &str = "faultline-bindgen";
@@ -33,9 +37,34 @@ pub(crate) const CONCEPTS: &str = "faultline-concepts";
 /// The crate of the page.
 pub(crate) const PAGE: &str = "faultline-web";
 
+/// How the page is compiled.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum PageBuild {
+    /// As small as it gets.
+    Release,
+    /// The same with the names of its functions.
+    DebugNames,
+    /// The same code and files, without link-time optimisation and Binaryen's passes.
+    Test,
+}
+
+impl PageBuild {
+    fn profile(self) -> &'static str {
+        match self {
+            Self::Release | Self::DebugNames => "web",
+            Self::Test => "web-test",
+        }
+    }
+
+    /// Where cargo leaves what it has compiled.
+    fn folder(self) -> PathBuf {
+        paths::target().join(setup::WASM_TARGET).join(self.profile())
+    }
+}
+
 /// Builds `dist/` and prints how large it is.
 pub(crate) fn run(debug_names: bool) -> Result<()> {
-    ensure_built(debug_names)?;
+    ensure_built(if debug_names { PageBuild::DebugNames } else { PageBuild::Release })?;
     sizes::print(&sizes::of_dist()?);
     eprintln!("The page is in dist/ and works under any path of any web server.");
     eprintln!("dist/faultline.html is all of it in one file, which opens from a disk.");
@@ -43,40 +72,38 @@ pub(crate) fn run(debug_names: bool) -> Result<()> {
 }
 
 /// Builds the page and the manual in `dist/`, each unless it was built from exactly these sources.
-pub(crate) fn ensure_built(debug_names: bool) -> Result<()> {
-    ensure_built_by(shell::command("cargo"), debug_names)
-}
-
-/// Like [`ensure_built`], with the command of cargo that is to compile the page.
-pub(crate) fn ensure_built_by(cargo: Command, debug_names: bool) -> Result<()> {
-    ensure_page(cargo, debug_names)?;
+/// If another process is building them, it waits for that.
+pub(crate) fn ensure_built(build: PageBuild) -> Result<()> {
+    fs::create_dir_all(paths::target())?;
+    let lock = fs::File::create(paths::target().join("page.lock"))?;
+    lock.lock()?;
+    ensure_page(build)?;
     manual::ensure_built()
 }
 
-fn ensure_page(cargo: Command, debug_names: bool) -> Result<()> {
+fn ensure_page(build: PageBuild) -> Result<()> {
     let mark = paths::dist().join(FINGERPRINT);
-    if mark.is_file()
-        && build_fingerprint::read(&mark) == Some(fingerprint_of_sources(debug_names)?)
-    {
+    if mark.is_file() && build_fingerprint::read(&mark) == Some(fingerprint_of_sources(build)?) {
         eprintln!("The page is up to date.");
         return Ok(());
     }
-    eprintln!(
-        "Building the page: about eight minutes the first time on two cores, then up to six."
-    );
+    eprintln!("Building the page: up to eight minutes on two cores.");
     let started = Instant::now();
     let before = build_fingerprint::of_files(&sources()?)?;
     setup::install_for_page()?;
-    page_files::write(&build_program(cargo, debug_names)?)?;
+    page_files::write(&build_program(build)?)?;
     write_concepts()?;
-    pack()?;
+    pack(build)?;
+    if build == PageBuild::Test {
+        fs::write(paths::dist().join(TEST_PAGE_MARK), "")?;
+    }
     eprintln!("Built the page in {:.0} s", started.elapsed().as_secs_f64());
     if build_fingerprint::of_files(&sources()?)? != before {
         eprintln!("A file has changed meanwhile: the next build begins anew.");
         return Ok(());
     }
     // Taken now: cargo may have completed the lock file.
-    build_fingerprint::write(&mark, fingerprint_of_sources(debug_names)?)
+    build_fingerprint::write(&mark, fingerprint_of_sources(build)?)
 }
 
 /// Writes the files with the texts about concepts, as the hook in `Trunk.toml` does.
@@ -85,19 +112,20 @@ fn write_concepts() -> Result<()> {
 }
 
 /// Compresses the files of the page, and writes the single file and what works offline.
-fn pack() -> Result<()> {
+fn pack(build: PageBuild) -> Result<()> {
     let mut node = shell::command("node");
     node.arg(paths::in_repo("web/pack/main.mjs"));
     node.arg(paths::dist()).arg(paths::target().join("page/chunks.txt"));
+    node.arg(build.folder().join("build"));
     shell::run_quietly(&mut node, "packing the page")
 }
 
 /// Of all that the page is built from, and of the page itself.
-fn fingerprint_of_sources(debug_names: bool) -> Result<u64> {
+fn fingerprint_of_sources(build: PageBuild) -> Result<u64> {
     let mut files = sources()?;
     files.push(paths::in_repo("Cargo.lock"));
     files.extend(files_of_page()?);
-    Ok(build_fingerprint::of_files(&files)? ^ u64::from(debug_names))
+    Ok(build_fingerprint::of_files(&files)? ^ build as u64)
 }
 
 /// The files in `dist/`, without the manual.
@@ -132,12 +160,12 @@ pub(crate) fn sources() -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Compiles the program of the page and its chunks, as small as they get.
-fn build_program(mut cargo: Command, debug_names: bool) -> Result<WasmProgramFiles> {
+/// Compiles the program of the page and its chunks.
+fn build_program(build: PageBuild) -> Result<WasmProgramFiles> {
     // Linking the page keeps one core busy for a minute: the other one compiles wasm-bindgen.
     let compiled = std::thread::scope(|scope| {
         let tools = scope.spawn(build_tools);
-        let compiled = compile(cargo.arg("build"), PAGE, |cargo| {
+        let compiled = compile("build", PAGE, build, |cargo| {
             cargo.args(["--bin", PAGE, "--features", "chunks"]);
         });
         tools.join().expect("it does not panic")?;
@@ -151,26 +179,27 @@ fn build_program(mut cargo: Command, debug_names: bool) -> Result<WasmProgramFil
     let mut files = WasmProgramFiles::of(&folder, "page");
     files.chunks = chunk_loader::in_folder(&folder)?;
     chunk_loader::add_loader(&folder, &files)?;
-    wasm_opt::optimise(std::iter::once(&files.program).chain(&files.chunks), debug_names)?;
-    if !debug_names {
+    wasm_opt::optimise(std::iter::once(&files.program).chain(&files.chunks), build)?;
+    if build == PageBuild::Release {
         minify_wasm::minify_pair(&files.program, &files.script)?;
     }
     Ok(files)
 }
 
-/// Compiles one of our packages to WebAssembly, as the page is; gives the file. `cargo` has its
-/// subcommand already.
+/// Compiles one of our packages to WebAssembly, as the page is; gives the file.
 pub(crate) fn compile(
-    cargo: &mut Command,
+    subcommand: &str,
     package: &str,
+    build: PageBuild,
     arguments: impl FnOnce(&mut Command),
 ) -> Result<PathBuf> {
     eprintln!("Compiling {package} to WebAssembly (one to three minutes)");
-    cargo.args(["--profile", "web", "--target", setup::WASM_TARGET]);
+    let mut cargo = shell::command("cargo");
+    cargo.args([subcommand, "--profile", build.profile(), "--target", setup::WASM_TARGET]);
     arguments(cargo.args(["--package", package]));
     // With its output: a progress bar, or what the compiler has to say.
-    ensure!(shell::run_on_stderr(cargo)?.success(), "{package} did not build");
-    let folder = paths::target().join(setup::WASM_TARGET).join("web");
+    ensure!(shell::run_on_stderr(&mut cargo)?.success(), "{package} did not build");
+    let folder = build.folder();
     // A library's file is named like its module, a program's like its package.
     let library = folder.join(format!("{}.wasm", package.replace('-', "_")));
     let program = folder.join(format!("{package}.wasm"));

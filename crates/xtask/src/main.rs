@@ -59,6 +59,8 @@ cargo xtask <command>
   test [filter…]         run `cargo test` and the other checks, or only the stages or tests that
                          a filter names
   test --skip STAGE      leave out a stage; the stage unit is plain `cargo test`
+  test page browser      build the page for the tests, and test it; with FAULTLINE_RELEASE_PAGE=1
+                         the page that is released, and also its size
   test --protocol NAME [filter…]
                          the tests of one protocol, or of several (raft,paxos), in a quick build
                          without the others; with FAULTLINE_UPDATE=1 it rewrites their goldens

@@ -64,7 +64,7 @@ pub(crate) fn renew_pictures() -> Result<()> {
 
 /// Whether the steps of all guides can be done in the page.
 pub(crate) fn follow_guides(saves_pictures: bool) -> Result<bool> {
-    build::ensure_built(false)?;
+    build::ensure_built(build::PageBuild::Release)?;
     let mut node = shell::command("node");
     node.args(["--test", "tests/page/guides/guides.test.mjs"]);
     node.env("CHROMIUM", browser::find_or_install()?);

@@ -124,7 +124,7 @@ fn ready_site() -> Option<PathBuf> {
 fn stage_site(licences: &str) -> Result<PathBuf> {
     let source = match ready_site() {
         Some(folder) => folder,
-        None => build::ensure_built(false).map(|()| paths::dist())?,
+        None => build::ensure_built(build::PageBuild::Release).map(|()| paths::dist())?,
     };
     ensure!(source.join("index.html").is_file(), "{} has no index.html", source.display());
     let mut files = entries_in(&source)?;

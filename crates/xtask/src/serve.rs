@@ -83,7 +83,7 @@ pub(crate) fn run(arguments: &[String]) -> Result<()> {
     if !options.is_release {
         return serve_and_watch(server, options.protocols);
     }
-    build::ensure_built(false)?;
+    build::ensure_built(build::PageBuild::Release)?;
     announce(&server.url());
     server.serve(&Site::in_folder(paths::dist()));
     Ok(())

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs `cargo test`, and then the checks that need more than Rust.
 
+use crate::build::PageBuild;
 use crate::test_counts::{TestCounts, parse_cargo_summary, parse_tap_summary, run_and_count};
 use crate::{
     bench, browser, build, lint, new_protocol_check, nightly, paths, refused_env_vars,
@@ -26,12 +27,15 @@ const STAGES: [Stage; 11] = [
         new_protocol_check::check()
     }),
     ("wasm", "the same logs in WebAssembly as natively", wasm),
-    ("page", "the release page", |_| build::ensure_built(false).map(|()| TestCounts::one(true))),
+    ("page", "building the page", |_| build_page().map(|()| TestCounts::one(true))),
     ("browser", "the page in Chromium, and at night also in Firefox and WebKit", browser_tests),
 ];
 
 /// The stages whose tests can be selected by name.
 const WITH_NAMED_TESTS: [&str; 5] = ["unit", "full", "release", "wasm", "browser"];
+
+/// If it is set, the tests get the page that `cargo xtask build` makes.
+const RELEASE_PAGE_VARIABLE: &str = "FAULTLINE_RELEASE_PAGE";
 
 /// After so many minutes, a file of Node's tests or a group of such files counts as hung.
 const FILE_MINUTES_MAX: u32 = 10;
@@ -137,13 +141,22 @@ fn run_stages(selection: &Selection) -> Vec<StageResult> {
     results
 }
 
+/// The page that is released is tested at night, and whenever a variable asks for it.
+fn page_build() -> PageBuild {
+    let is_asked = std::env::var_os(RELEASE_PAGE_VARIABLE).is_some_and(|value| !value.is_empty());
+    if is_asked || nightly::is_running() { PageBuild::Release } else { PageBuild::Test }
+}
+
+fn build_page() -> Result<()> {
+    build::ensure_built(page_build())
+}
+
 /// Builds the page, and then the module of the stage `wasm`, beside the earlier stages. These often
-/// leave a core idle while one large crate compiles. At their priority, the page would be finished
-/// before it could use most of that time.
+/// leave a core idle while one large crate compiles.
 fn build_ahead(with_module: bool) -> Result<()> {
-    build::ensure_built_by(shell::patient_command("cargo"), false)?;
+    build_page()?;
     if with_module {
-        bench::module(nightly::is_running())?;
+        bench::module(page_build())?;
     }
     Ok(())
 }
@@ -212,12 +225,12 @@ fn wasm(filters: &[String]) -> Result<TestCounts> {
     setup::install_for_page()?;
     let logs = bench::native_logs()?;
     let mut node = node_tests(&test_files("tests/bench")?, FILE_MINUTES_MAX, filters)?;
-    node.env("FAULTLINE_LOGS", logs).env("FAULTLINE_MODULE", bench::module(nightly::is_running())?);
+    node.env("FAULTLINE_LOGS", logs).env("FAULTLINE_MODULE", bench::module(page_build())?);
     run_and_count(&mut node, parse_tap_summary)
 }
 
 fn browser_tests(filters: &[String]) -> Result<TestCounts> {
-    build::ensure_built(false)?;
+    build_page()?;
     // Some tests also call the terminal. Together with a test, it shares the build of `full`.
     let mut terminal = cargo_as_for_tests("build");
     shell::run_quietly(
@@ -279,6 +292,18 @@ mod tests {
         for wrong in ["--skip", "--skip typo", "unit --skip unit"] {
             assert!(read(wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn the_jobs_of_the_workflow_run_every_stage_of_the_day_once() {
+        let workflow = std::fs::read_to_string(paths::in_repo(".github/workflows/main.yml"));
+        let workflow = workflow.expect("it is there");
+        let jobs = workflow.lines().find_map(|line| line.trim().strip_prefix("stages: "));
+        let in_jobs = read(&jobs.expect("they are listed").replace(['[', ',', ']'], " "));
+        let [mut in_jobs, mut by_day] = [in_jobs, read("")].map(|it| it.expect("valid").stages);
+        in_jobs.sort_unstable();
+        by_day.sort_unstable();
+        assert_eq!(in_jobs, by_day);
     }
 
     #[test]

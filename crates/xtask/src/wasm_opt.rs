@@ -1,5 +1,6 @@
 //! Making WebAssembly files small with Binaryen, on all cores.
 
+use crate::build::PageBuild;
 use crate::{paths, shell};
 use anyhow::{Context, Result};
 use std::cmp::Reverse;
@@ -14,7 +15,7 @@ pub(crate) fn script() -> PathBuf {
 /// Optimises each of the files in its place.
 pub(crate) fn optimise<'a>(
     files: impl IntoIterator<Item = &'a PathBuf>,
-    debug_names: bool,
+    build: PageBuild,
 ) -> Result<()> {
     eprintln!("Optimising the WebAssembly");
     let mut sized = Vec::new();
@@ -24,15 +25,20 @@ pub(crate) fn optimise<'a>(
     }
     let cores = thread::available_parallelism().map_or(1, usize::from);
     thread::scope(|scope| {
-        let start = |share| scope.spawn(move || optimise_in_one_process(share, debug_names));
+        let start = |share| scope.spawn(move || optimise_in_one_process(share, build));
         let workers: Vec<_> = equal_shares(sized, cores).into_iter().map(start).collect();
         workers.into_iter().try_for_each(|worker| worker.join().expect("it does not panic"))
     })
 }
 
-fn optimise_in_one_process(files: Vec<&Path>, debug_names: bool) -> Result<()> {
+fn optimise_in_one_process(files: Vec<&Path>, build: PageBuild) -> Result<()> {
     let mut node = shell::command("node");
-    node.arg(script()).args(debug_names.then_some("--debug-names")).args(files);
+    let option = match build {
+        PageBuild::Release => None,
+        PageBuild::DebugNames => Some("--debug-names"),
+        PageBuild::Test => Some("--only-strip"),
+    };
+    node.arg(script()).args(option).args(files);
     shell::run_quietly(&mut node, "wasm-opt")
 }
 
