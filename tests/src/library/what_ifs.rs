@@ -8,6 +8,7 @@ use faultline_lab::playground::Tone;
 use faultline_lab::{
     Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, link, script,
 };
+use faultline_sim::{MessageScope, Override, ScheduledInput};
 use serde_json::{Value, json};
 
 const N1: NodeId = NodeId(0);
@@ -162,7 +163,6 @@ fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
         (Input::Crash { node: N1 }, json!({"do": "restart", "node": "n1"})),
         (Input::Pause { node: N1 }, json!({"do": "resume", "node": "n1"})),
         (Input::cut(&[vec![N1]]), json!({"do": "heal"})),
-        (Input::cut(&[vec![N1]]), json!({"do": "cut", "groups": [["n2"]]})),
         (cut_link.clone(), json!({"do": "heal"})),
         (cut_link, json!({"do": "heal-link", "from": "n2", "to": "n1"})),
     ] {
@@ -193,6 +193,120 @@ fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
         assert_ne!(faults(&former), made, "{fault:?}");
         assert_eq!(session.scenario().inputs, story.inputs);
     }
+}
+
+fn node(number: u32) -> NodeId {
+    NodeId(number - 1)
+}
+
+fn cut_link(from: u32, to: u32, both: bool) -> Input {
+    Input::CutLink { from: node(from), to: node(to), both }
+}
+
+/// A partition such as `12|345`.
+fn wall(text: &str) -> Input {
+    let side = |side: &str| side.chars().map(|it| node(it.to_digit(10).unwrap())).collect();
+    Input::cut(&Vec::from_iter(text.split('|').map(side)))
+}
+
+/// The sides and the cut links at this time, as in `12|345 4>5`, in the run and from its link.
+fn network_at(session: &mut Session, millis: u64) -> String {
+    apply(session, Command::RunTo(Time(millis * 1_000)));
+    let shared = open(&link::decode(&session.fragment()).unwrap());
+    let [own, shared] = [&*session, &shared].map(|run| {
+        let number = |node: &NodeId| (node.0 + 1).to_string();
+        let (mut sides, absent) = (run.scene().sides, run.absent_nodes());
+        sides.iter_mut().for_each(|side| side.retain(|node| !absent.contains(node)));
+        let mut sides =
+            Vec::from_iter(sides.iter().map(|it| String::from_iter(it.iter().map(number))));
+        sides.sort();
+        let mut parts = vec![sides.join("|")];
+        let network = run.simulated_network();
+        parts.extend(network.cuts().iter().map(|(from, to)| number(from) + ">" + &number(to)));
+        parts.join(" ").trim().to_owned()
+    });
+    assert_eq!(own, shared);
+    own
+}
+
+#[test]
+fn the_partition_of_a_story_comes_and_heals_and_only_the_readers_cuts_stay() {
+    let story = faultline_lab::library_scenario("raft", "two-sides").unwrap();
+    let heal_link = Input::HealLink { from: node(4), to: node(5), both: true };
+    for (step, moves, during, afterwards) in [
+        (0, vec![cut_link(4, 5, true)], "12|345 4>5 5>4", "4>5 5>4"),
+        (1, vec![cut_link(1, 2, false), cut_link(3, 4, false)], "12|345 1>2 3>4", "1>2 3>4"),
+        (0, vec![cut_link(4, 5, true), heal_link], "12|345", ""),
+        (0, vec![wall("5")], "12|34|5", "1234|5"),
+        (1, vec![wall("12|34|5")], "12|34|5", "1234|5"),
+        (1, vec![wall("12|34|5"), wall("12|345")], "12|345", ""),
+        (1, vec![wall("123|45")], "123|45", "123|45"),
+        (0, vec![wall("5"), cut_link(3, 4, false), Input::Heal], "12|345", ""),
+    ] {
+        let mut session = at_step(&story, step);
+        moves.iter().for_each(|input| intervene(&mut session, input.clone()));
+        let seen = [800, 1_000].map(|millis| network_at(&mut session, millis));
+        assert_eq!(seen, [during, afterwards], "{moves:?}");
+    }
+}
+
+/// A script whose timers run, with a step before its faults and one while they last.
+fn planned(origin: &str, faults: &str, repairs: &str) -> Scenario {
+    let text = format!(
+        "from {origin}\nat 50ms\n> Before.\nat 100ms {faults}\nat 150ms\n> During.\n\
+         at 300ms {repairs}\nat 400ms\n> After."
+    );
+    script::play(&text).into_scenario().unwrap()
+}
+
+#[test]
+fn the_links_that_a_script_has_cut_heal_beside_the_readers_cuts() {
+    let (by_heal, by_name) = ("heal", "heal n1 from n2");
+    for (origin, repair, step, fault, afterwards) in [
+        ("multipaxos/sandbox", by_heal, 0, cut_link(2, 3, false), "2>3"),
+        ("raft/sandbox", by_heal, 1, wall("3"), "1245|3"),
+        ("chain/sandbox", by_name, 1, cut_link(3, 1, false), "3>1"),
+        ("paxos/sandbox", by_name, 0, cut_link(2, 1, false), "2>1"),
+    ] {
+        let mut session = at_step(&planned(origin, "cut n1 from n2", repair), step);
+        intervene(&mut session, fault);
+        assert!(network_at(&mut session, 200).contains("1>2 2>1"), "{origin}");
+        assert_eq!(network_at(&mut session, 400), afterwards, "{origin}");
+    }
+    // Ending the reader's partition cuts the story's link again, which does not make it theirs.
+    let story = planned("raft/sandbox", "cut n1 from n2", by_heal);
+    let mut session = at_step(&story, 1);
+    intervene(&mut session, wall("3"));
+    let inputs = faultline_lab::moves::end_partition(&session);
+    apply(&mut session, Command::InterveneAll(inputs));
+    assert_eq!([200, 400].map(|millis| network_at(&mut session, millis)), ["1>2 2>1", ""]);
+}
+
+#[test]
+fn a_fault_without_effect_leaves_the_repair_to_the_story() {
+    for fault in [Input::Pause { node: N1 }, Input::Crash { node: N1 }] {
+        let mut session = at_step(&planned("raft/sandbox", "crash n1", "restart n1"), 1);
+        intervene(&mut session, fault);
+        play_on(&mut session);
+        assert_eq!(faults(&session).0, Condition::Up);
+    }
+}
+
+#[test]
+fn a_story_leaves_a_lossy_node_to_the_reader_who_has_made_it_so() {
+    let loss = |node, ppm| Input::Override(Override::Loss(MessageScope::Node(node), ppm));
+    let mut story = story(json!({"do": "heal"}), None);
+    let planned = story.inputs.remove(0);
+    for (at, input) in
+        [(0, loss(N2, Some(9))), (100_000, loss(N1, None)), (100_000, loss(N2, None))]
+    {
+        story.inputs.push(ScheduledInput { at: Time(at), input, ..planned.clone() });
+    }
+    let mut session = at_step(&story, 0);
+    intervene(&mut session, loss(N1, Some(7)));
+    play_on(&mut session);
+    let rate = |from| session.simulated_network().config_for(from, node(5)).loss_ppm;
+    assert_eq!([N1, N2].map(rate), [7, 0]);
 }
 
 #[test]

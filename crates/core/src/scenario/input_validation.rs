@@ -5,13 +5,14 @@ use crate::base::unknown_names::nearest_first;
 use crate::scenario::{INPUTS_MAX, Network, TIME_MAX};
 use crate::{Error, Input};
 use faultline_kernel::{BallotNumber, NodeId, ProtocolInfo, Span, SpanRange, Time};
+use faultline_script::amounts::{share_text, span_text};
 use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
 use faultline_sim::{MessageScope, Override, ScheduledInput, Workload};
 use serde_json::Value;
 
 /// How many groups of nodes an input may name.
-const GROUPS_MAX: usize = 63;
+pub(crate) const GROUPS_MAX: usize = 63;
 
 /// Checks what the network is like at first.
 pub(crate) fn check_network(network: &Network) -> Result<(), Error> {
@@ -209,10 +210,13 @@ pub(crate) fn check_time(key: &str, time: Option<Time>) -> Result<(), Error> {
 
 /// Checks a range of times, in microseconds.
 fn check_range([min, max]: [u64; 2], least: u64) -> Result<(), Error> {
+    let text = |us: u64| span_text(Span(us));
     let what = match () {
-        () if min < least => format!("{min} is too short; the minimum is {least}"),
-        () if max < min => format!("it goes from {min} down to {max}; the smaller one comes first"),
-        () if max > TIME_MAX.0 => format!("{max} is more than a virtual day"),
+        () if min < least => format!("{} is too short; the minimum is {}", text(min), text(least)),
+        () if max < min => {
+            format!("it goes from {} down to {}; the smaller one comes first", text(min), text(max))
+        }
+        () if max > TIME_MAX.0 => format!("{} is more than a virtual day", text(max)),
         () => return Ok(()),
     };
     Err(Error::new(what))
@@ -223,11 +227,18 @@ fn check_share(key: &str, ppm: u32) -> Result<(), Error> {
     check_bounds(key, ppm.into(), 0, 1_000_000)
 }
 
-/// Checks a number against the smallest and the largest one allowed.
+/// Checks a number against the smallest and the largest one allowed. The end of its key tells the
+/// unit, and the error has times and shares as people write them.
 pub(crate) fn check_bounds(key: &str, number: u64, min: u64, max: u64) -> Result<(), Error> {
     match (min..=max).contains(&number) {
         true => Ok(()),
         false => {
+            let [number, min, max] = [number, min, max].map(|it| match key.rsplit('_').next() {
+                Some("us") => span_text(Span(it)),
+                Some("ms") => span_text(Span(it.saturating_mul(1_000))),
+                Some("ppm") => share_text(it),
+                _ => it.to_string(),
+            });
             let message = format!("{number} is out of range; it goes from {min} to {max}");
             Err(Error::new(message).within(key))
         }

@@ -16,6 +16,7 @@ mod ids_in_texts;
 pub(crate) mod input_validation;
 pub(crate) mod node_names;
 pub(crate) mod node_ranges;
+pub(crate) mod partitions;
 pub(crate) mod planning;
 pub(crate) mod protocol_parts;
 mod reading;

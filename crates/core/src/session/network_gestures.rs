@@ -10,8 +10,14 @@ use faultline_sim::{Input, ScheduledInput};
 /// were cut one by one, so these are cut again.
 #[must_use]
 pub fn end_partition(session: &Session) -> Vec<crate::Input> {
-    let cuts = session.branch_run().play.network().cuts();
-    let mut inputs = vec![Input::Heal];
+    let mut inputs = cutting(session.branch_run().play.network().cuts());
+    inputs.insert(0, Input::Heal);
+    inputs
+}
+
+/// The inputs that cut these directed links.
+pub(super) fn cutting(cuts: &[(NodeId, NodeId)]) -> Vec<crate::Input> {
+    let mut inputs = Vec::new();
     for &(from, to) in cuts {
         let both = cuts.contains(&(to, from));
         if from < to || !both {
@@ -57,7 +63,7 @@ pub(super) fn change_cuts<R>(cuts: &mut Vec<(NodeId, NodeId)>, input: &Input<R>)
 }
 
 /// The directed links that an input cuts or heals by name.
-fn links<R>(input: &Input<R>) -> impl Iterator<Item = (NodeId, NodeId)> {
+pub(crate) fn links<R>(input: &Input<R>) -> impl Iterator<Item = (NodeId, NodeId)> {
     let links = match *input {
         Input::CutLink { from, to, both } | Input::HealLink { from, to, both } => {
             [Some((from, to)), both.then_some((to, from))]
@@ -72,8 +78,8 @@ impl Session {
     pub(super) fn readers_moves(&self) -> Vec<usize> {
         let run = &self.branch_run().play.run;
         let done = &run.inputs()[..run.view().inputs_done()];
-        // In an open task every gesture takes time, so links that are cut at once are one stroke.
-        let has_timed_gestures = self.is_in_open_task();
+        // If every gesture takes time, links that are cut at once are one stroke.
+        let has_timed_gestures = self.has_timed_gestures();
         let (mut moves, mut stroke_at) = (Vec::new(), None);
         for (index, (scheduled, is_kept)) in done.iter().zip(kept_cuts(done)).enumerate() {
             if scheduled.after.is_none() || is_kept {

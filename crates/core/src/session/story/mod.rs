@@ -12,6 +12,7 @@ mod play_through_tests;
 pub(crate) mod page_turn;
 mod playback;
 pub(crate) mod progress;
+mod readers_cuts;
 mod replay;
 pub(crate) mod results;
 #[cfg(test)]

@@ -1,9 +1,12 @@
 //! A what-if: the reader changes the run of a story, and not in order to solve a task.
 
+use super::readers_cuts::ReadersCuts;
 use crate::Input;
+use crate::scenario::INPUTS_MAX;
 use crate::session::Session;
-use faultline_sim::ScheduledInput;
+use faultline_kernel::NodeId;
 use faultline_sim::internal::{Intervention, Setting};
+use faultline_sim::{Condition, ScheduledInput};
 use serde_json::Value;
 use std::mem::discriminant;
 
@@ -50,8 +53,8 @@ impl Session {
         !is_away(self)
     }
 
-    /// The inputs of the branch without the planned ones that would take this input back, if there
-    /// are any. A task keeps its plan, because its stored solutions are replayed against that.
+    /// The inputs of the branch with a plan that does not take this input back, if that differs. A
+    /// task keeps its plan, because its stored solutions are replayed against that.
     pub(in crate::session) fn inputs_yielding_to(
         &self,
         input: &Input,
@@ -61,31 +64,47 @@ impl Session {
         }
         let play = &self.branch_run().play;
         let mut inputs = play.inputs();
-        let mut later = inputs.split_off(play.run.inputs_done());
-        later.retain(|planned| planned.after.is_some() || !overrules(input, &planned.input));
-        inputs.append(&mut later);
-        (inputs.len() < play.run.inputs().len()).then_some(inputs)
+        let plan = inputs.split_off(play.run.inputs_done());
+        let condition = |node: &NodeId| play.run.head().condition(*node);
+        let mut changed = match input {
+            _ if plan.is_empty() => return None,
+            // These have no effect, so the fault is still the story's.
+            Input::Crash { node } if condition(node) == Condition::Down => return None,
+            Input::Pause { node } if condition(node) != Condition::Up => return None,
+            Input::Cut { .. } | Input::Heal | Input::CutLink { .. } | Input::HealLink { .. } => {
+                let (absent, all) = (self.absent_nodes(), (0..).map(NodeId).take(self.nodes()));
+                let is_shown = |node: &NodeId| !absent.contains(node) && !self.is_bystander(*node);
+                let nodes = Vec::from_iter(all.filter(is_shown));
+                let former = ReadersCuts::after(&inputs, &nodes);
+                let (at, after) = (self.cursor.time, Some(self.cursor.events));
+                inputs.push(ScheduledInput { at, after, input: input.clone() });
+                let cuts = ReadersCuts::after(&inputs, &nodes);
+                inputs.pop();
+                cuts.replan(&former, &plan)
+            }
+            _ => plan.clone(),
+        };
+        changed.retain(|planned| planned.after.is_some() || !overrules(input, &planned.input));
+        if changed.len() > plan.len() {
+            changed.truncate(INPUTS_MAX.saturating_sub(inputs.len() + 1));
+        }
+        (changed != plan).then(|| [inputs, changed].concat())
     }
 }
 
 /// Whether the reader's input cancels a planned one. A planned fault goes together with its repair,
 /// or else it would last for ever once the reader has repaired their own.
 fn overrules(own: &Input, planned: &Input) -> bool {
-    use Intervention::{Clock, Crash, Cut, CutLink, Heal, HealLink, Pause, Restart, Resume};
+    use Intervention::{Bandwidth, Clock, Crash, Pause, Restart, Resume};
     match (own.decode(), planned.decode()) {
         (Crash { node } | Pause { node }, Crash { node: other } | Restart { node: other })
         | (Pause { node }, Pause { node: other } | Resume { node: other })
         | (Clock { node, .. }, Clock { node: other, .. }) => node == other,
-        // A partition replaces the one before it.
-        (Cut { .. }, Cut { .. } | Heal) | (CutLink { .. }, Heal) => true,
-        (
-            CutLink { from, to, both },
-            CutLink { from: one, to: other, both: two_way }
-            | HealLink { from: one, to: other, both: two_way },
-        ) => (from, to) == (one, other) || (both || two_way) && (from, to) == (other, one),
-        (Intervention::Setting(own), Intervention::Setting(planned)) => {
-            discriminant(&own) == discriminant(&planned) && !matches!(own, Setting::Override(_))
-        }
+        (Bandwidth { scope, .. }, Bandwidth { scope: other, .. }) => scope == other,
+        (Intervention::Setting(own), Intervention::Setting(planned)) => match (own, planned) {
+            (Setting::Override(own), Setting::Override(other)) => own.removal() == other.removal(),
+            _ => discriminant(&own) == discriminant(&planned),
+        },
         _ => false,
     }
 }
