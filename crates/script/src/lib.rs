@@ -38,12 +38,16 @@ pub use editing::{Glossary, glossary, line_for, line_forms};
 pub use helping::completion::suggestions;
 pub use playing::{Outcome, Watch, goal_time, plan, watch_goal};
 #[doc(hidden)]
-pub use playing::{Review, review};
+pub use playing::{Review, Verdict, goal_keys, review};
+#[doc(hidden)]
+pub use reading::amounts;
 #[doc(hidden)]
 pub use reading::origin::origin_in;
 pub use reading::outline::{Continuation, LineKind, OutlineLine};
 pub use reading::outline::{continuation, first_line, outline, title};
 pub use reading::recognition::{is_script, is_script_in, protocol_name};
+#[doc(hidden)]
+pub use reading::recognition_in_mail::is_in_mail;
 pub use reading::solutions::with_setting;
 #[doc(hidden)]
 pub use reading::substance::{Asked, Substance, substance};

@@ -1,9 +1,11 @@
 //! One checker decides all goals of scripts, and warns of those that prove little.
 
 use super::{holds, only_remark, unsolved};
-use crate::support::reading::{at_step, intervene, watch};
+use crate::parallel::on_all_cores;
+use crate::support::reading::{at_step, intervene, state, watch};
+use faultline_kernel::{KeyedRng, RngPurpose};
 use faultline_lab::script::RemarkKind::{Fails, Warning};
-use faultline_lab::{Input, NodeId, Scenario, TaskState};
+use faultline_lab::{Command, Input, NodeId, Scenario, TaskState, script};
 
 const NO_LEADER: &str =
     "raft A B C\nA times out\ntask Go.\ngoal no leader\nwithin 1 move\nwithin 50ms\n";
@@ -29,6 +31,106 @@ fn a_verdict_depends_neither_on_a_solution_nor_on_what_follows_the_task() {
                 task Go.\ngoal 2 leaders\n";
     for scenario in [unsolved(slow), holds(&format!("{slow}solution cut off A"))] {
         assert_eq!(outcome(&scenario, Input::cut(&[vec![NodeId(0)]])), TaskState::Done);
+    }
+}
+
+#[test]
+fn a_paused_leader_is_a_leader_also_after_from_and_if_the_goal_has_to_settle() {
+    let after_from = "from raft/sandbox\nat 200ms\n> Five\ntask T\ngoal no leader\n\
+                      using crashes, pauses\nwithin 1 move\nwithin 50ms\n";
+    for task in [after_from, &format!("{NO_LEADER}goal the last move was 20ms ago\n")] {
+        for scenario in [unsolved(task), holds(&format!("{task}solution crash the leader"))] {
+            assert_eq!(outcome(&scenario, Input::Pause { node: NodeId(0) }), TaskState::Failed);
+            assert_eq!(outcome(&scenario, Input::Crash { node: NodeId(0) }), TaskState::Done);
+        }
+    }
+}
+
+/// One to three moves among the first nodes. A stroke cuts several links at once.
+fn random_moves(seed: u64) -> Vec<Vec<Input>> {
+    let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[]);
+    let count = 1 + rng.below(3);
+    let one_move = |_| {
+        let first = rng.below_u32(3);
+        let [node, next, last] = [0, 1, 2].map(|it| NodeId((first + it) % 3));
+        match rng.below(7) {
+            0 => vec![Input::Crash { node }],
+            1 => vec![Input::Pause { node }],
+            2 => vec![Input::Crash { node }, Input::Restart { node }],
+            3 => vec![Input::cut(&[vec![node]])],
+            4 => Vec::from([next, last].map(|to| Input::CutLink { from: node, to, both: true })),
+            _ => vec![Input::request(node, None)],
+        }
+    };
+    (0..count).map(one_move).collect()
+}
+
+/// How a task stands once these moves have been made and watched.
+fn verdict(scenario: &Scenario, moves: &[Vec<Input>]) -> TaskState {
+    let mut session = at_step(scenario, 0);
+    for inputs in moves {
+        if state(&session) != TaskState::Done {
+            session.apply(Command::InterveneAll(inputs.clone())).unwrap();
+            crate::support::random_commands::settle(&mut session);
+        }
+    }
+    watch(&mut session)
+}
+
+/// The seeds with which the moves are drawn for each task.
+const ATTEMPTS: u64 = if cfg!(feature = "full") { 48 } else { 24 };
+
+#[test]
+fn random_moves_get_the_same_verdict_with_and_without_a_solution() {
+    let tasks = [
+        ("from raft/sandbox\nat 200ms", "no leader\nwithin 50ms"),
+        ("from multipaxos/sandbox\nat 500ms", "no leader\nwithin 15ms"),
+        ("from paxos/sandbox\nat 100ms", "2 or more nodes are proposer\ngoal 1 node is down"),
+        ("from chain/sandbox\nat 500ms", "a client has waited for 80ms\nwithin 200ms"),
+        ("from election/sandbox\nat 900ms", "1 node is down\ngoal the last move was 40ms ago"),
+        ("raft 3\nn1 times out", "2 leaders\ngoal the last move was 100ms ago\nwithin 300ms"),
+        ("quorum 3", "a client waits for 15ms\ngoal the last move was 10ms ago\nwithin 5ms"),
+    ];
+    on_all_cores(tasks.len() as u64, |number| {
+        let (start, goal) = tasks[usize::try_from(number).unwrap()];
+        let task = format!("{start}\ntask Go.\ngoal {goal}\nwithin 2 moves\n");
+        // Whether the solution reaches the goal makes no difference either.
+        let both = [task.clone(), task.clone() + "solution crash n1"]
+            .map(|text| script::play(&text).into_scenario().expect(&text));
+        let verdicts = Vec::from_iter((0..ATTEMPTS).map(|seed| {
+            let moves = random_moves(seed);
+            let [without, with] = both.each_ref().map(|scenario| verdict(scenario, &moves));
+            assert_eq!(without, with, "{task}{moves:?}");
+            with
+        }));
+        let done = verdicts.iter().filter(|it| **it == TaskState::Done).count();
+        assert!(0 < done && done < verdicts.len(), "{task}{verdicts:?}");
+    });
+}
+
+#[test]
+fn the_words_for_the_keys_of_a_file_give_the_verdicts_of_that_file() {
+    for (start, goal) in [
+        ("from raft/sandbox\nat 200ms", "no running node has the role leader"),
+        ("from multipaxos/sandbox\nat 500ms", "a client has waited for 100ms"),
+        (
+            "from raft/sandbox\nat 200ms",
+            "2 or more running nodes have the role follower\n\
+          goal at most 3 running nodes have the role follower",
+        ),
+    ] {
+        let scripted = unsolved(&format!("{start}\ntask Go.\ngoal {goal}\nwithin 150ms"));
+        let mut file = serde_json::json!(scripted);
+        file.as_object_mut().unwrap().remove("script").unwrap();
+        let (file, mut done) = (Scenario::from_value(&file).unwrap(), 0);
+        for seed in 0..ATTEMPTS {
+            // Only in a script does a move take time, so there is one, in several inputs.
+            let moves = [random_moves(seed).concat()];
+            let [one, other] = [&file, &scripted].map(|scenario| verdict(scenario, &moves));
+            assert_eq!(one, other, "{goal}: {moves:?}");
+            done += u64::from(one == TaskState::Done);
+        }
+        assert!(0 < done && done < ATTEMPTS, "{goal}: {done}");
     }
 }
 

@@ -17,7 +17,13 @@ pub const MOMENT_PARAMETERS: [&str; 3] = ["t", "e", "steps"];
 const RUN_PARAMETERS: [&str; 5] = ["s1", "p", "scene", "n", "seed"];
 
 /// Ends the edition of a script's task. It changes when a correction refuses earlier solutions.
-pub const CHECKER_REVISION: &str = ".2";
+fn checker_revision(scenario: &Scenario, step: usize) -> &'static str {
+    match scenario.script() {
+        None => "",
+        Some(_) if scenario.has_open_task(step) => ".2",
+        Some(_) => ".3",
+    }
+}
 
 pub fn of_course(keys: &[&str]) -> String {
     format!("{:016x}", of_text(&keys.join(" ")))
@@ -59,7 +65,7 @@ pub struct StoryIdentity {
     /// of their digests, which stay when the answers change places.
     pub numbers: Vec<Vec<usize>>,
     /// For each task a digest of the times that bound a solution, one of its goal if only its
-    /// script has that, and any [`CHECKER_REVISION`]. Dots separate them.
+    /// script has that, and any revision of its checker. Dots separate them.
     pub editions: Vec<String>,
     /// The version of the protocol that plays it.
     pub version: u32,
@@ -87,7 +93,7 @@ impl StoryIdentity {
             Some(
                 outline::short(&times.map(of_value))
                     + &of_open_goal(scenario, place).unwrap_or_default()
-                    + scenario.script().map_or("", |_| CHECKER_REVISION),
+                    + checker_revision(scenario, place),
             )
         };
         let protocol = protocol_catalogue::protocol(&scenario.protocol);

@@ -3,8 +3,9 @@
 use super::scenario_run::ScenarioRun;
 use super::{event_text, stored_values};
 use crate::scenario::expectation::{Expectation, Kind, ROLE};
-use faultline_kernel::{Field, NodeId, ProtocolInfo};
-use faultline_sim::{Condition, EventKind, World};
+use faultline_kernel::{Field, ProtocolInfo};
+use faultline_script::goal_keys::is_in_role;
+use faultline_sim::{EventKind, World};
 
 impl Expectation {
     /// Why it does not come true in a run, in a sentence; `None` if it does.
@@ -35,8 +36,13 @@ impl Expectation {
                 let fields = fields.filter(|found| self.of.is_none() || found.of == self.of);
                 let is_meant =
                     |found: &Field| stored_values::means(about, field, value, found.value);
+                let has_role = |world: &World| is_in_role(about, world, node, value);
                 let found: Vec<String> = match field {
-                    ROLE if role == value => return None,
+                    ROLE if role == value
+                        || play.run.with_world_at(events, u32::MAX, has_role)? =>
+                    {
+                        return None;
+                    }
                     ROLE => vec![role.to_owned()],
                     _ if fields.clone().any(is_meant) => return None,
                     _ => fields.map(|found| event_text::value(about, found.value)).collect(),
@@ -51,10 +57,5 @@ impl Expectation {
 
 /// How many running nodes have a role.
 pub(crate) fn count_role(about: &ProtocolInfo, world: &World, role: &str) -> usize {
-    let nodes = world.members().iter().map(|member| member.id);
-    let has_role = |node: &NodeId| {
-        world.condition(*node) == Condition::Up
-            && about.roles[usize::from(world.node_view(*node).role)].id == role
-    };
-    nodes.filter(has_role).count()
+    faultline_script::goal_keys::running_in_role(about, world, role).len()
 }

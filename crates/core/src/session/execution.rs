@@ -83,7 +83,7 @@ impl Session {
             Command::Seek(moment) => self.go_paused(moment),
             Command::Tempo(tempo) => self.set_tempo(tempo),
             Command::Intervene(input) => {
-                let runs_out = input.fires_timer() && !self.is_in_open_task();
+                let runs_out = input.fires_timer() && !self.has_timed_gestures();
                 let inputs = [input];
                 self.begin_move(&inputs);
                 self.act(&inputs)?;

@@ -4,13 +4,9 @@ use super::Session;
 use crate::catalogue::words::{say, span, word};
 use crate::run::expectation_check::count_role;
 use crate::scenario::story::exercise::Goal;
-use faultline_kernel::{Span, Time, Value};
-use faultline_sim::{AnswerFate, Condition, EventKind, Log, Record, RequestFate};
-use std::ops::Range;
-
-/// A waiting client is looked for among so many events, or those of twice the time that it has to
-/// wait if these are more.
-const LOOKBACK_MIN: u32 = 2_000;
+use faultline_kernel::{Span, Time};
+use faultline_script::goal_keys;
+use faultline_sim::Condition;
 
 impl Session {
     /// What an exercise can ask for, each with a text.
@@ -100,35 +96,7 @@ impl Session {
     pub(super) fn wait_left(&self, goal: &Goal) -> Span {
         let Some(Time(wanted)) = goal.waiting_us else { return Span(0) };
         let (log, now) = (self.branch_run().play.run.log(), self.moment());
-        let first = log.count_until(Time(now.time.0.saturating_sub(wanted.saturating_mul(2))));
-        let first = first.min(now.events.saturating_sub(LOOKBACK_MIN));
-        let oldest = oldest_open_request(log, first..now.events, self.scenario.workload.is_some());
-        let longest = oldest.map(|at| now.time.since(at).0);
-        Span(longest.map_or(wanted.max(1), |longest| wanted.saturating_sub(longest)))
+        let has_workload = self.scenario.workload.is_some();
+        goal_keys::wait_left(log, now.events, now.time, Span(wanted), has_workload)
     }
-}
-
-/// When the oldest of the requests among these events was made whose client still waits for it.
-/// A client that asks anew has given up its earlier request, unless there is a workload.
-fn oldest_open_request(log: &Log, events: Range<u32>, has_workload: bool) -> Option<Time> {
-    let mut open: Vec<(Value, &Record)> = Vec::new();
-    for record in log.iter_from(events.start).take(events.len()) {
-        let number = || log.note(record).map_or(Value::Nothing, |note| note.args[0]);
-        let ended = match record.kind() {
-            EventKind::Request => {
-                let fate = record.request_fate();
-                let waits = !matches!(fate, RequestFate::Late | RequestFate::NodeDown);
-                open.retain(|it| has_workload || log.client(it.1) != log.client(record));
-                open.extend(waits.then(|| (number(), record)));
-                continue;
-            }
-            EventKind::Answer if record.answer_fate() == AnswerFate::Heard => {
-                Value::Number(record.other.into())
-            }
-            EventKind::ClientTimeout => number(),
-            _ => continue,
-        };
-        open.retain(|(request, _)| *request != ended);
-    }
-    open.first().map(|(_, request)| request.time)
 }

@@ -41,6 +41,8 @@ pub(crate) const WAIT_MAX: Span = Span::seconds(20);
 /// How long a line can make a message take, and the latest time at which it may then arrive.
 pub(crate) const TRAVEL_MAX: Span = Span::seconds(20);
 pub(crate) const ARRIVAL_MAX: Span = Span::seconds(3_600);
+/// How long a line can make a write to disk take.
+pub(crate) const DISK_MAX: Span = Span::seconds(20);
 /// The latest time that `at` can name.
 pub(crate) const AT_MAX: Span = Span::seconds(3_600);
 /// How far a clock may be off at the start.
@@ -55,3 +57,5 @@ pub(crate) const CALLOUTS_MAX: usize = 3;
 /// message.
 #[doc(hidden)]
 pub const WORK_MAX: u64 = 200_000;
+/// How much work it may take to check a reader's attempt at a task, which is done once for a move.
+pub(crate) const ATTEMPT_WORK_MAX: u64 = 2_000_000;

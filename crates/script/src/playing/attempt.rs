@@ -8,6 +8,7 @@ use super::start;
 use super::task_draft::TaskDraft;
 use crate::base::fact::Fact;
 use crate::base::lab::Lab;
+use crate::base::limits::ATTEMPT_WORK_MAX;
 use crate::base::plan::GESTURE;
 use crate::reading::conditions::Claim;
 use crate::reading::statement::{Statement, StoryLine};
@@ -41,6 +42,26 @@ pub struct Watch {
     pub set_at: Time,
     /// From when on its goal counts.
     pub from: Time,
+}
+
+/// What a script says about a reader's attempt at one of its tasks.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub enum Verdict {
+    /// The goal is reached at this time.
+    Reached(Time),
+    /// It is not reached while it counts.
+    Missed,
+    /// The run could not be watched to the end.
+    Unchecked,
+}
+
+impl Verdict {
+    /// When the goal is reached, if it is.
+    #[must_use]
+    pub fn reached_at(self) -> Option<Time> {
+        if let Self::Reached(time) = self { Some(time) } else { None }
+    }
 }
 
 /// The lines below the task that so many others follow, each with its number.
@@ -86,6 +107,17 @@ impl<'a> Attempt<'a> {
             begins,
             horizon,
             lacks: Some("it makes no move".to_owned()),
+        })
+    }
+
+    /// Plays an unplayed run, and watches it between two times. `None` if the task has no goal.
+    fn verdict(mut self, from: Time, until: Time) -> Option<Verdict> {
+        self.goals.first()?;
+        self.stage.work_max = ATTEMPT_WORK_MAX;
+        Some(match self.stage.play_until(from).and_then(|()| self.watch(until)) {
+            Err(_) => Verdict::Unchecked,
+            Ok(()) if self.lacks.is_some() => Verdict::Missed,
+            Ok(()) => Verdict::Reached(self.stage.now),
         })
     }
 
@@ -142,7 +174,7 @@ impl<'a> Attempt<'a> {
         Ok(facts)
     }
 
-    /// Checks the goal. If it only has to last, returns when it will have lasted long enough.
+    /// Checks the goal. If time alone may bring it about, returns when to check it again.
     fn check(&mut self) -> Result<Option<Time>, String> {
         let (now, mut due) = (self.stage.now, self.stage.now);
         self.lacks = None;
@@ -152,7 +184,12 @@ impl<'a> Attempt<'a> {
                 None => due = due.max(*since.get_or_insert(now) + goal.lasts),
             }
         }
-        if self.lacks.is_some() || due == now {
+        if self.lacks.is_some() {
+            let waits = self.goals.iter().filter_map(|(goal, _)| goal.wait());
+            let left = waits.map(|wanted| judging::wait_left(&self.stage, wanted)).max();
+            return Ok(left.filter(|left| *left > Span::ZERO).map(|left| now + left));
+        }
+        if due == now {
             return Ok(None);
         }
         self.lacks = Some("it has not held for long enough".to_owned());
@@ -168,7 +205,7 @@ fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<
     }
     let objection = judging::objection(stage, condition, Tense::SoFar)?;
     if matches!(condition.claim, Claim::Answer(_))
-        && judging::answered_at(stage).is_some_and(|time| time < begins)
+        && judging::answered_at(stage).is_none_or(|time| time < begins)
     {
         // Only a goal that keeps an answer away for some time needs no new one.
         let needs_answer = condition.is_wanted || lasts.0 == 0;
@@ -177,40 +214,30 @@ fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<
     Ok(objection)
 }
 
-/// When a run reaches the goal of a script's task, by a deadline or within its horizon. The run has
-/// the reader's inputs, and has not been played yet.
-///
-/// # Errors
-/// If the script cannot be read, leaves this goal to the scenario, or the run is too long for it.
+/// Checks a run that has the reader's inputs, the `last` of them at this time, and has not been
+/// played yet. `None` if the script has no such task: then the task is that of a scenario file.
 #[doc(hidden)]
 pub fn watch_goal(
     lab: &dyn Lab,
     text: &str,
     run: Run,
     watch: Watch,
-    deadline: Time,
-) -> Result<Option<Time>, String> {
-    let script = reading::read(lab, text).map_err(|error| error.text)?;
-    let (lines, has_origin) =
-        (task_lines(&script, watch.later_tasks), script.cast.origin.is_some());
-    let mut draft = TaskDraft::new(0, "");
-    draft.has_solution = watch.later_tasks == 0 && !script.solutions.is_empty();
-    lines.iter().try_for_each(|(_, line)| draft.add(line))?;
-    let is_inherited = has_origin && !lines.iter().any(|it| matches!(it.1, StoryLine::Goal(_)));
-    if is_inherited || draft.is_checked_by_keys(has_origin) {
-        return Err("the keys of the scenario decide this goal".to_owned());
-    }
-    let mut attempt = Attempt::new(&script, run, watch)?;
-    attempt.watch(deadline.max(watch.from + attempt.horizon))?;
-    Ok((attempt.lacks.is_none() && !attempt.goals.is_empty()).then_some(attempt.stage.now))
+    last: Time,
+) -> Option<Verdict> {
+    let script = reading::read(lab, text).ok()?;
+    let attempt = Attempt::unplayed(&script, run, watch).ok()?;
+    let until = last + attempt.horizon;
+    attempt.verdict(watch.from, until)
 }
 
 /// When a run reaches the goal of a script's last task, between the reader's last move and a
 /// deadline. The run has the reader's inputs, and has not been played yet.
 pub fn goal_time(lab: &dyn Lab, text: &str, run: Run, [last, deadline]: [Time; 2]) -> Option<Time> {
-    let scenario = super::play(&reading::read(lab, text).ok()?).scenario?;
+    let script = reading::read(lab, text).ok()?;
+    let scenario = super::play(&script).scenario?;
     let task = scenario["steps"].as_array()?.iter().rfind(|step| step["exercise"].is_object())?;
     let set_at = Time(task["at_us"].as_u64()?);
     let watch = Watch { later_tasks: 0, set_at, from: last + GESTURE };
-    watch_goal(lab, text, run, watch, deadline).ok()?.filter(|time| *time <= deadline)
+    let verdict = Attempt::unplayed(&script, run, watch).ok()?.verdict(watch.from, deadline)?;
+    verdict.reached_at().filter(|time| *time <= deadline)
 }

@@ -11,7 +11,7 @@ use super::past::Past;
 use crate::base::limits::{INPUTS_MAX, WORK_MAX};
 use crate::base::report::Remark;
 use crate::reading::cast::{Cast, Who};
-use faultline_kernel::{NodeId, NodeView, RoleShape, Span, Time, Value as Shown};
+use faultline_kernel::{NodeId, NodeView, Span, Time, Value as Shown};
 use faultline_sim::{
     Condition, EventKind, ExtraInput, FlightView, Input, MessageId, Progress, Run, ScheduledInput,
     World,
@@ -59,6 +59,7 @@ pub(super) struct Stage<'a> {
     /// When the last input acted, and how many steps of that time it completed.
     pub(super) last_input: (Time, u32),
     work: u64,
+    pub(super) work_max: u64,
 }
 
 /// A message that waits for `deliver`.
@@ -104,6 +105,7 @@ impl<'a> Stage<'a> {
             horizon: Horizon::default(),
             last_input: (now, 0),
             work: 0,
+            work_max: WORK_MAX,
         }
     }
 
@@ -135,22 +137,12 @@ impl<'a> Stage<'a> {
     /// Counts work, so that every script ends soon.
     pub(super) fn spend(&mut self, work: usize) -> Result<(), String> {
         self.work += work as u64;
-        match self.work <= WORK_MAX {
+        match self.work <= self.work_max {
             true => Ok(()),
             false => {
                 Err("the run is too long for a script; use fewer nodes or shorter waits".into())
             }
         }
-    }
-
-    /// The running leader of the highest term.
-    pub(super) fn leader(&self) -> Option<NodeId> {
-        let term = |node: NodeId| {
-            let view = self.world().node_view(node);
-            let leads = self.cast.about().roles[usize::from(view.role)].shape == RoleShape::Crowned;
-            leads.then(|| (view.badge.map(|badge| badge.number), node))
-        };
-        self.cast.nodes().filter(|node| self.is_up(*node)).filter_map(term).max().map(|it| it.1)
     }
 
     /// The nodes that are meant now, each once.
@@ -206,6 +198,23 @@ impl<'a> Stage<'a> {
     /// When the next thing happens by itself; `None` if the nodes are at rest.
     pub(super) fn next_due(&self) -> Option<Time> {
         self.run.next_due().filter(|time| time.0 < FOR_EVER.0)
+    }
+
+    /// Whether disks are still writing, although no message is under way or waits for them. A line
+    /// ends then, so that the next one can crash a node that has answered before saving.
+    pub(super) fn only_disks_work(&self) -> bool {
+        let world = self.world();
+        let travels = |flight: FlightView| (self.now.0 + 1..FOR_EVER.0).contains(&flight.arrives.0);
+        self.cast.nodes().any(|node| world.writing(node))
+            && !self.cast.nodes().any(|node| self.is_up(node) && world.waits_for_disk(node))
+            && !world.flights().any(travels)
+            && self.run.inputs_done() == self.inputs.len()
+    }
+
+    /// The longest time that a write can take.
+    pub(super) fn slowest_disk(&self) -> Span {
+        let network = self.world().network();
+        self.cast.nodes().map(|node| network.disk(node).max).fold(Span::ZERO, Span::max)
     }
 
     /// Plays all that happens up to a time, or up to an action of that time.

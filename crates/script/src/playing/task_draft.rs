@@ -1,6 +1,6 @@
 //! Collects the lines of a task into the table that its scenario has.
 //!
-//! Where the scenario has keys for a goal, they are written even if the script checks it,
+//! The script checks all of its goals. Where a scenario has keys for one, they are written too,
 //! because progress is stored under their digest, and a story without its script needs them.
 
 use crate::base::limits::MISTAKES_MAX;
@@ -69,7 +69,7 @@ impl TaskDraft {
     }
 
     fn add_goal(&mut self, goal: &Goal) {
-        self.lasts = self.lasts.max(Some(goal.lasts));
+        self.lasts = self.lasts.max(Some(goal.duration()));
         self.is_open |= goal.keys.is_none();
         // `at most` has a key only beside a lower bound for the same role.
         let is_upper_bound = |keys: &&Value| keys["nodes"].is_null() && keys["nodes_max"].is_u64();
@@ -87,22 +87,14 @@ impl TaskDraft {
         !self.is_open && ["broken", "role", "waiting_us"].into_iter().any(has_key)
     }
 
-    /// Whether the session checks it by its keys, as in a file. After `from`, that gives a story
-    /// which was written down the verdicts of its original.
-    pub(super) fn is_checked_by_keys(&self, has_origin: bool) -> bool {
-        self.has_keys()
-            && !self.has_solution
-            && (has_origin || self.table["goal"]["settle_us"].is_u64())
-    }
-
-    /// How long after the last move its goal counts at least. With a solution, a run that fails is
-    /// shown for a shorter time, which must not change the verdict.
+    /// For how long after the last move its goal counts. With a solution, a run that fails is shown
+    /// for a shorter time, which must not change the verdict.
     pub(super) fn horizon(&self) -> Span {
-        match self.lasts {
-            Some(lasts) if self.has_keys() && self.table["within_us"].is_null() => {
-                lasts + WATCHED_WITH_KEYS
-            }
-            _ => Span(0),
+        let lasts = self.lasts.unwrap_or(Span::ZERO);
+        match self.table["within_us"].as_u64() {
+            Some(us) => Span(us).max(lasts + WATCHED_MIN),
+            None if self.has_keys() => lasts + WATCHED_WITH_KEYS,
+            None => lasts + WATCHED,
         }
     }
 

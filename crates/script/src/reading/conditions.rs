@@ -47,8 +47,15 @@ pub(crate) enum Claim {
     /// `None` stands for any property.
     Violation(Option<u8>),
     ClientWaits,
+    /// One client has waited for this long. Only a goal has this claim and the next.
+    ClientHasWaited(faultline_kernel::Span),
+    /// At least so many running nodes have exactly this role.
+    RunningInRole {
+        role: u8,
+        count: u64,
+    },
     Requests(RequestCount),
-    /// The last answer to a client has this value, or is of this kind.
+    /// The answer to the latest request has this value, or is of this kind.
     Answer(Vec<Word>),
 }
 

@@ -49,11 +49,28 @@ pub(crate) struct Goal {
     pub(crate) keys: Option<Value>,
 }
 
+impl Goal {
+    /// How long one client has to have waited, if that is what it asks for.
+    pub(crate) fn wait(&self) -> Option<Span> {
+        if let Claim::ClientHasWaited(span) = self.condition.claim { Some(span) } else { None }
+    }
+
+    /// How long it may take to come true, even if all goes well.
+    pub(crate) fn duration(&self) -> Span {
+        self.wait().unwrap_or(self.lasts)
+    }
+}
+
 pub(super) fn read_tools(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLine, String> {
     if words.take("the timeline back to") {
         return Ok(StoryLine::TaskRule("start_us", cast.span(words)?.0.into()));
     }
-    if let Some((name, range)) = words.split_at("from") {
+    let is_range =
+        |index: &usize| super::amounts::ends(&Words(&words.0[*index..]).written()).is_some();
+    let bare = (1..words.0.len()).find(is_range).map(|index| words.0.split_at(index));
+    if let Some((name, range)) =
+        words.split_at("from").or(bare.map(|it| (Words(it.0), Words(it.1))))
+    {
         return read_slider(cast, &name.text(), range).map(StoryLine::Slider);
     }
     match read_list(words, &TOOLS) {
@@ -81,19 +98,20 @@ fn knob_name<'n>(cast: &Cast<'_>, name: &'n str) -> &'n str {
 
 /// Reads `fanout from 1 to 4`.
 fn read_slider(cast: &Cast<'_>, name: &str, range: Words<'_>) -> Result<Slider, String> {
-    let (min, max) = range.split_at("to").ok_or("write a slider as “using KNOB from 1 to 4”")?;
+    // The ends can also be the names of choices.
+    let names = || range.split_at("to").map(|(min, max)| [min.text(), max.text()]);
+    let ends = super::amounts::ends(&range.written()).or_else(names);
+    let [min, max] = ends.ok_or("write a slider as “using KNOB from 1 to 4”")?;
     let name = knob_name(cast, name);
-    let read = |value: Words<'_>| cast.lab.knob(cast.about().id, name, &value.text());
+    let read = |value: String| cast.lab.knob(cast.about().id, name, &value);
     let ((knob, min), (_, max)) = (read(min)?, read(max)?);
     let Some(known) = cast.facts.knobs.iter().find(|known| known.id == knob) else {
         let ids = Vec::from_iter(cast.facts.knobs.iter().map(|known| known.id));
         return Err(cast.unknown("setting", &knob, &ids));
     };
     if min < known.min || min >= max || max > known.max {
-        return Err(format!(
-            "{knob} goes from {} to {}; give a part of that",
-            known.min, known.max
-        ));
+        let [min, max] = [known.min, known.max].map(|it| super::first_line::value_text(known, it));
+        return Err(format!("{knob} goes from {min} to {max}; give a part of that"));
     }
     let value = cast.value_of(&knob);
     if !(min..=max).contains(&value) {
@@ -119,6 +137,12 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
         let condition = Condition { claim, is_wanted: true };
         return Ok(StoryLine::Goal(Goal { condition, lasts, keys }));
     }
+    if words.take("a client has waited for|a client has waited") {
+        let span = cast.span(words)?;
+        let keys = Some(json!({ "waiting_us": span.0 }));
+        let condition = Condition { claim: Claim::ClientHasWaited(span), is_wanted: true };
+        return Ok(StoryLine::Goal(Goal { condition, lasts: Span(0), keys }));
+    }
     if words.take("the last move was") {
         words.take_end("ago");
         let (lasts, test) = (cast.span(words)?, NodeTest::Health(Health::Up));
@@ -132,9 +156,11 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
         Some((Words(&words.0[..index]), cast.span(Words(&words.0[index + 1..])).ok()?))
     });
     let (words, lasts) = duration.unwrap_or((words, Span(0)));
-    let (condition, keys) = match conditions::read(cast, words) {
-        Ok(condition) => with_keys(cast, condition),
-        Err(error) => read_bound(cast, words).unwrap_or(Err(error))?,
+    let bound = read_bound(cast, words);
+    let (condition, keys) = match (conditions::read(cast, words), bound) {
+        (_, Some(Ok(read))) if matches!(read.0.claim, Claim::RunningInRole { .. }) => read,
+        (Ok(condition), _) => with_keys(cast, condition),
+        (Err(error), bound) => bound.unwrap_or(Err(error))?,
     };
     Ok(StoryLine::Goal(Goal { condition, lasts, keys: if lasts.0 == 0 { keys } else { None } }))
 }
@@ -143,7 +169,8 @@ pub(super) fn read_goal(cast: &Cast<'_>, mut words: Words<'_>) -> Result<StoryLi
 type Keyed = (Condition, Option<Value>);
 
 /// Reads the words that only a goal has: `every node is up`, and a role after `some node is`, `2 or
-/// more nodes are` or `at most 2 nodes are`.
+/// more nodes are` or `at most 2 nodes are`. With `running nodes have the role`, it is meant as the
+/// key `role` is.
 fn read_bound(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Keyed, String>> {
     if words.are("every node is up") {
         let claim = Claim::Nodes(vec![Who::All], NodeTest::Health(Health::Up));
@@ -151,6 +178,12 @@ fn read_bound(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Keyed, Str
     }
     let (count, is_wanted, mut keys) = if words.take("some") {
         (1, true, json!({}))
+    } else if words.take("no running node has the role") {
+        return Some(read_role(cast, words).map(|(role, id)| {
+            let claim = Claim::RunningInRole { role, count: 1 };
+            let keys = json!({ "role": id, "nodes": 0, "nodes_max": 0 });
+            (Condition { claim, is_wanted: false }, Some(keys))
+        }));
     } else if words.take("at most") {
         let max = words.take_number()?.min(1_000);
         (max + 1, false, json!({ "nodes_max": max }))
@@ -158,10 +191,15 @@ fn read_bound(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Keyed, Str
         let min = words.take_number().filter(|_| words.take("or more"))?.min(1_000);
         (min, true, json!({ "nodes": min }))
     };
+    let is_as_key = words.take("running nodes have the role|running node has the role");
     words.take("nodes are|node is");
     Some(read_role(cast, words).map(|(index, id)| {
         keys["role"] = id.into();
-        let claim = Claim::Count { count, is_exact: false, test: NodeTest::Role(index) };
+        let claim = if is_as_key {
+            Claim::RunningInRole { role: index, count }
+        } else {
+            Claim::Count { count, is_exact: false, test: NodeTest::Role(index) }
+        };
         (Condition { claim, is_wanted }, Some(keys))
     }))
 }

@@ -33,20 +33,25 @@ fn time(value: &Value) -> Option<String> {
     value.as_u64().map(|us| time_text(Time(us)))
 }
 
+/// The lines that mean exactly what the keys of a goal do.
 fn goals(cast: &Cast<'_>, goal: &Value) -> Vec<String> {
     let (count, role) = (|key: &str| goal[key].as_u64().map(nodes_are), text(&goal["role"]));
     let is_none = goal["nodes"] == 0 && goal["nodes_max"] == 0;
+    let max = goal["nodes_max"].as_u64().filter(|_| !is_none);
     let holders = match goal["nodes"].as_u64() {
-        _ if is_none => "no node is".to_owned(),
-        Some(nodes) => format!("{nodes} or more nodes are"),
-        None => "some node is".to_owned(),
+        _ if is_none => "no running node has".to_owned(),
+        Some(nodes) => format!("{nodes} or more running nodes have"),
+        None => "some running node has".to_owned(),
     };
     let up = Vec::from_iter(items(&goal["up"]).iter().filter_map(|id| node_word(cast, text(id))));
     let all = [
         goal["broken"].as_str().map(|property| [property, " is violated"].concat()),
-        (!role.is_empty()).then(|| format!("{holders} {role}")),
-        count("nodes_max").filter(|_| !is_none).map(|nodes| format!("at most {nodes} {role}")),
-        time(&goal["waiting_us"]).map(|time| ["a client waits for ", &time].concat()),
+        (!role.is_empty()).then(|| format!("{holders} the role {role}")),
+        max.map(|max| match max {
+            1 => format!("at most 1 running node has the role {role}"),
+            _ => format!("at most {max} running nodes have the role {role}"),
+        }),
+        time(&goal["waiting_us"]).map(|time| ["a client has waited for ", &time].concat()),
         (goal["all_up"] == true).then(|| "every node is up".to_owned()),
         count("down").map(|nodes| nodes + " down"),
         (!up.is_empty()).then(|| up.join(" ") + if up.len() == 1 { " is up" } else { " are up" }),

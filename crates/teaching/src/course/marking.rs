@@ -216,19 +216,19 @@ impl Marking<'_> {
         };
         let AnswerKey { story, identity, task_steps, .. } = key;
         let has_changed = stored.is_of_other_edition(&identity.editions[task]);
-        let is_corrected = story.script().is_some() && !stored.has_current_checker();
+        let is_corrected =
+            story.script().is_some() && !stored.has_checker_of(&identity.editions[task]);
         let next = task_steps[task] + 1;
         // The time of a task ends at the next step, and the student may not have had that step.
         let is_late =
             has_changed && story.steps.get(next).is_some_and(|it| it.at_us.0 <= begins_us);
         let steps = if is_late { &story.steps[..next] } else { &story.steps };
         let told = Scenario { steps: steps.to_vec(), ..story.clone() };
-        let former = is_corrected.then(|| told.checked_by_keys(task_steps[task])).flatten();
         // A new caption sets the task a little later, which the standing of a tour cannot know.
         let postponed = (has_changed && self.item.tour.is_some())
             .then(|| stored.postponed_to(story.steps[task_steps[task]].at_us.0));
         let stored = postponed.as_ref().unwrap_or(stored);
-        let Err(reason) = self.replay(stored, former.as_ref().unwrap_or(&told), key, task) else {
+        let Err(reason) = self.replay(stored, &told, key, task) else {
             if is_late {
                 self.note("the story has changed; the solution counts, but would now be too late.");
             }
@@ -238,7 +238,7 @@ impl Marking<'_> {
             self.unmatched(1, "solution", &format!("the story has changed. {reason}"));
             return None;
         }
-        if is_corrected && former.is_none() {
+        if is_corrected {
             let why = format!("Faultline has since corrected how it checks goals. {reason}");
             self.unmatched(1, "solution", &why);
             return None;

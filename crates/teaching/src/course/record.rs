@@ -1,6 +1,5 @@
 //! What is stored of one item, in the browser and in receipts, and how two such records merge.
 
-use super::identity::CHECKER_REVISION;
 use super::outline::Outline;
 use super::problem_answers::ProblemAnswer;
 use super::reached_goal::ReachedGoal;
@@ -128,6 +127,11 @@ impl TryFrom<Value> for StoredSolution {
     }
 }
 
+/// The revision of the checker with which the edition of a script's task ends.
+fn revision_of(edition: &str) -> Option<u32> {
+    edition.rsplit_once('.')?.1.parse().ok()
+}
+
 impl StoredSolution {
     fn new(version: u32, edition: String, solution: Solution) -> Self {
         match (1..=SOLUTION_INPUTS_MAX).contains(&solution.interventions.len()) {
@@ -147,9 +151,9 @@ impl StoredSolution {
         !self.edition.is_empty() && own.zip(other).any(|(own, other)| own != other)
     }
 
-    /// Whether it solves a script's task, and was found since the last correction of their checks.
-    pub(super) fn has_current_checker(&self) -> bool {
-        self.edition.ends_with(CHECKER_REVISION)
+    /// Whether it was found with the revision of the checker that this edition ends with.
+    pub(super) fn has_checker_of(&self, edition: &str) -> bool {
+        revision_of(&self.edition) == revision_of(edition)
     }
 
     /// The same moves, made so much later that the first does not come before this time.
@@ -228,7 +232,7 @@ impl Record {
             let own = self.solutions.entry(id.clone()).or_default();
             // The solution that begins later is the one that holds if the task was moved.
             let worth =
-                |it: &StoredSolution| (it.version, it.has_current_checker(), it.begins_us());
+                |it: &StoredSolution| (it.version, revision_of(&it.edition), it.begins_us());
             if other.len() > 0 && (is_of_reader || worth(other) > worth(own)) {
                 own.clone_from(other);
             }

@@ -12,12 +12,12 @@ fn story(text: &str) -> Scenario {
     script::play(text).into_scenario().expect("it plays")
 }
 
-/// How many solutions count, fail and are unmatched: in a receipt of 0.6.0, and in one of today.
-fn marks(text: &str, input: Input) -> [[usize; 3]; 2] {
+/// How many solutions count, fail and are unmatched: in receipts of 0.6.0, of 0.7.0 and of today.
+fn marks(text: &str, input: Input) -> [[usize; 3]; 3] {
     let (course, mut session) = (course_of(&story(text)), at_step(&story(text), 0));
     intervene(&mut session, input);
     let edition = session.story_result().expect("it has a story").identity.editions.remove(0);
-    [&edition[..8], &edition].map(|edition| {
+    [&edition[..8], &[&edition[..8], ".2"].concat(), &edition].map(|edition| {
         let mut solution = claim(&session);
         solution["edition"] = json!(edition);
         let graded = grade(&course, &forged(&course, &claiming(&course, &solution)));
@@ -28,12 +28,12 @@ fn marks(text: &str, input: Input) -> [[usize; 3]; 2] {
 #[test]
 fn an_earlier_solution_counts_or_is_unmatched_but_is_never_wrong() {
     let [counts, fails, unmatched] = [[1, 0, 0], [0, 1, 0], [0, 0, 1]];
-    assert_eq!(marks(NO_LEADER, CRASH), [counts, counts]);
-    assert_eq!(marks(NO_LEADER, Input::Pause { node: NodeId(0) }), [counts, fails]);
-    assert_eq!(marks(NO_LEADER, Input::Crash { node: NodeId(1) }), [fails, fails]);
+    assert_eq!(marks(NO_LEADER, CRASH), [counts; 3]);
+    assert_eq!(marks(NO_LEADER, Input::Pause { node: NodeId(0) }), [unmatched, unmatched, fails]);
+    assert_eq!(marks(NO_LEADER, Input::Crash { node: NodeId(1) }), [unmatched, unmatched, fails]);
     let read = "quorum A B C\nall: y=4\nread y at A\ntask Read.\ngoal A is down\n";
-    assert_eq!(marks(read, CRASH), [counts, counts]);
-    assert_eq!(marks(&format!("{read}goal the answer is 4"), CRASH), [unmatched, fails]);
+    assert_eq!(marks(read, CRASH), [counts; 3]);
+    assert_eq!(marks(&format!("{read}goal the answer is 4"), CRASH), [unmatched, fails, fails]);
 }
 
 #[test]

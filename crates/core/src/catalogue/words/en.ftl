@@ -258,6 +258,7 @@ task-few-down = Too few nodes are down.
 task-many-down = More nodes are down than the task needs.
 task-many-roles = Too many nodes still have the role “{ $role }”.
 task-not-reached = The run has not reached the goal.
+task-unchecked = The goal could not be checked. The run may be too long for that.
 task-slider-on = on
 task-slider-off = off
 task-client = A client

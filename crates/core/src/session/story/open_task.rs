@@ -7,10 +7,10 @@ use crate::catalogue::words::{plain, say_if_known, say_parts};
 use crate::scenario::TIME_MAX;
 use crate::session::{Session, TICK_EVENTS};
 use crate::sources::script::feedback::Feedback;
-use crate::sources::script::stored::{self, Verdict};
+use crate::sources::script::stored;
 use crate::{Command, Error, Input, Scenario};
 use faultline_kernel::{NodeId, Time, Unit};
-use faultline_script::{GESTURE, Plan};
+use faultline_script::{GESTURE, Plan, Verdict};
 use faultline_sim::internal::Intervention;
 use faultline_sim::{ExtraInput, ScheduledInput};
 use serde_json::Value;
@@ -131,24 +131,31 @@ impl Session {
         })
     }
 
+    /// Whether the reader works on a task of a script. Each move then takes a moment, so that the
+    /// same moves give the same run whether or not the task has a solution.
+    pub(in crate::session) fn has_timed_gestures(&self) -> bool {
+        let is_set = |step| !self.scenario.has_open_task(step) || self.is_in_open_task();
+        self.scenario.script().is_some() && self.step_of_task().is_some_and(is_set)
+    }
+
     pub(super) fn plan_of_task(&self) -> Option<&Plan> {
         if self.is_in_open_task() { self.plan() } else { None }
     }
 
-    /// What the script says about the run between the last move so far and the deadline. Without
-    /// that, the keys of the step's goal decide.
-    pub(super) fn verdict(&self, step: usize, window: [Time; 2]) -> Option<Verdict> {
-        let mut checked = self.checked.borrow_mut();
-        if let Some((_, player)) = self.scenario.script().zip(stored::player().ok())
-            && let inputs = self.inputs_until_now()
-            && checked.inputs != inputs
-        {
-            let verdict = (player.goal_time)(&self.scenario_until_now(), step, window);
+    /// What the script says about the run after the `last` move so far. `None` if the task is that
+    /// of a scenario file.
+    pub(super) fn verdict(&self, step: usize, last: Time) -> Option<Verdict> {
+        self.scenario.script()?;
+        let Ok(player) = stored::player() else { return Some(Verdict::Unchecked) };
+        let (mut checked, inputs) = (self.checked.borrow_mut(), self.inputs_until_now());
+        if checked.inputs != inputs {
+            let mut scenario = self.scenario_until_now();
+            let later = self.branch_run().play.inputs().into_iter().skip(inputs.len());
+            scenario.inputs.extend(later.filter(|planned| planned.after.is_none()));
+            let verdict = (player.verdict)(&scenario, step, last);
             *checked = CheckedRun { inputs, verdict, feedback: OnceCell::new() };
         }
-        checked
-            .verdict
-            .or(self.scenario.has_open_task(step).then_some(Verdict { reached_at: None }))
+        checked.verdict.or(self.scenario.has_open_task(step).then_some(Verdict::Unchecked))
     }
 
     /// The time of the task's step, as long as only the reader's gestures have taken any time.
@@ -161,7 +168,7 @@ impl Session {
     /// Lets a move have its immediate effect.
     pub(in crate::session) fn finish_gesture(&mut self) {
         self.story.shows_solution &= self.moves_of_solved_task().is_some();
-        if self.is_in_open_task() && !self.story.is_replayed {
+        if self.has_timed_gestures() && !self.story.is_replayed {
             self.advance_to(self.cursor.time + GESTURE);
         }
     }

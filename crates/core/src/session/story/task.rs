@@ -11,8 +11,8 @@ use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::task_rules::TaskRules;
 use crate::session::Session;
 use crate::sources::script::feedback::Feedback;
-use crate::sources::script::stored::Verdict;
 use faultline_kernel::{NodeId, Span, Time};
+use faultline_script::Verdict;
 use faultline_sim::{Condition, Input};
 use std::sync::LazyLock;
 
@@ -219,36 +219,37 @@ impl Session {
             if has_slider { input.switches_timers() } else { rules.allows(input) }
         };
         let deadline = rules.within_us.map_or(usual, |within| settled.max(last + span(within)));
-        let verdict = self.verdict(step, [settled, deadline]);
+        let verdict = self.verdict(step, last);
         Some(Attempt {
             interventions,
             forbidden: own.find(|(_, it)| !allows(&it.input)).map(|(number, _)| number),
             is_too_long: exercise.interventions_max.is_some_and(|max| interventions > max as usize),
             settled,
-            deadline: deadline.max(verdict.and_then(|it| it.reached_at).unwrap_or_default()),
+            deadline: deadline.max(verdict.and_then(Verdict::reached_at).unwrap_or_default()),
             verdict,
         })
     }
 
     /// When the moves so far reach the goal, if a script checks it.
     pub(super) fn time_of_goal(&self) -> Option<Time> {
-        self.attempt(self.current_task()?)?.verdict?.reached_at
+        self.attempt(self.current_task()?)?.verdict?.reached_at()
     }
 
     /// What the goal lacks at this moment, in sentences.
     fn lacks(&self, task: Task<'_>) -> Vec<String> {
-        let Task { exercise, rules, .. } = task;
-        let mut lacks = Vec::new();
-        if let Some(Verdict { reached_at }) = self.attempt(task).and_then(|it| it.verdict) {
-            if reached_at.is_some_and(|time| time <= self.cursor.time) {
-                return lacks;
-            }
-            lacks.push(plain("task-not-reached"));
-        } else {
-            lacks = self.goal_lacks(&exercise.goal);
-            if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
-                lacks.extend(self.surplus_in_role(role, max));
-            }
+        match self.attempt(task).and_then(|it| it.verdict) {
+            Some(Verdict::Reached(time)) if time <= self.cursor.time => Vec::new(),
+            Some(Verdict::Unchecked) => vec![plain("task-unchecked")],
+            Some(_) => vec![plain("task-not-reached")],
+            None => self.lacks_in_file(task),
+        }
+    }
+
+    /// What the goal of a scenario file lacks, which has no script to check it.
+    fn lacks_in_file(&self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
+        let mut lacks = self.goal_lacks(&exercise.goal);
+        if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
+            lacks.extend(self.surplus_in_role(role, max));
         }
         let world = self.branch_run().play.run.view();
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
@@ -340,8 +341,8 @@ impl Session {
         let Attempt { settled, deadline, verdict, .. } =
             self.attempt(task).filter(Attempt::counts)?;
         let now = self.cursor.time;
-        if let Some(Verdict { reached_at }) = verdict {
-            let check = reached_at.unwrap_or(deadline);
+        if let Some(verdict) = verdict {
+            let check = verdict.reached_at().unwrap_or(deadline);
             // A solution that is shown has further moves, after which the goal is checked anew.
             let run = &self.branch_run().play.run;
             let next = run.inputs().get(run.view().inputs_done()).map_or(TIME_MAX, |it| it.at);

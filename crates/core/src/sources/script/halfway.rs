@@ -2,10 +2,10 @@
 //! does not list: the rest of each listed solution is played after them.
 
 use super::feedback::FailedAttempt;
-use super::stored::goal_time;
+use super::stored::verdict;
 use crate::Input;
 use faultline_kernel::{NodeId, Time};
-use faultline_script::GESTURE;
+use faultline_script::{GESTURE, Verdict};
 use faultline_sim::ScheduledInput;
 
 /// How many runs are played at most for one attempt.
@@ -57,7 +57,7 @@ impl FailedAttempt<'_> {
     fn is_completed_by(&self, rest: &Moves, mut variant: usize) -> bool {
         let mut scenario = self.scenario.clone();
         let Some(mut last) = scenario.inputs.last().map(|input| input.at) else { return false };
-        let (watched, first) = (self.deadline.since(last), rest[0].0);
+        let first = rest[0].0;
         for (at, input) in rest {
             let mut input = input.clone();
             if let Input::Request { node, .. } = &mut input {
@@ -67,8 +67,7 @@ impl FailedAttempt<'_> {
             last = first.max(self.deadline) + at.since(first);
             scenario.inputs.push(ScheduledInput { at: last, after: None, input });
         }
-        let verdict = goal_time(&scenario, scenario.steps.len() - 1, [last, last + watched]);
-        verdict.is_some_and(|verdict| verdict.reached_at.is_some())
+        matches!(verdict(&scenario, scenario.steps.len() - 1, last), Some(Verdict::Reached(_)))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::catalogue::protocol_catalogue::protocol;
 use crate::sources::link;
 use crate::sources::scenario_file::diagrams;
 use crate::{Error, Scenario, Time};
-use faultline_script::{GESTURE, Plan, Watch};
+use faultline_script::{GESTURE, Plan, Verdict, Watch};
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value};
 use std::sync::OnceLock;
@@ -31,12 +31,14 @@ pub(crate) struct Player {
     pub(crate) read_readable: fn(&str) -> Result<Scenario, Error>,
     /// The id of the protocol of such a link.
     pub(crate) protocol_of_readable: fn(&str) -> Option<&'static str>,
+    /// Refuses a script that was given in the place of a link.
+    pub(crate) check_is_link: fn(&str) -> Result<(), Error>,
     /// The table that stands for a scenario, if that is still what its script gives.
     pub(crate) short_json: fn(&Scenario) -> Option<String>,
     /// What a script asks of its reader.
     pub(crate) plan: fn(&str) -> Plan,
-    /// When the run of a scenario reaches the goal of a step, between two times.
-    pub(crate) goal_time: fn(&Scenario, usize, [Time; 2]) -> Option<Verdict>,
+    /// Whether the run of a scenario reaches the goal of a step, after a last move at this time.
+    pub(crate) verdict: fn(&Scenario, usize, Time) -> Option<Verdict>,
     /// The goals and limits of the last task of a script, as one text.
     pub(crate) task_rules: fn(&str) -> String,
     /// Why an attempt at an open task has failed.
@@ -47,19 +49,14 @@ pub(crate) struct Player {
     pub(crate) replay: fn(&str, &Scenario) -> Result<Scenario, Error>,
 }
 
-/// What a script says about an attempt at one of its tasks.
-#[derive(Clone, Copy)]
-pub(crate) struct Verdict {
-    pub(crate) reached_at: Option<Time>,
-}
-
 static PLAYER: Player = Player {
     read,
     read_readable,
     protocol_of_readable,
+    check_is_link: super::check_is_link,
     short_json,
     plan: super::plan,
-    goal_time,
+    verdict,
     task_rules: |text| super::substance(text).tasks.pop().unwrap_or_default().join("\n"),
     explain: feedback::explain,
     with_setting,
@@ -76,12 +73,8 @@ fn play(text: &str) -> Result<Scenario, Error> {
     super::play(text).into_scenario()
 }
 
-/// `None` if the goal is no longer the script's own, or the run is too long for a script.
-pub(super) fn goal_time(
-    scenario: &Scenario,
-    step: usize,
-    [last, deadline]: [Time; 2],
-) -> Option<Verdict> {
+/// `None` if the goal is not the script's own: it has come with `from`, or was edited in a file.
+pub(super) fn verdict(scenario: &Scenario, step: usize, last: Time) -> Option<Verdict> {
     let (text, is_open) = (scenario.script()?, scenario.has_open_task(step));
     let keys = |story: &Scenario| {
         let goals =
@@ -95,11 +88,14 @@ pub(super) fn goal_time(
     let watch = Watch {
         later_tasks: scenario.steps[step + 1..].iter().filter(|it| it.exercise.is_some()).count(),
         set_at: scenario.steps[step].at_us,
-        from: if is_open { last + GESTURE } else { last },
+        from: last + GESTURE,
     };
     let run = protocol(&scenario.protocol).ok()?.start(scenario, true).ok()?.run;
-    let reached_at = faultline_script::watch_goal(&TheLab, text, run, watch, deadline).ok()?;
-    Some(Verdict { reached_at })
+    Some(match faultline_script::watch_goal(&TheLab, text, run, watch, last)? {
+        // The link to such a solution may end at the move itself.
+        Verdict::Reached(time) if time == watch.from && !is_open => Verdict::Reached(last),
+        verdict => verdict,
+    })
 }
 
 fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
@@ -107,22 +103,6 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
 }
 
 impl Scenario {
-    /// The same story with its goals checked by their keys alone, as they were until 0.6.0. `None`
-    /// if it has no script, or the goal of this step has no keys.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn checked_by_keys(&self, step: usize) -> Option<Self> {
-        if self.script().is_none() || self.has_open_task(step) {
-            return None;
-        }
-        let mut story = self.clone();
-        if self.has_open_task(self.steps.len().checked_sub(1)?) {
-            story.steps.last_mut()?.exercise = None;
-        }
-        story.staging.script.clear();
-        Some(story)
-    }
-
     /// Whether a step has a task that a receipt can prove solved. One with a slider is solved in
     /// another run, so it does not count in a course.
     #[doc(hidden)]

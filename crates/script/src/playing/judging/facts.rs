@@ -36,6 +36,10 @@ pub(crate) fn facts(
             None => Fact::new("feedback-no-violation"),
         },
         Claim::ClientWaits => Fact::new(either("feedback-nobody-waits", "feedback-waits")),
+        Claim::RunningInRole { role, .. } => Fact {
+            nodes: super::running_in_role(stage, *role),
+            ..with_role(stage, either("feedback-few-in-role", "feedback-role"), *role)
+        },
         Claim::Answer(_) => clients::answer_fact(stage, begins),
         Claim::Requests(count) => request_counts::fact(stage, count),
         _ => return Ok(Vec::new()),

@@ -8,6 +8,7 @@ mod data;
 mod earlier;
 mod facts;
 mod fields;
+pub mod goal_keys;
 mod logs;
 mod messages;
 mod nodes;
@@ -21,7 +22,7 @@ use crate::reading::cast::Who;
 use crate::reading::conditions::{Claim, Condition, NodeTest};
 pub(super) use clients::{answered_at, refusal, refused};
 pub(super) use facts::facts;
-use faultline_kernel::NodeId;
+use faultline_kernel::{NodeId, Span};
 pub(super) use nodes::health_word;
 
 /// Whether a claim is true, and the fact that shows it.
@@ -62,7 +63,6 @@ pub(super) fn check(
     if let Some(truth) = objection.map_err(|text| Remark::error(line, text))? {
         return Ok(Verdict::False(truth));
     }
-    warn(stage, line, condition);
     Ok(Verdict::Holds)
 }
 
@@ -82,15 +82,6 @@ pub(super) fn expect(
         }
         Verdict::Uncheckable(reason) => uncheckable(line, &reason),
     })
-}
-
-/// Warns if a condition that holds may not be about what its author has in mind.
-pub(super) fn warn(stage: &mut Stage<'_>, line: usize, condition: &Condition) {
-    if matches!(condition.claim, Claim::Answer(_)) && clients::is_answer_outdated(stage) {
-        let text =
-            "this is about the answer to an earlier request, because the latest one has none";
-        stage.verdicts.push(Remark::new(line, RemarkKind::Warning, text.to_owned()));
-    }
 }
 
 /// The remark for a line whose condition cannot be checked.
@@ -116,6 +107,7 @@ pub(super) fn doubt(stage: &Stage<'_>, condition: &Condition) -> Option<String> 
         Claim::Requests(count) => request_counts::doubt(stage, count),
         Claim::Answer(wanted) => clients::doubt(stage, wanted),
         Claim::Violation(_) | Claim::ClientWaits => None,
+        Claim::RunningInRole { .. } | Claim::ClientHasWaited(_) => None,
     }
 }
 
@@ -157,10 +149,30 @@ pub(super) fn objection(
         Claim::Chosen(value) => single_decree::chosen(stage, value.as_deref())?,
         Claim::Violation(property) => violation(stage, *property),
         Claim::ClientWaits => clients::waits(stage)?,
+        Claim::ClientHasWaited(wanted) => {
+            clients::spend_on_log(stage)?;
+            (wait_left(stage, *wanted) == Span::ZERO, "no client has waited that long".to_owned())
+        }
+        Claim::RunningInRole { role, count } => {
+            let found = running_in_role(stage, *role).len() as u64;
+            (found >= *count, format!("the number of running nodes with this role is {found}"))
+        }
         Claim::Requests(count) => request_counts::check(stage, count)?,
         Claim::Answer(wanted) => clients::answer(stage, wanted)?,
     };
     Ok((is_true != is_wanted).then_some(fact))
+}
+
+/// How much time must pass at least until a client has waited for this long.
+pub(super) fn wait_left(stage: &Stage<'_>, wanted: Span) -> Span {
+    let has_workload = stage.cast.origin.iter().any(|it| it.scenario["load"].is_object());
+    let log = stage.run.log();
+    goal_keys::wait_left(log, log.len(), stage.now, wanted, has_workload)
+}
+
+fn running_in_role(stage: &Stage<'_>, role: u8) -> Vec<NodeId> {
+    let about = stage.cast.about();
+    goal_keys::running_in_role(about, stage.world(), about.roles[usize::from(role)].id)
 }
 
 /// The doubt about a value that is none of the known ones, and so is probably misspelt.
