@@ -16,7 +16,6 @@ pub(super) struct Sample<'a> {
     series: &'a Series,
     count: f64,
     pub(super) mean: f64,
-    variance: f64,
 }
 
 impl Series {
@@ -29,8 +28,7 @@ impl Series {
         let count: f64 = self.numbers().map(|_| 1.0).sum();
         // In this form, the mean of equal numbers is exactly that number.
         let mean = first + self.numbers().map(|number| number - first).sum::<f64>() / count;
-        let squares: f64 = self.numbers().map(|number| (number - mean) * (number - mean)).sum();
-        Some(Sample { series: self, count, mean, variance: squares / (count - 1.0).max(1.0) })
+        Some(Sample { series: self, count, mean })
     }
 
     fn is_flawless(&self) -> bool {
@@ -39,14 +37,47 @@ impl Series {
 }
 
 impl Sample<'_> {
-    /// Whether chance can explain the difference, among this many samples.
-    fn resembles(&self, other: &Self, samples: usize) -> bool {
-        let error = (self.variance / self.count + other.variance / other.count).sqrt();
-        // A small sample may underestimate its own variance.
-        let caution = 1.0 + 2.0 / self.count.min(other.count);
-        let chance = CHANCE[samples.saturating_sub(2).min(CHANCE.len() - 1)];
-        (self.mean - other.mean).abs() <= chance * caution * error
+    /// How much the run under the seed with this index moves the mean; nothing without a number.
+    fn influence(&self, seed: usize) -> f64 {
+        let number = self.series.outcomes.get(seed).and_then(|it| *it.value.as_ref().ok()?);
+        number.map_or(0.0, |number| (number - self.mean) / self.count)
     }
+
+    /// Whether chance can explain the difference of the means, among this many samples.
+    ///
+    /// This is the paired t-test: what a seed does to both runs cancels out. If only one of them
+    /// has a number, that counts in full, as in a test of independent samples.
+    fn resembles(&self, other: &Self, samples: usize) -> bool {
+        let (difference, freedom) = (self.mean - other.mean, self.count.min(other.count) - 1.0);
+        if difference == 0.0 || freedom < 1.0 {
+            return true;
+        }
+        let seeds = 0..self.series.outcomes.len().max(other.series.outcomes.len());
+        let paired = seeds.map(|seed| self.influence(seed) - other.influence(seed));
+        let variance = paired.map(|it| it * it).sum::<f64>() * (freedom + 1.0) / freedom;
+        // The normal deviate that is as rare as this value of t, by Wallace's approximation.
+        let deviate = (8.0 * freedom + 1.0) / (8.0 * freedom + 3.0)
+            * (freedom * (1.0 + difference * difference / variance / freedom).ln()).sqrt();
+        deviate <= CHANCE[samples.saturating_sub(2).min(CHANCE.len() - 1)]
+    }
+}
+
+/// The sample with this index and those that resemble it, in groups in which any two resemble each
+/// other. Two samples may both be close to a noisy third, and still clearly differ.
+fn groups_with<'a>(index: usize, samples: &[Sample<'a>]) -> Vec<Vec<Sample<'a>>> {
+    let resemble =
+        |one: usize, other: usize| samples[one].resembles(&samples[other], samples.len());
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for next in (0..samples.len()).filter(|next| *next != index && resemble(index, *next)) {
+        match groups.iter_mut().find(|group| group.iter().all(|member| resemble(*member, next))) {
+            Some(group) => group.push(next),
+            None => groups.push(vec![index, next]),
+        }
+    }
+    let in_order = |group: &Vec<usize>| {
+        (0..samples.len()).filter(|it| group.contains(it)).map(|it| samples[it]).collect()
+    };
+    groups.iter().map(in_order).collect()
 }
 
 impl Comparison {
@@ -61,15 +92,13 @@ impl Comparison {
         };
         let names = |group: &[Sample<'_>]| list(group.iter().map(|it| &*it.series.label));
         let mean = |sample: &Sample<'_>| ("mean", self.metric.format(sample.mean).into());
-        let resembling = |one: &Sample<'_>| -> Vec<_> {
-            samples.iter().copied().filter(|other| other.resembles(one, samples.len())).collect()
-        };
+        let is_noise = |one: &Sample<'_>| samples.iter().all(|it| it.resembles(one, samples.len()));
         let mut sentences = Vec::new();
         if samples.len() == 1 {
             sentences.push(say("compare-only", &[("values", names(&samples))]));
         } else if low.mean >= high.mean {
             sentences.push(say("compare-equal", &[mean(low)]));
-        } else if samples.iter().all(|sample| resembling(sample).len() == samples.len()) {
+        } else if samples.iter().all(is_noise) {
             sentences.push(say("compare-all-noise", &[]));
         } else {
             for (id, end) in [("compare-lowest", low), ("compare-highest", high)] {
@@ -77,10 +106,14 @@ impl Comparison {
                 let values = list(equal.map(|sample| &*sample.series.label));
                 sentences.push(say(id, &[("values", values), mean(end)]));
             }
-            let groups = [resembling(low), resembling(high)];
+            let mut groups = groups_with(0, &samples);
+            groups.extend(groups_with(samples.len() - 1, &samples));
             let unequal = groups.iter().filter(|all| all.iter().any(|it| it.mean > all[0].mean));
-            sentences.extend(unequal.map(|it| say("compare-noise", &[("values", names(it))])));
-            sentences.dedup();
+            for sentence in unequal.map(|it| say("compare-noise", &[("values", names(it))])) {
+                if !sentences.contains(&sentence) {
+                    sentences.push(sentence);
+                }
+            }
         }
         if samples.iter().any(|sample| sample.count < RUNS_MIN) {
             sentences.push(say("compare-few", &[]));
@@ -89,5 +122,96 @@ impl Comparison {
             sentences.push(say("compare-flawed", &[]));
         }
         sentences.join(" ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::playing::Outcome;
+    use super::*;
+    use crate::Error;
+    use faultline_kernel::{KeyedRng, RngPurpose};
+
+    fn series(numbers: impl IntoIterator<Item = Option<f64>>) -> Series {
+        let outcome = |(seed, number)| Outcome { seed, value: Ok(number), violation: None };
+        Series {
+            value: 0,
+            label: String::new(),
+            scenario: Err(Error::new("it is not played")),
+            side_effects: Vec::new(),
+            left_out: 0,
+            missed_faults: 0,
+            outcomes: (1..).zip(numbers).map(outcome).collect(),
+        }
+    }
+
+    fn samples(all: &[Series]) -> Vec<Sample<'_>> {
+        all.iter().filter_map(Series::sample).collect()
+    }
+
+    fn differ(all: &[Series]) -> bool {
+        let samples = samples(all);
+        samples.iter().any(|one| samples.iter().any(|other| !one.resembles(other, all.len())))
+    }
+
+    /// In how many of 1 000 comparisons a difference is found. Each seed moves all of its runs by
+    /// ten standard deviations of their own noise, and the first value is higher by `effect` of
+    /// those. So many runs in a hundred have no number.
+    fn found(values: usize, seeds: usize, effect: f64, gaps: u64) -> usize {
+        let mut rng = KeyedRng::new(1, RngPurpose::Chaos, &[]);
+        let normal = |rng: &mut KeyedRng| {
+            (0..12).map(|_| f64::from(rng.below_u32(1_001)) / 1_000.0).sum::<f64>() - 6.0
+        };
+        let is_found = |_: &usize| {
+            let shared = Vec::from_iter((0..seeds).map(|_| 100.0 + 10.0 * normal(&mut rng)));
+            differ(&Vec::from_iter((0..values).map(|value| {
+                series(shared.iter().map(|shared| {
+                    let number = shared + normal(&mut rng) + if value == 0 { effect } else { 0.0 };
+                    (rng.below(100) >= gaps).then_some(number)
+                }))
+            })))
+        };
+        (0..1_000).filter(is_found).count()
+    }
+
+    #[test]
+    fn equal_settings_are_called_different_in_about_one_comparison_of_twenty() {
+        for (values, seeds, gaps) in [(2, 100, 0), (2, 5, 0), (7, 30, 0), (9, 5, 0), (3, 50, 20)] {
+            let count = found(values, seeds, 0.0, gaps);
+            assert!((25..=80).contains(&count), "{values} values, {seeds} seeds: {count}");
+        }
+    }
+
+    #[test]
+    fn a_difference_is_found_although_the_seeds_matter_far_more() {
+        assert!(found(2, 100, 1.0, 0) >= 990);
+        assert!(found(7, 30, 2.0, 0) >= 990);
+        assert!(found(3, 50, 10.0, 20) >= 990);
+    }
+
+    #[test]
+    fn the_threshold_is_that_of_students_t() {
+        // With five pairs it is 2.776. These differences have a standard error of the root of 1/2.
+        let shifted = |t: f64| {
+            let numbers = [50.0, 10.0, 90.0, 30.0, 70.0];
+            let differences = [-2.0, -1.0, 0.0, 1.0, 2.0].map(|it| it + t * 0.5_f64.sqrt());
+            let other = numbers.iter().zip(differences).map(|(one, more)| Some(one + more));
+            differ(&[series(numbers.map(Some)), series(other)])
+        };
+        assert_eq!([0.0, 2.75, 2.81].map(shifted), [false, false, true]);
+        assert!(!differ(&[series([Some(1.0)]), series([Some(9.0)])]), "one run shows nothing");
+    }
+
+    #[test]
+    fn two_values_that_differ_are_never_in_one_group() {
+        let all = [
+            [0.0, 40.0, 0.0, 40.0, 0.0, 40.0],
+            [21.0, 21.0, 22.0, 22.0, 23.0, 23.0],
+            [22.0, 22.0, 23.0, 23.0, 24.0, 24.0],
+        ]
+        .map(|numbers| series(numbers.map(Some)));
+        let means = |group: &Vec<Sample<'_>>| Vec::from_iter(group.iter().map(|it| it.mean));
+        let groups = Vec::from_iter(groups_with(0, &samples(&all)).iter().map(means));
+        assert_eq!(groups, [[20.0, 22.0], [20.0, 23.0]]);
     }
 }
