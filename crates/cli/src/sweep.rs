@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 
 const HELP: &str = "\
@@ -36,7 +36,8 @@ from or until which it is measured never happened.
   --network SETTINGS  change the network; may be repeated
   --chaos             random faults instead of the scenario's own inputs
   --follow-leader     a fault that hits the scenario's leader hits the leader of each run, as in the
-                      page's Compare; inputs at nodes that a run does not have are left out
+                      page's Compare; inputs at nodes that a run does not have are left out.
+                      A row has missed_fault if a fault came after its end or found no leader
   --time cycles|timed play each run as a swarm: up to a million nodes, with counts instead of events
                       and with metrics of their own
   --slice 100ms       with --time: the length of a cycle or slice
@@ -73,6 +74,8 @@ struct Sweep {
     /// Without it, each run lasts as long as its scenario.
     until: Option<Time>,
     threads: usize,
+    /// How many of the rows so far have `missed_fault`.
+    missed_faults: AtomicU64,
 }
 
 #[derive(Default)]
@@ -157,6 +160,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     };
     let exit = sweep.work(sweep.part(shard), &existing, count, &mut rows)?;
     rows.close()?;
+    if let missed @ 1.. = sweep.missed_faults.load(Ordering::Relaxed) {
+        print_to_stderr(&format!(
+            "in {missed} of the runs, a fault came after the end or found no leader; \
+             try a later --until"
+        ));
+    }
     Ok(exit)
 }
 
@@ -214,7 +223,9 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
     let until =
         options.until.or_else(|| scenario.script().is_none().then(|| scenario.default_end()));
     let (chaos, threads) = (options.chaos, options.threads.unwrap_or_else(cores));
-    let sweep = Sweep { scenario, seeds, settings, metrics, chaos, actions, until, threads };
+    let missed_faults = AtomicU64::new(0);
+    let sweep =
+        Sweep { scenario, seeds, settings, metrics, chaos, actions, until, threads, missed_faults };
     // Finds errors in every combination before the first run.
     for setting in &sweep.settings {
         let PlannedRun { scenario, refusal, .. } = sweep.plan(setting, *sweep.seeds.start())?;
@@ -244,6 +255,8 @@ struct PlannedRun {
     until: Time,
     /// Why its script cannot be played. The scenario then only serves for the key.
     refusal: Option<Error>,
+    /// Whether faults follow the leader, and one of them comes too late or finds none.
+    misses_fault: bool,
 }
 
 impl Sweep {
@@ -268,17 +281,20 @@ impl Sweep {
         }
         scenario.drop_staging_of_missing_nodes();
         let end_of = |scenario: &Scenario| self.until.unwrap_or_else(|| scenario.default_end());
-        let mut refusal = None;
+        let (mut refusal, mut misses_fault) = (None, false);
         if self.chaos {
             scenario = chaos(&scenario, seed, end_of(&scenario))?;
         } else if self.actions.is_some() || scenario.script().is_some() {
-            let followed = self.actions.as_ref().map(|actions| actions.under(scenario.clone()));
-            match followed.unwrap_or_else(|| scenario_source::bare_run(&scenario)) {
-                Ok(replayed) => scenario = replayed,
+            let replayed = match &self.actions {
+                Some(actions) => actions.under_until(scenario.clone(), self.until),
+                None => scenario_source::bare_run(&scenario).map(|bare| (bare, false)),
+            };
+            match replayed {
+                Ok(replayed) => (scenario, misses_fault) = replayed,
                 Err(error) => refusal = Some(error),
             }
         }
-        Ok(PlannedRun { until: end_of(&scenario), scenario, refusal })
+        Ok(PlannedRun { until: end_of(&scenario), scenario, refusal, misses_fault })
     }
 
     /// Plays these runs on all cores, and writes their rows in order.
@@ -327,7 +343,8 @@ impl Sweep {
     /// Measures a run, unless the file has its row already.
     fn row(&self, setting: usize, seed: u64, existing: &ExistingRowKeys) -> Result<Row, CliError> {
         let setting = &self.settings[setting];
-        let PlannedRun { scenario, until, refusal } = self.plan(setting, seed)?;
+        let PlannedRun { scenario, until, refusal, misses_fault } = self.plan(setting, seed)?;
+        self.missed_faults.fetch_add(u64::from(misses_fault), Ordering::Relaxed);
         let run_key = run_key(&scenario, until, &self.metrics);
         if let Some(is_undecided) = existing.get(&run_key) {
             return Ok(Row::Existing { is_undecided: *is_undecided });
@@ -335,6 +352,9 @@ impl Sweep {
         let set: BTreeMap<&str, u64> = setting.iter().map(|(id, value)| (&**id, *value)).collect();
         let protocol = &self.scenario.protocol;
         let mut row = json!({ "key": run_key, "protocol": protocol, "seed": seed, "set": set });
+        if misses_fault {
+            row["missed_fault"] = true.into();
+        }
         Ok(match refusal.map_or_else(|| measure(&scenario, until, &self.metrics), Err) {
             Ok(metrics) => {
                 let metrics = metrics.iter().map(|(id, value)| (id, value.map(number)));

@@ -252,3 +252,17 @@ fn names_and_places_go_with_their_node() {
     let sweep = common::faultline_with(&sweep, file);
     assert_eq!((sweep.code, sweep.stdout.lines().count()), (0, 2), "{}", sweep.stderr);
 }
+
+#[test]
+fn a_fault_that_waits_for_a_leader_beyond_the_end_is_reported() {
+    let sweep = |until| {
+        let slow = ["--set=election_min_ms=3000", "--set=election_max_ms=4000"];
+        let rest = ["--follow-leader", "--seeds=1..3", "--metrics=messages", until];
+        let output = faultline(&[&["sweep", "raft/leader-cut-off"][..], &slow, &rest].concat());
+        assert_eq!(output.code, 0, "{}", output.stderr);
+        (output.stdout.matches("\"missed_fault\":true").count(), output.stderr)
+    };
+    let (rows, warning) = sweep("--until=2s");
+    assert!(rows == 3 && warning.contains("in 3 of the runs, a fault"), "{rows}: {warning}");
+    assert_eq!(sweep("--until=20s"), (0, String::new()));
+}

@@ -7,7 +7,9 @@ use faultline_lab::compare::{Actions, ChartRow, Choice, Comparison, SEEDS, varia
 use faultline_lab::data_centres::{list, move_node};
 use faultline_lab::metrics::measure;
 use faultline_lab::playground::start_scene;
-use faultline_lab::{Input, NodeId, Party, Scenario, Session, Time, library_scenario, script};
+use faultline_lab::{
+    Condition, Input, NodeId, Party, Scenario, Session, Time, library_scenario, script,
+};
 
 fn playground(protocol: &str) -> Scenario {
     library_scenario(protocol, start_scene(protocol)).expect("it has a playground")
@@ -249,22 +251,92 @@ fn a_partition_that_cuts_off_a_follower_spares_the_leader_in_a_cluster_of_any_si
 }
 
 #[test]
-fn the_highest_mean_is_named_with_those_that_are_close_to_it() {
-    let session = open(&Scenario::plain("raft", 1).expect("it exists"));
-    let comparison = compared(&session, "compare.servers.messages.300", 8);
-    let mean_and_variance = |row: &ChartRow| {
-        let numbers = || row.dots.iter().filter_map(|dot| dot.number);
-        let mean = numbers().sum::<f64>() / 8.0;
-        (mean, numbers().map(|it| (it - mean) * (it - mean)).sum::<f64>() / 7.0)
-    };
-    let mut rows = comparison.chart().rows;
-    rows.sort_by(|one, other| mean_and_variance(other).0.total_cmp(&mean_and_variance(one).0));
-    let (verdict, top) = (comparison.verdict(), mean_and_variance(&rows[0]));
-    let noise = verdict.rsplit_once("The difference between").expect(&verdict).1;
-    for row in &rows {
-        let (mean, variance) = mean_and_variance(row);
-        let errors = (top.0 - mean) / ((top.1 + variance) / 8.0).sqrt();
-        let is_named = noise.contains(&format!("“{}”", row.value));
-        assert!(if is_named { errors < 4.0 } else { errors > 3.0 }, "{}: {verdict}", row.value);
+fn a_difference_under_nearly_every_seed_is_not_called_noise() {
+    let duel = open(&library_scenario("paxos", "duel-ended").expect("it exists"));
+    let comparison = compared(&duel, "compare.acceptors.messages.5000", 40);
+    let (rows, verdict) = (comparison.chart().rows, comparison.verdict());
+    let number = |row: &ChartRow, seed| row.dots.iter().find(|dot| dot.seed == seed)?.number;
+    let [.., six, seven] = &rows[..] else { panic!("{rows:?}") };
+    assert!((1..=40).filter(|seed| number(seven, *seed) > number(six, *seed)).count() >= 35);
+    assert!(verdict.contains("Highest with “7”") && !verdict.contains("“6”"), "{verdict}");
+}
+
+/// The faults that remain at the end of a run.
+fn remaining_faults(run: &Scenario) -> Vec<String> {
+    let end = run.inputs.last().expect("it has inputs").at;
+    let session = open(&Scenario { open_us: Some(Time(end.0 + 1)), ..run.clone() });
+    let (scene, network) = (session.scene(), session.simulated_network());
+    let stopped = scene.nodes.iter().filter(|node| node.condition != Condition::Up);
+    let mut faults = Vec::from_iter(stopped.map(|node| format!("{} has stopped", node.id)));
+    faults.extend(network.cuts().iter().map(|link| format!("{link:?} is cut")));
+    faults.extend(scene.sides.iter().map(|side| format!("{side:?} is a side")));
+    faults
+}
+
+/// Faults at two followers, each with the inputs that carry it on and repair it.
+fn faults_and_repairs(from: NodeId, to: NodeId) -> Vec<(Vec<Input>, Vec<Input>)> {
+    let cut = |from, to, both| Input::CutLink { from, to, both };
+    let heal = |from, to, both| Input::HealLink { from, to, both };
+    let (node, clock) = (from, |rate_ppm| Input::Clock { node: from, rate_ppm });
+    vec![
+        (vec![cut(from, to, true)], vec![heal(to, from, true)]),
+        (vec![cut(from, to, true)], vec![heal(from, to, false), heal(to, from, false)]),
+        (vec![cut(from, to, false)], vec![cut(to, from, false), heal(from, to, true)]),
+        (vec![Input::Pause { node }], vec![Input::Resume { node }]),
+        (vec![Input::Pause { node }], vec![Input::Crash { node }, Input::Restart { node }]),
+        (vec![clock(1_100_000)], vec![clock(1_000_000)]),
+        (
+            vec![cut(from, to, true), Input::cut(&[vec![from], vec![to]])],
+            vec![Input::cut(&[vec![to]]), Input::Heal, cut(from, to, true), heal(from, to, true)],
+        ),
+    ]
+}
+
+#[test]
+fn a_repair_goes_where_its_fault_went_whoever_leads() {
+    for (protocol, kind) in
+        ["raft", "multipaxos"].into_iter().flat_map(|it| (0..7).map(move |kind| (it, kind)))
+    {
+        let mut session = open(&Scenario::plain(protocol, 5).expect("it exists"));
+        // After heavy losses, it depends on the seed who leads.
+        for ppm in [800_000, 0] {
+            act(&mut session, Input::Loss { ppm });
+            wait(&mut session, 500);
+        }
+        let (node, count) = (leader(&session), session.scene().nodes.len() as u32);
+        let [one, other] = [1, 2].map(|next| NodeId((node.0 + next) % count));
+        let (faults, repairs) = faults_and_repairs(one, other).swap_remove(kind);
+        let at_leader = [Input::Crash { node }, Input::Restart { node }];
+        for inputs in [&faults[..], &at_leader, &repairs] {
+            inputs.iter().for_each(|input| act(&mut session, input.clone()));
+            wait(&mut session, 1);
+        }
+        let actions = Actions::of(session.scenario()).expect("it is valid");
+        let mut swapped = 0;
+        for seed in 1..=12 {
+            let run = actions.under(Scenario { seed, ..actions.scenario().clone() });
+            let run = run.expect("it is valid");
+            let inputs = Vec::from_iter(run.inputs.iter().map(|it| it.input.clone()));
+            assert_eq!(remaining_faults(&run), [""; 0], "{protocol}: {inputs:?}");
+            // The third kind has a new fault among its repairs, which moves with the leader.
+            assert!(kind == 2 || inputs.ends_with(&repairs), "{protocol}: {inputs:?}");
+            swapped += usize::from([one, other].contains(&inputs[2 + faults.len()].nodes()[0]));
+        }
+        assert!(swapped > 0, "{protocol}: no run tests it");
     }
+}
+
+#[test]
+fn a_fault_that_finds_no_leader_in_time_is_reported() {
+    let mut session = elected();
+    let node = leader(&session);
+    act(&mut session, Input::Crash { node });
+    let remarks = |question| {
+        let rows = compared(&session, question, 3).chart().rows;
+        Vec::from_iter(rows.iter().map(|row| row.remarks.contains("In 3 runs, a fault did not")))
+    };
+    assert_eq!(remarks("compare.network-loss.messages.1500.100.only"), [true, false]);
+    // The first election ends after the crash was due, so the crash waits until after the end.
+    assert_eq!(remarks("compare.election_min_ms.messages.1100.1500.only"), [true, false]);
+    assert_eq!(remarks("compare.election_min_ms.messages.4000.1500.only"), [false, false]);
 }

@@ -1,8 +1,10 @@
 //! What is done to the leader of one run, done to the leader of another: there it may be another
 //! node.
 
+use super::repairs::{origins, rename_from};
 use crate::run::causes::is_fault;
 use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::partitions::side_of;
 use crate::{Error, HeadlessRun, Input, Scenario};
 use faultline_kernel::{Damage, NodeId, ProtocolInfo, RoleShape, Span, Time};
 use faultline_sim::internal::Intervention;
@@ -16,7 +18,8 @@ pub(crate) fn faults_at_leader(
     scenario: &Scenario,
     max: usize,
 ) -> Vec<(usize, NodeId)> {
-    let faults = scenario.inputs.iter().enumerate().filter(|(_, it)| is_fault(&it.input));
+    let (origins, inputs) = (origins(scenario), scenario.inputs.iter().enumerate());
+    let faults = inputs.filter(|(place, it)| is_fault(&it.input) && origins[*place].is_empty());
     let at_leader = faults.filter_map(|(place, scheduled)| {
         let leader = leader_before(about, play, scheduled.at)?;
         scheduled.input.nodes().contains(&leader).then_some((place, leader))
@@ -27,8 +30,7 @@ pub(crate) fn faults_at_leader(
 /// Whether a fault in the run of a scenario hits a node. A partition spares its largest side.
 pub(super) fn hits(run: &HeadlessRun, scenario: &Scenario, fault: &Input, node: NodeId) -> bool {
     let Input::Cut { groups } = fault else { return fault.nodes().contains(&node) };
-    let side =
-        |node| groups.iter().position(|it| it.contains(&Party::Node(node))).unwrap_or(groups.len());
+    let side = |node| side_of(groups, node);
     let (mut sizes, absent) = (vec![0_usize; groups.len() + 1], run.play.absent_nodes());
     let members = (0..).map(NodeId).take(scenario.member_count().unwrap_or_default());
     members.filter(|it| !absent.contains(it)).for_each(|member| sizes[side(member)] += 1);
@@ -40,8 +42,8 @@ pub(super) fn hits(run: &HeadlessRun, scenario: &Scenario, fault: &Input, node: 
 const WAIT_MAX: Span = Span::millis(10_000);
 
 /// The same faults for the leaders of the run of this scenario, which may have another seed. From
-/// the first of them on, both nodes have changed places in all that is done. If there is no leader
-/// yet, the fault and all that comes after it wait for one.
+/// the first of them on, both nodes have changed places in all that is done, except in the repairs
+/// of earlier faults. If there is no leader yet, the fault and all after it wait for one.
 pub(crate) fn move_to_leader(
     scenario: &mut Scenario,
     at_leader: &[(usize, NodeId)],
@@ -64,11 +66,24 @@ pub(crate) struct LeaderMove {
     run: Option<HeadlessRun>,
     /// Whether the next fault has found no leader, so that the run is played on without it.
     awaits_leader: bool,
+    /// When each fault of the scenario would happen without waiting.
+    planned: Vec<Time>,
+    /// The time of the first fault that has waited in vain, and so hits a node that does not lead.
+    leaderless_at: Option<Time>,
 }
 
 impl LeaderMove {
     pub(crate) fn new(scenario: Scenario, faults: Vec<(usize, NodeId)>, rename: Rename) -> Self {
-        Self { scenario, faults, rename, run: None, awaits_leader: false }
+        let planned = fault_times(&scenario).collect();
+        let (run, awaits_leader, leaderless_at) = (None, false, None);
+        Self { scenario, faults, rename, run, awaits_leader, planned, leaderless_at }
+    }
+
+    /// Whether a fault that was due by this time has not happened as planned, for lack of a leader.
+    pub(crate) fn misses_fault(&self, until: Time) -> bool {
+        let due = self.planned.iter().filter(|at| **at <= until).count();
+        fault_times(&self.scenario).filter(|at| *at <= until).count() < due
+            || self.leaderless_at.is_some_and(|at| at <= until)
     }
 
     /// Plays at most this many events. Returns whether all faults have been moved.
@@ -91,7 +106,10 @@ impl LeaderMove {
                 self.run = Some(run);
                 return Ok(false);
             }
-            None if self.awaits_leader => None,
+            None if self.awaits_leader => {
+                self.leaderless_at.get_or_insert(at);
+                None
+            }
             None => {
                 let leader = leader_before(run.about, &run.play, at);
                 if leader.is_none() {
@@ -106,10 +124,14 @@ impl LeaderMove {
         self.awaits_leader = false;
         self.faults.remove(0);
         let new_name = exchange(victim, leader.unwrap_or(victim));
-        for later in &mut self.scenario.inputs[index..] {
-            later.input = (self.rename)(&later.input, &new_name);
+        if leader.is_some_and(|leader| leader != victim) {
+            let rename = self.rename;
+            let added = rename_from(&mut self.scenario, index, &|input| rename(input, &new_name));
+            for (later, node) in &mut self.faults {
+                let shift = added.iter().filter(|added| **added <= *later).count();
+                (*later, *node) = (*later + shift, new_name(*node));
+            }
         }
-        self.faults.iter_mut().for_each(|(_, node)| *node = new_name(*node));
         Ok(self.faults.is_empty())
     }
 
@@ -120,6 +142,10 @@ impl LeaderMove {
         }
         HeadlessRun::begin(&scenario, false)
     }
+}
+
+fn fault_times(scenario: &Scenario) -> impl Iterator<Item = Time> {
+    scenario.inputs.iter().filter(|it| is_fault(&it.input)).map(|fault| fault.at)
 }
 
 /// What each node is called after these two have changed places.

@@ -10,4 +10,5 @@ mod faults_at_leader;
 pub mod many_runs;
 pub mod metrics;
 pub(crate) mod other_protocol;
+mod repairs;
 pub mod space_time;

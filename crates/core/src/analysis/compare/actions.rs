@@ -6,6 +6,7 @@ use super::variables::{Variable, variables};
 use crate::analysis::faults_at_leader::{
     LeaderMove, exchange, hits, leader_before, renamed_with_requests,
 };
+use crate::analysis::repairs::{origins, rename_from};
 use crate::catalogue::protocol_catalogue::protocol;
 use crate::run::causes::is_fault;
 use crate::run::input_sentences::input_text;
@@ -25,6 +26,8 @@ pub struct Actions {
     added: usize,
     /// The leader at each input that has been surveyed, if that input picks out nodes.
     leaders: Vec<Option<NodeId>>,
+    /// For each input, whether it goes with an earlier fault, whoever leads by then.
+    follows_fault: Vec<bool>,
     /// Whether a fault may be aimed at a whole data centre, which does not move with the leader.
     aims_at_centre: bool,
 }
@@ -68,9 +71,26 @@ impl Actions {
     /// # Errors
     /// If the settings are impossible, or a script cannot be played with them.
     pub fn under(&self, changed: Scenario) -> Result<Scenario, Error> {
+        Ok(self.under_until(changed, None)?.0)
+    }
+
+    /// Like [`Self::under`], and whether a fault comes after `until`, or the end of the scenario,
+    /// or finds no leader.
+    ///
+    /// # Errors
+    /// As for [`Self::under`].
+    #[doc(hidden)]
+    pub fn under_until(
+        &self,
+        changed: Scenario,
+        until: Option<Time>,
+    ) -> Result<(Scenario, bool), Error> {
         let mut moving = self.begin(changed)?;
         while !moving.advance(u32::MAX)? {}
-        Ok(moving.scenario)
+        let until = until.unwrap_or_else(|| moving.scenario.default_end());
+        let is_late = moving.scenario.inputs.iter().any(|it| it.at > until && is_fault(&it.input));
+        let misses_fault = is_late || moving.misses_fault(until);
+        Ok((moving.scenario, misses_fault))
     }
 
     pub(super) fn unsurveyed(session: &Session, variables: Vec<Variable>) -> Self {
@@ -81,6 +101,7 @@ impl Actions {
         let added = inputs.take_while(|input| input.after.is_some()).count();
         Self {
             aims_at_centre: aims_at_centre(&scenario),
+            follows_fault: origins(&scenario).iter().map(|faults| !faults.is_empty()).collect(),
             scenario,
             variables,
             added,
@@ -95,7 +116,7 @@ impl Actions {
         if next.at > until || !run.about.roles.iter().any(|it| it.shape == RoleShape::Crowned) {
             return true;
         }
-        if !picks_nodes(&next.input) {
+        if !picks_nodes(&next.input) || self.follows_fault[self.leaders.len()] {
             self.leaders.push(None);
         } else if run.play.run.advance(next.at, events) != Progress::More {
             self.leaders.push(leader_before(run.about, &run.play, next.at));
@@ -197,17 +218,18 @@ fn fit_to_nodes(
     mut victims: Vec<Option<NodeId>>,
 ) -> Result<Vec<Option<NodeId>>, Error> {
     let count = members(scenario)?;
-    for index in 0..victims.len() {
-        let Some(missing) = victims[index].filter(|node| node.index() >= count) else { continue };
+    for index in 0.. {
+        let Some(victim) = victims.get(index) else { break };
+        let Some(missing) = victim.filter(|node| node.index() >= count) else { continue };
         let faults_at = |node: &NodeId| {
             let inputs = scenario.inputs.iter().map(|scheduled| &scheduled.input);
             inputs.filter(|input| is_fault(input) && input.nodes().contains(node)).count()
         };
         let other = (0..).map(NodeId).take(count).min_by_key(faults_at);
         let new_name = exchange(missing, other.unwrap_or(missing));
-        for (later, victim) in scenario.inputs.iter_mut().zip(&mut victims).skip(index) {
-            (later.input, *victim) =
-                (renamed_with_requests(&later.input, &new_name), victim.map(&new_name));
+        victims[index..].iter_mut().for_each(|victim| *victim = victim.map(&new_name));
+        for added in rename_from(scenario, index, &|it| renamed_with_requests(it, &new_name)) {
+            victims.insert(added, None);
         }
     }
     scenario.resize_partitions(old_count, count);

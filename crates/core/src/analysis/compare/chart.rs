@@ -213,6 +213,9 @@ impl Comparison {
         if series.left_out > 0 {
             remarks.push(say("compare-left-out", &[("count", series.left_out.into())]));
         }
+        if series.missed_faults > 0 {
+            remarks.push(say("compare-missed", &[("count", series.missed_faults.into())]));
+        }
         if !series.side_effects.is_empty() {
             let settings = super::texts::list(series.side_effects.iter().map(String::as_str));
             remarks.push(say("compare-side-effects", &[("settings", settings)]));

@@ -36,6 +36,10 @@ compare-left-out = { $count ->
     [one] One action is left out, because its node is missing.
    *[other] { $count } actions are left out, because their nodes are missing.
 }
+compare-missed = { $count ->
+    [one] In one run, a fault did not happen as planned, because no leader was elected in time.
+   *[other] In { $count } runs, a fault did not happen as planned, because no leader was elected in time.
+}
 compare-side-effects = This also sets { $settings }.
 compare-fewer-seeds = These runs are large, so the number of seeds is { $count } instead of { $usual }. A shorter time allows more.
 compare-from-start = This setting changes during your run. Here each value applies from start to end.

@@ -59,6 +59,8 @@ struct Series {
     side_effects: Vec<String>,
     /// How many actions name a node that it does not have.
     left_out: usize,
+    /// In how many runs a fault has not happened as planned, for lack of a leader.
+    missed_faults: usize,
     /// In the order of the seeds.
     outcomes: Vec<Outcome>,
 }
@@ -101,7 +103,8 @@ impl Comparison {
             };
             let (label, side_effects) =
                 (variable.label(value), all.iter().filter_map(moved).collect());
-            Series { value, label, scenario, side_effects, left_out: 0, outcomes: Vec::new() }
+            let (left_out, missed_faults, outcomes) = (0, 0, Vec::new());
+            Series { value, label, scenario, side_effects, left_out, missed_faults, outcomes }
         };
         let is_set_later = own.inputs.iter().any(|it| variable.set_by(&it.input).is_some());
         let replaced = variable.is_replaced_in(own).then_some("compare-until-replaced");

@@ -85,6 +85,8 @@ impl Comparison {
                 if !moving.advance(events)? {
                     return Ok(Work::Moving(moving));
                 }
+                let (row, _) = self.current();
+                self.series[row].missed_faults += usize::from(moving.misses_fault(self.until));
                 let wanted = [self.metric.id, BROKEN].map(str::to_owned);
                 Work::Measuring(Box::new(MeasuredRun::begin(
                     &moving.scenario,
