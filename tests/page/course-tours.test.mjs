@@ -78,7 +78,7 @@ test("two tours are resumed, handed in, and graded alike in page and terminal", 
   assert.deepEqual(pageErrors, []);
 });
 
-slowTest("in graded homework a task is skipped or run, but never shown", async (t) => {
+test("in graded homework a task is skipped or run, but never shown", async (t) => {
   const fragment = courseFragment({ title: "Tours", mode: "graded", items: [CHAPTER] });
   const { page } = await visit(t, browser, await servePage(t), `${fragment}&item=1`,
     { reducedMotion: "no-preference" });
@@ -92,7 +92,7 @@ slowTest("in graded homework a task is skipped or run, but never shown", async (
   await page.locator(".receipt-name:focus").waitFor();
 });
 
-slowTest("in graded homework, Back does not pass an open question", async (t) => {
+test("in graded homework, Back does not pass an open question", async (t) => {
   const fragment = courseFragment({ title: "Tours", mode: "graded", items: [{ tour: "raft" }] });
   const { page } = await visit(t, browser, await servePage(t), `${fragment}&item=1`);
   const scripts = scriptsOf("raft");
