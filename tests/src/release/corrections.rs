@@ -27,6 +27,9 @@ struct Correction {
     reason: String,
     /// Of all that differs, so that a corrected result is held as firmly as a recorded one.
     digest: String,
+    /// The id of a corrected property. Violations are events, so the run differs without a new
+    /// version.
+    property: Option<String>,
 }
 
 /// How a record compares with this build.
@@ -35,6 +38,8 @@ pub(crate) struct Finding {
     /// The protocol, or the command.
     pub(crate) subject: String,
     pub(crate) version_has_risen: bool,
+    /// The properties that are violated in the record, or today.
+    pub(crate) violated: Vec<String>,
     /// An error if the input is refused.
     pub(crate) differences: Result<Vec<Difference>, String>,
 }
@@ -51,7 +56,7 @@ impl Corrections {
     }
 
     fn complaint(&self, finding: &Finding) -> Option<String> {
-        let Finding { key, subject, version_has_risen, differences } = finding;
+        let Finding { key, subject, version_has_risen, violated, differences } = finding;
         let listed = self.results.get(key);
         let differences = match differences {
             Err(error) => return Some(format!("# {key} is refused: {error}\n")),
@@ -62,10 +67,21 @@ impl Corrections {
         };
         let shown: String = differences.iter().take(SHOWN_DIFFERENCES_MAX).map(line).collect();
         let is_other_run = differences.iter().any(|it| it.path.starts_with("/run"));
-        if is_other_run && !version_has_risen {
-            return Some(format!("# {key} is another run, and the version is the same\n{shown}"));
-        }
         let digest = digest(differences);
+        let property = listed.and_then(|listed| listed.property.as_ref());
+        if is_other_run && !version_has_risen && !property.is_some_and(|id| violated.contains(id)) {
+            let advice = if violated.is_empty() {
+                String::new()
+            } else {
+                format!(
+                    "# If only one of {violated:?} was corrected, name it in this line:\n\
+                     # {key:?} = {{ reason = {subject:?}, digest = {digest:?}, property = \"\" }}\n"
+                )
+            };
+            return Some(format!(
+                "# {key} is another run, and the version is the same\n{shown}{advice}"
+            ));
+        }
         let (advice, reason) = match listed {
             Some(listed) if listed.digest == digest => return None,
             Some(listed) => {
@@ -73,10 +89,22 @@ impl Corrections {
             }
             None => ("differs; if the release was wrong, add", subject),
         };
+        let property = property.map(|id| format!(", property = {id:?}")).unwrap_or_default();
         Some(format!(
             "# {key} {advice} this line in corrections.toml\n{shown}\
-             {key:?} = {{ reason = {reason:?}, digest = {digest:?} }}\n"
+             {key:?} = {{ reason = {reason:?}, digest = {digest:?}{property} }}\n"
         ))
+    }
+}
+
+/// The ids in all lists `broken` of a result.
+pub(crate) fn violated(result: &Value) -> Vec<String> {
+    match result {
+        Value::Object(object) => {
+            let own = result["broken"].as_array().into_iter().flatten().filter_map(Value::as_str);
+            own.map(str::to_owned).chain(object.values().flat_map(violated)).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -121,12 +149,13 @@ fn a_run_may_differ_only_with_a_new_version_and_its_own_correction() {
     let complains = |listed: Option<&Value>, today: &Value, version_has_risen| {
         let correction = listed.map(|listed| {
             let digest = digest(&differences(&released, listed));
-            ("key".to_owned(), Correction { reason: String::new(), digest })
+            ("key".to_owned(), Correction { reason: String::new(), digest, property: None })
         });
         let results = correction.into_iter().collect();
         let differences = Ok(differences(&released, today));
         let (key, subject) = ("key".to_owned(), String::new());
-        let finding = Finding { key, subject, version_has_risen, differences };
+        let finding =
+            Finding { key, subject, version_has_risen, violated: Vec::new(), differences };
         !Corrections { reasons: BTreeMap::new(), results }.report(&[finding]).is_empty()
     };
     let (run, value) = (json!({ "run": 2, "json": 1 }), json!({ "run": 1, "json": 2 }));
@@ -138,4 +167,28 @@ fn a_run_may_differ_only_with_a_new_version_and_its_own_correction() {
     assert!(complains(None, &value, true), "it is not listed");
     assert!(complains(Some(&run), &json!({ "run": 3, "json": 1 }), true), "it changed again");
     assert!(complains(Some(&run), &released, true), "the correction is not needed");
+}
+
+#[test]
+fn a_corrected_property_needs_no_version_if_the_run_violates_it() {
+    let run = |broken: &[&str]| json!({ "run": { "events": { "broken": broken } } });
+    let (released, today) = (run(&[]), run(&["fresh-reads"]));
+    let complains = |property: Option<&str>, listed: &Value| {
+        let (digest, property) =
+            (digest(&differences(&released, listed)), property.map(Into::into));
+        let correction = Correction { reason: String::new(), digest, property };
+        let finding = Finding {
+            key: "key".to_owned(),
+            subject: String::new(),
+            version_has_risen: false,
+            violated: violated(&today),
+            differences: Ok(differences(&released, &today)),
+        };
+        let results = [("key".to_owned(), correction)].into();
+        !Corrections { reasons: BTreeMap::new(), results }.report(&[finding]).is_empty()
+    };
+    assert!(!complains(Some("fresh-reads"), &today));
+    assert!(complains(None, &today), "it names no property");
+    assert!(complains(Some("one-primary"), &today), "that property is not violated");
+    assert!(complains(Some("fresh-reads"), &run(&["one-primary"])), "it changed again");
 }

@@ -1,6 +1,6 @@
 //! The files of records: what a release was given, and what it gave.
 
-use crate::corrections::{Corrections, Finding};
+use crate::corrections::{Corrections, Finding, violated};
 use crate::differences::differences;
 use crate::folders::names_in;
 use crate::parallel::for_each_on_all_cores;
@@ -110,6 +110,7 @@ impl Topic {
                     key: format!("{release}/{}/{name}", self.file),
                     version_has_risen: risen[release].contains(&subject),
                     subject,
+                    violated: today.iter().chain([gives]).flat_map(violated).collect(),
                     differences: today.clone().map(|today| differences(gives, &today)),
                 }
             };
