@@ -151,6 +151,17 @@ pub trait Protocol: Sized + 'static {
         None
     }
 
+    /// The roles that a node has although [`Self::node_view`] shows another one, for the conditions
+    /// of scripts: a primary that lies is shown as a traitor. That one may be among them.
+    #[doc(hidden)]
+    fn hidden_roles(
+        _config: &Self::Config,
+        _storage: &NodeStorage<Self>,
+        _member: &NodeSpec,
+    ) -> Vec<u8> {
+        Vec::new()
+    }
+
     /// What has become of a message that has reached this node. While it waits, pictures and
     /// conditions do not count it as received. This never changes a run.
     fn turn(

@@ -88,6 +88,8 @@ pub(crate) trait DynProtocol: Any {
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId>;
     /// The values of a field, if its view does not have them whole.
     fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>>;
+    /// The roles that it has beside the one in its view.
+    fn hidden_roles(&self, member: &NodeSpec) -> Vec<u8>;
     /// The indexes of its replicated log.
     fn log_indexes(&self, node: NodeId) -> Range<u64>;
     /// An entry of that log.

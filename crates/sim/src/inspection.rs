@@ -1,6 +1,7 @@
 //! Reads the state of a node for the conditions of scripts.
 
 use crate::World;
+use crate::disk_queue::writes_at_front;
 use faultline_kernel::NodeId;
 use faultline_kernel::inspection::{LogEntry, WholeValue};
 use std::ops::Range;
@@ -18,6 +19,21 @@ impl World {
             });
             values.collect()
         })
+    }
+
+    /// The roles that a node has although it is shown in another.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn hidden_roles(&self, node: NodeId) -> Vec<u8> {
+        self.protocol.hidden_roles(&self.members()[node.index()])
+    }
+
+    /// Whether a message or an answer of a node waits for its disk.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn waits_for_disk(&self, node: NodeId) -> bool {
+        let outbox = &self.state.runtimes[node.index()].outbox;
+        writes_at_front(outbox) < outbox.len()
     }
 
     /// The indexes of a node's replicated log. A snapshot has replaced the earlier ones.

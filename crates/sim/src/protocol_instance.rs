@@ -40,6 +40,8 @@ pub(crate) struct Payloads<P: Protocol> {
     waiting: Vec<VecDeque<DiskQueuePayload<P>>>,
     /// Requests, in the order of the open requests of the world.
     requests: VecDeque<P::Request>,
+    /// The answers of the present handler, for a checker that watches clients.
+    pub(crate) answers: Vec<(RequestId, P::Answer)>,
 }
 
 enum DiskQueuePayload<P: Protocol> {
@@ -70,6 +72,7 @@ impl<P: Protocol> ProtocolInstance<P> {
                 messages: Vec::new(),
                 waiting: (0..members).map(|_| VecDeque::new()).collect(),
                 requests: VecDeque::new(),
+                answers: Vec::new(),
             },
             checker: P::CheckerState::default(),
             early: Vec::new(),
@@ -169,6 +172,7 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
                 messages: self.payloads.messages.clone(),
                 waiting: self.payloads.waiting.clone(),
                 requests: self.payloads.requests.clone(),
+                answers: Vec::new(),
             },
             checker: self.checker.clone(),
             early: self.early.clone(),
@@ -227,6 +231,9 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
 
     fn deliver_request(&mut self, place: usize, id: RequestId, effects: &mut ErasedCx<'_, '_>) {
         let request = self.payloads.requests[place].clone();
+        if P::CheckerState::WATCHES_CLIENTS && effects.world.setup.check_properties {
+            self.checker.on_request(id, &request);
+        }
         self.handle(effects, |node, cx| P::on_request(node, id, request, cx));
     }
 
@@ -302,6 +309,11 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
                 reaches: &|from, to| state.reaches(from, to),
             },
         };
+        if P::CheckerState::WATCHES_CLIENTS {
+            for (id, answer) in self.payloads.answers.drain(..) {
+                self.checker.on_answer(changed, (id, &answer), &cluster, violations);
+            }
+        }
         self.checker.check(changed, &cluster, violations);
     }
 
@@ -365,6 +377,10 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
 
     fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>> {
         P::whole_field(&*self.config, &self.storages[member.id.index()], member, id)
+    }
+
+    fn hidden_roles(&self, member: &NodeSpec) -> Vec<u8> {
+        P::hidden_roles(&*self.config, &self.storages[member.id.index()], member)
     }
 
     fn log_indexes(&self, node: NodeId) -> Range<u64> {

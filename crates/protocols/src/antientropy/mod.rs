@@ -140,6 +140,10 @@ impl faultline_kernel::Protocol for AntiEntropy {
         show::node_view(config, node, disk, member)
     }
 
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref().map_or(&storage.disk.items, |node| &node.items))
+    }
+
     fn whole_field(
         _: &Config,
         storage: &NodeStorage<Self>,

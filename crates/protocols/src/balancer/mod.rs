@@ -131,6 +131,10 @@ impl faultline_kernel::Protocol for LoadBalancing {
         show::node_view(config, node, member)
     }
 
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref())
+    }
+
     fn whole_field(
         config: &Config,
         storage: &NodeStorage<Self>,

@@ -54,7 +54,9 @@ pub use properties::CheckerState;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -133,5 +135,9 @@ impl faultline_kernel::Protocol for Broadcast {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
+    }
+
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, member: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref(), member.id)
     }
 }

@@ -32,9 +32,12 @@ pub use message::Message;
 pub use node_state::{Bus, ClientAnswer, Node, Request, Timer, Unit};
 pub use properties::CheckerState;
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -107,5 +110,9 @@ impl faultline_kernel::Protocol for CanBus {
 
     fn node_view(_: &Config, node: Option<&Node>, (): &(), member: &NodeSpec) -> NodeView {
         show::node_view(node, member)
+    }
+
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref())
     }
 }

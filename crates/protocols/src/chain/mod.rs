@@ -194,6 +194,10 @@ impl faultline_kernel::Protocol for Chain {
         show::node_view(node, disk, member)
     }
 
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref())
+    }
+
     fn turn(_: &Config, storage: &NodeStorage<Self>, _: NodeId, message: &Message) -> Turn {
         let Message::Update { view, number, .. } = *message else { return Turn::Taken };
         let replica = storage.node.as_ref().and_then(Self::replica);

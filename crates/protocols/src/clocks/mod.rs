@@ -117,6 +117,13 @@ impl faultline_kernel::Protocol for Clocks {
         show::node_view(config, node.map_or(disk, |node| &node.durable))
     }
 
+    fn hidden_roles(config: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(
+            config,
+            storage.node.as_ref().map_or(&storage.disk, |node| &node.durable),
+        )
+    }
+
     fn whole_field(
         _: &Config,
         storage: &NodeStorage<Self>,

@@ -34,10 +34,12 @@ pub use message::{Message, RingMessage};
 pub use node_state::{ClientAnswer, Disk, Node, Request, Timer};
 pub use properties::CheckerState;
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
 use faultline_kernel::{
-    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, Note, ProtocolInfo, RequestId, Span,
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, Note, ProtocolInfo, RequestId,
+    Span,
 };
 use presentation::{picture, playground, show};
 use protocol_info::note;
@@ -185,5 +187,9 @@ impl faultline_kernel::Protocol for Election {
 
     fn node_view(config: &Config, node: Option<&Node>, _: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, member.id)
+    }
+
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref())
     }
 }

@@ -39,9 +39,12 @@ pub use properties::CheckerState;
 pub use store::StoreRecord;
 pub use worker::{Lease, TaskPhase, WorkerTask};
 
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -137,5 +140,9 @@ impl faultline_kernel::Protocol for Locks {
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
+    }
+
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref())
     }
 }

@@ -130,6 +130,10 @@ impl faultline_kernel::Protocol for Multicast {
         show::node_view(config, node.map_or(disk, |node| &node.durable), member.id)
     }
 
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, _: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref().map_or(&storage.disk, |node| &node.durable))
+    }
+
     fn full_strip(node: Option<&Node>, disk: &Disk) -> Vec<StripCell> {
         show::full_strip(node.map_or(disk, |node| &node.durable))
     }

@@ -186,6 +186,10 @@ impl faultline_kernel::Protocol for Pbft {
         show::node_view(config, node, disk, member)
     }
 
+    fn hidden_roles(config: &Config, storage: &NodeStorage<Self>, member: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(config, storage.node.as_ref(), member.id)
+    }
+
     fn whole_field(
         _: &Config,
         storage: &NodeStorage<Self>,

@@ -296,6 +296,10 @@ impl faultline_kernel::Protocol for Raft {
         show::node_view(config, node, disk, member.id)
     }
 
+    fn hidden_roles(_: &Config, storage: &NodeStorage<Self>, member: &NodeSpec) -> Vec<u8> {
+        show::hidden_roles(storage.node.as_ref(), member.id)
+    }
+
     fn whole_field(
         _: &Config,
         storage: &NodeStorage<Self>,

@@ -101,15 +101,14 @@ fn check(stage: &mut Stage<'_>, conditions: &[Condition], refusal: &str) -> Resu
     Ok(())
 }
 
-/// The running node in a role. Of several, it is the one with the highest term or view.
+/// The node in a role. Of several, it is the one with the highest term or view.
 fn node_in_role(stage: &Stage<'_>, role: &str) -> Result<NodeId, String> {
     let included = look_up(stage.cast.declared().role_includes, role).unwrap_or_default();
-    let rank = |node: NodeId| {
-        let view = stage.world().node_view(node);
-        let has_role = stage.role(&view) == role || included.contains(&stage.role(&view));
-        (has_role && stage.is_up(node)).then(|| (view.badge.map(|badge| badge.number), node))
+    let shows_it = |node: NodeId| {
+        let shown = stage.role(&stage.world().node_view(node));
+        shown == role || included.contains(&shown)
     };
-    let best = stage.cast.nodes().filter_map(rank).max().map(|(_, node)| node);
+    let best = stage.foremost(shows_it).or_else(|| stage.foremost(|it| stage.has_role(it, role)));
     best.ok_or_else(|| format!("no running node is {role} at this point, so none can be asked"))
 }
 

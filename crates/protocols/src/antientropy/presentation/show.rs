@@ -31,6 +31,12 @@ pub(crate) fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSp
     }
 }
 
+/// A site has a value even if the latest change has deleted another key.
+pub(crate) fn hidden_roles(items: &Store) -> Vec<u8> {
+    let has_value = items.values().any(|item| !item.is_certificate());
+    Vec::from_iter(has_value.then_some(role::HOLDS_VALUE))
+}
+
 /// The kind of the latest version.
 fn role(items: &Store) -> u8 {
     match items.values().max_by_key(|item| item.timestamp) {

@@ -47,6 +47,12 @@ pub(crate) fn node_view(config: &Config, node: Option<&Node>, member: &NodeSpec)
     }
 }
 
+/// The database is idle or busy, as the servers are.
+pub(crate) fn hidden_roles(node: Option<&Node>) -> Vec<u8> {
+    let Some(Node::Worker(worker)) = node else { return Vec::new() };
+    Vec::from([if worker.queue.is_empty() { role::IDLE } else { role::BUSY }])
+}
+
 /// The request on which the node works, and those that wait.
 fn queue(node: &Worker) -> Vec<StripCell> {
     let cell = |(place, number): (usize, u32)| StripCell {

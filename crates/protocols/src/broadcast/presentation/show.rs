@@ -52,6 +52,12 @@ pub(crate) fn node_view(
     }
 }
 
+/// A node that has lost its neighbours still has the broadcasts that it has delivered.
+pub(crate) fn hidden_roles(node: Option<&Node>, me: NodeId) -> Vec<u8> {
+    let Some(last) = node.and_then(|node| node.delivered.last()) else { return Vec::new() };
+    [role::INFORMED].into_iter().chain((last.origin == me).then_some(role::SOURCE)).collect()
+}
+
 /// Eager links are the tree, so they are drawn strong.
 fn overlay_link(peer: &Peer) -> OverlayLink {
     OverlayLink { to: peer.id, strong: peer.eager }

@@ -4,6 +4,7 @@ use crate::canbus::config::BUS;
 use crate::canbus::protocol_info::role;
 use crate::canbus::{Node, Unit};
 use alloc::vec;
+use alloc::vec::Vec;
 use faultline_kernel::{Field, NodeSpec, NodeView};
 
 /// A node; `node` is `None` while it is down.
@@ -21,6 +22,12 @@ pub(crate) fn node_view(node: Option<&Node>, member: &NodeSpec) -> NodeView {
         None => (role::UNIT, vec![]),
     };
     NodeView { role, fields, ..NodeView::default() }
+}
+
+/// A unit that babbles can have missed a deadline too.
+pub(crate) fn hidden_roles(node: Option<&Node>) -> Vec<u8> {
+    let is_late = matches!(node, Some(Node::Unit(Unit { missed: 1.., .. })));
+    Vec::from_iter(is_late.then_some(role::LATE))
 }
 
 pub(super) fn role_of(unit: &Unit) -> u8 {

@@ -28,6 +28,21 @@ pub(crate) fn node_view(node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> 
     }
 }
 
+/// A server has its place in the chain even while it waits for the data.
+pub(crate) fn hidden_roles(node: Option<&Node>) -> Vec<u8> {
+    let server = node.and_then(Node::server).filter(|server| server.is_in_chain());
+    Vec::from_iter(server.map(|server| place(server.neighbours())))
+}
+
+fn place(neighbours: [Option<NodeId>; 2]) -> u8 {
+    match neighbours {
+        [None, None] => role::ALONE,
+        [None, Some(_)] => role::HEAD,
+        [Some(_), Some(_)] => role::MIDDLE,
+        [Some(_), None] => role::TAIL,
+    }
+}
+
 fn server_view(server: &Server) -> NodeView {
     let replica = &server.replica;
     let neighbours = server.neighbours();
@@ -38,10 +53,7 @@ fn server_view(server: &Server) -> NodeView {
         role: match neighbours {
             _ if !server.is_in_chain() => role::OUTSIDE,
             _ if !server.is_ready() => role::JOINING,
-            [None, None] => role::ALONE,
-            [None, Some(_)] => role::HEAD,
-            [Some(_), Some(_)] => role::MIDDLE,
-            [Some(_), None] => role::TAIL,
+            _ => place(neighbours),
         },
         strip,
         strip_before,

@@ -31,6 +31,11 @@ pub(crate) fn node_view(config: &Config, disk: &Disk) -> NodeView {
     }
 }
 
+/// The last posts can conflict while earlier ones are in the wrong order.
+pub(crate) fn hidden_roles(config: &Config, disk: &Disk) -> Vec<u8> {
+    Vec::from_iter((config.order.latest(&disk.posts).len() > 1).then_some(role::CONFLICT))
+}
+
 /// What the clock that decides showed at the last event. A vector is not one number.
 pub(super) fn badge(config: &Config, clocks: &Timestamps) -> Option<NumberBadge> {
     let millis = |time: Time| (time.0 + 500) / 1_000;

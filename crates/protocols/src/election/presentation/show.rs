@@ -27,3 +27,8 @@ pub(crate) fn node_view(config: &Config, node: Option<&Node>, id: NodeId) -> Nod
         ..NodeView::default()
     }
 }
+
+/// A leader can take part in a new election.
+pub(crate) fn hidden_roles(node: Option<&Node>) -> Vec<u8> {
+    Vec::from_iter(node.is_some_and(|node| node.takes_part).then_some(role::PARTICIPANT))
+}

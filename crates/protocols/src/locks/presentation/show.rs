@@ -27,6 +27,12 @@ pub(crate) fn node_view(
     }
 }
 
+/// The holder of the lock is working too, once it has the value.
+pub(crate) fn hidden_roles(node: Option<&Node>) -> Vec<u8> {
+    let is_working = matches!(node, Some(Node::Worker(Some(work))) if work.value().is_some());
+    Vec::from_iter(is_working.then_some(role::WORKING))
+}
+
 /// A token has the same colour everywhere.
 fn badge(token: u64) -> Option<NumberBadge> {
     (token > 0).then_some(NumberBadge { number: token })

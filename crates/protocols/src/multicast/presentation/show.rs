@@ -32,6 +32,11 @@ pub(crate) fn node_view(config: &Config, disk: &Disk, id: NodeId) -> NodeView {
     }
 }
 
+/// A server that has delivered a message too early can hold back another.
+pub(crate) fn hidden_roles(disk: &Disk) -> Vec<u8> {
+    Vec::from_iter((disk.early > 0).then_some(role::OUT_OF_ORDER))
+}
+
 /// All messages: delivered ones in this order, then those that are held back.
 pub(crate) fn full_strip(disk: &Disk) -> Vec<StripCell> {
     cells(disk, usize::MAX)

@@ -33,8 +33,22 @@ pub(crate) fn node_view(
     }
 }
 
+/// A replica is the primary or a backup, even while it lies or changes the view.
+pub(crate) fn hidden_roles(config: &Config, node: Option<&Node>, me: NodeId) -> Vec<u8> {
+    let mut roles = Vec::from_iter(config.is_traitor(me).then_some(role::TRAITOR));
+    if let Some(Node::Replica(replica)) = node {
+        roles.push(if is_primary(config, replica, me) { role::PRIMARY } else { role::BACKUP });
+        roles.extend(replica.changing.then_some(role::CHANGING));
+    }
+    roles
+}
+
+fn is_primary(config: &Config, replica: &Replica, me: NodeId) -> bool {
+    config.primary(replica.view) == me && !replica.changing
+}
+
 fn replica_view(config: &Config, replica: &Replica, me: NodeId) -> NodeView {
-    let is_primary = config.primary(replica.view) == me && !replica.changing;
+    let is_primary = is_primary(config, replica, me);
     let is_traitor = config.is_traitor(me);
     let cells = strip(replica);
     let hidden = cells.len().saturating_sub(STRIP_MAX);

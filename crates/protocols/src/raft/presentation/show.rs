@@ -40,6 +40,12 @@ pub(crate) fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, me: N
     }
 }
 
+/// A leader that has removed itself is no member, although it leads until that is committed.
+pub(crate) fn hidden_roles(node: Option<&Node>, me: NodeId) -> Vec<u8> {
+    let as_follower = node.map(|node| role(None, node.configuration(), me));
+    Vec::from_iter(as_follower.filter(|role| *role != role::FOLLOWER))
+}
+
 /// The role of a server. A follower without a vote is a learner, or not in the configuration.
 fn role(node: Option<&Node>, configuration: Configuration, me: NodeId) -> u8 {
     let follows = node.is_none_or(|node| node.role == Role::Follower);

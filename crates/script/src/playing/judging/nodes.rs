@@ -1,8 +1,7 @@
 //! Checks what a condition says about some nodes, or about their number.
 
 use super::earlier::Earlier;
-use super::{Finding, Stage, Tense, data, fields, logs, messages};
-use crate::base::declarations::look_up;
+use super::{Finding, Stage, Tense, data, fields, goal_keys, logs, messages};
 use crate::base::wording::{list, list_with};
 use crate::reading::cast::Who;
 use crate::reading::conditions::NodeTest;
@@ -53,6 +52,14 @@ pub(super) fn each(
     is_wanted: bool,
     tense: Tense,
 ) -> Result<Option<String>, String> {
+    // After a pause, a wait for something at "the leader" is about the next one.
+    if tense == Tense::Present
+        && nodes.contains(&Who::Leader)
+        && !matches!(test, NodeTest::Health(_))
+        && stage.leader().is_some_and(|leader| !stage.is_up(leader))
+    {
+        return Ok(Some("the leader is paused".to_owned()));
+    }
     let nodes = match stage.nodes(nodes) {
         Ok(nodes) => nodes,
         Err(no_leader) => return Ok(Some(no_leader)),
@@ -218,15 +225,11 @@ fn has_role(stage: &Stage<'_>, node: NodeId, role: u8, sense: Sense) -> Finding 
     let wanted = stage.cast.about().roles[usize::from(role)].id;
     let current = stage.role(&world.node_view(node));
     let is_down = world.condition(node) == Health::Down;
-    let lists = |table, key, id| look_up::<&[&str]>(table, key).is_some_and(|it| it.contains(&id));
     let has_it = match sense.tense {
-        Tense::Present => current == wanted && !is_down,
-        Tense::SoFar if is_down && !declared.lasting_roles.contains(&wanted) => false,
-        Tense::SoFar => {
-            current == wanted
-                || lists(declared.role_includes, wanted, current)
-                || lists(declared.class_roles, world.members()[node.index()].class, wanted)
+        Tense::Present => {
+            !is_down && goal_keys::is_in_role(stage.cast.about(), world, node, wanted)
         }
+        Tense::SoFar => stage.has_role(node, wanted),
     };
     let is_in_field =
         |id| world.whole_field(node, id).iter().any(|value| value.parts == [Value::Word(wanted)]);
