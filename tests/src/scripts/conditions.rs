@@ -176,9 +176,37 @@ fn not_all_needs_only_one_exception() {
 }
 
 #[test]
-fn the_answer_to_an_earlier_request_counts_with_a_warning() {
-    let text = format!("{RAFT}; write x=1; crash B C; write x=2 at A; expect the answer is done");
-    assert!(play(&text).is_met() && complaint(&text).text.contains("earlier request"));
+fn the_answer_is_that_of_the_latest_request_even_if_an_earlier_one_is_answered_later() {
+    let craq = "craq servers A B C, master M; write y=4; Ack is lost; read y at A; crash C";
+    check(&format!("{craq}; M removes C"), &["the answer is 4"], &["the answer is done"]);
+    let quorums = "leaderless A B C; write x=1 at A; write y=2 at A; store is late; read x at B";
+    let (right, wrong) = (["the answer is 1", "the answer is from B"], ["the answer is stored"]);
+    check(&format!("{quorums}; deliver"), &right, &wrong);
+    let raft = format!("{RAFT}; write x=1; AppendEntries is late; read x at B");
+    let raft = format!("{raft}; expect the answer is not-leader; deliver");
+    check(&raft, &["the answer is not-leader", "an answer is done"], &["the answer is done"]);
+}
+
+#[test]
+fn there_is_no_answer_while_the_latest_request_waits() {
+    let start = format!("{RAFT}; write x=1; crash B C; write x=2 at A");
+    let remark = complaint(&format!("{start}; expect the answer is done"));
+    assert!(remark.text.starts_with("in fact, the latest request has no answer"), "{remark}");
+    holds(&format!("{start}; restart B; wait until the answer is done; expect no client waits"));
+}
+
+#[test]
+fn steady_clients_do_not_take_the_answer_from_a_line() {
+    let start = format!("{RAFT}; write q=77; at 200ms load every 10ms at A; wait 50ms");
+    holds(&format!("{start}; read q at A; wait 200ms; expect the answer is 77"));
+    let only_load = format!("{RAFT}; at 200ms load every 10ms at A; wait 50ms");
+    holds(&format!("{only_load}; expect the answer is from A"));
+}
+
+#[test]
+fn the_answer_follows_a_client_that_asks_again() {
+    let start = format!("{RAFT}; write x=7; pause B; at 200ms read x at B with timeout 20ms");
+    holds(&format!("{start}; wait 300ms; expect the answer is 7"));
 }
 
 #[test]

@@ -183,9 +183,8 @@ fn wait_for(
             return Err(Remark { text: [&error.text, " (", &truth, ")"].concat(), ..error });
         }
     }
-    match judging::doubt(stage, condition) {
-        Some(reason) => stage.verdicts.push(judging::uncheckable(line, &reason)),
-        None => judging::warn(stage, line, condition),
+    if let Some(reason) = judging::doubt(stage, condition) {
+        stage.verdicts.push(judging::uncheckable(line, &reason));
     }
     if let Ok(Some(truth)) = judging::objection(stage, condition, Tense::SoFar) {
         let text = ["the wait ends here because it goes by what the nodes show, but ", &truth];

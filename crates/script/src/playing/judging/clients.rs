@@ -27,7 +27,7 @@ fn open_requests(stage: &Stage<'_>) -> Vec<bool> {
         let (request, waits) = if is_heard(record) {
             (record.other as usize, false)
         } else if record.kind() == EventKind::Request
-            && let Some(Value::Number(request)) = log.note(record).map(|note| note.args[0])
+            && let Some(request) = request_in(stage, record)
         {
             let fate = record.request_fate();
             (request as usize, matches!(fate, RequestFate::Arrived | RequestFate::Unreachable))
@@ -79,31 +79,60 @@ fn sender(stage: &Stage<'_>, mut wanted: Words<'_>) -> Option<NodeId> {
     wanted.take("from").then(|| stage.cast.node(&wanted.text()))?
 }
 
-fn last_answer<'s>(stage: &'s Stage<'_>) -> Option<Answer<'s>> {
-    let log = stage.run.log();
-    let (event, record) = (0..).zip(log.iter_from(0)).filter(|(_, it)| is_heard(it)).last()?;
+/// The number of the request that an event makes or gives up.
+fn request_in(stage: &Stage<'_>, record: &Record) -> Option<u64> {
+    let Value::Number(request) = stage.run.log().note(record)?.args[0] else { return None };
+    Some(request)
+}
+
+/// The number of the latest request that a line or the reader has made. Steady clients do not
+/// count, because their latest request is nearly always open.
+fn latest_request(stage: &Stage<'_>) -> Option<u64> {
+    let (log, mut latest) = (stage.run.log(), None);
+    for record in log.iter_from(0).filter(|record| record.kind() == EventKind::Request) {
+        let is_latest = match record.caused_by().and_then(|cause| log.get(cause)) {
+            None => record.mark().is_some(),
+            // A client that gives up asks for the same under a new number.
+            Some(cause) => {
+                cause.kind() == EventKind::ClientTimeout && request_in(stage, cause) == latest
+            }
+        };
+        if is_latest {
+            latest = request_in(stage, record);
+        }
+    }
+    latest
+}
+
+/// The last answer to a request, or without one to any.
+fn last_answer<'s>(stage: &'s Stage<'_>, request: Option<u64>) -> Option<Answer<'s>> {
+    let is_meant =
+        |it: &Record| is_heard(it) && request.is_none_or(|own| own == u64::from(it.other));
+    let events = (0..).zip(stage.run.log().iter_from(0));
+    let (event, record) = events.filter(|(_, record)| is_meant(record)).last()?;
     Some(Answer::of(stage, event, record))
 }
 
-/// The last answer since a time, for the reader.
+/// What a script calls "the answer": that of the latest request, whenever others have got theirs.
+fn the_answer<'s>(stage: &'s Stage<'_>) -> Option<Answer<'s>> {
+    last_answer(stage, latest_request(stage))
+}
+
+/// The answer since a time, for the reader.
 pub(super) fn answer_fact(stage: &Stage<'_>, since: Time) -> Fact {
-    let Some(answer) = last_answer(stage).filter(|it| it.record.time >= since) else {
-        return Fact::new("feedback-no-answer");
+    let is_new = |answer: &Answer<'_>| answer.record.time >= since;
+    let Some(answer) = the_answer(stage).filter(is_new) else {
+        let has_other = last_answer(stage, None).as_ref().is_some_and(is_new);
+        let waits = has_other && open_requests(stage).contains(&true);
+        return Fact::new(if waits { "feedback-waits" } else { "feedback-no-answer" });
     };
     let (nodes, values) = (Vec::from_iter(answer.record.node_id()), vec![answer.value]);
     Fact { nodes, values, ..Fact::with_word("feedback-answer", "answer", answer.kind.id) }
 }
 
-/// The time of the last answer.
+/// The time of the answer to the latest request.
 pub(crate) fn answered_at(stage: &Stage<'_>) -> Option<Time> {
-    last_answer(stage).map(|answer| answer.record.time)
-}
-
-/// Whether there is an answer, but the latest request still waits for its own.
-pub(super) fn is_answer_outdated(stage: &Stage<'_>) -> bool {
-    let open = open_requests(stage);
-    let is_earlier = |answer: Answer<'_>| answer.record.other as usize + 1 < open.len();
-    open.last() == Some(&true) && last_answer(stage).is_some_and(is_earlier)
+    the_answer(stage).map(|answer| answer.record.time)
 }
 
 /// The end of a sentence, if the last request was refused in this event or later.
@@ -114,7 +143,7 @@ pub(crate) fn refusal(stage: &Stage<'_>, since: u32) -> Option<String> {
 
 /// The node that has refused the last request in this event or later, and its answer.
 pub(crate) fn refused<'s>(stage: &'s Stage<'_>, since: u32) -> Option<(&'s str, &'static str)> {
-    let answer = last_answer(stage).filter(|answer| answer.event >= since && !answer.kind.done)?;
+    let answer = the_answer(stage).filter(|answer| answer.event >= since && !answer.kind.done)?;
     Some((stage.cast.name(answer.record.node_id()?), answer.kind.id))
 }
 
@@ -123,7 +152,7 @@ pub(super) fn doubt(stage: &Stage<'_>, wanted: &[Word]) -> Option<String> {
     let (cast, text) = (stage.cast, Words(wanted).text());
     let kinds = Vec::from_iter(cast.about().answers.iter().map(|kind| kind.id));
     let mut forms = Vec::from_iter(cast.declared().answers.iter().map(|(_, forms)| *forms));
-    forms.extend(last_answer(stage).and_then(|answer| forms_of(stage, &answer)));
+    forms.extend(the_answer(stage).and_then(|answer| forms_of(stage, &answer)));
     let readings: Vec<Wanted> =
         forms.iter().flat_map(|forms| values::read(cast, forms, Words(wanted))).collect();
     let is_value = !readings.is_empty() && fields::doubt_about_value(stage, &readings).is_none();
@@ -148,15 +177,19 @@ fn forms_of(stage: &Stage<'_>, answer: &Answer<'_>) -> Option<&'static str> {
 
 pub(super) fn answer(stage: &mut Stage<'_>, wanted: &[Word]) -> Result<Finding, String> {
     spend_on_log(stage)?;
-    let Some(answer) = last_answer(stage) else {
-        return Ok((false, "no client has an answer".to_owned()));
+    let Some(answer) = the_answer(stage) else {
+        let fact = match last_answer(stage, None) {
+            Some(_) => "the latest request has no answer",
+            None => "no client has an answer",
+        };
+        return Ok((false, fact.to_owned()));
     };
     let (kind, is_meant) = (answer.kind.id, answer.is(stage, Words(wanted)));
     if let Some(node) = sender(stage, Words(wanted)).and(answer.record.node_id()) {
-        return Ok((is_meant, ["the last answer is from ", stage.cast.name(node)].concat()));
+        return Ok((is_meant, ["the answer is from ", stage.cast.name(node)].concat()));
     }
     Ok(match answer.value {
-        Value::Nothing => (is_meant, format!("the last answer is {kind}")),
-        value => (is_meant, format!("the last answer is {kind}, with {}", stage.written(value))),
+        Value::Nothing => (is_meant, format!("the answer is {kind}")),
+        value => (is_meant, format!("the answer is {kind}, with {}", stage.written(value))),
     })
 }
