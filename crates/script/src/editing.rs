@@ -7,9 +7,10 @@ use crate::helping::forms;
 use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
 use crate::reading::{self, messages, values};
+use crate::spelling::disk_line;
 use faultline_kernel::NodeId;
-use faultline_sim::internal::{Intervention, MessageAction};
-use faultline_sim::{Input, Party};
+use faultline_sim::internal::{Intervention, MessageAction, Setting};
+use faultline_sim::{Input, Override, Party};
 use serde_json::Value;
 
 /// The words of one protocol.
@@ -109,6 +110,10 @@ pub fn line_for(lab: &dyn Lab, text: &str, input: &Input<Value>) -> Option<Strin
         Intervention::HealLink { from, to, both } => link("heal", from, to, both),
         Intervention::Message(message, MessageAction::Deliver) => {
             link("deliver from", message.from, message.to, false)
+        }
+        Intervention::Setting(Setting::Disk(time)) => disk_line(None, Some(time)),
+        Intervention::Setting(Setting::Override(Override::Disk(node, time))) => {
+            disk_line(Some(&name(*node)?), *time)
         }
         Intervention::CrashSome { .. }
         | Intervention::Damage { .. }

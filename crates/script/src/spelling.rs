@@ -1,19 +1,20 @@
 //! Finds the words that follow `at TIME` for an input. Each is read back as exactly that input.
 
 use crate::base::lab::Lab;
+use crate::base::limits::DISK_MAX;
 use crate::base::wording::time_text;
 use crate::reading::cast::Cast;
 use crate::reading::messages::{self, Position};
 use crate::reading::patterns::{self, as_word};
 use crate::reading::words::{self, Word, Words};
 use crate::reading::{self, direct, first_line};
-use faultline_kernel::{NodeId, Span, Time};
+use faultline_kernel::{NodeId, Span, SpanRange, Time};
 use faultline_sim::internal::{Intervention, MessageAction, Setting};
 use faultline_sim::{FlightView, Input, MessageId, MessageScope, Override, Party, World};
 use serde_json::Value;
 
 /// Words that may be names, and then need quotation marks in these lines.
-const AMBIGUOUS_NAMES: &str = "by|for|off|link|step|with";
+const AMBIGUOUS_NAMES: &str = "by|for|off|link|step|with|take|takes";
 
 /// Writes actions with the names and the words of one script.
 pub struct Speller<'a> {
@@ -63,6 +64,9 @@ impl<'a> Speller<'a> {
             Intervention::Heal => "heal".to_owned(),
             Intervention::CutLink { from, to, both } => link("cut", from, to, both)?,
             Intervention::HealLink { from, to, both } => link("heal", from, to, both)?,
+            Intervention::Setting(Setting::Override(Override::Disk(node, time))) => {
+                disk_line(Some(&self.name(*node)?), *time)?
+            }
             Intervention::Setting(Setting::Override(part)) => self.part_of_network(part)?,
             Intervention::Setting(load @ Setting::Load { every: Some(_), node: Some(node) }) => {
                 about(&(setting_words(load)? + " at"), node)?
@@ -224,8 +228,18 @@ fn setting_words(setting: Setting<'_>) -> Option<String> {
         Setting::Latency(range) => format!("latency {}", latency_text([range.min.0, range.max.0])),
         Setting::Load { every: Some(every), .. } => format!("load every {}", span_text(every)),
         Setting::Load { every: None, .. } => "load off".to_owned(),
-        Setting::Disk(_) | Setting::Override(_) => return None,
+        Setting::Disk(time) => disk_line(None, Some(time))?,
+        Setting::Override(_) => return None,
     })
+}
+
+/// The line for the speed of all disks, or of one; `None` if that is too slow for a script.
+pub(crate) fn disk_line(name: Option<&str>, time: Option<SpanRange>) -> Option<String> {
+    let Some(time) = time else {
+        return Some(format!("the disk of {} is {}", name?, direct::AS_USUAL));
+    };
+    let subject = name.map_or("disks take".to_owned(), |name| format!("the disk of {name} takes"));
+    (time.max <= DISK_MAX).then(|| [subject, latency_text([time.min.0, time.max.0])].join(" "))
 }
 
 fn span_text(span: Span) -> String {

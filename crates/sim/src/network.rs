@@ -144,8 +144,10 @@ impl Network {
     }
 
     /// How long writes to the disk of a node take.
+    #[doc(hidden)]
     #[inline]
-    pub(crate) fn disk(&self, node: NodeId) -> SpanRange {
+    #[must_use]
+    pub fn disk(&self, node: NodeId) -> SpanRange {
         let own = self.overrides.as_ref().and_then(|overrides| overrides.disk(node));
         own.unwrap_or(self.config.disk)
     }

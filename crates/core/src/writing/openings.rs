@@ -134,6 +134,7 @@ fn settings(start: &Scenario, run: &Scenario) -> Result<Vec<String>, Error> {
             format!("set loss = {}", percent_text(network.loss_ppm)),
             format!("set duplicates = {}", percent_text(network.duplicate_ppm)),
             format!("set latency = {}", latency_text(network.latency_us)),
+            format!("set disk = {}", latency_text(network.disk_us)),
             format!("set load = {}", load.as_deref().unwrap_or("off")),
             format!("seed {}", scenario.seed),
         ];

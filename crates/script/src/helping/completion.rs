@@ -12,7 +12,8 @@ use crate::reading::{self, messages, origin, prose, timing};
 use faultline_kernel::{Knob, Unit};
 
 /// The actions come before `only to`. Only they are offered after a time.
-const KEYWORDS: &str = "times out|crash|restart|pause|resume|partition|cut|heal|deliver|only to|\
+const KEYWORDS: &str = "times out|crash|restart|pause|resume|partition|cut|heal|deliver|\
+    disks take 50ms|the disk of|only to|\
     is lost|is late|is duplicated|takes 30ms|the duplicate|wait until|wait 200ms|at 250ms|expect|\
     a violation|no violation|a client waits|the answer is|set|seed|title|view|show|hide|begin|\
     point at|ask|because|task|goal|hint|using|button|your move|solution|name|place|\
@@ -30,7 +31,7 @@ pub fn suggestions(lab: &dyn Lab, text: &str, start: &str) -> Vec<String> {
         return lab.playgrounds();
     }
     let Ok(script) = reading::read(lab, text) else { return Vec::new() };
-    match timing::split(lab, start).filter(|_| start.contains(' ')) {
+    match timing::split(start).filter(|_| start.contains(' ')) {
         None => suiting(&script.cast, start),
         Some(Err(_)) => Vec::new(),
         Some(Ok((_, action))) => {
@@ -117,7 +118,7 @@ fn settings(cast: &Cast<'_>, written: &str) -> Vec<String> {
     let name = written.split_once([' ', '=']).map(|(name, _)| name);
     let Some(knob) = knobs.clone().find(|it| name.is_some_and(|name| is_same_name(name, it.id)))
     else {
-        return knobs.map(|knob| knob.id.to_owned()).collect();
+        return knobs.map(|knob| knob.id).chain(["disk = 50ms"]).map(str::to_owned).collect();
     };
     let values = values_of(cast, knob);
     // A phrase that begins with the knob also completes its sign.

@@ -5,17 +5,17 @@
 
 use crate::base::phrasebook::Phrasebook;
 use crate::reading::cast::Cast;
-use crate::reading::conditions::{Claim, Condition, NodeTest};
 use crate::reading::data_tests::data_field;
 use crate::reading::lines::SourceLine;
 use crate::reading::patterns::{self, as_word};
-use crate::reading::statement::{Action, Statement};
+use crate::reading::statement::Statement;
 use crate::reading::{self, messages};
 
 const ACTIONS: &str = "NODE times out|crash NODE|restart NODE|pause NODE|resume NODE|\
     NODE loses its disk|cut off NODE|cut NODE from NODE|cut NODE to NODE|heal|heal NODE from NODE|\
     deliver|deliver KIND|deliver KIND to NODE|deliver KIND from NODE to NODE|deliver the last KIND|\
-    deliver the first KIND|deliver the last KIND to NODE|wait TIME";
+    deliver the first KIND|deliver the last KIND to NODE|wait TIME|disks take TIME|\
+    the disk of NODE takes TIME";
 const TIMED: &str = "at TIME|at TIME crash NODE|at TIME step N crash NODE";
 const PARTITION: &str = "partition NODES | NODE";
 const ROUNDS: &str = "round|N rounds|NODE picks NODE|NODE tells NODE|NODE asks NODE";
@@ -247,14 +247,7 @@ pub(crate) fn sample(cast: &Cast<'_>, form: &str) -> Option<String> {
 /// Whether a line can be read, and is no condition that nothing could ever meet.
 pub(super) fn is_valid(cast: &Cast<'_>, text: &str) -> bool {
     let line = SourceLine { number: 0, indent: 0, text: text.to_owned() };
-    let is_senseless =
-        |condition: &Condition| matches!(condition.claim, Claim::Nodes(_, NodeTest::Senseless(_)));
-    match reading::read_statement(cast, &line) {
-        Ok(Statement::Expect(condition) | Statement::Action(Action::WaitUntil(condition))) => {
-            !is_senseless(&condition)
-        }
-        // Settings are checked only with the first line.
-        Ok(Statement::Setting) | Err(_) => false,
-        Ok(_) => true,
-    }
+    let read = reading::read_statement(cast, &line);
+    // Settings are checked only with the first line.
+    reading::makes_sense(&read) && !matches!(read, Ok(Statement::Setting))
 }

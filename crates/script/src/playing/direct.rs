@@ -10,7 +10,7 @@ use crate::reading::messages::{self, Selection};
 use crate::reading::statement::Action;
 use faultline_kernel::Time;
 use faultline_sim::internal::{Intervention, MessageAction};
-use faultline_sim::{Condition as Health, EventKind, FlightView, Input};
+use faultline_sim::{Condition as Health, EventKind, FlightView, Input, Override};
 use serde_json::Value;
 
 /// How many of the messages in flight an error names.
@@ -45,6 +45,11 @@ pub(super) fn inputs(stage: &mut Stage<'_>, direct: &Direct) -> Inputs {
     match *direct {
         Direct::Input(ref input) => Ok(vec![input.clone()]),
         Direct::Messages(ref selection, action) => on_messages(stage, selection, action),
+        Direct::Disks(time) => Ok(vec![Input::Disk { min_us: time.min.0, max_us: time.max.0 }]),
+        Direct::DisksOf(ref nodes, time) => {
+            let nodes = stage.nodes(nodes)?.into_iter();
+            Ok(nodes.map(|node| Input::Override(Override::Disk(node, time))).collect())
+        }
         Direct::RunTimers => Ok(Vec::new()),
         Direct::Arrival(ref selection, time) => arrive(stage, selection, time).map(|()| Vec::new()),
         Direct::Timer { node, timer, about, skips_wait } => {

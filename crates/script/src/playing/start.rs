@@ -90,6 +90,9 @@ fn unnamed(cast: &Cast<'_>) -> Value {
     }
     let mut scenario = cast.bare_scenario();
     scenario["network"] = json!({ "latency_us": [super::stage::HOP.0, super::stage::HOP.0] });
+    if cast.disk.max.0 > 0 {
+        scenario["network"]["disk_us"] = json!([cast.disk.min.0, cast.disk.max.0]);
+    }
     scenario
 }
 

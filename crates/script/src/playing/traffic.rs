@@ -136,10 +136,18 @@ impl<'a> Traffic<'a> {
         };
         let longest_hop = self.rules.iter().map(latency).fold(HOP, Span::max);
         while let Some(time) = self.next_due(stage) {
+            if self.agenda.is_empty() && stage.only_disks_work() {
+                break;
+            }
             if stage.horizon.excludes(time) {
                 return Ok(false);
             }
-            if time.since(last_planned).0 > HOPS_MAX * longest_hop.0 {
+            // A message can wait for its own write, and for the one with which the disk is busy.
+            let writes = 2 * stage.slowest_disk().0;
+            if writes > 0 && time.0 > ARRIVAL_MAX.0 {
+                return Err(self.error("the run is too long for a script; use faster disks"));
+            }
+            if time.since(last_planned).0 > HOPS_MAX * (longest_hop.0 + writes) {
                 return Err(self.error(format!(
                     "the nodes still send messages after {HOPS_MAX} hops; make one of them late or \
                      lost, so that they come to rest"

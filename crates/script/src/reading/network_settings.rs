@@ -1,16 +1,25 @@
-//! Reads the `set` lines about the network and the load, which only a script with `from` has.
+//! Reads the `set` lines about the disks, the network and the load. Without `from`, a script has
+//! only the first.
 
 use super::cast::Cast;
 use super::direct::{read_latency, read_share};
+use super::disks;
 use super::words::{self, Words};
 use serde_json::{Value, json};
 
 /// Reads what follows `set`, and returns whether it is such a setting.
 pub(super) fn read(cast: &mut Cast<'_>, words: Words<'_>) -> Result<bool, String> {
-    let Some(origin) = &cast.origin else { return Ok(false) };
-    let all = words::split(&words.text().replacen('=', " ", 1))?;
-    let (mut words, mut scenario) = (Words(&all), origin.scenario.clone());
-    if words.take("loss to|loss") {
+    let all = words::split(&words.written().replacen('=', " ", 1))?;
+    let mut words = Words(&all);
+    let is_disk = words.take("disk to|disks to|disk|disks|slow disk|slow disks");
+    if is_disk {
+        cast.disk = disks::read_time(cast, words)?;
+    }
+    let Some(origin) = &cast.origin else { return Ok(is_disk) };
+    let mut scenario = origin.scenario.clone();
+    if is_disk {
+        scenario["network"]["disk_us"] = json!([cast.disk.min.0, cast.disk.max.0]);
+    } else if words.take("loss to|loss") {
         scenario["network"]["loss_ppm"] = read_share(words)?.into();
     } else if words.take("duplicates to|duplicates") {
         scenario["network"]["duplicate_ppm"] = read_share(words)?.into();

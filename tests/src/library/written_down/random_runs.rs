@@ -55,7 +55,8 @@ fn has_lines_since(reader: &Reader, since: Time) -> Result<(), String> {
         Input::Request { request: Some(request), .. } => {
             ["client", "register"].iter().any(|key| request.get(key).is_some())
         }
-        Input::Override(_) | Input::Disk { .. } | Input::CrashSome { .. } => true,
+        Input::Override(part) => !matches!(part, faultline_sim::Override::Disk(..)),
+        Input::CrashSome { .. } => true,
         _ => matches!(
             input.extra(),
             Some(faultline_lab::ExtraInput::Bandwidth { scope: Some(_), .. })

@@ -2,8 +2,10 @@
 
 use super::reader::Reader;
 use super::{apply, hidden_inputs, written};
+use faultline_kernel::{Span, SpanRange};
 use faultline_lab::writing::{check_kind, write_down};
 use faultline_lab::{Command, Input, NodeId, Session, Time, library_scenario, playground, script};
+use faultline_sim::Override;
 use serde_json::json;
 
 const N1: NodeId = NodeId(0);
@@ -44,8 +46,23 @@ fn times_are_rounded_unless_the_run_depends_on_them() {
 }
 
 #[test]
+fn the_speed_of_disks_is_written_in_words() {
+    let mut session = of_script("from raft/sandbox\nset disk = 3ms");
+    act(&mut session, 100_000, Input::Disk { min_us: 1_000, max_us: 2_000 });
+    let own = SpanRange::new(Span(30_000), Span(30_000));
+    act(&mut session, 200_000, Input::Override(Override::Disk(N1, Some(own))));
+    let text = written(&session).unwrap();
+    let lines = ["at 100ms disks take 1ms to 2ms", "at 200ms the disk of n1 takes 30ms"];
+    assert_eq!(actions(&text), lines);
+    let mut scenario = library_scenario("raft", "sandbox").unwrap();
+    scenario.network.disk_us = [3_000, 4_000];
+    let text = written(&Reader::of(scenario, 0).session).unwrap();
+    assert!(text.starts_with("from raft/sandbox\nset disk = 3ms to 4ms\n"), "{text}");
+}
+
+#[test]
 fn only_a_rare_input_stays_inside_from() {
-    let (mut session, rare) = (raft(), Input::Disk { min_us: 1_000, max_us: 2_000 });
+    let (mut session, rare) = (raft(), Input::CrashSome { ppm: 400_000 });
     act(&mut session, 100_000, rare.clone());
     act(&mut session, 200_000, Input::Crash { node: N1 });
     let text = written(&session).unwrap();
