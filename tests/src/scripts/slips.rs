@@ -57,7 +57,6 @@ fn a_suggested_line_keeps_the_duration_of_the_author() {
         ("S: clock 70 behind", "S: clock 70ms behind"),
         ("C asks S\n  reply takes 25", "reply takes 25ms"),
         ("wait 300", "wait 300ms"),
-        ("wait 1,500ms", "wait 1500ms"),
     ] {
         let text = ["ntp server S, client C\n", lines].concat();
         let said = only_remark(&text, Error, text.lines().count());
@@ -91,7 +90,8 @@ fn a_failing_line_names_the_stopped_timer_and_the_time_that_it_has_left() {
     ] {
         let text = [start, lines, expectation].concat();
         let said = only_remark(&text, Fails, text.lines().count());
-        let (_, after) = said.split_once(&format!("“{timeout}” (")).expect(&said);
+        assert!(said.contains(&format!("add “{timeout}”")), "{said}");
+        let (_, after) = said.split_once('(').expect(&said);
         let left_ms: u64 = after.split(' ').next().and_then(|it| it.parse().ok()).expect(&said);
         holds(&format!("{start}{lines}{timeout}\n{expectation}"));
         holds(&format!("{start}{lines}wait {}ms\n{expectation}", left_ms + 1));

@@ -13,6 +13,8 @@ pub(super) struct Effect<'a> {
     first_event: u32,
     /// The nodes that time out or start a ballot.
     nodes: Vec<(NodeId, NodeView)>,
+    /// The kinds of the timers that these nodes had.
+    timers: Vec<(NodeId, u8)>,
     /// The ballot that the only node should start.
     ballot: Option<&'a str>,
     /// The error for that ballot, if the node still remembers its earlier ones.
@@ -31,8 +33,9 @@ impl<'a> Effect<'a> {
         };
         let (nodes, ballot) = (stage.nodes(nodes)?, ballot.as_deref());
         let reuse = ballot.and_then(|ballot| stage.ballots.reuse(stage.cast, nodes[0], ballot));
+        let timers = nodes.iter().flat_map(|node| timers_of(stage, *node)).collect();
         let nodes = nodes.into_iter().map(|node| (node, stage.world().node_view(node))).collect();
-        Ok(Self { first_event: stage.run.log().len(), nodes, ballot, reuse })
+        Ok(Self { first_event: stage.run.log().len(), nodes, timers, ballot, reuse })
     }
 
     /// Returns a warning if a timeout has done nothing.
@@ -43,8 +46,11 @@ impl<'a> Effect<'a> {
         if let Some(ballot) = self.ballot {
             return self.check_ballot(stage, ballot).map(|()| None);
         }
-        let is_same =
-            |(node, before): &(NodeId, NodeView)| stage.world().node_view(*node) == *before;
+        // A node that has set another timer has gone on to its next step.
+        let is_same = |(node, before): &(NodeId, NodeView)| {
+            stage.world().node_view(*node) == *before
+                && timers_of(stage, *node).all(|timer| self.timers.contains(&timer))
+        };
         if self.nodes.is_empty() || self.has_sent(stage) || !self.nodes.iter().all(is_same) {
             return Ok(None);
         }
@@ -86,4 +92,8 @@ impl<'a> Effect<'a> {
         };
         Err(format!("{name} starts no ballot here, because {reason}"))
     }
+}
+
+fn timers_of(stage: &Stage<'_>, node: NodeId) -> impl Iterator<Item = (NodeId, u8)> {
+    stage.world().armed_timers(node).map(move |timer| (node, timer.kind))
 }
