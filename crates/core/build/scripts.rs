@@ -28,6 +28,7 @@ struct Vocabulary {
     phrases: BTreeMap<String, String>,
     counts: BTreeMap<String, String>,
     shared_ballots: Option<String>,
+    needs: BTreeMap<String, String>,
     conditions: Conditions,
     shown: Shown,
     phrasebook: Phrasebook,
@@ -202,9 +203,9 @@ fn phrasebook_source(phrasebook: &Phrasebook) -> String {
     )
 }
 
-fn declarations_source(
-    Vocabulary { conditions, shown, shared_ballots, phrasebook, when_not_picked, .. }: &Vocabulary,
-) -> String {
+fn declarations_source(vocabulary: &Vocabulary) -> String {
+    let Vocabulary { conditions, shown, shared_ballots, phrasebook, when_not_picked, .. } =
+        vocabulary;
     let phrases = phrasebook_source(phrasebook);
     // The names of the phrasebook are read where those of the pictures are.
     let mut messages = shown.messages.clone();
@@ -219,7 +220,7 @@ fn declarations_source(
          lasting_roles: &{lasting_roles:?}, role_field: {role_field:?}, \
          slot_quorum: {slot_quorum:?}, fields: {}, peer_fields: {}, answers: {}, \
          role_includes: {}, class_roles: {}, shown_roles: {}, shown_values: {}, \
-         shown_messages: {}, shared_ballots: {shared_ballots:?} }}",
+         shown_messages: {}, needs: {}, shared_ballots: {shared_ballots:?} }}",
         texts(&conditions.fields),
         texts(&conditions.peer_fields),
         texts(&conditions.answers),
@@ -228,6 +229,7 @@ fn declarations_source(
         texts(&shown.roles),
         texts(&shown.values),
         lists(&messages),
+        texts(&vocabulary.needs),
     )
 }
 

@@ -9,14 +9,14 @@ use crate::base::lab::Lab;
 use crate::base::report::{Remark, RemarkKind};
 use crate::helping::nearest_line::Teacher;
 use crate::helping::trying::{self, NODE_MICROSECONDS_MAX};
-use crate::helping::{numbered_names, stopped_timers};
+use crate::helping::{idle_settings, numbered_names, stopped_timers};
 use crate::playing::{self, Outcome};
 use crate::reading::conditions::Claim;
 use crate::reading::lines::{self, SourceLine};
 use crate::reading::node_tests::NodeTest;
 use crate::reading::patterns::as_word;
 use crate::reading::statement::Statement;
-use crate::reading::{self, ReadLine, Script, prose};
+use crate::reading::{self, ReadLine, Script, prose, variation};
 use std::cell::LazyCell;
 
 const HEARTBEATS: &str = "sends heartbeats";
@@ -27,11 +27,13 @@ const TAUGHT_LINES_MAX: usize = 8;
 
 /// Plays a script as far as it can be played.
 pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
-    let script = match reading::read(lab, text) {
+    let mut script = match reading::read(lab, text) {
         Ok(script) => script,
         Err(error) => return playing::refused(error),
     };
+    let settings = variation::knob_lines(&mut script);
     let mut outcome = playing::play(&script);
+    let idle_settings = idle_settings::warnings(&script, &outcome, &settings);
     let duration = outcome.lines.last().map_or(0, |line| line.at.0);
     let mut advised_line = None;
     if duration * script.cast.names.len() as u64 <= NODE_MICROSECONDS_MAX
@@ -41,11 +43,11 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
         remark.text += &advice;
         advised_line = Some(remark.line);
     }
-    add_stopped_timers(&script, text, &mut outcome, advised_line);
+    add_stopped_timers(&script, &mut outcome, advised_line);
     add_nearest_lines(&script, text, &mut outcome.remarks);
     let numbers = numbered_names::warning(&script.cast);
     let numbers = numbers.map(|text| Remark::new(script.first_line, RemarkKind::Warning, text));
-    for warning in script.warnings.into_iter().chain(numbers) {
+    for warning in script.warnings.into_iter().chain(numbers).chain(idle_settings) {
         let index = outcome.remarks.partition_point(|remark| remark.line < warning.line);
         outcome.remarks.insert(index, warning);
     }
@@ -58,21 +60,21 @@ pub fn play_plainly(lab: &dyn Lab, text: &str) -> Outcome {
     reading::read(lab, text).map_or_else(playing::refused, |script| playing::play(&script))
 }
 
-/// Plays the scenario once more, and looks at the timers where the first line has failed that they
-/// could help. Later failures are often its consequences.
-fn add_stopped_timers(
-    script: &Script<'_>,
-    text: &str,
-    outcome: &mut Outcome,
-    advised_line: Option<usize>,
-) {
-    let Outcome { scenario: Some(scenario), lines, remarks } = outcome else { return };
-    let needs_advice = |it: &&mut Remark| Some(it.line) != advised_line && may_wait(script, it);
-    let Some(remark) = remarks.iter_mut().find(needs_advice) else { return };
-    let Ok(mut run) = script.cast.lab.start(scenario) else { return };
-    let before = lines.iter().take_while(|line| line.number <= remark.line);
-    run.advance(before.map(|line| line.at).max().unwrap_or_default(), u32::MAX);
-    remark.text.extend(stopped_timers::advice(script, text, remark.line, run.head()));
+/// Looks at the timers where the first line has failed that they could help, because later failures
+/// are often its consequences, and where an error has ended the run.
+fn add_stopped_timers(script: &Script<'_>, outcome: &mut Outcome, advised_line: Option<usize>) {
+    for is_error in [false, true] {
+        let needs_advice = |it: &Remark| {
+            (it.kind == RemarkKind::Error) == is_error
+                && Some(it.line) != advised_line
+                && may_wait(script, it)
+        };
+        let Some(index) = outcome.remarks.iter().position(needs_advice) else { continue };
+        let remark = &outcome.remarks[index];
+        let run = trying::run_up_to(script.cast.lab, outcome, remark.line);
+        let advice = run.and_then(|run| stopped_timers::advice(script, remark, &run));
+        outcome.remarks[index].text.extend(advice);
+    }
 }
 
 /// Whether a timer could bring about what a line misses.
@@ -89,8 +91,9 @@ fn may_wait(script: &Script<'_>, remark: &Remark) -> bool {
                     _ => condition.is_wanted,
                 }
         }
-        Some(Ok(Statement::Fate(_))) => {
-            remark.kind == RemarkKind::Warning && remark.text.starts_with("no ")
+        Some(Ok(Statement::Fate(_))) => remark.text.starts_with("no "),
+        Some(Ok(Statement::Action(action))) => {
+            remark.kind == RemarkKind::Error && !action.is_wait()
         }
         _ => false,
     }
@@ -105,7 +108,10 @@ fn add_nearest_lines(script: &Script<'_>, text: &str, remarks: &mut [Remark]) {
             && let Some(line) = lines::all(text).find(|line| line.number == remark.line)
             && !is_for_reader(&line)
         {
-            remark.text = teacher.explain(&line, &remark.text);
+            remark.text = match reading::wrapping::rest_of_text(text, &line) {
+                Some(advice) => [&remark.text, "; ", &advice].concat(),
+                None => teacher.explain(&line, &remark.text),
+            };
         }
     }
 }

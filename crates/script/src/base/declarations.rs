@@ -29,6 +29,8 @@ pub struct Declarations {
     pub slot_quorum: Option<&'static str>,
     /// The switch with which several proposers use the same ballots.
     pub shared_ballots: Option<&'static str>,
+    /// Knobs, each with what it needs to make any difference.
+    pub needs: Table<&'static str>,
     /// Other names of roles, each with its id.
     pub shown_roles: Table<&'static str>,
     /// Other names of values, each with its id.

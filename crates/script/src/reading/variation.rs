@@ -1,7 +1,8 @@
 //! Writes another seed, or other values of knobs, into the text of a script.
 
+use super::lines::{self, SourceLine};
 use super::statement::Statement;
-use super::{first_line, lines};
+use super::{Script, first_line, solutions};
 use crate::base::lab::Lab;
 
 /// A script with other settings.
@@ -10,6 +11,20 @@ pub struct Variation {
     pub text: String,
     /// For each of its lines, the number of the author's line that it comes from or follows.
     origins: Vec<usize>,
+}
+
+/// Each line that sets a knob: its number, the id of the knob, and the value.
+pub(crate) fn knob_lines(script: &mut Script<'_>) -> Vec<(usize, String, u64)> {
+    let Script { text, cast, lines: read, .. } = script;
+    let is_setting = |line: &SourceLine| {
+        read.iter()
+            .any(|it| it.number == line.number && matches!(it.statement, Ok(Statement::Setting)))
+    };
+    let setting = |line: SourceLine| {
+        let (id, value) = solutions::setting_of(cast, &line).ok()??;
+        Some((line.number, id, value))
+    };
+    lines::all(text).filter(is_setting).filter_map(setting).collect()
 }
 
 impl Variation {
@@ -22,7 +37,7 @@ impl Variation {
             if script.lines.iter().any(|setting| setting.number == line.number) {
                 let is_replaced = match first_line::read_setting(&mut script.cast, &line).ok()? {
                     Some(id) => knobs.iter().any(|(knob, _)| *knob == id),
-                    None => seed.is_some(),
+                    None => seed.is_some() && line.text.to_ascii_lowercase().starts_with("seed"),
                 };
                 replaced.extend(is_replaced.then_some(line.number));
             }

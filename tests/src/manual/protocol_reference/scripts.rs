@@ -27,13 +27,21 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
     });
     let asked = phrasebook.asked.iter().map(|(verb, role)| format!("`{verb}` to the {role}"));
     let settings = phrasebook.settings.iter().map(|(name, id)| format!("`{name}` for `{id}`"));
+    let need = |need: &str| match need.contains(" = ") {
+        true => Vec::from_iter(need.split(" or ").map(code)).join(" or "),
+        false => need.to_owned(),
+    };
+    let needs = declarations.needs.iter().map(|(knob, needs)| {
+        format!("`{knob}` ({})", Vec::from_iter(needs.split("; ").map(need)).join(" and "))
+    });
     // Roles in the first line tell kinds of nodes apart.
     let roles = glossary.roles.iter().filter(|_| glossary.roles.len() > 1);
-    let rows: [(&str, Vec<String>); 11] = [
+    let rows: [(&str, Vec<String>); 12] = [
         ("roles in the first line", roles.map(|role| names(role)).collect()),
         ("requests", requests.iter().map(code).collect()),
         ("without `at`", asked.collect()),
         ("other names of knobs", settings.collect()),
+        ("what knobs need to matter", needs.collect()),
         ("starting states", states.iter().map(code).collect()),
         ("messages, beside their ids", groups.chain(other_names).collect()),
         ("the timer of `times out`", timer.iter().map(code).collect()),
