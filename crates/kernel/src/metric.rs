@@ -24,8 +24,8 @@ pub enum MetricDefinition {
     /// The time from a note of the first kinds to the next one of the second kinds at the same
     /// node, or to the end of the run; in milliseconds, added up over all nodes.
     TimeBetween(&'static [u8], &'static [u8]),
-    /// The average time from a request to the answer that it is done, in milliseconds. A request
-    /// that fails waits until the next one that is answered, or until the end of the run.
+    /// The average time from a request until it is served, refused or given up, in milliseconds.
+    /// A request that is still open counts until the end of the run.
     ClientLatency,
     /// The share of the nodes that have this role at the end.
     RoleShare(u8),

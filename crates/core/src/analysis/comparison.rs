@@ -59,8 +59,8 @@ impl Session {
                 _ => {}
             }
         }
-        // If none was answered, all of them still wait.
-        cost.median_wait = service.longest_wait_of(500).filter(|_| cost.answered > 0);
+        // While all requests still wait, their waits say nothing.
+        cost.median_wait = service.longest_wait_of(500).filter(|_| !service.ended.is_empty());
         cost
     }
 

@@ -57,13 +57,13 @@ const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [
     (
         "median_latency_ms",
         "ms",
-        "half of all requests waited no longer for what the client wanted",
+        "half of all requests waited no longer until they were served or failed",
         CommonMetric::Latency(500),
     ),
     (
         "p99_latency_ms",
         "ms",
-        "99 % of all requests waited no longer for what the client wanted",
+        "99 % of all requests waited no longer until they were served or failed",
         CommonMetric::Latency(990),
     ),
     (
@@ -231,7 +231,7 @@ impl MetricEvaluator<'_> {
                 Some(millis(note_intervals::time_between(log, begins, ends, self.until).0))
             }
             MetricDefinition::ClientLatency => {
-                mean(self.service.waits.iter().map(|(_, wait)| millis(wait.0)))
+                mean(self.service.waits().map(|wait| millis(wait.0)))
             }
             MetricDefinition::RoleShare(role) => {
                 let node_views = self.recording.node_views();

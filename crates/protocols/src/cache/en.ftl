@@ -131,12 +131,14 @@ cache-picture-is-empty = empty
 cache-picture-waits = How long each reader waited
 cache-picture-read-of-page = { $outcome ->
     [waits] page { $page }: waits
+    [gave-up] page { $page }: gave up
     [miss] page { $page }: miss
     [joins] page { $page }: joins
    *[hit] page { $page }: hit
     }
 cache-picture-read-at-edge = { $outcome ->
     [waits] { $edge }: waits
+    [gave-up] { $edge }: gave up
     [miss] { $edge }: from { $origin }
     [joins] { $edge }: joins
    *[hit] { $edge }: from its copy

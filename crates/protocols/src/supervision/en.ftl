@@ -191,6 +191,7 @@ supervision-picture-is-not-told = is not told
 supervision-picture-one-at-a-time = The orders at { $worker }
 supervision-picture-clients = Clients
 supervision-picture-answered = answered
+supervision-picture-no-answer = no answer
 supervision-picture-the-mailbox = Mailbox
 supervision-picture-updates = reads { $before }, adds 1, writes { $after }
 supervision-picture-has-no-order = has no order

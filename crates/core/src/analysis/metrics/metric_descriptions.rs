@@ -59,12 +59,9 @@ fn describe(protocol: &str, metric: &Metric) -> MetricDescription {
         MetricDefinition::TimeBetween(begins, ends) => {
             ("ms", format!("time of all nodes from {} to {}", notes(begins), notes(ends)))
         }
-        MetricDefinition::ClientLatency => (
-            "ms",
-            "mean time from a request to what the client wanted; if the request fails, to the next \
-             one that is answered"
-                .into(),
-        ),
+        MetricDefinition::ClientLatency => {
+            ("ms", "mean time from a request until it is served, refused or given up".into())
+        }
         MetricDefinition::RoleShare(subkind) => {
             ("share", format!("nodes that are {} in the end", role(subkind)))
         }

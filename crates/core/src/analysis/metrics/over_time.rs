@@ -59,9 +59,8 @@ impl Session {
         let about = self.about();
         let end = self.end().time;
         let served = || service(log, log.len(), about, end);
-        // At the end some requests still wait, nobody knows for how long.
-        let ended = || served().waits.into_iter().filter(|(time, _)| *time < end);
-        let waits = || ended().map(|(time, wait)| (time, wait.0)).collect();
+        // Requests that still wait are left out: nobody knows when they will end.
+        let waits = || served().ended.into_iter().map(|(time, wait)| (time, wait.0)).collect();
         let own = || self.protocol_entry().metrics.iter().find(|metric| metric.id == id);
         Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
             Some(CommonMetric::Events) => (Summary::Count, events(log, |_| true)),

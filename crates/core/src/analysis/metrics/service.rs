@@ -1,9 +1,9 @@
 //! What clients got out of a run: how many requests were served, and how long they waited.
 //!
-//! A request that failed, because it was refused, given up or never answered, counts as waiting
-//! until the next one that is served, as if its client had gone on asking, or until the end of the
-//! run. Counted otherwise, a cluster that answers a few requests and then stands still would look
-//! quicker than one that works.
+//! A wait lasts from the first try of a request until its client is served, is refused, finds the
+//! node down or gives up. A redirect or a timeout after which the client asks again does not end
+//! it. So a cluster that refuses everything has short waits: its failure shows in the number of
+//! requests that were served, and in the longest outage.
 
 use faultline_kernel::{ProtocolInfo, Span, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Log, Record, RequestFate};
@@ -14,17 +14,24 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) struct Service {
     /// When the requests were answered that got what the client wanted.
     pub(super) served: Vec<Time>,
-    /// When each request ended to wait and how long it had waited, in the order of the ends.
-    pub(super) waits: Vec<(Time, Span)>,
-    /// The longest time in which no request was served while one waited or had failed; `None` if
-    /// nothing was asked.
+    /// When each request ended and how long it had waited, in the order of the ends.
+    pub(crate) ended: Vec<(Time, Span)>,
+    /// How long the other requests have waited so far.
+    open: Vec<Span>,
+    /// The longest time in which no request was served, from a request to the end of the same or a
+    /// later one; `None` if nothing was asked.
     pub(crate) longest_outage: Option<Span>,
 }
 
 impl Service {
+    /// How long each request has waited.
+    pub(super) fn waits(&self) -> impl Iterator<Item = Span> {
+        self.ended.iter().map(|(_, wait)| *wait).chain(self.open.iter().copied())
+    }
+
     /// The longest time that the quickest `permille` thousandths of all requests waited.
     pub(crate) fn longest_wait_of(&self, permille: usize) -> Option<Span> {
-        percentile(self.waits.iter().map(|(_, wait)| *wait).collect(), permille)
+        percentile(self.waits().collect(), permille)
     }
 }
 
@@ -40,12 +47,13 @@ pub(super) fn percentile<T: Ord + Copy>(mut values: Vec<T>, permille: usize) -> 
 struct RequestTracker {
     /// When each of them was first made that is not over, by its number.
     open: BTreeMap<u64, Time>,
-    /// When those were first made that have failed since one was served last.
-    failed: Vec<Time>,
     /// When a request that its client makes again was first made, by the event of its time-out.
     repeated: BTreeMap<u32, Time>,
     /// Since when no request was served though one was made.
     unserved_since: Option<Time>,
+    /// The start of the outage that ends if a request is served now. If no client waited after the
+    /// last failure, nothing is known of that time, and it is the start of the next request.
+    waiting_since: Option<Time>,
     service: Service,
 }
 
@@ -68,7 +76,7 @@ pub(crate) fn service(log: &Log, events: u32, about: &ProtocolInfo, until: Time)
                 let first_made = requests.open.remove(&number(log, record));
                 match is_continued {
                     true => requests.repeated.extend(first_made.map(|time| (event, time))),
-                    false => requests.failed.extend(first_made),
+                    false => requests.fail(first_made, record.time),
                 }
             }
             _ => {}
@@ -88,46 +96,52 @@ fn number(log: &Log, record: &Record) -> u64 {
 impl RequestTracker {
     fn ask(&mut self, number: u64, record: &Record) {
         let repeated = record.caused_by().and_then(|cause| self.repeated.remove(&cause));
-        match record.request_fate() {
-            RequestFate::Late => return,
-            RequestFate::NodeDown => {
-                let first_made = self.open.remove(&number).or(repeated).unwrap_or(record.time);
-                self.failed.push(first_made);
-            }
-            RequestFate::Arrived | RequestFate::Unreachable => {
-                self.open.entry(number).or_insert(repeated.unwrap_or(record.time));
-            }
+        if record.request_fate() == RequestFate::Late {
+            return;
         }
         self.unserved_since.get_or_insert(record.time);
+        self.waiting_since.get_or_insert(record.time);
+        self.open.entry(number).or_insert(repeated.unwrap_or(record.time));
+        if record.request_fate() == RequestFate::NodeDown {
+            let first_made = self.open.remove(&number);
+            self.fail(first_made, record.time);
+        }
     }
 
     fn answer(&mut self, record: &Record, done: bool, is_continued: bool) {
-        let number = u64::from(record.other);
-        if !done {
-            if !is_continued {
-                self.failed.extend(self.open.remove(&number));
-            }
+        if is_continued && !done {
             return;
         }
-        let Some(first_made) = self.open.remove(&number) else { return };
-        self.service.served.push(record.time);
-        self.end_waits(std::iter::once(first_made), record.time);
-        if !self.open.is_empty() {
-            self.unserved_since = Some(record.time);
-        }
+        let (first_made, now) = (self.open.remove(&u64::from(record.other)), record.time);
+        let Some(first_made) = first_made.filter(|_| done) else {
+            return self.fail(first_made, now);
+        };
+        self.service.served.push(now);
+        self.service.ended.push((now, now.since(first_made)));
+        self.add_outage(self.waiting_since, now);
+        self.unserved_since = (!self.open.is_empty()).then_some(now);
+        self.waiting_since = self.unserved_since;
     }
 
-    /// Requests that were made at these times, and all that failed before, wait no longer.
-    fn end_waits(&mut self, first_made: impl Iterator<Item = Time>, now: Time) {
-        let ended = first_made.chain(self.failed.drain(..)).map(|time| (now, now.since(time)));
-        self.service.waits.extend(ended);
-        let outage = self.unserved_since.take().map(|since| now.since(since));
+    /// The request that was first made at this time ends without being served, if it was open.
+    fn fail(&mut self, first_made: Option<Time>, now: Time) {
+        let Some(first_made) = first_made else { return };
+        self.service.ended.push((now, now.since(first_made)));
+        self.add_outage(self.unserved_since, now);
+        let is_idle = self.open.is_empty() && self.repeated.is_empty();
+        self.waiting_since = if is_idle { None } else { self.unserved_since };
+    }
+
+    fn add_outage(&mut self, since: Option<Time>, now: Time) {
+        let outage = since.map(|since| now.since(since));
         self.service.longest_outage = self.service.longest_outage.max(outage);
     }
 
     fn end(mut self, until: Time) -> Service {
-        let open = std::mem::take(&mut self.open);
-        self.end_waits(open.into_values(), until);
+        if !self.open.is_empty() {
+            self.add_outage(self.unserved_since, until);
+        }
+        self.service.open = self.open.values().map(|time| until.since(*time)).collect();
         self.service
     }
 }
@@ -138,8 +152,8 @@ mod tests {
 
     #[test]
     fn a_percentile_is_the_longest_wait_of_the_quickest() {
-        let waits = [50, 10, 40, 20, 30].map(|wait| (Time::ZERO, Span::millis(wait))).to_vec();
-        let service = Service { waits, ..Service::default() };
+        let ended = [50, 10, 40, 20, 30].map(|wait| (Time::ZERO, Span::millis(wait))).to_vec();
+        let service = Service { ended, ..Service::default() };
         let found = [1, 500, 800, 990].map(|permille| service.longest_wait_of(permille));
         assert_eq!(found, [10, 30, 40, 50].map(|wait| Some(Span::millis(wait))));
         assert_eq!(Service::default().longest_wait_of(500), None);

@@ -3,8 +3,13 @@
 use super::lane_bars::latest;
 use super::service_lanes::arrivals;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Illustrated, Noted};
+use faultline_kernel::illustration::{Arrival, Illustrated, Noted, PastRequest};
 use faultline_kernel::{NodeId, Protocol, Time, Value};
+
+/// When the client of a request stopped waiting: it got an answer, found the node down, or gave up.
+pub(crate) fn end_of_wait(request: &PastRequest) -> Option<Time> {
+    request.answer.map(|(time, ..)| time).or(request.failed)
+}
 
 /// Each list begins with the oldest, and has no more than lanes can show.
 pub(crate) trait RecentPast {

@@ -3,6 +3,7 @@
 use super::{BALANCER, Moment, servers};
 use crate::shared::presentation::board::{add_box, add_label, part};
 use crate::shared::presentation::picture_parts::show;
+use crate::shared::presentation::recent_past::end_of_wait;
 use crate::shared::presentation::service_cards::{counted, millis};
 use crate::shared::presentation::service_graph::keep_rows_of;
 use alloc::vec;
@@ -50,14 +51,10 @@ fn answered_waits(requests: &[PastRequest]) -> Vec<Span> {
     requests.iter().filter_map(|request| Some(answered(request)?.since(request.asked))).collect()
 }
 
-/// How long each request has waited so far. As in the metrics, one that has failed waits until
-/// the next is answered.
+/// How long each request has waited so far.
 pub(super) fn waits_so_far(requests: &[PastRequest], now: Time) -> Vec<Span> {
-    let mut answers: Vec<Time> = requests.iter().filter_map(answered).collect();
-    answers.sort_unstable();
-    let next_answer = |failed| answers.get(answers.partition_point(|time| *time < failed)).copied();
-    let end = |request: &PastRequest| answered(request).or_else(|| next_answer(request.failed?));
-    requests.iter().map(|request| end(request).unwrap_or(now).since(request.asked)).collect()
+    let wait = |request: &PastRequest| end_of_wait(request).unwrap_or(now).since(request.asked);
+    requests.iter().map(wait).collect()
 }
 
 pub(super) fn mean(waits: &[Span]) -> Option<Span> {

@@ -124,9 +124,9 @@ fn add_readers(lanes: &mut Lanes, moment: &Moment<'_>, reads: &[Visit]) {
 /// The time in which the last reader who had to wait did so together with others.
 fn common_wait(reads: &[Visit]) -> Option<Band> {
     let last = reads.iter().rfind(|read| read.answered != Some(read.asked))?;
-    let waiting = reads.iter().filter(|read| read.answered.is_none_or(|end| last.asked < end));
+    let waiting = reads.iter().filter(|read| read.ended().is_none_or(|end| last.asked < end));
     let words = counted("readers-wait", waiting.clone().count());
     let mut band = Band::new(waiting.clone().next()?.asked, words, Tint::Quiet);
-    band.until = last.answered;
+    band.until = last.ended();
     (waiting.count() > 1).then_some(band)
 }

@@ -24,12 +24,19 @@ pub(super) struct Visit {
     pub(super) kind: u8,
     pub(super) asked: Time,
     pub(super) answered: Option<Time>,
+    /// When its client gave up.
+    failed: Option<Time>,
 }
 
 impl Visit {
+    /// When its client stopped waiting.
+    pub(super) fn ended(&self) -> Option<Time> {
+        self.answered.or(self.failed)
+    }
+
     /// How long it has waited, in whole milliseconds.
     pub(super) fn millis(&self, now: Time) -> u64 {
-        (self.answered.unwrap_or(now).since(self.asked).0 + 500) / 1_000
+        (self.ended().unwrap_or(now).since(self.asked).0 + 500) / 1_000
     }
 }
 
@@ -43,7 +50,8 @@ pub(super) fn visits(moment: &Moment<'_>, kinds: &[u8]) -> Vec<Visit> {
         let (page, together) = (told.value("page"), requests.get_mut(&(told.time, told.node))?);
         let request = together.remove(together.iter().position(|it| it.args.contains(&page))?);
         let answered = request.answer.map(|(time, ..)| time);
-        Some(Visit { edge: told.node, page, kind: told.kind, asked: told.time, answered })
+        let failed = request.failed;
+        Some(Visit { edge: told.node, page, kind: told.kind, asked: told.time, answered, failed })
     };
     moment.notes(kinds).into_iter().filter_map(visit).collect()
 }
@@ -53,6 +61,7 @@ pub(super) fn waits(moment: &Moment<'_>) -> Bars {
     let count = if moment.config.work.is_some() { QUEUEING_READERS } else { READERS };
     let bar = |read: &Visit| {
         let (outcome, tint) = match read.kind {
+            _ if read.failed.is_some() => ("gave-up", Tint::Warning),
             _ if read.answered.is_none() => ("waits", Tint::Warning),
             note::MISSES => ("miss", Tint::Warning),
             note::JOINS => ("joins", EDGE_TINT),

@@ -5,7 +5,7 @@ use crate::dns::Zone;
 use crate::dns::protocol_info::{INFO, note};
 use crate::shared::presentation::lane_marks::LaneMarks;
 use crate::shared::presentation::picture_parts::{latest_bars, show};
-use crate::shared::presentation::recent_past::RecentPast;
+use crate::shared::presentation::recent_past::{RecentPast, end_of_wait};
 use crate::shared::presentation::service_graph::{fill_stage, keep_rows_of};
 use crate::shared::presentation::service_lanes::timeline;
 use alloc::vec::Vec;
@@ -46,8 +46,9 @@ pub(super) fn add_lanes(picture: &mut Illustration, moment: &Moment<'_>, resolve
 pub(super) fn add_costs(picture: &mut Illustration, moment: &Moment<'_>) {
     let (queries, mut requests) = (moment.latest_notes(&[note::ASKS]), moment.past.requests());
     requests.retain(|request| INFO.requests[usize::from(request.kind)].id == "find");
-    let cost = |&PastRequest { asked, node, args: [name, ..], answer, .. }: &PastRequest| {
-        let during = asked..answer.map_or(moment.now, |(time, ..)| time);
+    let cost = |request: &PastRequest| {
+        let PastRequest { asked, node, args: [name, ..], .. } = *request;
+        let during = asked..end_of_wait(request).unwrap_or(moment.now);
         let own = queries.iter().filter(|query| query.node == node && query.value("name") == name);
         let count = own.filter(|query| during.contains(&query.time)).count() as u64;
         (Phrase::of(name), count, if count == 0 { Tint::Good } else { Tint::Hue(1) })

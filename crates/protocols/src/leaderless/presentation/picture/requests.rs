@@ -26,6 +26,8 @@ pub(crate) struct ClientRequest {
     /// When it was answered, and the same if it has succeeded.
     pub(super) answered: Option<Time>,
     pub(crate) done: Option<Time>,
+    /// When its client found the node down, or gave up.
+    pub(super) failed: Option<Time>,
     /// The id of the answer, and the value in it.
     pub(crate) answer: Option<&'static str>,
     pub(crate) returned: Value,
@@ -52,6 +54,7 @@ impl ClientRequest {
             replicas: number("replicas"),
             answered,
             done: answered.filter(|_| kind.is_some_and(|kind| kind.done)),
+            failed: past.failed,
             answer: kind.map(|kind| kind.id),
             returned: past.answer.map_or(Value::Nothing, |(.., value)| value),
         }

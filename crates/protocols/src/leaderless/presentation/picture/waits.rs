@@ -30,7 +30,8 @@ pub(super) fn add_requests(picture: &mut Illustration, moment: &Moment<'_>, all:
             .with("replicas", request.replicas)
             .with("value", request.written.map_or(request.returned, Value::Number))
             .with("outcome", Value::Word(outcome));
-        (name, millis(request.answered.unwrap_or(moment.now).since(request.asked)), tint)
+        let end = request.answered.or(request.failed).unwrap_or(moment.now);
+        (name, millis(end.since(request.asked)), tint)
     };
     let mut bars = latest_bars("waits", "millis", all, BARS_BELOW, bar);
     bars.level = Some((millis(moment.config.timeout), Phrase::new("timeout")));
@@ -45,6 +46,9 @@ pub(super) fn old_reads(all: &[ClientRequest]) -> impl Iterator<Item = &ClientRe
 
 /// What has come of a request. A read is fresh or old if a write was confirmed before it.
 pub(super) fn outcome(request: &ClientRequest, all: &[ClientRequest]) -> (&'static str, Tint) {
+    if request.failed.is_some() {
+        return ("no-answer", Tint::Warning);
+    }
     let Some(answer) = request.answer else { return ("waiting", Tint::Quiet) };
     let Value::Number(value) = request.returned else {
         return (answer, if request.done.is_some() { Tint::Good } else { Tint::Warning });
@@ -127,7 +131,7 @@ fn add_links(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Client
     let own = || requests.iter().filter(|request| request.node == hub);
     let replies: Vec<Arrival> = own().flat_map(|request| request.copies_found(moment)).collect();
     let best = replies.iter().filter(|reply| reply.from != hub).map(round_trip).min();
-    let open = own().find(|request| request.answered.is_none()).map(|request| request.asked);
+    let open = own().find(|it| it.answered.or(it.failed).is_none()).map(|request| request.asked);
     for replica in moment.config.replicas().filter(|replica| *replica != hub) {
         let its = || replies.iter().filter(|reply| reply.from == replica);
         let time = its().map(round_trip).min();

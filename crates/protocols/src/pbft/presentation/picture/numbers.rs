@@ -7,6 +7,7 @@ use crate::pbft::Config;
 use crate::pbft::message::ViewChange;
 use crate::pbft::node_state::{Replica, Slot};
 use crate::shared::kv::kv_picture;
+use crate::shared::presentation::recent_past::end_of_wait;
 use crate::shared::presentation::service_cards::millis;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
@@ -86,8 +87,8 @@ fn stalled(moment: &Moment<'_>) -> Vec<Trace> {
 
 /// For how long a client has waited for an answer.
 fn waited(moment: &Moment<'_>, client: NodeId) -> Span {
-    let open =
-        moment.past.requests().into_iter().find(|it| it.node == client && it.answer.is_none());
+    let mut requests = moment.past.requests().into_iter();
+    let open = requests.find(|request| request.node == client && end_of_wait(request).is_none());
     Span::millis(open.map_or(0, |request| millis(moment.now.since(request.asked))))
 }
 

@@ -2,6 +2,7 @@
 
 use super::{Moment, gateway, orders_at};
 use crate::shared::presentation::picture_parts::{show, warn};
+use crate::shared::presentation::recent_past::end_of_wait;
 use crate::shared::presentation::service_cards::{counted, newest};
 use crate::shared::presentation::service_graph::keep_rows_of;
 use crate::shared::presentation::service_lanes::next_crash;
@@ -109,8 +110,8 @@ pub(super) fn open_requests(moment: &Moment<'_>) -> Vec<(Time, u64)> {
     let (mut changes, crashes) = (BTreeMap::from([(Time::ZERO, 0_i64)]), moment.past.crashes());
     for request in moment.past.requests().iter().filter(|request| request.node == GATEWAY) {
         *changes.entry(request.asked).or_default() += 1;
-        let answered = request.answer.map(|(time, ..)| time);
-        if let Some(end) = answered.or_else(|| next_crash(&crashes, GATEWAY, request.asked)) {
+        let ends = [end_of_wait(request), next_crash(&crashes, GATEWAY, request.asked)];
+        if let Some(end) = ends.into_iter().flatten().min() {
             *changes.entry(end).or_default() -= 1;
         }
     }

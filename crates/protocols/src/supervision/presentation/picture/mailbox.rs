@@ -61,6 +61,9 @@ fn envelope(order: &Order, filled: bool) -> Cell {
 fn client(request: &PastRequest) -> Cell {
     let cell = match request.answer {
         Some(_) => Cell::new(Phrase::new("answered"), Tint::Good, true),
+        None if request.failed.is_some() => {
+            Cell::new(Phrase::new("no-answer"), Tint::Warning, false)
+        }
         None => Cell::new(Phrase::new("waits"), Tint::Plain, false),
     };
     signed(cell, Sign::new("User"))
