@@ -3,7 +3,7 @@
 
 use crate::{
     AnswerKind, ClusterState, Detail, MessageKind, MessageView, NodeId, Operation, Outcome,
-    Protocol, RequestKind, RequestView, Span, TimerKind, Violations,
+    Protocol, RequestId, RequestKind, RequestView, Span, TimerKind, Violations,
 };
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -115,6 +115,25 @@ pub trait PropertyChecker<P: Protocol>: Clone + Default + Hash {
     /// `Some(Self::eq)` for a protocol with [`Protocol::QUESTIONS`]. The search must know whether
     /// two checkers remember the same, and a hash may cover only a part of that.
     const EQUALS: Option<fn(&Self, &Self) -> bool> = None;
+
+    /// Whether the simulator calls `on_request` and `on_answer`. The search never does.
+    #[doc(hidden)]
+    const WATCHES_CLIENTS: bool = false;
+
+    /// A node is about to handle the request of a client.
+    #[doc(hidden)]
+    fn on_request(&mut self, _id: RequestId, _request: &P::Request) {}
+
+    /// An answer has left a node, after the writes for which it had to wait. `check` follows.
+    #[doc(hidden)]
+    fn on_answer(
+        &mut self,
+        _node: NodeId,
+        _answer: (RequestId, &P::Answer),
+        _cluster: &ClusterState<'_, P>,
+        _violations: &mut Violations,
+    ) {
+    }
 
     /// Checks the properties after an event at the node `changed`. It runs after every event, so
     /// its cost should depend on what changed and not on the size of the cluster.

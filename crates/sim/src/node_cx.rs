@@ -5,8 +5,9 @@ use crate::erased_cx::ErasedCx;
 use crate::protocol_instance::Payloads;
 use crate::requests::AnsweredRequest;
 use faultline_kernel::{
-    Cx, Detail, NodeId, NodeSpec, Note, Operation, Outcome, Protocol, ProtocolAnswer,
-    ProtocolMessage, RequestId, RngPurpose, ShortText, Span, SpanRange, Time, TimerName, Value,
+    Cx, Detail, NodeId, NodeSpec, Note, Operation, Outcome, PropertyChecker, Protocol,
+    ProtocolAnswer, ProtocolMessage, RequestId, RngPurpose, ShortText, Span, SpanRange, Time,
+    TimerName, Value,
 };
 use std::rc::Rc;
 
@@ -55,6 +56,9 @@ impl<P: Protocol> NodeCx<'_, '_, '_, '_, P> {
         let done = const { &P::INFO }.answers[usize::from(kind)].done;
         let redirect = answer.redirect();
         let closed = self.effects.reply(cause, to, kind, done, redirect);
+        if P::CheckerState::WATCHES_CLIENTS && self.effects.world.setup.check_properties {
+            self.payloads.answers.push((to, answer.clone()));
+        }
         match (answer.outcome(), redirect) {
             (Outcome::Found(value), _) => self.effects.recorder.record_returned(value),
             (_, Some(node)) => self.effects.recorder.record_returned(Value::Node(node)),

@@ -4,13 +4,31 @@
 use super::Chain;
 use super::node_state::{Node, Server};
 use super::protocol_info::property;
+use crate::shared::kv::kv_store::Command;
 use crate::shared::replication::replica_checker;
-use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
+use crate::shared::replication::replica_group::ClientAnswer;
+use faultline_kernel::{ClusterState, NodeId, PropertyChecker, RequestId, Violations};
 
 /// What the checker remembers.
 pub use crate::shared::replication::replica_checker::CheckerState;
 
 impl PropertyChecker<Chain> for CheckerState {
+    const WATCHES_CLIENTS: bool = true;
+
+    fn on_request(&mut self, id: RequestId, request: &Command) {
+        self.begin_request(id, *request);
+    }
+
+    fn on_answer(
+        &mut self,
+        server: NodeId,
+        answer: (RequestId, &ClientAnswer),
+        cluster: &ClusterState<'_, Chain>,
+        violations: &mut Violations,
+    ) {
+        self.check_answer(server, answer, cluster, violations);
+    }
+
     fn check(
         &mut self,
         changed: NodeId,

@@ -139,7 +139,7 @@ leaderless-answer-busy = busy, too many clients are waiting
 leaderless-property-fresh-reads = Reads are up to date
 leaderless-property-fresh-reads-says = A read returns the last write that completed before it began, or a newer one. This is promised only if R + W is more than the number of replicas, if versions do not come from clocks, and if no other node stands in for a replica. A replica that loses its disk can break it too.
 leaderless-property-reads-go-forward = Reads never go back
-leaderless-property-reads-go-forward-says = Once a read has returned a value, no later read returns an older one. This is promised only if R + W is more than the number of replicas, if no other node stands in for a replica, and if a read is answered only when enough replicas have what it returns. A replica that loses its disk can break it too.
+leaderless-property-reads-go-forward-says = Once a read has returned a value, no later read returns an older one. Nor does that value come back after a later write. This is promised only if R + W is more than the number of replicas, if no other node stands in for a replica, and if a read is answered only when enough replicas have what it returns. A replica that loses its disk can break it too.
 leaderless-property-all-agree = All replicas agree in the end
 leaderless-property-all-agree-says = Once all nodes are up and no messages are lost, every replica soon has each value that was written to one of them, or a newer one. This relies on hints, so it is not guaranteed for a value that is on only some of the disks at the start, or that was written before a node lost its disk.
 leaderless-property-all-answered = All clients are answered
@@ -231,6 +231,7 @@ leaderless-picture-read-outcome = read { $key }{ $replicas ->
    *[other] , { $replicas } copies
     }: { $outcome ->
     [waiting] waiting
+    [no-answer] no answer
     [no-quorum] no quorum
     [busy] busy
     [fresh] value { $value }, fresh
@@ -246,6 +247,7 @@ leaderless-picture-write-outcome = write { $key }={ $value }{ $replicas ->
    *[other] , { $replicas } copies
     }: { $outcome ->
     [waiting] waiting
+    [no-answer] no answer
     [no-quorum] no quorum
     [busy] busy
    *[other] done

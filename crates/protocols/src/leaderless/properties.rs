@@ -7,23 +7,23 @@
 //! Real time decides here what is newer, not versions: a write is newer than another if it began
 //! after the other one was done.
 
-use super::node_state::{Disk, FinishedRequest, RequestPhase};
+use super::node_state::{ClientAnswer, Disk, FinishedRequest, Request, RequestPhase};
 use super::protocol_info::property;
 use super::versions::{Stamp, Version, Versions};
 use super::{Config, Leaderless};
 use crate::shared::declare::progress_deadlines::{is_late, stable_period};
-use crate::shared::kv::kv_store::Key;
-use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
+use crate::shared::kv::kv_store::{Command, Key, Operation};
+use crate::shared::kv::stale_reads::{StaleReads, Staleness};
+use alloc::collections::{BTreeMap, BTreeSet};
 use faultline_kernel::{
-    ClusterState, NodeId, PropertyChecker, RequestId, Span, StablePeriod, Time, Violations,
+    ClusterState, NodeId, PropertyChecker, ProtocolAnswer, RequestId, Span, StablePeriod, Time,
+    Violations,
 };
-
-/// How many writes of a variable the checker remembers. What is older is not recognised any more.
-const WRITES_MAX: usize = 1_000;
 
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
+    reads: StaleReads,
     /// The requests that have no answer yet, by the node that coordinates them.
     open: BTreeMap<(NodeId, RequestId), UnansweredRequest>,
     variables: BTreeMap<Key, VariableHistory>,
@@ -40,8 +40,6 @@ pub struct CheckerState {
 #[derive(Clone, Hash, Debug)]
 struct UnansweredRequest {
     began: Time,
-    /// See [`VariableHistory::last_began`].
-    last_began: Option<Time>,
     /// See [`VariableHistory::returned`].
     returned: Versions,
 }
@@ -49,10 +47,6 @@ struct UnansweredRequest {
 /// What has happened to a variable.
 #[derive(Clone, Hash, Debug, Default)]
 struct VariableHistory {
-    /// The writes that are done, and when they were.
-    writes: VecDeque<(Stamp, Time)>,
-    /// Of all writes that are done, the latest moment at which one of them began.
-    last_began: Option<Time>,
     /// What every replica had when the run began, which counts as a write that is done.
     initial: Versions,
     /// The newest copy that a read has returned.
@@ -69,6 +63,32 @@ struct SpreadingCopy {
 }
 
 impl PropertyChecker<Leaderless> for CheckerState {
+    const WATCHES_CLIENTS: bool = true;
+
+    fn on_request(&mut self, id: RequestId, &Request { key, value, .. }: &Request) {
+        let operation = value.map_or(Operation::Get { key }, |value| Operation::Put { key, value });
+        self.reads.begin(id, Command { operation, command_id: None });
+    }
+
+    fn on_answer(
+        &mut self,
+        node: NodeId,
+        (id, answer): (RequestId, &ClientAnswer),
+        cluster: &ClusterState<'_, Leaderless>,
+        violations: &mut Violations,
+    ) {
+        let ClientAnswer::Found(versions) = answer else {
+            return self.reads.end(id, answer.outcome());
+        };
+        let staleness = self.end_read(id, versions, cluster.config);
+        if staleness.misses_write {
+            violations.report(property::FRESH_READS, versions.counter(), node, None);
+        }
+        if staleness.goes_back {
+            violations.report(property::READS_GO_FORWARD, versions.counter(), node, None);
+        }
+    }
+
     fn check(
         &mut self,
         changed: NodeId,
@@ -94,7 +114,6 @@ impl PropertyChecker<Leaderless> for CheckerState {
             let history = self.variables.entry(operation.request.key).or_default();
             self.open.entry((changed, *id)).or_insert_with(|| UnansweredRequest {
                 began: cluster.now,
-                last_began: history.last_began,
                 returned: history.returned.clone(),
             });
         }
@@ -105,6 +124,20 @@ impl PropertyChecker<Leaderless> for CheckerState {
 }
 
 impl CheckerState {
+    /// A read returns these versions.
+    fn end_read(&mut self, id: RequestId, versions: &Versions, config: &Config) -> Staleness {
+        if !config.siblings {
+            // An early read may return a value that the next write does not find.
+            let confirms = !config.relaxations.early_reads;
+            return self.reads.end_read(id, versions.iter().find_map(written_value), confirms);
+        }
+        // Siblings have no order, so one of them that is new enough will do.
+        let is_old = |value| self.reads.staleness(id, value).misses_write;
+        let misses_write = is_old(None) && versions.iter().map(written_value).all(is_old);
+        self.reads.end(id, faultline_kernel::Outcome::Unknown);
+        Staleness { misses_write, goes_back: false }
+    }
+
     fn begin(&mut self, cluster: &ClusterState<'_, Leaderless>) {
         let disks = || cluster.config.replicas().map(|replica| cluster.disk(replica));
         for (key, copy) in disks().flat_map(|disk| &disk.copies) {
@@ -128,7 +161,12 @@ impl CheckerState {
     }
 }
 
-/// A client has its answer.
+/// The value of a version, unless the run began with it.
+fn written_value(version: &Version) -> Option<u32> {
+    (version.stamp != Stamp::default()).then_some(version.value)
+}
+
+/// A request is over. Its versions are compared with those of the beginning and of earlier reads.
 fn check_finished(
     state: &mut CheckerState,
     open: &UnansweredRequest,
@@ -143,27 +181,12 @@ fn check_finished(
         }
         return;
     };
-    let history = state.variables.entry(finished.request.key).or_default();
     if finished.request.value.is_some() {
-        history.last_began = history.last_began.max(Some(open.began));
-        // Earlier writes of the same node may have travelled with it.
-        let stamp = versions.iter().map(|version| version.stamp).filter(|it| it.by == node).max();
-        history.writes.extend(stamp.map(|stamp| (stamp, cluster.now)));
-        let surplus = history.writes.len().saturating_sub(WRITES_MAX);
-        history.writes.drain(..surplus);
         return;
     }
-    if let Some(last_began) = open.last_began {
-        // The version with which a run begins is older than all others.
-        let is_old = |version: &Version| {
-            let done = history.writes.iter().rfind(|(stamp, _)| *stamp == version.stamp);
-            version.stamp == Stamp::default() || done.is_some_and(|(_, done)| *done < last_began)
-        };
-        // Without a version, all of them are old.
-        if versions.iter().all(is_old) {
-            violations.report(property::FRESH_READS, versions.counter(), node, None);
-        }
-    } else if !versions.covers(&history.initial) {
+    let history = state.variables.entry(finished.request.key).or_default();
+    let is_initial = versions.iter().find_map(written_value).is_none();
+    if is_initial && !versions.covers(&history.initial) {
         violations.report(property::FRESH_READS, versions.counter(), node, None);
     }
     if !versions.covers(&open.returned) {
@@ -232,7 +255,7 @@ fn within(config: &Config, period: StablePeriod) -> Span {
 
 #[cfg(test)]
 mod tests {
-    use super::super::node_state::{CoordinatedRequest, Node, Request};
+    use super::super::node_state::{CoordinatedRequest, Node};
     use super::*;
     use crate::shared::test_helpers::default_config;
     use alloc::vec::Vec;
@@ -257,6 +280,11 @@ mod tests {
 
         /// The properties that break when this node has changed.
         fn check(&mut self, node: u32) -> Vec<u8> {
+            self.check_with(node, None)
+        }
+
+        /// The same if it has given this answer.
+        fn check_with(&mut self, node: u32, answer: Option<(RequestId, &ClientAnswer)>) -> Vec<u8> {
             self.now += Span(1);
             let config: Config = default_config();
             let mut violations = Violations::default();
@@ -268,8 +296,12 @@ mod tests {
                 stable_period: Some(STABLE),
                 faults: Connectivity::NONE,
             };
+            if let Some(answer) = answer {
+                self.state.on_answer(NodeId(node), answer, &cluster, &mut violations);
+            }
             self.state.check(NodeId(node), &cluster, &mut violations);
-            violations.take().iter().map(|violation| violation.property).collect()
+            let broken = violations.take().into_iter().map(|violation| violation.property);
+            BTreeSet::from_iter(broken).into_iter().collect()
         }
 
         fn node(&mut self) -> &mut Node {
@@ -281,6 +313,7 @@ mod tests {
             let id = RequestId(self.requests);
             self.requests += 1;
             let request = Request { key: Key::sample(0), value, replicas: None };
+            self.state.on_request(id, &request);
             let operation = CoordinatedRequest {
                 request,
                 phase: RequestPhase::Reading,
@@ -298,15 +331,25 @@ mod tests {
         fn finish(&mut self, id: RequestId, counter: Option<u64>) -> Vec<u8> {
             let operation = self.node().operations.remove(&id).expect("it has begun");
             let versions = counter.map(version);
+            let answer = match versions.clone() {
+                None => ClientAnswer::NoQuorum,
+                Some(_) if operation.request.value.is_some() => ClientAnswer::Stored,
+                Some(found) => ClientAnswer::Found(found),
+            };
             self.node().finished =
                 Some(FinishedRequest { id, request: operation.request, versions });
-            self.check(0)
+            self.check_with(0, Some((id, &answer)))
         }
     }
 
+    /// A version whose value is its counter.
     fn version(counter: u64) -> Versions {
         let stamp = Stamp { counter, by: NodeId(0) };
-        Versions::of(Version { stamp, value: 0, clock: BTreeMap::new() })
+        Versions::of(Version {
+            stamp,
+            value: counter.try_into().expect("small"),
+            clock: BTreeMap::new(),
+        })
     }
 
     #[test]
@@ -324,9 +367,9 @@ mod tests {
     #[test]
     fn a_write_that_is_done_but_has_an_old_version_shows_in_the_next_read() {
         let mut cluster = TestCluster::new();
-        for (value, counter) in [(1, 9), (2, 3)] {
+        for value in [9, 3] {
             let write = cluster.begin(Some(value));
-            assert_eq!(cluster.finish(write, Some(counter)), []);
+            assert_eq!(cluster.finish(write, Some(value.into())), []);
         }
         let read = cluster.begin(None);
         assert_eq!(cluster.finish(read, Some(9)), [property::FRESH_READS]);
@@ -335,6 +378,7 @@ mod tests {
     #[test]
     fn no_read_returns_less_than_an_earlier_one() {
         let mut cluster = TestCluster::new();
+        let _writes = [1, 2].map(|value| cluster.begin(Some(value)));
         let (first, during) = (cluster.begin(None), cluster.begin(None));
         assert_eq!(cluster.finish(first, Some(2)), []);
         let after = cluster.begin(None);

@@ -2,15 +2,34 @@
 //! all replicated data: see `replica_checker.rs`, beside this folder.
 
 use super::PrimaryBackup;
-use super::node_state::{Node, Server};
 use super::protocol_info::property;
+use crate::shared::kv::kv_store::Command;
 use crate::shared::replication::replica_checker;
-use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
+use crate::shared::replication::replica_group::ClientAnswer;
+use faultline_kernel::{ClusterState, NodeId, PropertyChecker, RequestId, Violations};
 
 /// What the checker remembers.
 pub use crate::shared::replication::replica_checker::CheckerState;
 
 impl PropertyChecker<PrimaryBackup> for CheckerState {
+    const WATCHES_CLIENTS: bool = true;
+
+    fn on_request(&mut self, id: RequestId, request: &Command) {
+        self.begin_request(id, *request);
+    }
+
+    fn on_answer(
+        &mut self,
+        server: NodeId,
+        answer: (RequestId, &ClientAnswer),
+        cluster: &ClusterState<'_, PrimaryBackup>,
+        violations: &mut Violations,
+    ) {
+        if let Some(found) = self.check_answer(server, answer, cluster, violations) {
+            violations.report(property::ONE_PRIMARY, found.number, server, Some(found.other));
+        }
+    }
+
     fn check(
         &mut self,
         changed: NodeId,
@@ -18,24 +37,5 @@ impl PropertyChecker<PrimaryBackup> for CheckerState {
         violations: &mut Violations,
     ) {
         replica_checker::check(self, changed, cluster, violations);
-        let primary = |server: NodeId| {
-            let server = cluster.node(server).and_then(Node::server);
-            server.filter(|server| server.primary.is_some())
-        };
-        let Some(one) = primary(changed) else { return };
-        for other_id in cluster.config.group.servers().filter(|other| *other != changed) {
-            let Some(number) = primary(other_id).and_then(|other| contradiction(one, other)) else {
-                continue;
-            };
-            violations.report(property::ONE_PRIMARY, number, changed, Some(other_id));
-        }
     }
-}
-
-/// Two servers may both believe that they are the primary. But they must not both confirm updates
-/// under the same number. If their logs differ somewhere, they differ from there on.
-fn contradiction(one: &Server, other: &Server) -> Option<u64> {
-    let number = one.replica.told.update.min(other.replica.told.update);
-    let update = |server: &Server| server.replica.durable.log.get(number);
-    (update(one) != update(other)).then_some(number)
 }

@@ -50,7 +50,7 @@ pub struct Replica {
     pub early: BTreeMap<u64, Update>,
     /// The reads whose clients wait for this server.
     pub reads: BTreeMap<RequestId, PendingRead>,
-    /// What it has told clients. Only the checker needs this.
+    /// What it has told clients. The protocol does not use this.
     pub told: ToldClients,
 }
 

@@ -1,27 +1,32 @@
 //! The properties of replicated data that are the same however the servers pass updates on. They
 //! compare what clients were told with what the servers have.
 
+use crate::shared::collections::shared_map::SharedMap;
 use crate::shared::declare::progress_deadlines::{is_late, stable_period};
-use crate::shared::kv::kv_store::Key;
+use crate::shared::kv::kv_store::{Command, Outcome};
+use crate::shared::kv::stale_reads::StaleReads;
 use crate::shared::replication::replica::{Replica, Update};
-use crate::shared::replication::replica_group::{GroupConfig, ReplicaGroup, ServerStatus};
-use alloc::collections::BTreeMap;
-use faultline_kernel::{ClusterState, NodeId, RequestId, Span, StablePeriod, Time, Violations};
+use crate::shared::replication::replica_group::{
+    ClientAnswer, GroupConfig, ReplicaGroup, ServerStatus,
+};
+use faultline_kernel::{
+    ClusterState, NodeId, ProtocolAnswer, RequestId, Span, StablePeriod, Time, Violations,
+};
 
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    /// The last update that a client was told is done, with its number.
-    confirmed: Option<(u64, Update)>,
-    /// For each variable the latest update that a client knows: because it was confirmed, or
-    /// because a read has returned its value.
-    known: BTreeMap<Key, u64>,
-    /// The reads that are not answered, each with what clients knew when it began.
-    open_reads: BTreeMap<(NodeId, RequestId), u64>,
-    /// The last read that each server has answered.
-    answered_reads: BTreeMap<NodeId, RequestId>,
+    reads: StaleReads,
+    /// The updates that were confirmed to clients, by their numbers and the servers that did so.
+    confirmed: SharedMap<(u64, NodeId), Update>,
+    /// Whether a server has confirmed two different updates under one number.
+    is_overwritten: bool,
     /// The last view whose first server was checked.
     view: u64,
+    /// That server, unless it has crashed since.
+    first: Option<NodeId>,
+    /// The first update that was confirmed under the highest number.
+    last: Option<(u64, Update)>,
     /// An update that not all servers have yet.
     spreading: Option<SpreadingUpdate>,
 }
@@ -33,6 +38,13 @@ struct SpreadingUpdate {
     since: Time,
 }
 
+/// Two servers have confirmed different updates under the same number.
+pub(crate) struct Contradiction {
+    pub(crate) number: u64,
+    /// The server that did so first.
+    pub(crate) other: NodeId,
+}
+
 /// Checks the cluster after a step of the node `changed`.
 pub(crate) fn check<P: ReplicaGroup>(
     state: &mut CheckerState,
@@ -40,62 +52,69 @@ pub(crate) fn check<P: ReplicaGroup>(
     cluster: &ClusterState<'_, P>,
     violations: &mut Violations,
 ) {
-    let replica = cluster.node(changed).and_then(P::replica);
-    // An answer waits until the server has written to its disk what it is about.
-    let saved = cluster.disk(changed).log.len();
-    state.check_reads::<P>(changed, replica, saved, violations);
-    if let Some(replica) = replica {
-        state.add_confirmed(replica, replica.told.update.min(saved));
-        state.check_first_server::<P>(changed, replica, violations);
+    match cluster.node(changed).map(P::replica) {
+        Some(Some(replica)) => state.check_first_server::<P>(changed, replica, violations),
+        Some(None) => {}
+        None => {
+            // If lost disks have taken the last views with them, their numbers are used again.
+            let views = cluster.storages.iter().map(|storage| {
+                let replica = storage.node.as_ref().and_then(P::replica);
+                replica.map_or(&storage.disk, |replica| &replica.durable).view.number
+            });
+            state.view = state.view.min(views.max().unwrap_or(0));
+            state.first = state.first.filter(|first| *first != changed);
+        }
     }
     state.check_agreement(changed, cluster, violations);
 }
 
 impl CheckerState {
-    /// No read returns an older value than one that a client knew when the read began.
-    fn check_reads<P: ReplicaGroup>(
-        &mut self,
-        server: NodeId,
-        replica: Option<&Replica>,
-        saved: u64,
-        violations: &mut Violations,
-    ) {
-        let answered = replica.and_then(|replica| replica.told.read);
-        let answered =
-            answered.filter(|read| self.answered_reads.get(&server) != Some(&read.client));
-        let open = replica.into_iter().flat_map(|replica| &replica.reads);
-        let open = open.map(|(id, read)| (*id, read.key));
-        let open: BTreeMap<RequestId, Key> =
-            open.chain(answered.map(|read| (read.client, read.key))).collect();
-        self.open_reads.retain(|(at, id), _| *at != server || open.contains_key(id));
-        for (id, key) in open {
-            let known = self.known.get(&key).copied().unwrap_or_default();
-            self.open_reads.entry((server, id)).or_insert(known);
-        }
-        if let Some(read) = answered.filter(|read| read.version <= saved) {
-            self.answered_reads.insert(server, read.client);
-            let at_begin = self.open_reads.remove(&(server, read.client));
-            if at_begin.is_some_and(|known| read.version < known) {
-                violations.report(P::PROPERTIES.fresh_reads, read.version, server, None);
-            }
-            let known = self.known.entry(read.key).or_default();
-            *known = read.version.max(*known);
-        }
+    /// A server takes the request of a client.
+    pub(crate) fn begin_request(&mut self, id: RequestId, command: Command) {
+        self.reads.begin(id, command);
     }
 
-    /// A server may have told clients that more updates are done.
-    fn add_confirmed(&mut self, replica: &Replica, upto: u64) {
-        let first = self.confirmed.map_or(0, |(number, _)| number);
-        for (number, update) in replica.durable.log.after(first) {
-            if number > upto {
-                break;
+    /// No read returns an older value than one that a client knew when the read began. A confirmed
+    /// update is remembered, and compared with those of other servers.
+    pub(crate) fn check_answer<P: ReplicaGroup>(
+        &mut self,
+        server: NodeId,
+        (id, answer): (RequestId, &ClientAnswer),
+        cluster: &ClusterState<'_, P>,
+        violations: &mut Violations,
+    ) -> Option<Contradiction> {
+        if let ClientAnswer::Applied(Outcome::Read(value)) = answer {
+            let staleness = self.reads.end_read(id, *value, true);
+            if staleness.misses_write || staleness.goes_back {
+                let replica = cluster.node(server).and_then(P::replica);
+                let version = replica.and_then(|it| it.told.read).map_or(0, |read| read.version);
+                violations.report(P::PROPERTIES.fresh_reads, version, server, None);
             }
-            self.confirmed = Some((number, update));
-            if let Some(key) = update.key() {
-                let known = self.known.entry(key).or_default();
-                *known = number.max(*known);
-            }
+            return None;
         }
+        self.reads.end(id, answer.outcome());
+        let ClientAnswer::Applied(_) = answer else { return None };
+        // An answer waits until the server has written its update to disk.
+        let log = &cluster.disk(server).log;
+        let mut updates = (1..=log.len()).rev().filter_map(|it| Some((it, log.get(it)?)));
+        let (number, update) = updates.find(|(_, update)| update.client == id)?;
+        self.add_confirmed(server, number, update)
+    }
+
+    fn add_confirmed(
+        &mut self,
+        server: NodeId,
+        number: u64,
+        update: Update,
+    ) -> Option<Contradiction> {
+        self.last = self.last.filter(|last| last.0 >= number).or(Some((number, update)));
+        let own = self.confirmed.get((number, server)).copied();
+        self.is_overwritten |= own.is_some_and(|own| own != update);
+        self.confirmed.insert((number, server), own.unwrap_or(update));
+        let later = self.confirmed.iter_from((number, NodeId(0)));
+        let mut rivals = later.take_while(|(key, _)| key.0 == number);
+        let ((_, other), _) = rivals.find(|(key, known)| key.1 != server && *known != update)?;
+        Some(Contradiction { number, other: *other })
     }
 
     /// The server that takes the updates of a new view has all that were confirmed before.
@@ -111,10 +130,16 @@ impl CheckerState {
             return;
         }
         self.view = view.number;
-        if let Some((last, update)) = self.confirmed
-            && replica.durable.log.get(last) != Some(update)
-        {
-            violations.report(P::PROPERTIES.writes_survive, last, server, None);
+        let lacks = |(number, update): &(u64, Update)| {
+            self.is_overwritten || replica.durable.log.get(*number) != Some(*update)
+        };
+        // A server that keeps its place has lost nothing, but it may lack the latest update.
+        let keeps_place = self.first == Some(server);
+        let mut all = self.confirmed.iter().map(|((number, _), update)| (*number, *update));
+        let lost = if keeps_place { self.last.filter(lacks) } else { all.rfind(lacks) };
+        self.first = Some(server);
+        if let Some((number, _)) = lost {
+            violations.report(P::PROPERTIES.writes_survive, number, server, None);
         }
     }
 
