@@ -12,6 +12,14 @@ mod conditions;
 #[cfg(not(feature = "selection"))]
 mod goals;
 #[cfg(not(feature = "selection"))]
+mod idle_settings;
+#[cfg(not(feature = "selection"))]
+mod roles;
+#[cfg(not(feature = "selection"))]
+mod slow_disks;
+#[cfg(not(feature = "selection"))]
+mod stopped_timers;
+#[cfg(not(feature = "selection"))]
 mod load;
 #[cfg(not(feature = "selection"))]
 mod mistakes;
@@ -44,6 +52,10 @@ mod suggestions;
 #[cfg(not(feature = "selection"))]
 mod pasted_links;
 #[cfg(not(feature = "selection"))]
+mod mailed;
+#[cfg(not(feature = "selection"))]
+mod typed_numbers;
+#[cfg(not(feature = "selection"))]
 mod true_numbers;
 #[cfg(not(feature = "selection"))]
 mod true_pictures;
@@ -69,6 +81,10 @@ mod textbook;
 mod origins;
 #[cfg(not(feature = "selection"))]
 mod times;
+#[cfg(not(feature = "selection"))]
+mod waits;
+#[cfg(not(feature = "selection"))]
+mod whole_history;
 
 use faultline_lab::script::{self, RemarkKind};
 use faultline_lab::{HeadlessRun, Scenario, Time};

@@ -12,19 +12,22 @@ use super::AntiEntropy;
 use super::item::{Item, Key, Store, Timestamp};
 use super::node_state::Disk;
 use super::protocol_info::property;
+use crate::shared::collections::shared_map::SharedMap;
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
+use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
     /// Each site as it was when it was last checked.
     observed: Vec<Rc<ObservedNode>>,
-    /// The latest version of each key, and the site that had it first.
-    newest: Rc<BTreeMap<Key, (Item, NodeId)>>,
+    versions: Versions,
 }
+
+/// Each version by its timestamp and key, and the site that had it first.
+type Versions = SharedMap<(Time, NodeId, Key), (Item, NodeId)>;
 
 /// The disk of a site.
 #[derive(Clone, Hash, Debug, Default)]
@@ -54,17 +57,16 @@ impl PropertyChecker<AntiEntropy> for CheckerState {
             // The disk is seen for the first time, or was lost.
             *observed = ObservedNode::default();
         }
-        observed.compare(changed, disk, violations);
-        let newest = Rc::make_mut(&mut self.newest);
-        for (key, item) in &disk.items {
-            check_timestamp(newest, *key, *item, changed, violations);
+        let before = observed.compare(changed, disk, violations);
+        for (key, item) in disk.items.iter().filter(|(key, item)| before.get(key) != Some(item)) {
+            check_timestamp(&mut self.versions, *key, *item, changed, violations);
         }
     }
 }
 
 impl ObservedNode {
-    /// Checks every key whose version has changed.
-    fn compare(&mut self, site: NodeId, disk: &Disk, violations: &mut Violations) {
+    /// Checks every key whose version has changed. Returns the items from before.
+    fn compare(&mut self, site: NodeId, disk: &Disk, violations: &mut Violations) -> Store {
         let unseen = self.unseen_writes(disk);
         for (key, item) in &disk.items {
             let before = self.items.get(key).copied();
@@ -91,7 +93,8 @@ impl ObservedNode {
                 self.uncertified_deletions.insert(*key, before.timestamp);
             }
         }
-        (self.revision, self.items) = (disk.revision, disk.items.clone());
+        self.revision = disk.revision;
+        core::mem::replace(&mut self.items, disk.items.clone())
     }
 
     /// How many writes since the last check have left no trace, because a later one to the same key
@@ -106,21 +109,19 @@ impl ObservedNode {
 
 /// Two sites that have the same timestamp for a key have the same version.
 fn check_timestamp(
-    newest: &mut BTreeMap<Key, (Item, NodeId)>,
+    versions: &mut Versions,
     key: Key,
     item: Item,
     site: NodeId,
     violations: &mut Violations,
 ) {
-    let known = newest.entry(key).or_insert((item, site));
-    if known.0.timestamp.is_before(item.timestamp) {
-        *known = (item, site);
-    }
-    let same = !known.0.timestamp.is_before(item.timestamp)
-        && !item.timestamp.is_before(known.0.timestamp);
-    if same && known.0.value != item.value {
-        let time = item.timestamp.time.0;
-        violations.report(property::ONE_VERSION_PER_TIMESTAMP, time, site, Some(known.1));
+    let Timestamp { time, by, .. } = item.timestamp;
+    match versions.get((time, by, key)) {
+        Some((known, first)) if known.value != item.value => {
+            violations.report(property::ONE_VERSION_PER_TIMESTAMP, time.0, site, Some(*first));
+        }
+        Some(_) => {}
+        None => _ = versions.insert((time, by, key), (item, site)),
     }
 }
 

@@ -5,19 +5,22 @@
 //! time: see `needs_synchrony` in `config.rs`. They are checked always, to show where they break.
 //! But a loyal general who crashes while an order is passed on may have told only some of the
 //! others, as a traitor would. So he is counted as one, and if there are too many then, nothing is
-//! checked.
+//! checked. A lieutenant who crashes after he has decided stays loyal.
 
 use super::config::COMMANDER;
 use super::message::Order;
 use super::protocol_info::property;
 use super::{Byzantine, Node};
+use crate::shared::collections::shared_map::SharedMap;
 use alloc::vec::Vec;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
-/// What the checker remembers: the last order on which each general has decided.
+/// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    decided: Vec<Option<Time>>,
+    /// What each general has decided on each order, which is known by its time; `None` if he had
+    /// crashed since it was given. A general himself forgets that with the next order or a crash.
+    decisions: SharedMap<(Time, NodeId), Option<Order>>,
 }
 
 impl PropertyChecker<Byzantine> for CheckerState {
@@ -27,37 +30,38 @@ impl PropertyChecker<Byzantine> for CheckerState {
         cluster: &ClusterState<'_, Byzantine>,
         violations: &mut Violations,
     ) {
-        self.decided.resize(cluster.storages.len(), None);
         let Some(known_order) = cluster.node(changed).and_then(|node| node.known_order.as_ref())
         else {
             return;
         };
         let Some(decided) = known_order.decided else { return };
         let began_at = known_order.began_at;
-        let is_known = self.decided[changed.index()].replace(began_at) == Some(began_at);
-        if is_known || changed == COMMANDER {
+        if self.decisions.get((began_at, changed)).is_some() {
+            return;
+        }
+        let running = |general| cluster.node(general).filter(|node| node.started_at <= began_at);
+        self.decisions.insert((began_at, changed), running(changed).map(|_| decided));
+        if changed == COMMANDER || running(changed).is_none() {
             return;
         }
         let config = cluster.config;
-        let has_run = |node: &&Node| node.started_at <= began_at;
-        let loyal = config.not_on(&config.traitors);
-        let (running, crashed): (Vec<_>, Vec<_>) = loyal
-            .map(|general| (general, cluster.node(general).filter(has_run)))
-            .partition(|(_, node)| node.is_some());
-        let faulty = config.traitors.len() + crashed.len();
-        let is_checked = crashed.is_empty() || config.copes_with(faulty);
-        if !is_checked || crashed.iter().any(|(general, _)| *general == changed) {
+        let decision = |general| self.decisions.get((began_at, general)).copied().flatten();
+        // The commander decides before he sends his order, so he may crash before it is out.
+        let has_finished = |general| general != COMMANDER && decision(general).is_some();
+        let (loyal, crashed): (Vec<_>, Vec<_>) = config
+            .not_on(&config.traitors)
+            .partition(|general| running(*general).is_some() || has_finished(*general));
+        if !crashed.is_empty() && !config.copes_with(config.traitors.len() + crashed.len()) {
             return;
         }
         // A message that takes a whole round arrives in the instant in which the others decide.
         let may_still_hear = cluster.stable_period.is_some_and(|it| it.max_delay == config.round);
         let has_heard =
             |node: &Node| node.known_order.as_ref().is_some_and(|it| it.began_at >= began_at);
-        for (other, node) in running {
-            let Some(node) = node.filter(|node| has_heard(node) || !may_still_hear) else {
-                continue;
-            };
-            if done_by(node, began_at).is_some_and(|done| done != decided) {
+        for other in loyal {
+            let node = running(other).filter(|node| has_heard(node) || !may_still_hear);
+            let done = decision(other).or_else(|| done_by(node?, began_at));
+            if done.is_some_and(|done| done != decided) {
                 let broken = match other {
                     COMMANDER => property::LOYAL_COMMANDER,
                     _ => property::SAME_ORDER,

@@ -67,6 +67,10 @@ impl ProtocolConfig for Config {
         members
     }
 
+    fn needs_disk(&self, node: NodeId) -> &'static [&'static str] {
+        if node == ORIGIN { &[property::id::CHANGES_SURVIVE] } else { &[] }
+    }
+
     /// With a slow clock, a copy would live for too long.
     fn clock_rates(&self) -> (u32, u32) {
         (1_000_000, 2_000_000)

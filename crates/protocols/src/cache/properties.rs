@@ -1,7 +1,7 @@
 //! What must hold at every moment, checked whenever a node has changed.
 
 use super::config::{Config, ORIGIN};
-use super::node_state::Edge;
+use super::node_state::{ClientAnswer, Edge};
 use super::protocol_info::property;
 use super::{Caching, Node};
 use crate::shared::collections::ttl_cache::Originals;
@@ -18,6 +18,8 @@ pub struct CheckerState {
     /// The versions that the pages have had, and until when.
     originals: Originals<u32, u32>,
     edges: Vec<ObservedEdge>,
+    /// The last change that a client believes to be stored, and that only the origin has.
+    stored: Option<RequestId>,
     /// The longest queue of the origin so far.
     queue_max: u64,
 }
@@ -34,6 +36,23 @@ struct ObservedEdge {
 }
 
 impl PropertyChecker<Caching> for CheckerState {
+    const WATCHES_CLIENTS: bool = true;
+
+    fn on_answer(
+        &mut self,
+        node: NodeId,
+        (id, answer): (RequestId, &ClientAnswer),
+        cluster: &ClusterState<'_, Caching>,
+        violations: &mut Violations,
+    ) {
+        let is_at_edge =
+            matches!(cluster.node(node), Some(Node::Edge(edge)) if edge.writes.contains_key(&id));
+        if *answer == ClientAnswer::Written && !is_at_edge {
+            self.stored = Some(id);
+            check_stored(self, node, cluster, violations);
+        }
+    }
+
     fn check(
         &mut self,
         changed: NodeId,
@@ -42,6 +61,7 @@ impl PropertyChecker<Caching> for CheckerState {
     ) {
         self.edges.resize(cluster.storages.len(), ObservedEdge::default());
         if changed == ORIGIN {
+            check_stored(self, changed, cluster, violations);
             let pages = &cluster.disk(ORIGIN).pages;
             self.originals.observe_disk(pages, |_| 1, cluster.now);
             for page in pages.keys() {
@@ -76,10 +96,21 @@ fn check_promises(
     let promised: BTreeSet<RequestId> =
         writes.filter(|(_, write)| write.is_answered).map(|(id, _)| *id).collect();
     let before = core::mem::replace(&mut state.edges[changed.index()].promised, promised);
-    for lost in before.difference(&state.edges[changed.index()].promised) {
-        if !cluster.disk(ORIGIN).may_have(*lost) {
-            violations.report(property::CHANGES_SURVIVE, lost.0.into(), changed, None);
-        }
+    for id in &before - &state.edges[changed.index()].promised {
+        state.stored = Some(id);
+        check_stored(state, changed, cluster, violations);
+    }
+}
+
+/// The origin has the last change that was left to it. A lost disk takes all changes with it.
+fn check_stored(
+    state: &CheckerState,
+    changed: NodeId,
+    cluster: &ClusterState<'_, Caching>,
+    violations: &mut Violations,
+) {
+    if let Some(lost) = state.stored.filter(|id| !cluster.disk(ORIGIN).may_have(*id)) {
+        violations.report(property::CHANGES_SURVIVE, lost.0.into(), changed, None);
     }
 }
 

@@ -34,6 +34,9 @@ struct TransactionHistory {
     committed: Option<NodeId>,
     /// The first node that has aborted.
     aborted: Option<NodeId>,
+    /// The participants that are still in doubt about an earlier transaction with this number. Each
+    /// has its outcome, and the first node that reached it.
+    earlier_outcomes: BTreeMap<NodeId, (TransactionState, NodeId)>,
 }
 
 impl PropertyChecker<Commit> for CheckerState {
@@ -61,8 +64,7 @@ impl PropertyChecker<Commit> for CheckerState {
         if let Some((earlier, was)) = before.filter(|_| transaction > 0) {
             let is_same = earlier == transaction;
             if changed == COORDINATOR && !is_same && after == TransactionState::Prepared {
-                // It is a new transaction, even if a lost disk makes its number an old one.
-                self.transactions.insert(transaction, TransactionHistory::default());
+                begin_transaction(self, transaction, cluster);
             }
             if earlier > transaction || (is_same && was.outcome().is_some()) {
                 violations.report(property::OUTCOME_IS_FINAL, earlier.into(), changed, None);
@@ -102,6 +104,27 @@ fn record_first_votes(state: &mut CheckerState, cluster: &ClusterState<'_, Commi
     }
 }
 
+/// The coordinator begins a new transaction, even if a lost disk makes its number an old one.
+fn begin_transaction(
+    state: &mut CheckerState,
+    transaction: u32,
+    cluster: &ClusterState<'_, Commit>,
+) {
+    let history = state.transactions.entry(transaction).or_default();
+    let TransactionHistory { committed, aborted, earlier_outcomes, .. } = core::mem::take(history);
+    let committed = committed.map(|node| (TransactionState::Committed, node));
+    let outcome = committed.or(aborted.map(|node| (TransactionState::Aborted, node)));
+    for node in cluster.config.participants() {
+        let disk = cluster.disk(node);
+        if disk.transaction == transaction
+            && disk.state.is_in_doubt()
+            && let Some(outcome) = earlier_outcomes.get(&node).copied().or(outcome)
+        {
+            history.earlier_outcomes.insert(node, outcome);
+        }
+    }
+}
+
 /// A node has a new record on its disk.
 fn record(
     state: &mut CheckerState,
@@ -116,6 +139,12 @@ fn record(
     }
     let history = state.transactions.entry(transaction).or_default();
     let place = transaction.into();
+    if reached.outcome().is_some()
+        && let Some((earlier, other)) = history.earlier_outcomes.remove(&node)
+        && earlier != reached
+    {
+        violations.report(property::ONE_OUTCOME, place, node, Some(other));
+    }
     match reached {
         TransactionState::Working => {}
         TransactionState::Prepared | TransactionState::PreCommitted => {

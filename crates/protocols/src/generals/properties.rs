@@ -13,11 +13,13 @@ use super::{Generals, Node};
 use crate::shared::declare::progress_deadlines::stable_period;
 use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Time, Violations};
 
-/// What the checker remembers: the plan on which each general has last decided, and last attacked.
+/// What the checker remembers: the plan on which each general has last decided, last attacked, and
+/// last stayed in camp without having crashed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
     decided: [Option<Time>; 2],
     attacked: [Option<Time>; 2],
+    stayed: [Option<Time>; 2],
 }
 
 impl PropertyChecker<Generals> for CheckerState {
@@ -29,34 +31,45 @@ impl PropertyChecker<Generals> for CheckerState {
         cluster: &ClusterState<'_, Generals>,
         violations: &mut Violations,
     ) {
-        let Some(plan) = cluster.node(changed).and_then(|node| node.plan) else { return };
+        let Some(node) = cluster.node(changed) else { return };
+        let Some(plan) = node.plan else { return };
+        let (config, other) = (cluster.config, NodeId(1 - changed.0));
+        let has_run = |node: &Node, attack_at| node.started_at <= attack_at - config.attack_after;
+        if let Some(attack_at) = self.attacked[other.index()]
+            && self.decided[changed.index()] < Some(attack_at)
+            && attack_at < plan.attack_at
+            && has_run(node, attack_at)
+            && cluster.node(other).is_some_and(|other| has_run(other, attack_at))
+        {
+            // A new plan has replaced the one on which the other general has attacked.
+            violations.report(property::BOTH_OR_NEITHER, attack_at.0, other, Some(changed));
+        }
         let Some(attacked) = plan.attacked else { return };
         if self.decided[changed.index()].replace(plan.attack_at) == Some(plan.attack_at) {
             return;
         }
         self.attacked[changed.index()] = attacked.then_some(plan.attack_at);
-        let config = cluster.config;
+        if !has_run(node, plan.attack_at) {
+            return;
+        }
+        self.stayed[changed.index()] = (!attacked).then_some(plan.attack_at);
         let planned_at = plan.attack_at - config.attack_after;
-        let other = NodeId(1 - changed.0);
-        let has_run = |node: &&Node| node.started_at <= planned_at;
-        let running = [changed, other].map(|general| cluster.node(general).filter(has_run));
-        let [Some(_), Some(other_node)] = running else { return };
+        let other_node = cluster.node(other).filter(|other| has_run(other, plan.attack_at));
         if attacked {
             // Both decide at the same time, so the other one may be about to. Or he has attacked,
             // and has made his next plan in the same instant.
             let has_attacked = self.attacked[other.index()] == Some(plan.attack_at);
-            let same_plan = other_node.plan.filter(|known| known.attack_at == plan.attack_at);
-            let joins =
-                |known: KnownPlan| known.attacked.unwrap_or(known.is_confirmed_for(other, config));
-            if !has_attacked && !same_plan.is_some_and(joins) {
-                violations.report(
-                    property::BOTH_OR_NEITHER,
-                    plan.attack_at.0,
-                    changed,
-                    Some(other),
-                );
+            let joins = |known: KnownPlan| {
+                known.attack_at == plan.attack_at
+                    && known.attacked.unwrap_or(known.is_confirmed_for(other, config))
+            };
+            let stays = self.stayed[other.index()] == Some(plan.attack_at)
+                || other_node.is_some_and(|other| !has_attacked && !other.plan.is_some_and(joins));
+            if stays {
+                let place = plan.attack_at.0;
+                violations.report(property::BOTH_OR_NEITHER, place, changed, Some(other));
             }
-        } else if all_messages_arrive(planned_at, cluster) {
+        } else if other_node.is_some() && all_messages_arrive(planned_at, cluster) {
             violations.report(property::ATTACK_IF_ALL_ARRIVE, plan.attack_at.0, changed, None);
         }
     }

@@ -9,7 +9,7 @@ use super::protocol_info::property;
 use super::{Config, Disk, GlobalSnapshot, LocalSnapshot, SnapshotId};
 use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use crate::shared::declare::role_groups::nodes;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::{
     ClusterState, NodeId, PropertyChecker, Span, StablePeriod, Time, Violations,
@@ -21,7 +21,7 @@ pub struct CheckerState {
     snapshots: BTreeMap<NodeId, ObservedSnapshot>,
 }
 
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, Hash, Debug, Default)]
 struct ObservedSnapshot {
     number: u32,
     since: Time,
@@ -30,6 +30,8 @@ struct ObservedSnapshot {
     /// For each server that has recorded its balance: how many payments it had sent to each other
     /// one then, and received from it.
     payments: BTreeMap<NodeId, Vec<[u32; 2]>>,
+    /// The servers that have had this on disk. Others may know of it, so nothing undoes it.
+    saved: BTreeSet<NodeId>,
 }
 
 impl PropertyChecker<GlobalSnapshot> for CheckerState {
@@ -39,9 +41,7 @@ impl PropertyChecker<GlobalSnapshot> for CheckerState {
         cluster: &ClusterState<'_, GlobalSnapshot>,
         violations: &mut Violations,
     ) {
-        let Some(node) = cluster.node(changed) else {
-            return self.forget_unsaved(changed, cluster.disk(changed));
-        };
+        let Some(node) = cluster.node(changed) else { return self.forget_unsaved(changed) };
         let number = node.durable.collected.as_ref().map_or(0, |collected| collected.number);
         if self.snapshots.get(&changed).is_some_and(|observed| observed.number > number) {
             // A crash has undone the beginning of the snapshot. No other server has heard of it.
@@ -65,6 +65,7 @@ impl PropertyChecker<GlobalSnapshot> for CheckerState {
                 observed.check_local_snapshot(changed, local, violations);
             }
         }
+        self.observe_disk(changed, cluster.disk(changed));
     }
 }
 
@@ -89,22 +90,27 @@ fn deadline(config: &Config, stable_period: StablePeriod) -> Span {
 }
 
 impl CheckerState {
+    fn observe_disk(&mut self, server: NodeId, disk: &Disk) {
+        for local in &disk.snapshots {
+            let observed = self.snapshots.get_mut(&local.snapshot.initiator);
+            if let Some(observed) = observed.filter(|it| it.number == local.snapshot.number) {
+                observed.saved.insert(server);
+            }
+        }
+    }
+
     /// A server has crashed. What it had recorded only in memory is undone: it may pay more before
     /// it records its balance again.
-    fn forget_unsaved(&mut self, server: NodeId, disk: &Disk) {
-        for (initiator, observed) in &mut self.snapshots {
-            let snapshot = SnapshotId { initiator: *initiator, number: observed.number };
-            if !disk.snapshots.iter().any(|local| local.snapshot == snapshot) {
-                observed.payments.remove(&server);
-            }
+    fn forget_unsaved(&mut self, server: NodeId) {
+        for observed in self.snapshots.values_mut().filter(|it| !it.saved.contains(&server)) {
+            observed.payments.remove(&server);
         }
     }
 
     /// What is known of the last snapshot of this server, which is the given one or a newer one.
     fn observe(&mut self, snapshot: SnapshotId, now: Time) -> &mut ObservedSnapshot {
         let number = snapshot.number;
-        let new =
-            || ObservedSnapshot { number, since: now, is_over: false, payments: BTreeMap::new() };
+        let new = || ObservedSnapshot { number, since: now, ..ObservedSnapshot::default() };
         let observed = self.snapshots.entry(snapshot.initiator).or_insert_with(new);
         if observed.number < number {
             *observed = new();

@@ -15,7 +15,7 @@ use faultline_kernel::{
 pub struct CheckerState {
     /// The keys that were on the disk of each node.
     keys: Vec<BTreeSet<u32>>,
-    /// The last list for which all keys were checked.
+    /// The list for which all keys were checked; 0 while a server joins or leaves.
     checked: u32,
     /// What the router has waited for longest, and since when: its first open request, and the
     /// change that is under way.
@@ -50,14 +50,16 @@ impl PropertyChecker<Partitioning> for CheckerState {
             None => {}
         }
         let disk = cluster.disk(changed);
-        if disk.keys != self.keys[changed.index()] {
+        let has_other_keys = disk.keys != self.keys[changed.index()];
+        if has_other_keys {
             let before = core::mem::replace(&mut self.keys[changed.index()], disk.keys.clone());
             check_moves(&before, changed, cluster, violations);
         }
         let Disk { list, next, .. } = cluster.disk(ROUTER);
-        // A router that has lost its disk has no list.
-        if next.is_none() && list.version > self.checked {
-            self.checked = list.version;
+        // A router that has lost its disk has no list, and may use a number again.
+        let version = if next.is_none() { list.version } else { 0 };
+        let is_new = core::mem::replace(&mut self.checked, version) != version;
+        if version > 0 && (is_new || has_other_keys) {
             check_owners(cluster, violations);
         }
     }

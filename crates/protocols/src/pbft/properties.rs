@@ -4,6 +4,7 @@
 use super::node_state::{Client, Disk, Replica, Slot};
 use super::protocol_info::property;
 use super::{Config, Node, Pbft};
+use crate::shared::collections::shared_map::SharedMap;
 use crate::shared::declare::progress_deadlines::{is_late, stable_period};
 use crate::shared::kv::kv_store::{Command, KvStore};
 use alloc::collections::VecDeque;
@@ -15,11 +16,9 @@ use faultline_kernel::{
 /// What the checker remembers.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct CheckerState {
-    /// The request of each number that a replica may still have in its log, and the first correct
-    /// replica that has executed it there.
-    executed: VecDeque<(Command, NodeId)>,
-    /// How many numbers come before these.
-    forgotten: u64,
+    /// The request of each number, and the first correct replica that has executed it there. A
+    /// replica that has lost its disk begins with number 1 again, so none is forgotten.
+    executed: SharedMap<u64, (Command, NodeId)>,
     /// The variables after all these.
     store: KvStore,
     /// Up to which number each replica was compared with that.
@@ -47,7 +46,6 @@ impl PropertyChecker<Pbft> for CheckerState {
         match cluster.node(changed) {
             Some(Node::Replica(replica)) if !cluster.config.is_traitor(changed) => {
                 compare_order(self, changed, replica, cluster.disk(changed), violations);
-                forget_old_requests(self, cluster);
             }
             Some(Node::Client(client)) => {
                 check_answer(self, changed, client, violations);
@@ -75,15 +73,13 @@ fn compare_order(
     let slots = replica.log.range(first..=replica.executed.max(first));
     unsaved.extend(slots.filter_map(|(number, slot)| Execution::of(*number, slot)));
     while let Some(Execution { number, command, .. }) = unsaved.pop_front_if(|it| it.counts(disk)) {
-        let Some(place) = number.checked_sub(state.forgotten + 1) else { continue };
-        let place = usize::try_from(place).unwrap_or(usize::MAX);
-        match state.executed.get(place) {
+        match state.executed.get(number) {
             Some((other, node)) if *other != command => {
                 violations.report(property::SAME_ORDER, number, changed, Some(*node));
             }
             Some(_) => {}
-            None if place == state.executed.len() => {
-                state.executed.push_back((command, changed));
+            None if number == state.executed.len() as u64 + 1 => {
+                state.executed.insert(number, (command, changed));
                 state.store.apply(command, true);
             }
             None => {}
@@ -120,15 +116,6 @@ impl Execution {
 
 fn has_vote(slot: &Slot, view: u64) -> bool {
     slot.prepared.is_some_and(|own| own.view >= view)
-}
-
-/// No replica executes again what is before the stable checkpoint on its disk.
-fn forget_old_requests(state: &mut CheckerState, cluster: &ClusterState<'_, Pbft>) {
-    let disks = cluster.storages.iter().take(cluster.config.replicas() as usize);
-    let stable = disks.map(|it| it.disk.replica.as_ref().map_or(0, |it| it.stable.number)).min();
-    while Some(state.forgotten) < stable && state.executed.pop_front().is_some() {
-        state.forgotten += 1;
-    }
 }
 
 /// A client believes only what correct replicas have found out.

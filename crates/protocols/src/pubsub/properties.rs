@@ -53,6 +53,8 @@ struct SeenSubscriber {
     processed: (usize, NumberSet),
     /// The numbers of all events that it has processed, also on a disk that is lost.
     ever_processed: NumberSet,
+    /// The events that were lost with the broker's disk, and that it has only in its memory.
+    only_received: Vec<Event>,
     /// For each topic the latest event that it has processed.
     latest: BTreeMap<Topic, Rank>,
 }
@@ -90,7 +92,7 @@ impl PropertyChecker<PubSub> for CheckerState {
             None if !cluster.config.level.acknowledges() => {
                 self.subscribers[changed.index()].latest.clear()
             }
-            None => {}
+            None => check_received(&mut self.subscribers[changed.index()], changed, violations),
         }
         if changed == BROKER && cluster.config.level.acknowledges() {
             check_queues(self, cluster, violations);
@@ -164,11 +166,21 @@ fn check_queues(
                 Some(Node::Subscriber(node)) => node.queue.contains(event),
                 _ => false,
             };
-            before.filter(is_lost).find(|event| !is_received(event))
+            let (received, lost): (Vec<_>, Vec<_>) = before.filter(is_lost).partition(is_received);
+            seen.only_received.extend(received);
+            lost.first().copied()
         };
         if let Some(lost) = lost {
             violations.report(property::NOTHING_LOST, lost.number.into(), BROKER, Some(subscriber));
         }
+    }
+}
+
+/// A subscriber has crashed, so it has lost the events that it had only in its memory.
+fn check_received(seen: &mut SeenSubscriber, subscriber: NodeId, violations: &mut Violations) {
+    let mut received = core::mem::take(&mut seen.only_received).into_iter();
+    if let Some(lost) = received.find(|event| !seen.ever_processed.contains(event.number)) {
+        violations.report(property::NOTHING_LOST, lost.number.into(), BROKER, Some(subscriber));
     }
 }
 

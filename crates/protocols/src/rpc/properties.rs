@@ -16,6 +16,8 @@ pub struct CheckerState {
     payments: usize,
     /// The orders that they are for.
     paid: NumberSet,
+    /// The last order of which a client was told that it is paid, and its caller.
+    answered: Option<(u32, NodeId)>,
     /// The longest queue so far.
     queue_max: u64,
     /// For each caller its first open order, and since when that has been the first.
@@ -32,16 +34,15 @@ impl PropertyChecker<RemoteCalls> for CheckerState {
         let server = cluster.config.server();
         if changed == server {
             check_payments(self, cluster, violations);
+            check_answered(self, server, violations);
         }
         match cluster.node(changed) {
             Some(Node::Server(node)) => {
                 self.queue_max = self.queue_max.max(node.queue.len() as u64);
             }
             Some(Node::Caller(node)) => {
-                if let Some(order) = node.last_paid.filter(|order| !self.paid.contains(*order)) {
-                    let (order, caller) = (order.into(), Some(changed));
-                    violations.report(property::PAID_IF_ANSWERED, order, server, caller);
-                }
+                self.answered = node.last_paid.map(|order| (order, changed)).or(self.answered);
+                check_answered(self, server, violations);
                 let first = node.open.keys().next().copied();
                 check_first_order(self, changed, first, cluster, violations);
             }
@@ -68,6 +69,14 @@ fn check_payments(
         }
     }
     state.payments = payments.len();
+}
+
+/// The payment of the last order that was answered is on the server's disk. A lost disk takes all
+/// payments with it.
+fn check_answered(state: &CheckerState, server: NodeId, violations: &mut Violations) {
+    if let Some((order, caller)) = state.answered.filter(|it| !state.paid.contains(it.0)) {
+        violations.report(property::PAID_IF_ANSWERED, order.into(), server, Some(caller));
+    }
 }
 
 /// If some order is never answered, it becomes the first open one at some time, and remains it.

@@ -20,6 +20,10 @@ pub struct CheckerState {
     /// The same for orders that have an item reserved, though the order service is not at work on
     /// them.
     orphan: Option<(u32, Time)>,
+    /// A cancelled order whose money is not back yet. The database may forget it with its disk.
+    owed: Option<u32>,
+    /// The last order that is complete and closed. The database may forget it too.
+    complete: Option<u32>,
 }
 
 impl PropertyChecker<Shop> for CheckerState {
@@ -34,26 +38,35 @@ impl PropertyChecker<Shop> for CheckerState {
         }
         let open = &cluster.disk(ORDERS).open;
         let payments = &cluster.disk(PAYMENT).payments;
-        let last_orders = cluster.disk(DATABASE).orders.iter().rev().take(CHECKED_MAX);
         let is_orphan = |number: &u32| {
             cluster.disk(DATABASE).orders.get(number) == Some(&OrderState::Reserved)
                 && !open.contains_key(number)
         };
         let mut orphan = self.orphan.map(|(number, _)| number).filter(is_orphan);
-        for (number, order) in last_orders {
-            if *order == OrderState::Reserved && is_orphan(number) {
-                orphan.get_or_insert(*number);
-            }
-            let is_charged = payments.get(number) == Some(&Payment::Charged);
-            let broken = match order {
-                OrderState::Complete if !is_charged => property::ORDERS_ARE_PAID,
-                // While it is open, the money can still be returned.
-                OrderState::Cancelled if is_charged && !open.contains_key(number) => {
-                    property::CANCELLED_IS_FREE
+        let known = [
+            self.owed.take().map(|number| (number, OrderState::Cancelled)),
+            self.complete.take().map(|number| (number, OrderState::Complete)),
+        ];
+        let orders = &cluster.disk(DATABASE).orders;
+        let forgotten = known.into_iter().flatten().filter(|it| !orders.contains_key(&it.0));
+        let last_orders = orders.iter().rev().take(CHECKED_MAX).map(|(number, it)| (*number, *it));
+        for (number, order) in last_orders.chain(forgotten) {
+            let is_charged = payments.get(&number) == Some(&Payment::Charged);
+            let mut report =
+                |broken| violations.report(broken, number.into(), DATABASE, Some(PAYMENT));
+            match order {
+                OrderState::Reserved if is_orphan(&number) => orphan = orphan.or(Some(number)),
+                OrderState::Complete if !is_charged => report(property::ORDERS_ARE_PAID),
+                OrderState::Complete if !open.contains_key(&number) => {
+                    self.complete = self.complete.or(Some(number));
                 }
-                OrderState::Reserved | OrderState::Complete | OrderState::Cancelled => continue,
-            };
-            violations.report(broken, (*number).into(), DATABASE, Some(PAYMENT));
+                // While it is open, the money can still be returned.
+                OrderState::Cancelled if is_charged && open.contains_key(&number) => {
+                    self.owed = Some(number);
+                }
+                OrderState::Cancelled if is_charged => report(property::CANCELLED_IS_FREE),
+                OrderState::Reserved | OrderState::Complete | OrderState::Cancelled => {}
+            }
         }
         self.first = waiting_since(self.first, open.keys().next().copied(), cluster.now);
         self.orphan = waiting_since(self.orphan, orphan, cluster.now);
