@@ -3,18 +3,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  bar, button, download, drop, items, link, reachGoal, rewritten, visit,
+  GOAL_COURSE, bar, button, courseFragment, download, drop, items, link, reachGoal, rewritten,
+  visit,
 } from "./course-user.mjs";
 import { axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdTimers } from "./timing.mjs";
 
-test("a goal outside a course is stored, also after a failed request", async (t) => {
+const stored = () => localStorage.getItem("faultline-progress");
+
+/** Reaches a goal while the chunk that stores it is blocked, and then unblocks that. */
+async function reachGoalWithoutKeeper(t) {
   const site = await servePage(t);
   const { page } = await openMonitoredPage(t, browser, [site], { prepare: holdTimers(1_500) });
   await page.route(/goal_keeper/, (route) => route.abort());
   await page.goto(`${site}?t=600&autoplay=0&speed=1#p=raft&scene=sandbox`);
-  const stored = () => localStorage.getItem("faultline-progress");
   await page.locator(".node-button[data-node=n1]").click();
   assert.equal(await page.evaluate(stored), null);
   await page.locator(".actions-row").getByRole("button", { name: "Crash" }).click();
@@ -22,8 +25,21 @@ test("a goal outside a course is stored, also after a failed request", async (t)
   const gaveUp = page.waitForRequest((request) => new URL(request.url()).pathname === "/");
   await page.locator(".playback-controls .play").click();
   await gaveUp;
+  return { site, page };
+}
+
+test("a goal outside a course is stored, also after a failed request", async (t) => {
+  const { page } = await reachGoalWithoutKeeper(t);
   await page.unrouteAll();
   await page.waitForFunction(stored);
+});
+
+test("a goal that waits for its chunk reaches a course in a later visit", async (t) => {
+  const { site, page } = await reachGoalWithoutKeeper(t);
+  await page.goto("about:blank");
+  await page.unrouteAll();
+  await page.goto(`${site}#${courseFragment(GOAL_COURSE)}`);
+  assert.match(await page.locator(".course-standing").innerText(), /1 of 1 done/);
 });
 
 slowTest("a goal is set as homework, reached, handed in and graded by its replay", async (t) => {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { holdChunk } from "./timing.mjs";
 
 /** The step of a story at which the second proposer has adopted a value. */
 const ADOPTION = `${scenarioFragment("adopted-value", "paxos")}&t=179000`;
@@ -92,6 +93,18 @@ slowTest("a rule without other wordings is switched off at its line", async (t) 
   await user.press("Whole algorithm");
   await why.getByRole("button", { name: "Switch this rule off" }).first().click();
   await why.getByText("Switched off:").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("two rules that are switched off before their chunk arrives both stay off", async (t) => {
+  const { user, why } = await ask(t, `${scenarioFragment("spreads", "rumour")}&t=500000`);
+  const arrive = await holdChunk(user.page, "change_report");
+  await user.press("Whole algorithm");
+  const switches = why.getByRole("button", { name: "Switch this rule off" });
+  await switches.first().click();
+  await switches.last().click();
+  await arrive();
+  await why.getByText("Switched off:").nth(1).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 

@@ -187,6 +187,10 @@ pub struct CourseReport {
     /// assignment, or `record` lacks a solution. The host should let the student end the attempt.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub improvable: bool,
+    /// Whether `record` differs from the last one only in the student's place in a tour, so that a
+    /// host whose storage is slow may store it later.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub moved: bool,
 }
 
 impl ResultMessage {
@@ -220,6 +224,7 @@ impl ResultMessage {
             graded: !course.mode().is_practice(),
             improvable: course.items().iter().any(|item| item.assignment().is_some())
                 || !course.fits_compact_record(progress),
+            moved: false,
         })
     }
 }

@@ -89,6 +89,8 @@ pub(crate) enum UserAction {
     RunReplaced,
     /// Shows that a scenario is being loaded, or could not be, or neither.
     ShowOpening(OpeningStatus),
+    /// Reloads the page with a scenario that could not be loaded.
+    Reload(ScenarioRequest),
     /// Saves the run as a scenario file.
     Save,
     /// Switches to a theme.

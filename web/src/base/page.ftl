@@ -38,6 +38,7 @@ page-not-loaded =
     run is unchanged.
 page-try-again = Try again
 page-reload = Reload
+page-reload-loses-work = Your latest work is not saved yet, and you will lose it if you reload now.
 page-scenario = This scenario
 page-loading-part = Loading…
 page-part = This part of the page

@@ -8,10 +8,11 @@ use yew::Callback;
 
 /// The address follows a run that plays this often, in milliseconds.
 const UPDATE_INTERVAL_MS: u32 = 2_000;
-/// Safari refuses more than 100 updates in 10 seconds. So after a burst of changes, the address
-/// follows them only at this interval, in milliseconds.
+/// Making the link of a run takes time, and a drag changes the run in every frame. So after a burst
+/// of changes, a link is made only at this interval, in milliseconds.
+/// How often the browser gets one is up to `history.rs`.
 const CHANGE_INTERVAL_MS: u32 = 150;
-/// How many changes in a burst are written at once.
+/// How many changes in a burst get their links at once.
 const BURST_MAX: f64 = 12.0;
 
 /// The fragment of the address, and the timer that updates it.

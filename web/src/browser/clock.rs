@@ -5,6 +5,9 @@ use wasm_bindgen_futures::JsFuture;
 
 /// A page in a background tab gets no frames. It continues after this many milliseconds.
 const FRAME_TIMEOUT_MS: i32 = 120;
+/// What has failed is tried again after this many milliseconds, and then less and less often.
+const RETRY_MS: i32 = 3_000;
+const RETRY_MS_MAX: i32 = 60_000;
 
 /// The browser's clock, in milliseconds since the page was opened.
 pub(crate) fn now_ms() -> f64 {
@@ -33,6 +36,15 @@ pub(crate) async fn sleep(ms: i32) {
         let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(resolve, ms);
     })
     .await;
+}
+
+/// Repeats an attempt, with pauses, until it gives `true`.
+pub(crate) async fn repeat_until_done(attempt: impl AsyncFn() -> bool) {
+    let mut wait_ms = RETRY_MS;
+    while !attempt().await {
+        sleep(wait_ms).await;
+        wait_ms = RETRY_MS_MAX.min(2 * wait_ms);
+    }
 }
 
 /// Waits until the browser calls the function that is passed to `request`.

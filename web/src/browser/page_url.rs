@@ -1,10 +1,10 @@
 //! The address of the page. The query contains the view options, the fragment the scenario.
 
 use crate::base::lab::link;
-use crate::browser::loader;
+use crate::browser::history::{self, Write};
+use crate::browser::{loader, unsaved_work};
 use faultline_lab::single_file::with_language;
-use wasm_bindgen::JsValue;
-use web_sys::{History, window};
+use web_sys::window;
 
 pub(crate) use crate::browser::loader::query;
 pub(crate) use faultline_wasm::view_options::{ShownControls, ViewOptions};
@@ -32,39 +32,47 @@ pub(crate) fn link() -> String {
 
 /// The fragment, without `#`.
 pub(crate) fn fragment() -> String {
-    loader::fragment().trim_start_matches('#').to_owned()
+    history::fragment()
+}
+
+/// Whether the page is in a frame, whatever its options say.
+pub(crate) fn is_framed() -> bool {
+    let window = gloo::utils::window();
+    window.parent().ok().flatten().is_some_and(|parent| !js_sys::Object::is(&parent, &window))
 }
 
 /// Replaces the fragment of the current history entry. Returns `false`, and changes nothing, if it
 /// is too long for an address.
 pub(crate) fn replace_fragment(fragment: &str) -> bool {
-    write_fragment(fragment, History::replace_state_with_url)
+    write_fragment(Write::Replace, fragment)
 }
 
 /// Adds a history entry with this fragment, unless it is too long for an address.
 pub(crate) fn push_fragment(fragment: &str) {
-    write_fragment(fragment, History::push_state_with_url);
+    write_fragment(Write::Push, fragment);
 }
 
-fn write_fragment(
-    fragment: &str,
-    write: fn(&History, &JsValue, &str, Option<&str>) -> Result<(), JsValue>,
-) -> bool {
-    if fragment.len() > link::LENGTH_MAX {
-        return false;
+fn write_fragment(kind: Write, fragment: &str) -> bool {
+    let fits = fragment.len() <= link::LENGTH_MAX;
+    if fits {
+        history::write(kind, fragment);
     }
-    let url = ["#", fragment].concat();
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // A sandboxed frame may not change its address; the run does not need it.
-        let _ = write(&history, &JsValue::NULL, "", Some(&url));
+    fits
+}
+
+/// Reloads the page with this scenario if a file was missing because the site was updated, unless
+/// that would lose work.
+pub(crate) fn reload_if_updated(fragment: &str) {
+    if !unsaved_work::exists() {
+        loader::reload_if_updated(fragment);
     }
-    true
 }
 
 /// Reloads the page with this scenario: the site may have another version now.
 pub(crate) fn reload_with(fragment: &str) {
     let Some(location) = window().map(|window| window.location()) else { return };
     if fragment.len() <= link::READ_CHARS_MAX {
+        history::cancel();
         // Sandboxed frames can change their fragment, too.
         let _ = location.set_hash(fragment);
     }

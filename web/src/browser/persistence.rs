@@ -3,6 +3,7 @@
 //! Without that promise a browser may delete the storage when its disk is full, and Safari deletes
 //! it after seven days of use without a visit to the site.
 
+use crate::browser::page_url;
 use gloo::events::EventListener;
 use js_sys::{Promise, Reflect};
 use std::cell::Cell;
@@ -60,12 +61,10 @@ pub(crate) fn request(storage: &web_sys::Storage) {
 /// A frame must not prompt over the page of its host, nor a page that the user has not touched.
 fn may_prompt() -> bool {
     let window = gloo::utils::window();
-    let parent = window.parent().ok().flatten();
-    let is_frame = parent.is_some_and(|parent| !js_sys::Object::is(&parent, &window));
     let activation = Reflect::get(&window.navigator(), &"userActivation".into());
     let was_touched = activation.and_then(|it| Reflect::get(&it, &"hasBeenActive".into()));
     // An older browser does not tell.
-    !is_frame && was_touched.ok().and_then(|it| it.as_bool()).unwrap_or(true)
+    !page_url::is_framed() && was_touched.ok().and_then(|it| it.as_bool()).unwrap_or(true)
 }
 
 async fn is_true(answer: Result<Promise, JsValue>) -> bool {

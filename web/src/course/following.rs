@@ -61,7 +61,11 @@ fn tell_host() {
         return;
     };
     if let Some(open) = screen.course() {
-        host_results::tell(&ResultMessage::progress(open, &progress::current(), screen.item()));
+        let mut message = ResultMessage::progress(open, &progress::current(), screen.item());
+        if let ResultMessage::Progress(report) = &mut message {
+            report.moved = progress::is_moving();
+        }
+        host_results::tell(&message);
     }
 }
 

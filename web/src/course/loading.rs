@@ -8,7 +8,7 @@ use super::practice;
 use super::screen::{HAND_IN, Screen, Visit};
 use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
-use super::{progress_file, results, teacher, tour_item};
+use super::{load_results, progress_file, teacher, tour_item};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
@@ -21,7 +21,7 @@ use crate::concepts::visits;
 use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
-use crate::state::reached_goals::goal_keeper;
+use crate::playground::reached_goals::load_keeper;
 use faultline_lab::course::{Course, CourseFile, FileKind, Item, Receipt, is_submitted_file};
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -147,7 +147,7 @@ async fn open(
 
 /// Loads what a screen needs besides its run.
 async fn load_for(screen: &Screen) -> Result<(), Problem> {
-    available(results::load().await && goal_keeper::load().await)?;
+    available(load_results().await && load_keeper().await)?;
     match screen {
         Screen::List | Screen::Practice(_) | Screen::Overview(_) | Screen::HandIn(_) => {}
         Screen::Item(open, index) => {

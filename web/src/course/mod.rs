@@ -11,6 +11,7 @@ mod files;
 mod following;
 mod hand_in;
 mod handed_in_programs;
+mod late_results;
 mod list;
 mod loading;
 mod overview;
@@ -26,12 +27,14 @@ mod teacher;
 mod tools;
 mod tour_item;
 mod tour_results;
+mod waiting_results;
 
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
+use crate::browser::clock;
 use crate::concepts::{self, HtmlAroundRun, PlaceProps};
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, LoadSwarmPage, Loading};
@@ -40,6 +43,7 @@ use crate::state::shown_run;
 use faultline_lab::swarm::SwarmSession;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
+use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -58,16 +62,25 @@ static COURSES: CoursesChunk = CoursesChunk {
     was_drawn: following::was_drawn,
 };
 
-/// Notes what the reader has done in the story of the run that is shown.
-pub(crate) type NoteResults = fn();
-static RESULTS: NoteResults = story_results::note_run;
+/// The functions of the chunk `results`.
+pub(crate) struct ResultsChunk {
+    /// Notes what the reader has done in the story of the run that is shown.
+    note: fn(),
+    /// Notes what the reader has done before the chunk was there.
+    catch_up: fn() -> Pin<Box<dyn Future<Output = ()>>>,
+}
+
+static RESULTS: ResultsChunk =
+    ResultsChunk { note: story_results::note_run, catch_up: || Box::pin(late_results::catch_up()) };
 
 chunk!(courses, crate::course::COURSES, crate::course::CoursesChunk);
-chunk!(results, crate::course::RESULTS, crate::course::NoteResults);
+chunk!(results, crate::course::RESULTS, crate::course::ResultsChunk);
 
 thread_local! {
     /// The run for which the chunk `results` was last asked for. If that fails, the next one asks.
     static ASKED_FOR_RESULTS: Cell<u32> = const { Cell::new(0) };
+    /// Whether a result waits for that chunk, which is then asked for until it arrives.
+    static NEEDS_RESULTS: Cell<bool> = const { Cell::new(false) };
 }
 
 /// See [`LoadCourse`].
@@ -99,19 +112,27 @@ pub(crate) fn run_was_drawn(
     tour: Option<TourPlace>,
     send: &Callback<UserAction>,
 ) {
-    shown_run::set(lab);
+    shown_run::set(lab.clone());
     shown_run::TOUR.set(tour);
     courses::loaded().inspect(|courses| (courses.was_drawn)(send));
-    if let Some(note) = results::loaded() {
-        note();
+    if let Some(chunk) = results::loaded().filter(|_| waiting_results::is_over()) {
+        (chunk.note)();
+    } else if lab.as_ref().is_some_and(waiting_results::watch) && !NEEDS_RESULTS.replace(true) {
+        Timeout::new(0, || spawn_local(clock::repeat_until_done(load_results))).forget();
     } else if ASKED_FOR_RESULTS.replace(opened_runs()) != opened_runs() {
-        // The session has the results meanwhile.
         let task = async {
-            results::load().await;
-            results::loaded().inspect(|note| note());
+            load_results().await;
         };
         Timeout::new(FETCH_DELAY_MS, || spawn_local(task)).forget();
     }
+}
+
+/// Loads the chunk `results`, and notes all that has waited for it; `false` if it does not arrive.
+async fn load_results() -> bool {
+    results::load().await;
+    let Some(chunk) = results::loaded() else { return false };
+    (chunk.catch_up)().await;
+    true
 }
 
 /// The page of a swarm has been drawn. `epoch` rises with every swarm that it opens.

@@ -4,8 +4,8 @@
 use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
 use crate::browser::browser_storage::{local_storage, save_work};
+use crate::browser::unsaved_work::{self, Unsaved};
 use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
-use gloo::events::{EventListener, EventListenerOptions};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::cmp::Reverse;
@@ -22,8 +22,6 @@ const SUFFIX_CHARS_MAX: usize = 20;
 thread_local! {
     /// The entries that the storage has refused, by their keys.
     static UNSAVED: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
-    /// Asks before the page is left, as long as there are such entries.
-    static LEAVING: RefCell<Option<EventListener>> = const { RefCell::new(None) };
     /// The courses that this tab has opened. The latest is the last.
     static IN_TAB: RefCell<Vec<OpenCourse>> = const { RefCell::new(Vec::new()) };
 }
@@ -251,13 +249,7 @@ fn set_unsaved(key: String, text: Option<&str>) {
     UNSAVED.with_borrow_mut(|all| {
         all.retain(|(known, _)| *known != key);
         all.extend(text.map(|text| (key, text.to_owned())));
-        LEAVING.set((!all.is_empty()).then(|| {
-            let (window, options) =
-                (gloo::utils::window(), EventListenerOptions::enable_prevent_default());
-            EventListener::new_with_options(&window, "beforeunload", options, |it| {
-                it.prevent_default()
-            })
-        }));
+        unsaved_work::set(Unsaved::Course, !all.is_empty());
     });
 }
 

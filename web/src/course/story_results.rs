@@ -58,21 +58,38 @@ fn has_changed(session: Opened, revision: u32) -> bool {
     before != Some((session, revision))
 }
 
-fn note(result: Option<StoryResult>) {
-    let Some(result) = result else { return };
+/// Tells the host of a result that has waited, with the number of its run and its revision.
+pub(super) fn tell_late((run, revision): (u32, u32), result: &StoryResult) {
+    if has_changed(Opened::Run(run), revision) {
+        tell(result);
+    }
+}
+
+/// Whether a result is kept outside of courses. A story that is being written changes its key with
+/// its title, and no list shows it.
+pub(super) fn is_listed(result: &StoryResult) -> bool {
+    !result.key.starts_with("own/")
+}
+
+fn tell(result: &StoryResult) {
     let now = host_results::as_told(result.clone());
     let told = TOLD.replace(Some(now.clone())).filter(|told| told.key == result.key);
     changes(told.as_ref(), &now).iter().for_each(host_results::tell);
+}
+
+fn note(result: Option<StoryResult>) {
+    let Some(result) = result else { return };
+    tell(&result);
     let is_graded_item = course_place::open().is_some_and(|place| {
         place.is_graded
             && place.item.downcast_ref::<Item>().is_some_and(|it| it.key() == result.key)
     });
     if let Some(place) = shown_run::TOUR.get() {
-        tour_results::note_work(place, &result);
+        let is_graded = course_place::open().is_some_and(|place| place.is_graded);
+        tour_results::note_work(place, &result, is_graded);
     } else if is_graded_item {
         progress::change(|progress| progress.note_graded(&result));
-    } else if !result.key.starts_with("own/") || course_place::open().is_some() {
-        // A story that is being written changes its key with its title, and no list shows them.
+    } else if is_listed(&result) || course_place::open().is_some() {
         progress::change(|progress| progress.note(&result));
     }
 }

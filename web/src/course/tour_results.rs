@@ -14,35 +14,51 @@ thread_local! {
     static SEEN: Cell<Option<(TourPlace, Option<Rc<CoursePlace>>)>> = const { Cell::new(None) };
 }
 
+/// A step of a tour to which the reader has just come.
+pub(super) struct NewStep {
+    place: TourPlace,
+    /// Whether it is the last of its script, and the reader has not come back to it.
+    pub(super) ends_script: bool,
+    /// Whether a course resumes at it.
+    is_kept: bool,
+}
+
+/// The step that is shown, unless it was the one at the last call. The first load calls it too.
+pub(super) fn new_step(lab: &LabHandle) -> Option<NewStep> {
+    let (place, telling) = (shown_run::TOUR.get()?, lab.telling()?);
+    let (now, item) = (TourPlace { step: telling.step(), ..place }, course_place::open());
+    let seen = SEEN.replace(Some((now, item.clone())));
+    let before = seen.filter(|seen| seen.0.id == now.id && seen.1 == item).map(|seen| seen.0);
+    // *Back* from the next chapter also leads to the last step.
+    let has_advanced = before.is_none_or(|it| (it.script, it.step) < (now.script, now.step));
+    let ends_script = has_advanced && now.step + 1 == telling.story.moments.len();
+    // Opening an item stores nothing, because the embedding page may have asked for it.
+    let is_kept = item.is_some() && before.is_some();
+    (before != Some(now)).then_some(NewStep { place: now, ends_script, is_kept })
+}
+
 /// Notes the answers and the solution in the script of a place.
-pub(super) fn note_work(place: TourPlace, result: &StoryResult) {
+pub(super) fn note_work(place: TourPlace, result: &StoryResult, is_graded: bool) {
     let Some(tour) = scripts::loaded(place.id) else { return };
-    let is_graded = course_place::open().is_some_and(|place| place.is_graded);
     progress::change(|progress| progress.note_in_tour(tour, place.script, result, is_graded));
 }
 
 /// Notes the end of a chapter, and in a course the step at which the student resumes.
 pub(super) fn note_step(lab: &LabHandle) {
-    let Some(place) = shown_run::TOUR.get() else { return };
-    let Some(telling) = lab.telling() else { return };
-    let (now, item) = (TourPlace { step: telling.step(), ..place }, course_place::open());
-    let seen = SEEN.replace(Some((now, item.clone())));
-    let before = seen.filter(|seen| seen.0.id == now.id && seen.1 == item).map(|seen| seen.0);
-    if before == Some(now) {
-        return;
+    let Some(NewStep { place, ends_script, is_kept }) = new_step(lab) else { return };
+    if is_kept && let Some(tour) = scripts::loaded(place.id) {
+        progress::change_place(|progress| progress.note_tour_place(tour, place.script, place.step));
     }
-    let Some(tour) = scripts::loaded(now.id) else { return };
-    let chapter = tour.chapter_of(now.script);
-    // *Back* from the next chapter also leads to the last step.
-    let has_advanced = before.is_none_or(|it| (it.script, it.step) < (now.script, now.step));
-    let ends_chapter = has_advanced
-        && now.step + 1 == telling.story.moments.len()
-        && tour.chapter_of(now.script + 1) > chapter;
-    // Opening an item stores nothing, because the embedding page may have asked for it.
-    let keeps_step = item.is_some() && before.is_some();
-    progress::change(|progress| {
-        let is_read = ends_chapter && progress.note_chapter_read(tour, chapter + 1);
-        let has_moved = keeps_step && progress.note_tour_place(tour, now.script, now.step);
-        is_read || has_moved
-    });
+    if ends_script {
+        note_end_of_script(place);
+    }
+}
+
+/// Notes that a chapter was read, if the script of this place is its last.
+pub(super) fn note_end_of_script(place: TourPlace) {
+    let Some(tour) = scripts::loaded(place.id) else { return };
+    let chapter = tour.chapter_of(place.script);
+    if tour.chapter_of(place.script + 1) > chapter {
+        progress::change(|progress| progress.note_chapter_read(tour, chapter + 1));
+    }
 }

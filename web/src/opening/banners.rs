@@ -3,7 +3,7 @@
 use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::page_url;
+use crate::browser::unsaved_work;
 use crate::widgets::shared_widgets::close_button;
 use yew::prelude::*;
 
@@ -36,8 +36,10 @@ impl OpeningStatus {
             Self::Failed(request) => {
                 let again = request.clone();
                 let try_again = send.reform(move |_| UserAction::Request(again.clone()));
+                let wanted = request.clone();
+                let reload = send.reform(move |_| UserAction::Reload(wanted.clone()));
                 let close = send.reform(|_| UserAction::ShowOpening(Self::Hidden));
-                not_loaded_banner(request.protocol_title(), request.fragment(), try_again, close)
+                not_loaded_banner(request.protocol_title(), try_again, reload, close)
             }
         }
     }
@@ -48,12 +50,11 @@ pub(crate) fn loading_banner(text: String) -> Html {
     html! { <div class="banner" role="status"><p>{ text }</p></div> }
 }
 
-/// The message that something could not be loaded. It may help to reload the page, which then opens
-/// the scenario of this fragment.
+/// The message that something could not be loaded. It may help to reload the page.
 pub(crate) fn not_loaded_banner(
     title: String,
-    fragment: String,
     try_again: Callback<MouseEvent>,
+    reload: Callback<MouseEvent>,
     close: Callback<MouseEvent>,
 ) -> Html {
     let button = |word: &str, onclick: Callback<MouseEvent>| {
@@ -61,10 +62,11 @@ pub(crate) fn not_loaded_banner(
             <button type="button" class="secondary-button" {onclick}>{ words::plain(word) }</button>
         }
     };
-    let reload = Callback::from(move |_| page_url::reload_with(&fragment));
+    let failure = words::say("page-not-loaded", &[("protocol", title.into())]);
+    let warning = unsaved_work::exists().then(|| words::plain("page-reload-loses-work"));
     html! {
         <div class="banner" role="alert">
-            <p>{ words::say("page-not-loaded", &[("protocol", title.into())]) }</p>
+            <p>{ words::join_sentences([Some(failure), warning]) }</p>
             { button("page-try-again", try_again) }
             { button("page-reload", reload) }
             { close_button(close) }

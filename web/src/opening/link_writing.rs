@@ -5,6 +5,7 @@ use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::base::lab::{Scenario, Session, link};
 use crate::browser::chunk::chunk;
 use faultline_lab::playground::carried;
+use faultline_lab::results::achievements::Achievements;
 
 /// The fragments of links.
 pub(crate) struct LinkWriterChunk {
@@ -15,6 +16,8 @@ pub(crate) struct LinkWriterChunk {
     pub(crate) carry: fn(&Session, String) -> ScenarioRequest,
     pub(crate) scenario: fn(&Scenario) -> String,
     pub(crate) json: fn(&str) -> String,
+    /// The JSON of solutions, for results that wait for their chunk.
+    pub(crate) solutions: fn(&Achievements) -> String,
 }
 
 static LINK_WRITER: LinkWriterChunk = LinkWriterChunk {
@@ -29,6 +32,7 @@ static LINK_WRITER: LinkWriterChunk = LinkWriterChunk {
     },
     scenario: link::encode,
     json: link::encode_json,
+    solutions: Achievements::write_solutions,
 };
 
 chunk!(

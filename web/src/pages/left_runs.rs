@@ -1,7 +1,7 @@
 //! The runs that the reader has left, and the requests that lead back to them.
 //!
-//! Each has a link, which the tab's storage keeps for a reload. The latest ones also stay in
-//! memory, with their screens, answers and what can be undone.
+//! Each has a link or a script, which the tab's storage keeps for a reload. The latest ones also
+//! stay in memory, with their screens, answers and what can be undone.
 
 use super::run_page::screen::Screen;
 use crate::actions::course_place::CoursePlace;
@@ -9,9 +9,12 @@ use crate::actions::scenario_request::{Route, ScenarioRequest, Source, split_at_
 use crate::actions::user_actions::COMPARE;
 use crate::base::lab::link;
 use crate::browser::browser_storage::tab_storage;
-use crate::browser::page_url;
+use crate::browser::unsaved_work::{self, Unsaved};
+use crate::browser::{history, page_url};
+use crate::opening::link_writing::fragment_of;
 use crate::state::lab_handle::LabHandle;
 use crate::state::tours::TOUR_PREFIX;
+use js_sys::{decode_uri_component, encode_uri_component};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Storage;
@@ -32,6 +35,12 @@ thread_local! {
 pub(super) struct LeftRun {
     pub(super) number: u32,
     pub(super) link: String,
+    /// Whether that link is without the reader's work, because the writer of links was missing.
+    pub(super) lacks_link: bool,
+    /// The text in the editor of scripts, whose link is the same for every text.
+    pub(super) script: Option<Rc<str>>,
+    /// Its entry in the browser's history, which may have several with the same address.
+    pub(super) entry: Option<u32>,
     /// What the address showed, which for a tour, a concept or a course is not the run.
     pub(super) address: String,
     /// What the reader knows it by.
@@ -96,11 +105,14 @@ impl LeftRun {
         }
     }
 
-    fn script(&self) -> Option<&Rc<str>> {
-        match &self.kept.as_ref()?.screen {
-            Some(Screen::Script(text)) => Some(text),
-            _ => None,
-        }
+    /// Whether it can be opened again without what is in memory.
+    fn has_whole_link(&self) -> bool {
+        !self.lacks_link && self.link.len() <= link::READ_CHARS_MAX
+    }
+
+    /// Whether the browser's history can lead back to it after a reload.
+    fn is_in_history(&self) -> bool {
+        !self.lacks_link && self.link.len() <= link::LENGTH_MAX
     }
 }
 
@@ -122,16 +134,19 @@ pub(super) fn keep(mut left: LeftRun, request: &ScenarioRequest) {
         all.push(left);
         all.retain(|run| {
             let is_reopened = request.route == Route::Away
-                && run.script().is_some_and(|text| Some(text) == request.script.as_ref());
+                && run.script.is_some()
+                && run.script == request.script;
             let is_behind_tab = !run.story_of.is_empty() || run.carried_as().is_some();
             let is_wanted = run.has_work || is_behind_tab || run.detour.is_some();
             is_wanted && !is_reopened
         });
         if all.len() > RUNS_MAX {
-            all.remove(all[..RUNS_MAX].iter().position(|run| !run.has_work).unwrap_or(0));
+            let first = |suits: fn(&LeftRun) -> bool| all[..RUNS_MAX].iter().position(suits);
+            let spare = first(|run| !run.has_work).or(first(LeftRun::is_in_history));
+            all.remove(spare.unwrap_or(0));
         }
         for run in all.iter_mut().rev().skip(SESSIONS_MAX) {
-            if run.script().is_none() && run.link.len() <= link::READ_CHARS_MAX {
+            if run.script.is_none() && run.has_whole_link() {
                 run.kept = None;
             }
         }
@@ -140,7 +155,36 @@ pub(super) fn keep(mut left: LeftRun, request: &ScenarioRequest) {
 
 /// Removes the run that a request leads to, and returns what is in memory of it.
 pub(super) fn take(request: &ScenarioRequest) -> Option<Kept> {
-    change(|all| all.remove(all.iter().rposition(|run| run.is_target_of(request))?).kept)
+    change(|all| all.remove(target(all, request)?).kept)
+}
+
+/// Gives a request for the editor the text of the script to which it leads back, if it does.
+pub(super) fn add_script(request: &mut ScenarioRequest) {
+    if request.script.is_none() && request.asks_to_write() {
+        request.script = read(|all| all[target(all, request)?].script.clone());
+    }
+}
+
+/// The index of the run that a request leads to: that of the current entry, or else the latest.
+fn target(all: &[LeftRun], request: &ScenarioRequest) -> Option<usize> {
+    let entry = history::entry().filter(|_| request.route == Route::Address);
+    let is_here = |run: &LeftRun| entry.is_some() && run.entry == entry;
+    let of_entry = all.iter().rposition(|run| is_here(run) && run.is_target_of(request));
+    of_entry.or_else(|| all.iter().rposition(|run| run.is_target_of(request)))
+}
+
+/// Writes the links of the runs that were left before the writer of links had arrived.
+pub(super) fn write_missing_links() {
+    if !read(|all| all.iter().any(|run| run.lacks_link)) {
+        return;
+    }
+    change(|all| {
+        for run in all.iter_mut().filter(|run| run.lacks_link) {
+            if let Some(link) = run.kept.as_ref().and_then(|kept| kept.lab.read(fragment_of)) {
+                (run.link, run.lacks_link) = (link, false);
+            }
+        }
+    });
 }
 
 /// The request for the story, tour or script that was left for a run of this protocol.
@@ -181,12 +225,16 @@ fn storage() -> Option<Storage> {
 
 fn store(all: &[LeftRun]) {
     let mut text = String::new();
-    for run in all.iter().filter(|run| run.link.len() <= link::LENGTH_MAX) {
+    for run in all.iter().filter(|run| run.has_whole_link()) {
         let work = if run.has_work { "work" } else { "" };
-        text += &[work, "\t", &run.story_of, "\t", &run.link, "\t", &run.name, "\n"].concat();
+        let script = String::from(encode_uri_component(run.script.as_deref().unwrap_or_default()));
+        let entry = run.entry.map(|entry| entry.to_string()).unwrap_or_default();
+        text += &[work, &run.story_of, &run.link, &run.name, &script, &entry].join("\t");
+        text.push('\n');
     }
-    // Without storage, only the browser's back button leads to them after a reload.
-    let _ = storage().map(|storage| storage.set_item(STORAGE_KEY, &text));
+    let is_stored = storage().is_some_and(|storage| storage.set_item(STORAGE_KEY, &text).is_ok());
+    let is_safe = |run: &LeftRun| is_stored && run.has_whole_link() || run.is_in_history();
+    unsaved_work::set(Unsaved::LeftRun, all.iter().any(|run| run.has_work && !is_safe(run)));
 }
 
 fn stored() -> Vec<LeftRun> {
@@ -195,8 +243,20 @@ fn stored() -> Vec<LeftRun> {
         let mut fields = line.split('\t').map(str::to_owned);
         let has_work = !fields.next()?.is_empty();
         let (story_of, link, name) = (fields.next()?, fields.next()?, fields.next()?);
-        let address = link.clone();
-        Some(LeftRun { number, link, address, name, story_of, has_work, detour: None, kept: None })
+        // Releases up to 0.7 have not stored these two.
+        let script = fields.next().and_then(|text| decode_uri_component(&text).ok()?.as_string());
+        let entry = fields.next().and_then(|number| number.parse().ok());
+        Some(LeftRun {
+            number,
+            address: link.clone(),
+            link,
+            script: script.filter(|text| !text.is_empty()).map(Into::into),
+            entry,
+            name,
+            story_of,
+            has_work,
+            ..LeftRun::default()
+        })
     };
     (0..).zip(text.unwrap_or_default().split('\n')).take(RUNS_MAX).filter_map(run).collect()
 }

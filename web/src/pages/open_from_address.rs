@@ -8,7 +8,7 @@ use crate::base::lab::{Scenario, Session, Time, link};
 use crate::base::words::{self, join_sentences};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
-use crate::browser::{loader, mount_page};
+use crate::browser::{history, loader, mount_page};
 use crate::opening::scenario_loading::{
     LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome,
 };
@@ -47,6 +47,7 @@ pub(crate) struct RunPageProps {
 
 /// Shows the scenario in the address. If that fails, shows the first one, and a message says why.
 pub(crate) async fn open_initial_scenario() {
+    history::resume();
     let mut view_options = page_url::view_options();
     Theme::initial(&view_options).apply();
     language::load(&mut view_options).await;

@@ -10,7 +10,6 @@ use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario};
 use crate::base::words::join_sentences;
 use crate::browser::address_bar::AddressBar;
-use crate::browser::loader;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
@@ -146,7 +145,8 @@ pub(super) trait Page {
 
     /// Begins to load a scenario. The open dialog closes now and not when the scenario arrives:
     /// what the user opens while it loads stays open.
-    fn request(&mut self, request: ScenarioRequest) {
+    fn request(&mut self, mut request: ScenarioRequest) {
+        left_runs::add_script(&mut request);
         self.common().opening = OpeningStatus::Hidden;
         self.show_dialog(None);
         request.open(swarm::load, self.common().send.clone());
@@ -158,7 +158,7 @@ pub(super) trait Page {
             OpeningStatus::Failed(request) => {
                 // A file is not in the address, and would not open after a reload.
                 if !self.is_changed() && !request.is_file() {
-                    loader::reload_if_updated(&request.fragment());
+                    page_url::reload_if_updated(&request.fragment());
                 }
                 self.common().banner = None;
                 self.show_dialog(None);

@@ -5,7 +5,6 @@ use crate::actions::course_place;
 use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
-use crate::state::reached_goals;
 use faultline_lab::library_scenario;
 use faultline_lab::playground::{
     ControlRow, Follower, Narration, STARTS, Tone, began_in_playground, explain_change,
@@ -151,7 +150,7 @@ impl Followed {
             let holds = narration.reached_now.contains(&goal.id);
             if holds && lab.is_readers_work() && !self.reached.contains(&goal.id) {
                 self.reached.push(goal.id);
-                reached_goals::note(lab, goal.id);
+                super::reached_goals::note(lab, goal.id);
             }
         }
         let is_outdated = |it: &Rc<Setup>| it.epoch != epoch || it.controls != narration.controls;

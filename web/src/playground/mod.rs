@@ -12,6 +12,7 @@ pub(crate) mod last_change;
 mod node_offers;
 pub(crate) mod origin;
 pub(crate) mod panel;
+pub(crate) mod reached_goals;
 mod remedy;
 
 use crate::actions::allowed::Offer;
@@ -20,7 +21,6 @@ use crate::base::lab::{NodeId, Session, StoryPhase};
 use crate::browser::chunk::chunk;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::state::lab_handle::LabHandle;
-use crate::state::reached_goals;
 use controls::Controls;
 use faultline_lab::playground::{ButtonRow, load_playground};
 use faultline_wasm::view_options::ViewOptions;

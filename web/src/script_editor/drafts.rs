@@ -4,10 +4,10 @@
 use super::examples;
 use crate::actions::scenario_request::WRITE_LINK;
 use crate::browser::browser_storage::{StoredDrafts, tab_storage};
+use crate::browser::unsaved_work::{self, Unsaved};
 pub(super) use crate::state::script_drafts::all;
 use crate::state::script_drafts::read;
 use faultline_lab::{DraftStorage, script};
-use gloo::events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -18,8 +18,6 @@ const UNSAVED_KEY: &str = "faultline-open-script-unsaved";
 const LINE_KEY: &str = "faultline-open-script-line";
 
 thread_local! {
-    /// Makes the browser ask before the page is left, also after the editor has been closed.
-    static LEAVING: RefCell<Option<EventListener>> = const { RefCell::new(None) };
     /// The text of this tab, and whether its storage has that.
     static OPEN: RefCell<Option<(Rc<str>, bool)>> = const { RefCell::new(None) };
 }
@@ -95,11 +93,6 @@ pub(super) fn fragment() -> Option<String> {
     }
 }
 
-fn ask_before_leaving() -> EventListener {
-    let (window, options) = (gloo::utils::window(), EventListenerOptions::enable_prevent_default());
-    EventListener::new_with_options(&window, "beforeunload", options, yew::Event::prevent_default)
-}
-
 impl OpenDraft {
     pub(super) fn new(text: Rc<str>) -> Self {
         // A change that could not be stored is still the user's work, so storing is tried again.
@@ -157,7 +150,7 @@ impl OpenDraft {
             self.is_unsaved = !storage.write(&id, &entry);
             self.id = (!self.is_unsaved).then_some(id);
         }
-        LEAVING.set(self.is_unsaved.then(ask_before_leaving));
+        unsaved_work::set(Unsaved::Script, self.is_unsaved);
         self.remember(text);
     }
 

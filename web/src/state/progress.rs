@@ -9,7 +9,7 @@ use crate::browser::browser_storage::{
 };
 use faultline_lab::course::Progress;
 use gloo::events::EventListener;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
@@ -46,6 +46,7 @@ thread_local! {
     static RECORD: RefCell<Record> =
         RefCell::new(Record { key: Some(KEYS[0]), ..Record::default() });
     static WATCHERS: RefCell<Vec<Weak<Callback<()>>>> = const { RefCell::new(Vec::new()) };
+    static IS_MOVING: Cell<bool> = const { Cell::new(false) };
 }
 
 impl Record {
@@ -107,6 +108,18 @@ pub(crate) fn change(change: impl FnOnce(&mut Progress) -> bool) {
         RECORD.with_borrow_mut(|record| record.write(progress));
         tell_watchers();
     }
+}
+
+/// Like [`change`], for a change of nothing but the reader's place in a tour.
+pub(crate) fn change_place(set: impl FnOnce(&mut Progress) -> bool) {
+    IS_MOVING.set(true);
+    change(set);
+    IS_MOVING.set(false);
+}
+
+/// Whether the change of which a [`Watcher`] is being told comes from [`change_place`].
+pub(crate) fn is_moving() -> bool {
+    IS_MOVING.get()
 }
 
 /// Changes which program is handed in for the item with this key, and notes when that was.

@@ -21,7 +21,7 @@ macro_rules! tour_chunks {
         }
 
         /// Loads the tour with this id; `false` if that fails.
-        pub(super) async fn load(id: &str) -> bool {
+        pub(crate) async fn load(id: &str) -> bool {
             match id {
                 $($id => $chunk::load().await,)*
                 _ => false,

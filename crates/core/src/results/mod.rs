@@ -1,6 +1,8 @@
 //! What a reader has achieved in a story, and the digests under which courses store it.
 
 #[doc(hidden)]
+pub mod achievements;
+#[doc(hidden)]
 pub mod outline;
 #[doc(hidden)]
 pub mod identity;

@@ -1,10 +1,10 @@
 //! What a reader has done in the story of one session.
 
+use super::achievements::{Achievements, AtStep};
 use super::identity::StoryIdentity;
 use super::{Solution, recognition};
-use crate::session::story::results::Reading;
 use crate::swarm::SwarmSession;
-use crate::{Question, Scenario, Session};
+use crate::{Scenario, Session};
 use std::ops::Deref;
 
 /// What a reader has done in a story since it was opened.
@@ -99,33 +99,30 @@ impl StoryResult {
         self.questions.iter_mut().for_each(|question| question.right = None);
         self
     }
+}
 
-    fn new(
-        scenario: &Scenario,
-        reading: Reading<'_>,
-        right_answer: &dyn Fn(&Question) -> usize,
-    ) -> Option<Self> {
+impl Achievements {
+    /// The result, given the story in which this was achieved; `None` if that has no steps.
+    #[must_use]
+    pub fn result(self, scenario: &Scenario) -> Option<StoryResult> {
         scenario.steps.first()?;
         let (mut questions, mut tasks) = (Vec::new(), Vec::new());
-        for (step, written) in scenario.steps.iter().enumerate() {
+        for (step, (written, achieved)) in scenario.steps.iter().zip(self.steps).enumerate() {
+            let AtStep { chosen, right, solution } = achieved;
             if let Some(question) = &written.question {
-                let chosen = reading.story.achieved.first_answers[step];
-                let is_decided = chosen.is_some() && reading.has_decided(question);
-                let right = is_decided.then(|| right_answer(question));
                 questions.push(QuestionResult { step, text: question.text.clone(), chosen, right });
             }
             if let Some(exercise) = &written.exercise
                 && scenario.has_graded_task(step)
             {
-                let solution = reading.story.achieved.solutions[step].clone();
                 tasks.push(TaskResult { step, text: exercise.text.clone(), solution });
             }
         }
         let identity = StoryIdentity::of(scenario);
         let key =
             recognition::original(scenario).map_or_else(|| identity.own_key.clone(), |it| it.0);
-        let (title, ended) = (scenario.title.clone(), reading.has_ended());
-        Some(Self { key, title, questions, tasks, ended, identity })
+        let (title, ended) = (scenario.title.clone(), self.has_ended);
+        Some(StoryResult { key, title, questions, tasks, ended, identity })
     }
 }
 
@@ -134,7 +131,7 @@ impl Session {
     /// [`Session::results_revision`] has changed.
     #[must_use]
     pub fn story_result(&self) -> Option<StoryResult> {
-        StoryResult::new(self.opened_scenario(), self.reading(), &|it| self.right_answer(it))
+        Achievements::of(self).result(self.opened_scenario())
     }
 }
 
@@ -142,6 +139,7 @@ impl SwarmSession {
     /// As [`Session::story_result`].
     #[must_use]
     pub fn story_result(&self) -> Option<StoryResult> {
-        StoryResult::new(&self.opened_scenario(), self.reading(), &|it| self.right_answer(it))
+        let story = self.opened_scenario();
+        Achievements::new(&story, self.reading(), &|it| self.right_answer(it)).result(&story)
     }
 }

@@ -8,6 +8,7 @@ use crate::support::random_commands::open;
 use faultline_lab::course::{
     COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, POINTS_MAX, Progress, Solution,
 };
+use faultline_lab::results::achievements::Achievements;
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{Command, Scenario, StoryPhase, Time};
 use faultline_wasm::host_message::HostFieldValue;
@@ -41,6 +42,40 @@ fn an_answer_counts_at_once_and_is_not_given_away_before_the_run_decides() {
     apply(&mut session, Command::RunTo(Time(700_000)));
     assert!(0 < revision && revision < session.results_revision());
     assert_eq!(session.story_result().map(|it| (it.score(), it.ended)), Some((1, false)));
+}
+
+#[test]
+fn achievements_that_have_waited_as_text_give_the_same_result_but_only_in_their_edition() {
+    let story = story_from(STORY);
+    let mut undecided = open(&story);
+    undecided.tell_story();
+    apply(&mut undecided, Command::RunTo(Time(225_000)));
+    apply(&mut undecided, Command::Answer(0));
+    let mut solver = answered(&story, 1);
+    solve(&mut solver);
+    assert!(Achievements::of(&solver).has_solutions());
+    for session in [&undecided, &answered(&story, 0), &solver] {
+        let done = Achievements::of(session);
+        let (answers, solutions) = (done.write_answers(&story), done.write_solutions());
+        let read = Achievements::read(&story, &answers, &solutions).expect("we wrote it");
+        assert_eq!(read.result(&story), session.story_result());
+        let reworded = story_from(&STORY.replace("Will n1 commit", "Will n2 commit"));
+        for other in [reworded, Scenario { seed: 9, ..story.clone() }] {
+            assert_eq!(Achievements::read(&other, &answers, &solutions), None);
+        }
+    }
+    let answers = Achievements::of(&solver).write_answers(&story);
+    assert!(Achievements::read(&story, &answers, "").is_some_and(|it| !it.has_solutions()));
+    let beyond = Achievements::of(&solver).write_solutions().replacen("[[", "[[9", 1);
+    for (answers, solutions) in [
+        ("", ""),
+        (&answers[..answers.len() - 2], ""),
+        (&answers.replace(" 2 2", " 7 2"), ""),
+        (&answers, "["),
+        (&answers, &beyond),
+    ] {
+        assert_eq!(Achievements::read(&story, answers, solutions), None, "{answers} {solutions}");
+    }
 }
 
 #[test]

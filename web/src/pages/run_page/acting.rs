@@ -68,6 +68,7 @@ impl RunPage {
                 (self.inspected, self.why) = (None, None);
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
+            UserAction::Reload(request) => self.reload_with(&request),
             UserAction::Save => self.save(),
             UserAction::FullScreen => self.present(view_options),
             UserAction::ChooseTheme(theme) => theme.choose(),

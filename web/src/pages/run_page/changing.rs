@@ -17,13 +17,23 @@ impl RunPage {
             let keeps_time = self.why.is_some();
             self.common.send.emit((chunk.set)(&self.lab, setting, value, keeps_time));
         } else {
-            self.waiting_setting = Some((setting, value));
+            self.waiting_settings.retain(|(waiting, _)| *waiting != setting);
+            self.waiting_settings.push((setting, value));
         }
     }
 
+    /// Makes the first change that has waited. The next one follows when that has been carried out,
+    /// because it starts from the changed run.
     pub(super) fn set_waiting(&mut self) {
-        if let Some((setting, value)) = self.waiting_setting.take() {
-            self.set(setting, value);
+        let Some(chunk) = change_report::loaded() else { return };
+        while !self.waiting_settings.is_empty() {
+            let (setting, value) = self.waiting_settings.remove(0);
+            let action = (chunk.set)(&self.lab, setting, value, self.why.is_some());
+            let is_change = matches!(action, UserAction::Change(_));
+            self.common.send.emit(action);
+            if is_change {
+                break;
+            }
         }
     }
 
@@ -39,6 +49,7 @@ impl RunPage {
         {
             self.lab.note_change(Some(change));
         }
+        self.set_waiting();
     }
 
     /// The report of the last change, if it belongs in this place: the panel, or the column itself.

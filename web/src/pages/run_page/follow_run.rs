@@ -1,10 +1,12 @@
 //! What the page does while the run goes on: it draws frames, and follows notices and the end.
 
-use super::{Msg, RunPage};
+use super::{Msg, RunPage, screen::Screen};
 use crate::base::commands_at_end::commands_at_end;
 use crate::base::lab::{Command, Time};
 use crate::base::words::join_sentences;
+use crate::browser::unsaved_work::{self, Unsaved};
 use crate::opening::link_writing::link_writer;
+use crate::pages::left_runs;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::Page;
 use crate::widgets::frame_loop::FrameOutcome;
@@ -83,7 +85,14 @@ impl RunPage {
     /// Writes the user's latest change into the address, once links can be written. Returns whether
     /// there is a warning to show.
     pub(super) fn follow_changes(&mut self) -> bool {
-        link_writer::loaded().is_some() && self.lab.take_change() && self.keep_change()
+        if link_writer::loaded().is_none() {
+            let has_work = self.screen != Screen::First && self.is_changed();
+            unsaved_work::set(Unsaved::Run, has_work && self.fragment().is_none());
+            return false;
+        }
+        unsaved_work::set(Unsaved::Run, false);
+        left_runs::write_missing_links();
+        self.lab.take_change() && self.keep_change()
     }
 
     /// Shows the notice of the session in the banner, and removes it when it no longer applies.

@@ -5,7 +5,8 @@ use super::screen::Screen;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest, split_at_question};
 use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario, Session};
-use crate::browser::page_url::ViewOptions;
+use crate::browser::history;
+use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
 use crate::pages::left_runs::{self, Detour, Kept, LeftRun};
 use crate::pages::page::Page;
@@ -48,6 +49,15 @@ impl RunPage {
         }
         left.kept = Some(Kept { lab, screen, course, carried_as });
         left_runs::keep(left, request);
+    }
+
+    /// Reloads the page with what a request could not load, and keeps the way back to this run.
+    pub(super) fn reload_with(&self, request: &ScenarioRequest) {
+        let left = self.as_left(request);
+        if left.has_work && !left.lacks_link {
+            left_runs::keep(left, request);
+        }
+        page_url::reload_with(&request.fragment());
     }
 
     /// Whether the browser's history has only opened or closed a question about the open run.
@@ -131,9 +141,16 @@ impl RunPage {
             _ => None,
         };
         let protocol = self.protocol_of_tabs();
+        let script = match self.screen_to_return_to() {
+            Some(Screen::Script(text)) => Some(text),
+            _ => None,
+        };
         LeftRun {
+            lacks_link: of_run == Some(None),
             link: of_run.flatten().unwrap_or(address.clone()),
             address,
+            entry: history::written_entry(),
+            script,
             name: way_back::name(protocol, &self.title(), self.lab.read(Session::moment).time),
             story_of: if is_story { protocol } else { "" }.to_owned(),
             has_work,

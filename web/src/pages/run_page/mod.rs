@@ -30,6 +30,7 @@ use crate::actions::{early_keys, handover};
 use crate::base::lab::Session;
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::browser::live_region::Announcement;
+use crate::browser::unsaved_work::{self, Unsaved};
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
 use crate::glossary;
@@ -68,8 +69,8 @@ pub(crate) struct RunPage {
     lower_view: Option<LowerView>,
     /// The run that was chosen for *Two runs*.
     beside: Option<OtherRun>,
-    /// The setting and its new value, while the chunk that changes it is being loaded.
-    waiting_setting: Option<(Setting, u64)>,
+    /// The settings and their new values, while the chunk that changes them is being loaded.
+    waiting_settings: Vec<(Setting, u64)>,
     own_run: own_run::OwnRun,
     screen: Screen,
     /// Whether the reader has returned to the screen, so that its run stays at its moment.
@@ -156,7 +157,7 @@ impl Component for RunPage {
             asked_for_details: false,
             lower_view: None,
             beside: None,
-            waiting_setting: None,
+            waiting_settings: Vec::new(),
             screen: Screen::Lab,
             is_resumed: ctx.props().is_resumed,
             replaced: None,
@@ -264,5 +265,6 @@ impl Component for RunPage {
 
     fn destroy(&mut self, _: &Context<Self>) {
         early_keys::follow(self.common.dialog.get(), true);
+        unsaved_work::set(Unsaved::Run, false);
     }
 }

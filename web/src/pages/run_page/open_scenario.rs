@@ -138,7 +138,7 @@ impl RunPage {
         self.lower_view = None;
         self.why = None;
         self.tool = None;
-        self.waiting_setting = None;
+        self.waiting_settings.clear();
         self.open_view_of_story();
     }
 

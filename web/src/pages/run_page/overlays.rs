@@ -86,7 +86,8 @@ impl RunPage {
                 let try_again = self.common.send.reform(move |_| action.clone());
                 let close = ctx.link().callback(|_| Msg::OverlayStatus(ChunkStatus::Hidden));
                 let fragment = self.fragment().unwrap_or_else(page_url::fragment);
-                not_loaded_banner(words::plain("page-part"), fragment, try_again, close)
+                let reload = Callback::from(move |_| page_url::reload_with(&fragment));
+                not_loaded_banner(words::plain("page-part"), try_again, reload, close)
             }
         }
     }

@@ -5,7 +5,7 @@ use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::{Panel, UserAction};
 use crate::ask::ask_tab;
 use crate::base::lab::Command;
-use crate::browser::{loader, page_url};
+use crate::browser::page_url;
 use crate::code::{self, code_panel};
 use crate::compare::compare_pane;
 use crate::dialog::dialogs;
@@ -161,7 +161,7 @@ impl RunPage {
             // The writer of links may be missing too. The first run is that of the address.
             let first = || (opened_runs() == 1).then(page_url::fragment);
             if let Some(link) = self.fragment().or_else(first).filter(|_| !self.is_changed()) {
-                loader::reload_if_updated(&link);
+                page_url::reload_if_updated(&link);
             }
             match PageChunk::needed_for(action) {
                 Some(PageChunk::Dialogs) => self.show_dialog(None),
@@ -179,7 +179,7 @@ impl RunPage {
                     }
                 }
                 Some(PageChunk::LowerView) => self.lower_view = None,
-                Some(PageChunk::Change) => self.waiting_setting = None,
+                Some(PageChunk::Change) => self.waiting_settings.clear(),
                 Some(PageChunk::Figure | PageChunk::Details | PageChunk::StageHandling) | None => {}
             }
         }

@@ -27,7 +27,7 @@ use crate::base::words::{self, join_sentences};
 use crate::browser::browser_storage::{set_shortcuts_enabled, shortcuts_enabled};
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::mount_page;
-use crate::browser::page_url::ViewOptions;
+use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::tab_title;
 use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
@@ -353,6 +353,7 @@ impl SwarmPage {
             UserAction::Banner(Some(text)) | UserAction::Say(text) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::ShowChange(_) => self.change = None,
+            UserAction::Reload(request) => page_url::reload_with(&request.fragment()),
             // These need single nodes, messages or events.
             UserAction::ShowDialog(Some(Dialog::Damage(_) | Dialog::Partition))
             | UserAction::DoAll(_)
