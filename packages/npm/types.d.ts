@@ -128,6 +128,8 @@ export interface Progress {
   item: number | null;
   /** Set for graded homework, whose points come from the receipt. */
   graded?: boolean;
+  /** Set if only the place in a tour has changed, so that `record` may be stored later. */
+  moved?: boolean;
   /** What `resume` takes. */
   record: string;
 }

@@ -14,6 +14,7 @@ import { browser } from "./shared-browser.mjs";
 
 const STATUS = "cmi.core.lesson_status";
 const RECORD = "cmi.suspend_data";
+const LOCATION = "cmi.core.lesson_location";
 const SCORE = "cmi.core.score.raw";
 const SOURCES = new URL("../../crates/teaching/src/course/scorm/", import.meta.url);
 /** It loads when its button is pressed, and its other button earns one of two points. */
@@ -21,9 +22,9 @@ const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" 
 <script>
   const post = (message) => parent.postMessage({ app: "faultline", v: 1, ...message }, "*");
   let score = 0;
-  const report = () => post({ type: "progress", course: "{id}", done: score, count: 2, score,
+  var report = (fields) => post({ type: "progress", course: "{id}", done: score, count: 2, score,
     max: 2, item: null, record: "earned " + score,
-    improvable: top.location.pathname === "/assignment" });
+    improvable: top.location.pathname === "/assignment", ...fields });
   load.onclick = () => post({ type: "ready" });
   earn.onclick = () => { score += 1; report(); };
   onmessage = ({ data }) => {
@@ -40,13 +41,14 @@ const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" 
  * @param {Tracks} tracks
  */
 async function startMoodle(t, tracks = {}) {
-  const server = { tracks, isDown: false };
+  const server = { tracks, isDown: false, commits: 0 };
   /** @type {import("node:http").RequestListener} */
   const answer = (request, response) => {
     const name = (request.url ?? "").replace("/package/", "");
     response.setHeader("Content-Type", name.endsWith(".js") ? "text/javascript" : "text/html");
     if (name === "/tracks") {
       void text(request).then((body) => {
+        server.commits += 1;
         if (!server.isDown) Object.assign(tracks, JSON.parse(body));
         response.writeHead(server.isDown ? 503 : 200).end();
       });
@@ -80,6 +82,17 @@ const warning = (page) => launcher(page).getByRole("alert");
 async function press(page, name) {
   await course(page).getByText(name).click();
   await course(page).getByText("Earn").waitFor();
+  await waitForLauncher(page);
+}
+
+/** @type {(page: Page, fields: object) => Promise<void>} */
+async function tell(page, fields) {
+  await course(page).locator("body").evaluate((_, fields) => globalThis.report(fields), fields);
+  await waitForLauncher(page);
+}
+
+/** @param {Page} page */
+async function waitForLauncher(page) {
   // Messages arrive in order, so after this one the launcher has handled those of the course.
   await course(page).locator("body").evaluate(() => new Promise((resolve) => {
     parent.addEventListener("message", ({ data }) => { if (data === "last") resolve(undefined); });
@@ -169,9 +182,39 @@ test("work that the server has refused is sent again when the student leaves", a
   assert.deepEqual([server.tracks[RECORD], server.tracks[SCORE]], ["earned 1", "50"]);
 });
 
+test("work is committed at once, and the place now and then, when hidden, and on leaving", async (
+  t,
+) => {
+  const { server, context, enter } = await startMoodle(t);
+  await context.clock.install();
+  const page = await enter();
+  await earnAPoint(page);
+  const { commits } = server;
+  for (const step of [1, 2, 3]) await tell(page, { record: `earned 1 step ${step}`, moved: true });
+  await tell(page, { record: "earned 1 step 3", item: 2 });
+  assert.deepEqual([server.commits, server.tracks[RECORD]], [commits, "earned 1"]);
+  await context.clock.runFor(60_000);
+  assert.deepEqual([server.commits, server.tracks[RECORD], server.tracks[LOCATION]],
+    [commits + 1, "earned 1 step 3", "2"]);
+  // A wrong answer changes nothing but the record.
+  await tell(page, { record: "earned 1 wrong" });
+  assert.equal(server.tracks[RECORD], "earned 1 wrong");
+  await tell(page, { record: "earned 1 step 4", moved: true });
+  await launcher(page).locator("body").evaluate(() => {
+    Object.defineProperty(document, "hidden", { value: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+  assert.equal(server.tracks[RECORD], "earned 1 step 4");
+  await tell(page, { record: "earned 1 step 5", moved: true });
+  await leave(page);
+  assert.equal(server.tracks[RECORD], "earned 1 step 5");
+});
+
 test("an earlier tab does not overwrite the work of a later one", async (t) => {
   const { server, enter } = await startMoodle(t);
   const earlier = await enter();
+  await press(earlier, "Load");
+  await tell(earlier, { record: "earned 0 step 1", moved: true });
   await earnAPoint(await enter());
   await warning(earlier).filter({ hasText: "another tab" }).waitFor();
   await press(earlier, "Load");

@@ -79,6 +79,26 @@ const courseOf = (page) => launcherOf(page).frameLocator("iframe");
 const waitForValue = (page, name, value) => page.waitForFunction(([name, value]) =>
   globalThis.calls.some(({ given }) => given[0] === name && given[1] === value), [name, value]);
 
+/** For `prepare`: the launcher never saves just because time has passed. */
+const withoutIntervals = (page) => page.addInitScript(() => {
+  if (location.pathname.endsWith("index.html")) globalThis.setInterval = () => 0;
+});
+
+/** The results in each record that the platform was given, without the places in tours. */
+async function savedWork(page) {
+  const records = await page.evaluate(() => globalThis.calls
+    .filter(({ name, given }) => name === "LMSSetValue" && given[0] === "cmi.suspend_data")
+    .map(({ given }) => given[1]));
+  return records.map((record) => {
+    let results;
+    rewritten(record, (json) => {
+      ({ results } = JSON.parse(json, (key, value) => (key === "place" ? undefined : value)));
+      return json;
+    });
+    return JSON.stringify(Object.entries(results).filter(([, it]) => Object.keys(it).length));
+  });
+}
+
 /** Closes the activity, and returns what the platform keeps for the next visit. */
 async function leave(page) {
   await page.locator("iframe").evaluate((frame) => { frame.srcdoc = "Closed"; });
@@ -134,11 +154,14 @@ test("the platform is told the score, and the course goes on in another browser"
 test("a tour goes on at its step in another browser, and keeps its answers", async (t) => {
   const course = { title: "Tours", mode: "graded", items: [{ tour: "raft" }, { tour: "paxos" }] };
   const site = await servePlatform(t, await savePackage(t, course));
-  const first = await visit(t, browser, site, hashOf({}));
+  const first = await visit(t, browser, site, hashOf({}), { prepare: withoutIntervals });
   const before = courseOf(first.page);
   await link(before.locator(".course-items"), "Paxos").click();
   await answerInTour(before);
   await readTourUntil(before, before.locator(".answer:enabled"));
+  const work = await savedWork(first.page);
+  assert.match(work.at(-1), /"answers"/);
+  assert.deepEqual(work, [...new Set(work)], "a step is no reason to save");
   const question = await before.locator(".question-text").innerText();
   const kept = await leave(first.page);
 

@@ -20,6 +20,7 @@
  * @property {string} record
  * @property {boolean} [graded]
  * @property {boolean} [improvable]
+ * @property {boolean} [moved]
  */
 /** @typedef {Record<string, string | number>} Values values of the data model, by their names */
 
@@ -39,8 +40,8 @@ const IN_PREVIEW = "This is a preview, so nothing that you do now is saved or gr
 const OPEN_ELSEWHERE = "You have opened this course in another tab or window, so nothing that you "
   + "do here is saved. Go on there, or leave this page and enter the activity again.";
 const HANDED_IN = "You have handed in. If your teacher has asked for a receipt, submit that too.";
-/** How long to wait before saving again what the platform has not saved. */
-const RETRY_MS = 20_000;
+/** How often the student's place is saved, and what the platform has failed to save. */
+const SAVE_INTERVAL_MS = 20_000;
 /** The errors of a platform that has a record, and fails to give it: general, and not ready. */
 const READ_ERRORS = ["101", "301"];
 
@@ -73,6 +74,8 @@ let saved = {
 };
 /** Whether the platform has failed to save the latest progress. */
 let isUnsaved = false;
+/** Whether the student has gone to another step or item since the last commit. */
+let hasMoved = false;
 /** Before the frame has the platform's record, its progress may be another student's. */
 let hasResumed = false;
 
@@ -208,11 +211,24 @@ function load() {
   send({ type: "load", id: LOAD_ID, link: `${courseFrame.dataset.link}${item}` });
 }
 
-/** @param {Progress} progress */
-function report(progress) {
-  const { done, count, item, record } = progress;
+/**
+ * A commit blocks the page until the platform's server has answered. So work is saved at once, but
+ * the student's place only now and then.
+ * @param {Progress} progress
+ */
+function receive(progress) {
+  const { item, record, moved } = progress;
+  const hasNoNewWork = latest && (moved || record === latest.record);
+  hasMoved ||= record !== latest?.record || item !== latest.item;
   latest = progress;
   Object.assign(kept, { record, item: String(item ?? "") });
+  if (!hasNoNewWork) report(progress);
+}
+
+/** @param {Progress} progress */
+function report(progress) {
+  const { done, count, record } = progress;
+  hasMoved = false;
   if (!isGraded || hasUnreadRecord) return;
   // Moodle opens a completed attempt only for review, so it would not store a later correction.
   isComplete ||= done === count && !progress.improvable;
@@ -253,8 +269,8 @@ function save(values) {
   if (document.getElementById("warning")?.textContent === NOT_SAVED) warn("");
 }
 
-function saveAgain() {
-  if (isUnsaved && latest && platform) report(latest);
+function saveWhatWaits() {
+  if ((isUnsaved || hasMoved) && latest && platform) report(latest);
 }
 
 /** As `0000:12:05`. */
@@ -266,7 +282,7 @@ function sessionTime() {
 }
 
 function finish() {
-  saveAgain();
+  saveWhatWaits();
   if (isGraded) {
     set("cmi.core.exit", "suspend");
     set("cmi.core.session_time", sessionTime());
@@ -289,13 +305,15 @@ addEventListener("message", ({ source, data }) => {
   } else if (data.type === "error") {
     warn(`The course could not be opened: ${data.message}`);
   } else if (data.type === "progress" && data.course === courseFrame.dataset.course) {
-    if (hasResumed && platform) report(data);
+    if (hasResumed && platform) receive(data);
   }
 });
 giveUp.addEventListener("click", giveUpUnreadRecord);
 handInOffer.querySelector("button")?.addEventListener("click", handIn);
-addEventListener("online", saveAgain);
-setInterval(saveAgain, RETRY_MS);
+addEventListener("online", saveWhatWaits);
+setInterval(saveWhatWaits, SAVE_INTERVAL_MS);
+// A phone may end a hidden page without another event.
+document.addEventListener("visibilitychange", () => document.hidden && saveWhatWaits());
 addEventListener("pagehide", finish);
 // A page that comes back from the browser's history has finished, and must begin again.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
