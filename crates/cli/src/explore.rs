@@ -112,7 +112,9 @@ impl Options {
             }
         };
         for written in &self.bounds {
-            let bound = written.split_once('=').and_then(|(id, it)| Some((id, it.parse().ok()?)));
+            let bound = written
+                .split_once('=')
+                .and_then(|(id, it)| Some((id, crate::option_values::whole(it)?)));
             let (id, value) = bound.ok_or_else(|| {
                 CliError::bad_input(format!("--set: “{written}” is not of the form crashes=1"))
             })?;

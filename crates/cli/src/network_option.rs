@@ -1,7 +1,8 @@
 //! The option `--network`: another network, or other settings for a part of it.
 
-use crate::option_values::{duration, text};
+use crate::option_values::text;
 use crate::out::CliError;
+use faultline_lab::internal::amounts;
 use faultline_lab::{Scenario, ScopedNetwork};
 use lexopt::Parser;
 use serde_json::{Map, Value, json};
@@ -43,10 +44,11 @@ impl NetworkOption {
             Some((part, settings)) => (parse_part(part)?, settings),
             None => (Map::new(), text),
         };
-        if settings.split(',').any(|setting| setting.trim().is_empty()) {
+        let settings = split_settings(settings);
+        if settings.iter().any(|setting| setting.trim().is_empty()) {
             return Err(format!("a setting is missing; {SETTING_HINT}"));
         }
-        let settings = settings.split(',').map(parse_setting).collect::<Result<_, _>>()?;
+        let settings = settings.into_iter().map(parse_setting).collect::<Result<_, _>>()?;
         Ok(Self { part, settings })
     }
 
@@ -69,6 +71,14 @@ impl NetworkOption {
         scenario.network.overrides.push(part);
         Ok(())
     }
+}
+
+/// Splits at the commas. A setting begins with its name, so a comma before a digit is in a number.
+fn split_settings(text: &str) -> Vec<&str> {
+    let is_in_number = |at: &usize| text[at + 1..].starts_with(|it: char| it.is_ascii_digit());
+    let ends = text.match_indices(',').map(|(at, _)| at).filter(|at| !is_in_number(at));
+    let mut start = 0;
+    ends.chain([text.len()]).map(|end| &text[std::mem::replace(&mut start, end + 1)..end]).collect()
 }
 
 /// `n3`, `n1>n2`, or `n1+n2/n3+n4`.
@@ -96,13 +106,15 @@ fn parse_setting(text: &str) -> Result<(String, Value), String> {
     let bad = |what: &str| format!("“{text}” {what}");
     let (name, value) =
         text.split_once('=').ok_or_else(|| bad(&format!("is not a setting; {SETTING_HINT}")))?;
+    if let Some(error) = amounts::ambiguity(value) {
+        return Err(error);
+    }
     let range = || {
-        let (min, max) = value.split_once("..").unwrap_or((value, value));
-        let range = duration(min).zip(duration(max)).map(|(min, max)| json!([min.0, max.0]));
+        let range = amounts::spans(value).map(|[min, max]| json!([min.0, max.0]));
         range.ok_or_else(|| bad("needs a time, or two: 80ms or 80ms..90ms"))
     };
     let share = || {
-        let ppm = value.strip_suffix('%').and_then(parts_per_million);
+        let ppm = amounts::share(value).filter(|ppm| *ppm <= 1_000_000);
         ppm.map(Value::from).ok_or_else(|| bad("needs a percentage such as 5% or 0.1%"))
     };
     let (key, value) = match name.trim() {
@@ -113,16 +125,6 @@ fn parse_setting(text: &str) -> Result<(String, Value), String> {
         _ => return Err(bad("is none of latency, loss, duplicates, disk")),
     };
     Ok((key.to_owned(), value))
-}
-
-/// Millionths, from a number of per cent with up to four decimals.
-fn parts_per_million(percent: &str) -> Option<u32> {
-    let (whole, part) = percent.split_once('.').unwrap_or((percent, ""));
-    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() || part.len() > 4 || !is_number(whole) || !is_number(part) {
-        return None;
-    }
-    format!("{whole}{part:0<4}").parse().ok().filter(|ppm| *ppm <= 1_000_000)
 }
 
 #[cfg(test)]
@@ -151,6 +153,12 @@ mod tests {
     }
 
     #[test]
+    fn a_comma_before_a_digit_is_a_decimal_comma() {
+        let typed = network_after(&["latency=1,5–2,5 ms,loss=2,5%, disk=1-2ms"]);
+        assert_eq!(typed, network_after(&["latency=1.5ms..2.5ms,loss=2.5%,disk=1ms..2ms"]));
+    }
+
+    #[test]
     fn a_part_is_a_node_a_link_or_groups() {
         let network = network_after(&["n2:disk=20ms", "n1>n2:loss=100%", "n1/n2:latency=1s"]);
         let expected = json!([
@@ -168,6 +176,7 @@ mod tests {
             ("loss=5", "“loss=5” needs a percentage"),
             ("loss=101%", "“loss=101%” needs a percentage"),
             ("latency=fast", "“latency=fast” needs a time"),
+            ("latency=1,000ms", "write “1000ms” or “1ms”"),
             ("speed=5ms", "“speed=5ms” is none of"),
             ("server3:loss=5%", "“server3” names no part"),
             ("n1>:loss=5%", "“n1>” names no part"),

@@ -1,6 +1,7 @@
 //! Reads the values of options.
 
-use crate::out::CliError;
+use crate::out::{CliError, print_to_stderr};
+use faultline_lab::internal::amounts;
 use faultline_lab::scenario::TIME_MAX;
 use faultline_lab::{Error, Scenario, Time, read_knob};
 use lexopt::{Parser, ValueExt};
@@ -24,8 +25,13 @@ pub fn text(parser: &mut Parser) -> Result<String, CliError> {
 /// What is wrong with it.
 pub fn number(parser: &mut Parser, option: &str) -> Result<u64, CliError> {
     let text = text(parser)?;
-    text.parse()
-        .map_err(|_| CliError::bad_input(format!("{option}: “{text}” is not a number from 0 up")))
+    whole(&text)
+        .ok_or_else(|| CliError::bad_input(format!("{option}: “{text}” is not a number from 0 up")))
+}
+
+/// A whole number, which may have a plus sign or groups of digits.
+pub(crate) fn whole(text: &str) -> Option<u64> {
+    amounts::whole(text.strip_prefix('+').unwrap_or(text))
 }
 
 /// The value of `--threads`: more than the machine has cores would gain nothing.
@@ -48,9 +54,9 @@ pub(crate) fn cores() -> usize {
 pub fn time(parser: &mut Parser, option: &str) -> Result<Time, CliError> {
     let text = text(parser)?;
     let time = duration(&text).ok_or_else(|| {
-        CliError::bad_input(format!(
-            "{option}: “{text}” is not a time; write 10s, 1.5s, 250ms or 300us"
-        ))
+        let no_time = || format!("“{text}” is not a time; write 10s, 1.5s, 250ms or 300us");
+        let why = amounts::ambiguity(&text).unwrap_or_else(no_time);
+        CliError::bad_input(format!("{option}: {why}"))
     })?;
     if time > TIME_MAX {
         return Err(CliError::bad_input(format!("{option}: {text} is more than a virtual day")));
@@ -70,10 +76,8 @@ pub(crate) fn duration(text: &str) -> Option<Time> {
 pub fn seeds(parser: &mut Parser) -> Result<RangeInclusive<u64>, CliError> {
     let text = text(parser)?;
     let bad = |what: &str| CliError::bad_input(format!("--seeds: “{text}” {what}"));
-    let number = |text: &str| text.parse::<u64>().ok();
-    let (first, last) = text.split_once("..").unwrap_or((&text, &text));
-    let last = last.strip_prefix('=').unwrap_or(last);
-    let (Some(first), Some(last)) = (number(first), number(last)) else {
+    let [first, last] = amounts::ends(&text).unwrap_or([text.clone(), text.clone()]);
+    let (Some(first), Some(last)) = (whole(&first), whole(&last)) else {
         return Err(bad("is not a range of seeds; write 1..1000 or 7"));
     };
     if last < first {
@@ -151,6 +155,9 @@ fn read_values(
     let bad = |what: &str| CliError::bad_input(format!("--set: “{written}” {what}"));
     let (name, texts) = written.split_once('=').ok_or_else(|| bad("is not knob=1,2,3"))?;
     let (mut knob, mut values) = (String::new(), Vec::new());
+    if let Some(doubt) = doubtful_comma(texts) {
+        print_to_stderr(&format!("warning: --set: {doubt}"));
+    }
     for text in texts.split(',') {
         let read = read(name, text).map_err(|why| bad(&format!("is not knob=1,2,3: {why}")))?;
         knob = read.0;
@@ -161,6 +168,20 @@ fn read_values(
         true => Ok((knob, values)),
         false => Err(bad("has the same value twice")),
     }
+}
+
+/// The warning for a list with `1,5s` or `1,000` in it, which look like one value.
+fn doubtful_comma(list: &str) -> Option<String> {
+    let items = Vec::from_iter(list.split(','));
+    let is_doubtful = |pair: &&[&str]| {
+        let is_group = pair[1].len() > 1 && pair[1].starts_with('0');
+        pair[0].parse::<u64>().is_ok() && (is_group || duration(pair[1]).is_some())
+    };
+    let pair = items.windows(2).find(is_doubtful)?.join(",");
+    Some(format!(
+        "“{pair}” is read as two values, because commas separate them; write one value like 1.5s \
+         or 1000"
+    ))
 }
 
 /// The number of a shard and how many there are, from `2/8`.
@@ -189,8 +210,27 @@ mod tests {
         assert_eq!(read("0.000001s"), Some(1));
         assert_eq!(read("2.25ms"), Some(2_250));
         assert_eq!(read("7us"), Some(7));
-        for bad in ["", "s", "10", ".5s", "1e3s", "-1s", "0.5us", "99999999999999999999s", "1,5s"] {
+        assert_eq!([read("1,5s"), read(".5s")], [Some(1_500_000), Some(500_000)]);
+        for bad in ["", "s", "10", "1e3s", "-1s", "0.5us", "99999999999999999999s", "1,500s"] {
             assert_eq!(read(bad), None, "{bad}");
+        }
+    }
+
+    #[test]
+    fn seeds_are_a_range_in_any_usual_form() {
+        for text in ["1..1000", "1..=1000", "1-1000", "1–1,000", "1 to 1 000"] {
+            assert_eq!(seeds(&mut Parser::from_args([text])).ok(), Some(1..=1_000), "{text}");
+        }
+        assert!(seeds(&mut Parser::from_args(["1,5"])).is_err());
+    }
+
+    #[test]
+    fn a_comma_in_a_list_that_may_belong_to_a_number_is_reported() {
+        for list in ["1,5s", "10,0,5s", "500,1,000"] {
+            assert!(doubtful_comma(list).is_some(), "{list}");
+        }
+        for list in ["0,1,2", "1,0", "100,200", "1s,5s", "on,off"] {
+            assert_eq!(doubtful_comma(list), None, "{list}");
         }
     }
 }

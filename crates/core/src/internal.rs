@@ -10,6 +10,7 @@ pub use crate::scenario::stored_positions::{read_step_keys, write_step_keys};
 pub use crate::sources::scenario_file::plain_key;
 pub use crate::sources::scenario_file::values::{switch, whole_number};
 pub use crate::sources::{edits, library};
+pub use faultline_script::amounts;
 
 use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;

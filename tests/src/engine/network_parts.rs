@@ -219,13 +219,13 @@ fn a_part_of_the_network_that_makes_no_sense_is_refused_with_its_place() {
         (json!({ "from": "n1", "to": "n2", "node": "n1", "loss_ppm": 1 }), "more than one"),
         (json!({ "groups": [["n1"], ["n2", "n1"]], "loss_ppm": 1 }), "n1 is there twice"),
         (json!({ "groups": [["n1"]], "loss_ppm": 1 }), "2 to 63"),
-        (json!({ "node": "n1", "loss_ppm": 1_000_001 }), "to 1000000"),
-        (json!({ "node": "n1", "latency_us": [0, 5] }), "the minimum is 1"),
-        (json!({ "node": "n1", "latency_us": [9, 5] }), "9 down to 5"),
-        (json!({ "node": "n1", "disk_us": [9, 5] }), "9 down to 5"),
+        (json!({ "node": "n1", "loss_ppm": 1_000_001 }), "from 0% to 100%"),
+        (json!({ "node": "n1", "latency_us": [0, 5] }), "the minimum is 1us"),
+        (json!({ "node": "n1", "latency_us": [9, 5] }), "9us down to 5us"),
+        (json!({ "node": "n1", "disk_us": [9, 5] }), "9us down to 5us"),
         (json!({ "from": "n1", "to": "n2", "disk_us": [1, 5] }), "disk_us needs node"),
         (json!({ "groups": [["n1"], ["n2"]], "rate_ppm": 1_000_000 }), "rate_ppm needs node"),
-        (json!({ "node": "n1", "rate_ppm": 1 }), "rate_ppm: 1 is out of range"),
+        (json!({ "node": "n1", "rate_ppm": 1 }), "rate_ppm: 0.0001% is out of range"),
         (json!({ "node": "n1", "lag_us": 1 }), "lag_us: there is no such key"),
     ] {
         let good = json!({ "node": "n2", "loss_ppm": 5 });

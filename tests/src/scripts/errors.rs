@@ -55,7 +55,7 @@ fn a_line_that_cannot_happen_is_an_error_with_the_reason() {
         (RAFT, "set pre_vote", "before the first action"),
         (RAFT, "> A leads.\n  RequestVote is lost", "directly after"),
         (RAFT, "wait until B is leader", "B is follower"),
-        (RAFT, "wait 1 hour", "no duration"),
+        (RAFT, "wait 1 week", "no duration"),
         (RAFT, "expect A is king", "has no role “king”"),
         (RAFT, "expect A has colour red", "has no field “colour”"),
         (RAFT, "task Crash a server.", "needs a goal"),

@@ -102,6 +102,60 @@ fn a_role_or_a_mark_does_not_silently_become_a_node() {
 }
 
 #[test]
+fn small_words_join_and_introduce_nodes_as_in_english() {
+    for (written, meant) in [
+        ("paxos proposers P Q with acceptors A B C", "paxos proposers P Q, acceptors A B C"),
+        ("paxos proposers p q with acceptors a b c", "paxos proposers p q, acceptors a b c"),
+        (
+            "paxos with the proposers P Q and the acceptors A-C",
+            "paxos proposers P Q, acceptors A-C",
+        ),
+        ("paxos 2 proposers with 3 acceptors", "paxos 2 proposers, 3 acceptors"),
+        ("raft A B C plus spares D E", "raft A B C, spares D E"),
+        ("raft A B C, as well as a spare called D", "raft A B C, spares D"),
+        ("raft on nodes A B C", "raft A B C"),
+        ("raft cluster of 5 servers", "raft 5"),
+        ("gossip among ann bo cy", "gossip ann bo cy"),
+        ("2pc with a coordinator T and participants A B", "2pc coordinator T, participants A B"),
+        ("2pc coordinator is T, participants are A B", "2pc coordinator T, participants A B"),
+        ("chain servers A B C together with master M", "chain servers A B C, master M"),
+        ("ntp client C With server S", "ntp server S, client C"),
+    ] {
+        let [written, meant] = [written, meant].map(|it| [it, "\nexpect no violation"].concat());
+        assert_eq!(
+            (names(&written), holds(&written).config),
+            (names(&meant), holds(&meant).config)
+        );
+    }
+}
+
+#[test]
+fn a_small_word_is_a_name_only_where_the_script_says_so() {
+    for (text, wanted) in [
+        ("raft A \"with\" C", "A with C"),
+        ("raft A with C\ncrash with", "A with C"),
+        ("raft us eu as", "us eu as"),
+        ("raft on bc qc", "on bc qc"),
+        ("raft a b c", "a b c"),
+        ("2pc coordinator a, participants b c", "a b c"),
+    ] {
+        assert_eq!(names(text), wanted, "{text}");
+    }
+    for (text, kind, words) in [
+        ("raft A B C with pre_vote", Error, "“with pre_vote” is not understood"),
+        ("gossip A B C with random partners", Error, "“with random partners” is not"),
+        ("raft A B C with learners D", Error, "no “learners”"),
+        ("2pc T as coordinator, A B", Error, "write the role “coordinator” before its nodes"),
+        ("raft A B or C", Warning, "“or” is the name of a node"),
+        ("raft A B C without D", Warning, "“without” is the name of a node"),
+        ("gossip 1,000", Warning, "a list of names here, not 1000"),
+    ] {
+        let said = only_remark(text, kind, 1);
+        assert!(said.contains(words), "{text}: {said}");
+    }
+}
+
+#[test]
 fn naming_the_nodes_leaves_the_other_settings_to_the_author() {
     holds("generals A B\nattack at A\n  confirmation only to A");
     assert_eq!(holds("generals A B\nset first_wants = 3").config["first_wants"], 3);

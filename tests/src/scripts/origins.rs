@@ -167,17 +167,3 @@ fn an_error_tells_which_id_a_name_of_the_picture_has() {
     let error = played.error().expect("lines go by ids").to_string();
     assert!(error.contains("n1 (Resolver)"), "{error}");
 }
-
-#[test]
-fn a_wrapped_link_is_an_error_that_says_so() {
-    let record = link::encode(&scenario("raft", "leader-cut-off"));
-    for start in [
-        format!("from {}\n{}", &record[..67], &record[67..]),
-        format!("from\r\n{record}"),
-        format!("from\nhttps://example.org/#{record}"),
-    ] {
-        let text = start + "\nat 1s crash n1";
-        assert!(script::is_script(&text), "{text}");
-        assert!(only_remark(&text, RemarkKind::Error, 1).contains("in one line"), "{text}");
-    }
-}

@@ -20,7 +20,7 @@ fn a_script_opens_whatever_its_texts_names_and_values_look_like() {
     for text in [
         "paxos A B C\nask Which?\n - {A, B} if foo is chosen\n - {A}\npropose foo at A\n> Two.",
         "raft 3\nask At 10:30, A -> B?\n - {\"a\":1} if a leader\n - A → B\nn1 times out",
-        "raft A B C\n> Compare https://example.org/#p=raft\n> and https://example.org/#p=paxos",
+        "raft A B C\n> Compare https://example.org/#p=raft.\n> And https://example.org/#p=paxos",
         "raft ann bo\n> See https://raft.github.io/#implementations",
         "raft S1-S3\nS1:1 1\nS2:1\nS3:1 2",
         "Raft: A B C\nA: 1 2\nB: 1",

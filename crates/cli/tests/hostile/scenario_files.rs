@@ -101,7 +101,7 @@ fn an_error_in_a_setting_or_an_input_names_its_line_and_key() {
     let cases = [
         ("[network]\nlatency_us = [5, 1]", "line 13, column 1: network: latency_us: "),
         ("[network]\nloss = 5", "network: loss: there is no such key; there are loss_ppm, "),
-        ("[load]\nevery_us = 5", "load: every_us: 5 is out of range"),
+        ("[load]\nevery_us = 5", "load: every_us: 5us is out of range"),
         (
             "[load]\nevery = 5",
             "line 13, column 1: load: every: 5 has no unit and is ambiguous; write every = ",

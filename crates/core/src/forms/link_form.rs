@@ -3,6 +3,7 @@
 use crate::catalogue::words::with_decimal_mark;
 use crate::{Input, NodeId, Session};
 use faultline_kernel::Span;
+use faultline_script::amounts;
 
 pub use faultline_kernel::SpanRange;
 pub use faultline_sim::{MessageScope, Override};
@@ -49,8 +50,7 @@ pub fn latency_text(latency: SpanRange) -> String {
 /// Reads such a latency, which is more than 0 and at most [`LATENCY_MS_MAX`].
 #[must_use]
 pub fn read_latency(text: &str) -> Option<SpanRange> {
-    let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
-    let (min, max) = (read_decimal(min, "ms", 3)?, read_decimal(max, "ms", 3)?);
+    let [Span(min), Span(max)] = amounts::spans(&in_english(text, "ms"))?;
     let is_valid = 0 < min && min <= max && max <= LATENCY_MS_MAX * 1_000;
     is_valid.then_some(SpanRange { min: Span(min), max: Span(max) })
 }
@@ -64,7 +64,7 @@ pub fn loss_text(ppm: u32) -> String {
 /// Reads a percentage from 0 to 100 as millionths.
 #[must_use]
 pub fn read_loss(text: &str) -> Option<u32> {
-    u32::try_from(read_decimal(text, "%", 4)?).ok().filter(|ppm| *ppm <= 1_000_000)
+    amounts::share(&in_english(text, "%")).filter(|ppm| *ppm <= 1_000_000)
 }
 
 fn decimal_text(number: u64, decimals: usize) -> String {
@@ -73,12 +73,18 @@ fn decimal_text(number: u64, decimals: usize) -> String {
     with_decimal_mark(text.trim_end_matches('0').trim_end_matches('.').to_owned())
 }
 
-/// The number times ten to the power of `decimals`.
-fn read_decimal(text: &str, unit: &str, decimals: usize) -> Option<u64> {
-    let number = text.trim().trim_end_matches(unit).trim_end();
-    let (whole, part) = number.split_once(['.', ',']).unwrap_or((number, ""));
-    // A keypad may have only the other mark, but before three digits that one may mean thousands.
-    let is_ambiguous = part.len() == 3 && with_decimal_mark([whole, part].join(".")) != number;
-    let is_valid = whole.len() + part.len() > 0 && part.len() <= decimals && !is_ambiguous;
-    is_valid.then(|| format!("{whole}{part:0<decimals$}").parse().ok())?
+/// What was typed, with the unit of the field if it has none. A keypad may have only the other
+/// decimal mark, so both are read; the one that can also mean thousands becomes the comma.
+fn in_english(text: &str, unit: &str) -> String {
+    let has_comma = with_decimal_mark("0.5".to_owned()).contains(',');
+    let swapped = |letter: char| match letter {
+        ',' if has_comma => '.',
+        '.' if has_comma => ',',
+        other => other,
+    };
+    let text =
+        Vec::from_iter(text.split("..").map(|it| String::from_iter(it.chars().map(swapped))));
+    let text = text.join("..");
+    let has_unit = text.trim_end().ends_with(|it: char| it.is_alphabetic() || "%％".contains(it));
+    if has_unit { text } else { text + unit }
 }

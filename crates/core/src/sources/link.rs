@@ -155,8 +155,12 @@ pub fn library_link_at(protocol: &str, id: &str, time: Time, events: Option<u32>
 /// form that [`clean`] takes. An empty fragment opens the first scenario of the library.
 ///
 /// # Errors
-/// What is wrong with it. A link to a concept is an error too.
+/// What is wrong with it. A link to a concept is an error too, and so is a script that has a link
+/// in it.
 pub fn decode(fragment: &str) -> Result<Scenario, Error> {
+    if let Some(player) = stored::player().ok().filter(|_| has_words(fragment)) {
+        (player.check_is_link)(fragment)?;
+    }
     let fragment = &*clean(fragment)?;
     if inflater().is_none() && !changes_nothing(fragment) {
         return Err(no_reader());
@@ -267,9 +271,15 @@ pub fn waits_for_player(text: &str) -> bool {
     };
     stored::player().is_err()
         && clean(text).is_ok_and(|fragment| {
-            fragment.starts_with(SCRIPT_PREFIX)
+            has_words(text)
+                || fragment.starts_with(SCRIPT_PREFIX)
                 || fragment.strip_prefix(RECORD_PREFIX).is_some_and(is_script)
         })
+}
+
+/// Whether a text has more than a link, which may be the lines of a script.
+fn has_words(text: &str) -> bool {
+    text.trim_ascii().bytes().any(|byte| byte.is_ascii_whitespace())
 }
 
 fn changes_nothing(fragment: &str) -> bool {

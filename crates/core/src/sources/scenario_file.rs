@@ -75,6 +75,8 @@ impl ScenarioFile {
                 Err(_) if is_slip(&text) => Ok(Self::of_diagram(&text)),
                 parsed => parsed,
             }
+        } else if script::is_in_mail(&text) {
+            Ok(Self::of_value(stored::value_of(&text)))
         } else if link::is_in(&text) && !(start.starts_with("p ") && is_slip(&text)) {
             Ok(Self { text, parsed: None, may_be_log: false })
         } else if diagrams::resembles_diagram(&text) {

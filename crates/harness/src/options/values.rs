@@ -6,7 +6,14 @@ use faultline_foreign::ConsistencyModel;
 use std::ops::RangeInclusive;
 
 pub(super) fn number(text: &str, range: RangeInclusive<f64>) -> Result<f64, String> {
-    let number = text.parse().ok().filter(|number| range.contains(number));
+    // A decimal comma is read, unless it could also separate thousands.
+    let is_ambiguous = text.split_once(',').is_some_and(|it| it.0 != "0" && it.1.len() == 3);
+    if is_ambiguous {
+        return Err(format!(
+            "the comma in “{text}” has two meanings; leave it out, or use a point"
+        ));
+    }
+    let number = text.replacen(',', ".", 1).parse().ok().filter(|number| range.contains(number));
     number.ok_or_else(|| {
         format!("“{text}” is not a number from {} to {}", range.start(), range.end())
     })
@@ -66,4 +73,15 @@ pub(super) fn models(text: &str) -> Result<Vec<ConsistencyModel>, String> {
 
 pub(super) fn none_of(text: &str, known: &[&str]) -> String {
     format!("“{text}” is not supported; there are {}", known.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_decimal_comma_is_read_unless_it_has_two_meanings() {
+        assert_eq!([seconds("1,5", 0.0), seconds("0,125", 0.0)], [Ok(1_500_000), Ok(125_000)]);
+        assert!(seconds("1,500", 0.0).is_err_and(|error| error.contains("two meanings")));
+    }
 }

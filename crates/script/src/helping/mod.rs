@@ -3,8 +3,10 @@
 
 pub(crate) mod completion;
 pub(crate) mod forms;
+pub(crate) mod idle_settings;
 pub(crate) mod nearest_line;
 mod likeness;
 pub(crate) mod numbered_names;
+mod numbers;
 pub(crate) mod stopped_timers;
 pub(crate) mod trying;

@@ -2,10 +2,11 @@
 //! line that is nearest to it, with the author's own names and values.
 //!
 //! A slip in one word is corrected in place. Otherwise the form that shares most with the line is
-//! filled from its words.
+//! filled from its words. No line is suggested that has other numbers than the author's.
 
 use super::forms::{self, Slot};
 use super::likeness::{SAME, likeness};
+use super::numbers;
 use crate::base::wording::quoted;
 use crate::reading::cast::Cast;
 use crate::reading::lines::SourceLine;
@@ -75,7 +76,7 @@ impl<'a> Teacher<'a> {
 
     /// The error of a line, with what can be added to it.
     pub(crate) fn explain(&self, line: &SourceLine, error: &str) -> String {
-        match timing::split(self.cast.lab, &line.text) {
+        match timing::split(&line.text) {
             _ if origin::misplaced(line).is_some() => error.to_owned(),
             Some(Ok((_, action))) if action.is_empty() || forms::is_valid(self.cast, action) => {
                 error.to_owned()
@@ -148,13 +149,7 @@ impl<'a> Teacher<'a> {
                 continue;
             };
             let (own, rest) = words.0.split_at(length.min(words.0.len()));
-            let text = match own {
-                [_] => as_word(&first.text),
-                [_, part, ..] if slot == Slot::Time && part.text.starts_with(char::is_numeric) => {
-                    Words(own).text().replacen(' ', ".", 1)
-                }
-                _ => Words(own).text(),
-            };
+            let text = if own.len() == 1 { as_word(&first.text) } else { Words(own).written() };
             add(&text, slot, false);
             words.0 = rest;
         }
@@ -185,16 +180,14 @@ impl<'a> Teacher<'a> {
                 && pieces.iter().any(|piece| piece.is_unknown() && piece.text == word)
         };
         let spare = (0..written.len()).filter(|index| is_spare(written[*index]));
-        let numbers = written.iter().enumerate().filter(|(_, it)| it.starts_with(char::is_numeric));
-        let durations = numbers.flat_map(|(index, number)| {
-            [number.replace(',', ""), [number, "ms"].concat()].map(|it| with(index, Some(&it)))
-        });
+        let bare = written.iter().enumerate().filter(|(_, it)| it.starts_with(char::is_numeric));
+        let durations = bare.map(|(index, number)| with(index, Some(&[number, "ms"].concat())));
         std::iter::once(["expect ", &written.join(" ")].concat())
-            .chain(durations.filter(|line| line != text))
+            .chain(durations)
             .chain(replacements.into_iter().map(|(_, index, word)| with(index, Some(word))))
             .chain(spare.map(|index| with(index, None)))
             .take(TRIES_MAX)
-            .find(|line| self.is_valid_statement(line))
+            .find(|line| numbers::are_kept(text, line) && self.is_valid_statement(line))
     }
 
     /// Whether a corrected line is valid, and has not become a text that takes any words.
@@ -217,7 +210,9 @@ impl<'a> Teacher<'a> {
         // Of forms that share nothing with the line, the most usual one is the best example.
         let unrelated: i32 = pieces.iter().map(|_| -LEFT_OUT).sum();
         matches.sort_by_key(|it| -it.score.max(unrelated));
-        matches.iter().take(TRIES_MAX).find_map(|it| it.line(self.cast, self.time))
+        let nearest = matches.iter().take(TRIES_MAX).find_map(|it| it.line(self.cast, self.time));
+        // A form that is further away may have a slot for each number, but is about something else.
+        nearest.filter(|line| numbers::are_kept(text, line))
     }
 }
 

@@ -1,14 +1,15 @@
 //! The protocol and the nodes of a script, and how its lines name them.
 
+use super::amounts;
 use super::origin::Origin;
 use super::ranges::{Range, numbered};
-use super::words::{Gap, Word, Words};
+use super::words::{Word, Words};
 use crate::base::declarations::Declarations;
 use crate::base::lab::{Lab, ProtocolFacts};
 use crate::base::phrasebook::Role;
 use crate::base::vocabulary::Vocabulary;
 use crate::base::wording::{is_name_or_plural, is_no, list, quoted};
-use faultline_kernel::{NodeId, ProtocolInfo, RoleShape, Span};
+use faultline_kernel::{NodeId, ProtocolInfo, RoleShape, Span, SpanRange};
 
 /// What the first line and the settings decide.
 pub(crate) struct Cast<'a> {
@@ -28,6 +29,8 @@ pub(crate) struct Cast<'a> {
     pub(crate) has_actor_lines: bool,
     /// The values that these lines request, by which later ones can name messages.
     pub(crate) labels: Vec<String>,
+    /// How long writes to disk take at the start, unless `from` decides that.
+    pub(crate) disk: SpanRange,
     /// What `from` has named.
     pub(crate) origin: Option<Origin>,
 }
@@ -36,7 +39,7 @@ pub(crate) struct Cast<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Who {
     Node(NodeId),
-    /// The running leader of the highest term at the moment when the line is played.
+    /// The leader of the highest term at the moment when the line is played.
     Leader,
     All,
 }
@@ -155,6 +158,15 @@ impl Cast<'_> {
         Some(&self.classes[index].1)
     }
 
+    /// Reads `the leader`, or `the primary` unless a node is called that.
+    fn take_leader(&self, words: &mut Words<'_>) -> bool {
+        self.has_leaders()
+            && (words.take("the leader|leader")
+                || words.0.first().is_some_and(|first| first.is("the"))
+                    && self.node("primary").is_none()
+                    && words.take("the primary"))
+    }
+
     /// Reads the nodes that come next, if there are any.
     pub(crate) fn take_nodes(&self, words: &mut Words<'_>) -> Vec<Who> {
         let mut nodes = Vec::new();
@@ -163,7 +175,7 @@ impl Cast<'_> {
                 nodes.extend((first.0..=last.0).map(|index| Who::Node(NodeId(index))));
             } else if let Some(class) = self.take_class(words) {
                 nodes.extend(class.iter().copied().map(Who::Node));
-            } else if self.has_leaders() && words.take("the leader|leader") {
+            } else if self.take_leader(words) {
                 nodes.push(Who::Leader);
             } else if words.take("all nodes|all servers|all|everyone") {
                 nodes.push(Who::All);
@@ -220,24 +232,17 @@ impl Cast<'_> {
 
     /// Reads a duration, and nothing else.
     pub(crate) fn span(&self, words: Words<'_>) -> Result<Span, String> {
-        let mut text = words.text();
-        text.make_ascii_lowercase();
-        if let [whole, part, ..] = words.0
-            && whole.number().is_some()
-            && part.gap == Gap::Comma
-            && let digits @ 1.. = part.text.bytes().take_while(u8::is_ascii_digit).count()
-        {
-            // Before three digits, the comma may also separate thousands.
-            if digits == 3 {
-                let [large, small] = ["", "."].map(|mark| quoted(&text.replacen(' ', mark, 1)));
-                return Err(format!("this comma has two meanings; write {large} or {small}"));
-            }
-            text = text.replacen(' ', ".", 1);
-        }
-        let units = [("milliseconds", "ms"), ("seconds", "s"), ("second", "s")];
-        let short = units.iter().find_map(|(long, unit)| Some([text.strip_suffix(long)?, unit]));
-        let span = self.lab.span(&short.map_or(text.clone(), |parts| parts.concat()));
-        span.ok_or_else(|| is_no(&text, "duration such as 200ms or 2s"))
+        let text = words.written();
+        let error =
+            || amounts::ambiguity(&text).unwrap_or(is_no(&text, "duration such as 200ms or 2s"));
+        amounts::span(&text).ok_or_else(error)
+    }
+
+    /// Reads a range of durations, or a single one as both ends.
+    pub(crate) fn spans(&self, words: Words<'_>) -> Result<[Span; 2], String> {
+        let text = words.written();
+        let error = || is_no(&text, "duration or range such as 10ms or 10ms to 15ms");
+        amounts::spans(&text).ok_or_else(|| amounts::ambiguity(&text).unwrap_or_else(error))
     }
 
     /// What follows a node, with a phrase of the protocol replaced by the words that it stands for.

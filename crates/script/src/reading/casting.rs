@@ -3,7 +3,9 @@
 
 use super::cast::Cast;
 use super::lines::SourceLine;
+use super::recognition::has_link;
 use super::role_words::{is_role, is_used_as_node};
+use super::small_words::{self, Plain};
 use super::words::{Word, Words};
 use super::{first_line, origin, role_line};
 use crate::base::lab::Lab;
@@ -17,18 +19,69 @@ pub(super) fn read<'a>(lab: &'a dyn Lab, first: &SourceLine, others: &[SourceLin
     if let Some(written) = origin::written_in(first) {
         return Ok((origin::read(lab, (first, written), others)?, Vec::new()));
     }
+    let plain = without_small_words(lab, first, others)?;
+    let first = plain.line.as_ref().unwrap_or(first);
     let reading = read_as_written(lab, first, others);
     let doubt = || misspelt_role(lab, first, others);
     match reading {
         // Scripts are stored, so a line that can be played keeps its nodes.
         Ok((cast, mut warnings)) => {
-            if let Some(text) = doubt().or_else(|| unknown_role(&cast, first, others)) {
+            let text = plain.warning.or_else(doubt).or_else(|| unknown_role(&cast, first, others));
+            if let Some(text) = text {
                 warnings = vec![Remark::new(first.number, RemarkKind::Warning, text)];
             }
             Ok((cast, warnings))
         }
         Err(error) => Err(doubt().map_or(error, |text| Remark::error(first.number, text))),
     }
+}
+
+/// # Errors
+/// If the line names no protocol, or its small words introduce something other than nodes.
+fn without_small_words(
+    lab: &dyn Lab,
+    first: &SourceLine,
+    others: &[SourceLine],
+) -> Result<Plain, Remark> {
+    let at_first = |text: String| Remark::error(first.number, text);
+    let all = first_line::split(first).map_err(at_first)?;
+    let mut words = Words(&all);
+    let cast = first_line::read_protocol(lab, first, others.first(), &mut words);
+    let cast =
+        cast.map_err(|error| at_first(misplaced_start(lab, first, others).unwrap_or(error)))?;
+    let protocol = &all[..all.len() - words.0.len()];
+    small_words::remove(&cast, (first, others), protocol, words.0).map_err(at_first)
+}
+
+/// The error for a first line without a protocol, if it has a link, or the script begins later.
+fn misplaced_start(lab: &dyn Lab, first: &SourceLine, others: &[SourceLine]) -> Option<String> {
+    const LINK_ALONE: &str = "; to open only the link, remove the other lines";
+    let has_link = |line: &SourceLine| has_link(line) || line.text.contains("s1=");
+    let is_start = |line: &SourceLine| {
+        let text = line.text.trim_start_matches(['>', ' ']);
+        origin::misplaced(&SourceLine { text: text.to_owned(), ..*line }).is_some()
+            || has_link(line)
+            || text.split_once(' ').is_some_and(|(name, _)| lab.has_protocol(name))
+    };
+    if first.list_mark().is_some() {
+        return None;
+    } else if has_link(first) {
+        let advice = "a script that starts from a link begins with “from” and that link";
+        return Some([advice, ", and has nothing else in this line", LINK_ALONE].concat());
+    }
+    // Below a misspelt protocol, a caption or a node may look like a start too.
+    let is_prose = |line: &SourceLine| line.text.ends_with([',', ':', '.', '!', '?']);
+    let index = others.iter().position(is_start)?;
+    let start = &others[index];
+    let has_prose = is_prose(first) || others[..index].iter().any(is_prose);
+    (has_prose || start.caption().is_none()).then_some(())?;
+    Some(format!(
+        "{}, or with “from”; this one seems to begin in line {}, so remove the text above it{}{}",
+        first_line::ADVICE,
+        start.number,
+        if start.caption().is_some() { " and the marks of a quotation" } else { "" },
+        if has_link(start) { LINK_ALONE } else { "" },
+    ))
 }
 
 fn read_as_written<'a>(lab: &'a dyn Lab, first: &SourceLine, others: &[SourceLine]) -> Reading<'a> {

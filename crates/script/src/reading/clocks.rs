@@ -1,5 +1,6 @@
 //! Reads the starting state of a clock, which every protocol has: `C: clock 100ms behind`.
 
+use super::amounts;
 use super::cast::{Cast, Who};
 use super::statement::Statement;
 use super::words::{Word, Words};
@@ -26,14 +27,14 @@ pub(super) fn has_offset(words: Words<'_>) -> bool {
 pub(super) fn read(cast: &Cast<'_>, words: Words<'_>) -> Option<Result<Statement, String>> {
     let Some((nodes, duration, sign)) = split(words) else {
         let (_, mut rest) = words.split_at(":")?;
-        let is_offset = rest.take(CLOCK) && rest.0.iter().any(|it| is_duration(cast, it));
+        let is_offset = rest.take(CLOCK) && rest.0.iter().any(is_duration);
         return is_offset.then(|| Err("say whether the clock is “behind” or “ahead”".to_owned()));
     };
     Some(read_parts(cast, nodes, duration, sign))
 }
 
-fn is_duration(cast: &Cast<'_>, word: &Word) -> bool {
-    word.is("ms") || word.is("s") || cast.lab.span(word.text.trim_matches(['+', '-'])).is_some()
+fn is_duration(word: &Word) -> bool {
+    word.is("ms") || word.is("s") || amounts::is_time(word.text.trim_matches(['+', '-']))
 }
 
 fn read_parts(

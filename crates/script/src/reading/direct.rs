@@ -3,13 +3,13 @@
 //!
 //! A line is read like this only if it has no other reading, so these words reserve no name.
 
-use super::actions;
 use super::cast::{Cast, Who};
 use super::lines::SourceLine;
 use super::messages::{self, Selection};
 use super::statement::{Action, Statement};
 use super::words::{self, Words};
-use crate::base::wording::quoted;
+use super::{actions, amounts};
+use crate::base::wording::{is_no, quoted};
 use faultline_kernel::{NodeId, Span, SpanRange, Time};
 use faultline_sim::internal::MessageAction;
 use faultline_sim::{Bandwidth, ClientId, ExtraInput, Input, MessageScope, Override, Party};
@@ -42,6 +42,10 @@ pub(crate) enum Direct {
     Messages(Selection, MessageAction),
     /// The selected late messages will arrive at this time.
     Arrival(Selection, Time),
+    /// How long writes take from now on. Unlike the others, these two also work without a time.
+    Disks(SpanRange),
+    /// The same for some nodes; with `None`, their disks are like the others again.
+    DisksOf(Vec<Who>, Option<SpanRange>),
     /// The timers start, as they do with any action that has a time.
     RunTimers,
     /// A timer runs out. Unless it `skips_wait`, its node can tell that this is early.
@@ -117,7 +121,9 @@ fn read_input(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Input<Valu
 fn read_override(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Override, String>> {
     let is_loss = words.take("loss");
     (is_loss || words.take("latency")).then_some(())?;
-    let (value, scope) = words.split_at("between")?;
+    // In `latency between 10 and 15 ms`, the first "between" belongs to the value.
+    let (_, scope) = Words(words.0.get(1..)?).split_at("between")?;
+    let value = Words(&words.0[..words.0.len() - scope.0.len() - 1]);
     let value = (!value.are(AS_USUAL)).then_some(value);
     Some(read_scope(cast, scope).and_then(|scope| {
         if is_loss {
@@ -157,13 +163,9 @@ fn read_scope(cast: &Cast<'_>, words: Words<'_>) -> Result<MessageScope, String>
 
 /// Reads `12.5%` as millionths.
 fn read_percent(words: Words<'_>) -> Result<u32, String> {
-    let text = words.text();
-    let ppm =
-        text.strip_suffix('%').map(str::trim).filter(|it| !it.is_empty()).and_then(|number| {
-            let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-            (part.len() <= 4).then(|| format!("{whole}{part:0<4}").parse().ok())?
-        });
-    ppm.ok_or_else(|| format!("{} is no percentage such as 10% or 2.5%", quoted(&text)))
+    let text = words.written();
+    let error = || is_no(&text, "percentage such as 10% or 2.5%");
+    amounts::share(&text).ok_or_else(|| amounts::ambiguity(&text).unwrap_or_else(error))
 }
 
 /// Reads a share of all messages.
@@ -174,10 +176,9 @@ pub(super) fn read_share(words: Words<'_>) -> Result<u32, String> {
     }
 }
 
-/// Reads `10ms` or `10ms to 15ms` as microseconds.
+/// Reads `10ms`, `10ms to 15ms` or `10–15 ms` as microseconds.
 pub(super) fn read_latency(cast: &Cast<'_>, words: Words<'_>) -> Result<[u64; 2], String> {
-    let (min, max) = words.split_at("to").unwrap_or((words, words));
-    let (Span(min), Span(max)) = (cast.span(min)?, cast.span(max)?);
+    let [Span(min), Span(max)] = cast.spans(words)?;
     if min == 0 || min > max {
         return Err("a latency is more than 0, and the shorter one comes first".to_owned());
     }

@@ -1,11 +1,11 @@
 //! Warns of lines that were probably meant otherwise. Scripts are stored, so they keep their runs.
 
-use super::ReadLine;
 use super::cast::Who;
 use super::lines::SourceLine;
 use super::messages::{Fate, Selection};
-use super::statement::{Action, Statement};
+use super::statement::{Action, Statement, StoryLine};
 use super::words::{self, Gap, Words};
+use super::{ReadLine, amounts, wrapping};
 use crate::base::report::{Remark, RemarkKind};
 
 /// The warnings about these lines, which are given as they were written and as they were read.
@@ -16,9 +16,21 @@ pub(super) fn about(written: &[SourceLine], read: &[ReadLine]) -> Vec<Remark> {
         Ok(
             Statement::Action(Action::Deliver(selection)) | Statement::Fate(Fate { selection, .. }),
         ) => shadowed_name(line, selection),
+        Ok(Statement::Story(StoryLine::Caption(_))) => {
+            let text = wrapping::split_caption(written.get(index.checked_sub(1)?)?, line)?;
+            Some(Remark::new(line.number, RemarkKind::Warning, text))
+        }
         _ => None,
     };
-    written.iter().enumerate().filter_map(doubt).collect()
+    let points = written.iter().zip(read).filter_map(doubtful_point);
+    written.iter().enumerate().filter_map(doubt).chain(points).collect()
+}
+
+fn doubtful_point((line, read): (&SourceLine, &ReadLine)) -> Option<Remark> {
+    let is_text = super::prose::read(&line.text).is_some() || super::naming::has_text(line);
+    let words = words::split(&line.text).ok().filter(|_| read.statement.is_ok() && !is_text)?;
+    let text = amounts::doubtful_point(&Words(&words).written())?;
+    Some(Remark::new(line.number, RemarkKind::Warning, text))
 }
 
 fn shadowed_name(line: &SourceLine, selection: &Selection) -> Option<Remark> {

@@ -1,5 +1,6 @@
 //! Reads the first line and the settings, which together decide the protocol and its nodes.
 
+use super::amounts;
 use super::cast::Cast;
 use super::lines::SourceLine;
 use super::ranges::{self, Range};
@@ -9,7 +10,7 @@ use crate::base::lab::Lab;
 use crate::base::limits::{NAME_CHARS_MAX, NODES_MAX};
 use crate::base::report::{Remark, RemarkKind};
 use crate::base::wording::{is_name_or_plural, is_same_name, list, quoted};
-use faultline_kernel::{NodeId, Unit};
+use faultline_kernel::{Knob, NodeId, Span, Unit};
 
 pub(super) const ADVICE: &str =
     "a script begins with the protocol and its nodes, as in “raft A B C”";
@@ -88,7 +89,8 @@ pub(super) fn read<'a>(
     let members = lab.members(cast.about().id, &cast.values);
     let members = members.map_err(|text| Remark::error(last_setting, text))?;
     name_nodes(&mut cast, &groups, members).map_err(at_first)?;
-    let warnings = [stray_role, miscount(&cast, words), groups.iter().find_map(broken_range)];
+    let of_groups = groups.iter().find_map(|it| broken_range(it).or_else(|| split_number(it)));
+    let warnings = [stray_role, miscount(&cast, words), of_groups];
     let warning = |text| Remark::new(first.number, RemarkKind::Warning, text);
     Ok((cast, warnings.into_iter().flatten().map(warning).collect()))
 }
@@ -121,6 +123,13 @@ fn broken_range(group: &Group) -> Option<String> {
     (ranges::numbered(&first).is_some() || is_letter(&first) && is_letter(&last)).then(|| {
         format!("{} is the name of one node; a range is written “S1-S5”", quoted(&name.text))
     })
+}
+
+/// The warning for `1,000`, which is a list of two names.
+fn split_number(group: &Group) -> Option<String> {
+    let text = Words(&group.words).written();
+    let count = amounts::whole(&text).filter(|_| group.words.len() > 1 && text.contains(",0"))?;
+    Some(format!("{} is a list of names here, not {count}; {}", quoted(&text), too_many_nodes()))
 }
 
 pub(super) fn read_protocol<'a>(
@@ -158,6 +167,7 @@ pub(super) fn read_protocol<'a>(
         classes: Vec::new(),
         has_actor_lines: false,
         labels: Vec::new(),
+        disk: faultline_kernel::SpanRange::default(),
         origin: None,
     };
     let settings = settings.iter().map(|(knob, value)| (knob.as_str(), *value));
@@ -245,13 +255,13 @@ pub(super) fn read_setting(
         return Ok(None);
     }
     if !words.take("set :|set") {
-        let text = words.text();
-        let number = text.trim_start_matches(|it: char| it.is_alphabetic() || " :=".contains(it));
-        cast.seed = number.parse().map_err(|_| "the seed is a whole number, as in “seed 7”")?;
+        let text = words.written();
+        let number = text.trim_start_matches(|it: char| it.is_alphabetic() || " :=+".contains(it));
+        cast.seed = amounts::whole(number).ok_or("the seed is a whole number, as in “seed 7”")?;
         return Ok(None);
     }
-    let text = words.text().replacen(" to ", "=", 1);
-    let parts = text.split_once('=').or(text.rsplit_once(' ').filter(|_| !has_knob(cast, &text)));
+    let text = words.written().replacen(" to ", "=", 1);
+    let parts = text.split_once('=').or(split_value(&text).filter(|_| !has_knob(cast, &text)));
     let (name, value) = parts.unwrap_or((&text, "1"));
     let mut other_names = cast.declared().phrasebook.settings.iter();
     let name = other_names.find(|(other, _)| is_same_name(other, name)).map_or(name, |it| it.1);
@@ -268,7 +278,24 @@ pub(super) fn read_setting(
     set(cast, &id, value).map(|()| Some(id))
 }
 
-fn has_knob(cast: &Cast<'_>, name: &str) -> bool {
+/// Splits a setting without `=` before its value, which may have several words, as `1 500 ms` has.
+fn split_value(text: &str) -> Option<(&str, &str)> {
+    let is_value = |rest: &str| {
+        amounts::is_time(rest) || amounts::share(rest).is_some() || amounts::whole(rest).is_some()
+    };
+    let mut splits = text.match_indices(' ').map(|(at, _)| (&text[..at], &text[at + 1..]));
+    splits.find(|(_, rest)| is_value(rest)).or(text.rsplit_once(' '))
+}
+
+/// The value of a knob, with its unit if it is a time.
+pub(crate) fn value_text(knob: &Knob, value: u64) -> String {
+    match knob.unit {
+        Unit::Millis => amounts::span_text(Span(value.saturating_mul(1_000))),
+        Unit::Count | Unit::Switch => value.to_string(),
+    }
+}
+
+pub(super) fn has_knob(cast: &Cast<'_>, name: &str) -> bool {
     cast.facts.knobs.iter().any(|knob| is_name_or_plural(name, knob.id))
 }
 
@@ -279,6 +306,7 @@ pub(super) fn set(cast: &mut Cast<'_>, id: &str, value: u64) -> Result<(), Strin
     };
     let (min, max) = (knobs[index].min, knobs[index].max);
     if !(min..=max).contains(&value) {
+        let [min, max, value] = [min, max, value].map(|it| value_text(&knobs[index], it));
         return Err(format!("{id} goes from {min} to {max}, so it cannot be {value}"));
     }
     cast.values[index] = value;

@@ -42,13 +42,18 @@ pub(crate) fn verbatim(text: &str) -> impl Iterator<Item = &str> {
 
 /// The lines that say something, without a limit.
 pub(crate) fn all(text: &str) -> impl Iterator<Item = SourceLine> {
-    (1..).zip(verbatim(text)).filter_map(|(number, line)| {
+    let mut awaits_link = false;
+    (1..).zip(verbatim(text)).filter_map(move |(number, line)| {
         let visible: String = line.chars().filter(|letter| !is_invisible(*letter)).collect();
         let spaces = visible.chars().take_while(|letter| letter.is_whitespace());
         let indent = spaces.map(|space| if space == '\t' { TAB_WIDTH } else { 1 }).sum();
         let text = visible.split_whitespace().collect::<Vec<_>>().join(" ");
         let is_fence = text.starts_with("```") || text.starts_with("~~~");
-        let is_comment = text.starts_with(['#', '＃']) || text.starts_with("// ");
+        // A mail program may wrap the link after `from` directly before its `#`.
+        let is_link = awaits_link && (text.starts_with("#s1=") || text.starts_with("#p="));
+        awaits_link = prose::text_after(&text, "from")
+            .is_some_and(|rest| rest.is_empty() || rest.contains("://") && !rest.contains('='));
+        let is_comment = text.starts_with(['#', '＃']) && !is_link || text.starts_with("// ");
         let is_silent = text.is_empty() || is_fence || is_comment;
         (!is_silent).then_some(SourceLine { number, indent, text })
     })
@@ -77,7 +82,8 @@ impl SourceLine {
     pub(crate) fn list_mark(&self) -> Option<(&str, &str)> {
         let is_mark = |letter: char| letter.is_ascii_digit() || ".():|、-*•◦·>".contains(letter);
         let (mark, rest) = self.text.split_once(' ').unwrap_or((&self.text, ""));
-        mark.chars().all(is_mark).then_some((mark, rest))
+        let quotation = || self.text.strip_prefix('>').map(|rest| (">", rest));
+        mark.chars().all(is_mark).then_some((mark, rest)).or_else(quotation)
     }
 
     /// Only the title may come before the line that names the protocol.

@@ -120,12 +120,7 @@ pub(crate) fn name_of(cast: &Cast<'_>, kind: u8) -> &'static str {
 
 /// Whether a line is about the fate of messages.
 pub(super) fn has_fate(mut words: Words<'_>) -> bool {
-    let is_duration = |(_, rest): (Words<'_>, Words<'_>)| {
-        let text = rest.text().to_ascii_lowercase();
-        let unit = text.trim_start_matches(|it: char| it.is_ascii_digit() || ". ".contains(it));
-        unit.len() < text.len()
-            && "us µs ms s milliseconds second seconds".split(' ').any(|it| it == unit.trim())
-    };
+    let is_duration = |(_, rest): (Words<'_>, Words<'_>)| super::amounts::is_time(&rest.written());
     [LOST, LATE, DUPLICATED].iter().any(|fate| words.take_end(fate))
         || words.split_at(ONLY).is_some()
         || words.split_at(TAKES).is_some_and(is_duration)

@@ -167,10 +167,15 @@ fn read_values(
     let mut read = |text: &str| -> Result<(String, u64), String> {
         Ok(solutions::setting_of(cast, &line.with_text(text).ok_or(ADVICE)?)?.ok_or(ADVICE)?)
     };
-    let Some((start, max)) = text.rsplit_once(" to ").filter(|it| it.0.contains('=')) else {
+    let ends = text.split_once('=').and_then(|(start, range)| {
+        // The ends can also be the names of choices.
+        let names = || range.rsplit_once(" to ").map(|(min, max)| [min, max].map(str::to_owned));
+        Some((start, super::amounts::ends(range).or_else(names)?))
+    });
+    let Some((start, [min, max])) = ends else {
         return read(text).map(|(knob, value)| (knob, value..=value));
     };
-    let (knob, min) = read(start)?;
+    let (knob, min) = read(&format!("{start}= {min}"))?;
     let (_, max) = read(&format!("set {knob} = {max}"))?;
     Ok((knob, min..=max))
 }

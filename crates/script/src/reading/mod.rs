@@ -2,12 +2,14 @@
 
 mod actions;
 mod actor_lines;
+pub mod amounts;
 pub(crate) mod cast;
 mod casting;
 mod clocks;
 pub(crate) mod conditions;
 pub(crate) mod data_tests;
 pub(crate) mod direct;
+mod disks;
 mod doubts;
 pub(crate) mod first_line;
 mod forms;
@@ -27,9 +29,11 @@ pub(crate) mod pointing;
 pub(crate) mod prose;
 pub(crate) mod ranges;
 pub(crate) mod recognition;
+pub(crate) mod recognition_in_mail;
 pub(crate) mod request_counts;
 pub(crate) mod role_line;
 mod role_words;
+mod small_words;
 pub(crate) mod solutions;
 mod starting_states;
 pub(crate) mod statement;
@@ -40,10 +44,12 @@ pub(crate) mod timing;
 pub(crate) mod values;
 pub(crate) mod variation;
 pub(crate) mod words;
+pub(crate) mod wrapping;
 
 use crate::base::lab::Lab;
 use crate::base::report::Remark;
 use cast::Cast;
+use conditions::{Claim, NodeTest};
 use lines::SourceLine;
 use statement::{Action, Statement, StoryLine};
 
@@ -51,7 +57,7 @@ use statement::{Action, Statement, StoryLine};
 pub(crate) struct Script<'a> {
     pub(crate) text: String,
     pub(crate) cast: Cast<'a>,
-    /// The number of the line that names the protocol.
+    /// The number of the line that names the protocol. Of a wrapped link, it is the last line.
     pub(crate) first_line: usize,
     pub(crate) lines: Vec<ReadLine>,
     pub(crate) solutions: Vec<solutions::Solution>,
@@ -85,7 +91,9 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
     let Some(first) = lines.iter().position(|line| !line.is_title()) else {
         return Err(Remark::error(1, first_line::ADVICE));
     };
-    let first = lines.remove(first);
+    let (index, mut first) = (first, lines.remove(first));
+    let pieces = wrapping::join_link(&mut first, &lines[index..], &|link| lab.is_whole_link(link));
+    let first_line = lines.drain(index..index + pieces).last().map_or(first.number, |it| it.number);
     let (mut cast, mut warnings) = casting::read(lab, &first, &lines)?;
     let mut read = Vec::new();
     for line in &lines {
@@ -116,13 +124,34 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
         mistakes: mistakes.collect(),
         text: text.to_owned(),
         cast,
-        first_line: first.number,
+        first_line,
         lines: read,
         warnings,
     })
 }
 
+/// Commas separate the items of a list, so `1,500` is one number only if the line needs that.
 pub(crate) fn read_statement(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {
+    let read = read_as_written(cast, line);
+    if makes_sense(&read) {
+        return read;
+    }
+    let joined = amounts::without_grouping(&line.text);
+    let joined = joined.map(|text| read_as_written(cast, &SourceLine { text, ..*line }));
+    joined.filter(makes_sense).or_else(|| amounts::ambiguity(&line.text).map(Err)).unwrap_or(read)
+}
+
+/// Whether a line was read, and is no condition that nothing could ever meet.
+pub(crate) fn makes_sense(read: &Result<Statement, String>) -> bool {
+    match read {
+        Ok(Statement::Expect(condition) | Statement::Action(Action::WaitUntil(condition))) => {
+            !matches!(condition.claim, Claim::Nodes(_, NodeTest::Senseless(_)))
+        }
+        other => other.is_ok(),
+    }
+}
+
+fn read_as_written(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String> {
     let untimed = || read_untimed(cast, line);
     match timing::read(cast, line) {
         // In a stored script, a value or a node may be called `at`.
@@ -148,6 +177,7 @@ fn read_untimed(cast: &Cast<'_>, line: &SourceLine) -> Result<Statement, String>
             .or_else(|| actor_lines::read(cast, line))
             .or_else(|| story_lines::read_staging(cast, line))
             .or_else(|| Some(naming::read(cast, line)?.map(Statement::Story)))
+            .or_else(|| disks::read(cast, words::Words(&words)))
             .unwrap_or(Err(error))
     })
 }

@@ -2,11 +2,11 @@
 //! line is read here only if it has no other meaning.
 
 use super::cast::Cast;
-use super::first_line;
 use super::lines::SourceLine;
 use super::ranges::numbered;
 use super::statement::StoryLine;
-use super::words::{self, Word, Words};
+use super::words::{self, Words};
+use super::{amounts, first_line};
 use crate::base::wording::quoted;
 use faultline_kernel::NodeId;
 
@@ -92,11 +92,14 @@ pub(crate) fn check_name(cast: &Cast<'_>, node: NodeId, name: &str) -> Result<()
 fn read_place(cast: &Cast<'_>, text: &str) -> Result<StoryLine, String> {
     const ADVICE: &str = "write how far the node is from the left and from the top, each from 0% \
                           to 100%, as in “at 20% 35.5%”";
-    let words = words::split(&text.replace(" %", "%"))?;
+    let words = words::split(text)?;
     let mut words = Words(&words);
     let node = take_node(cast, &mut words)?;
     words.take("at");
-    let [left, top] = words.0 else { return Err(ADVICE.to_owned()) };
+    let shares = words.written().replace("percent", "%");
+    let [left, top] = Vec::from_iter(shares.split_inclusive('%'))[..] else {
+        return Err(ADVICE.to_owned());
+    };
     let (left, top) = thousandths(left).zip(thousandths(top)).ok_or(ADVICE)?;
     Ok(StoryLine::Place(node, [left, top]))
 }
@@ -118,9 +121,7 @@ fn read_premise(cast: &Cast<'_>, text: &str) -> Result<StoryLine, String> {
 }
 
 /// Reads `35.5%`.
-fn thousandths(word: &Word) -> Option<u16> {
-    let number = word.text.strip_suffix('%')?;
-    let (whole, tenths) = number.split_once('.').unwrap_or((number, "0"));
-    let sum = u16::from(whole.parse::<u8>().ok()?) * 10 + u16::from(tenths.parse::<u8>().ok()?);
-    (tenths.len() == 1 && sum <= PLACE_MAX).then_some(sum)
+fn thousandths(text: &str) -> Option<u16> {
+    let ppm = amounts::share(text.trim_start().trim_start_matches("and "))?;
+    u16::try_from(ppm / 1_000).ok().filter(|it| ppm.is_multiple_of(1_000) && *it <= PLACE_MAX)
 }

@@ -1,9 +1,9 @@
 //! Reads a first line that begins with `from`, and the settings that follow it.
 
 use super::cast::Cast;
-use super::first_line;
 use super::lines::{self, SourceLine};
 use super::words::Words;
+use super::{first_line, wrapping};
 use crate::base::lab::Lab;
 use crate::base::limits::ORIGIN_NODES_MAX;
 use crate::base::report::Remark;
@@ -30,8 +30,12 @@ pub(super) fn written_in(line: &SourceLine) -> Option<&str> {
 
 /// The name or the link after `from`, if a script begins with that.
 #[must_use]
-pub fn origin_in(text: &str) -> Option<String> {
-    written_in(&lines::all(text).find(|line| !line.is_title())?).map(str::to_owned)
+pub fn origin_in(lab: &dyn Lab, text: &str) -> Option<String> {
+    let mut lines = lines::all(text).skip_while(SourceLine::is_title);
+    let mut first = lines.next()?;
+    let below = Vec::from_iter(lines.take_while(wrapping::may_be_piece));
+    wrapping::join_link(&mut first, &below, &|link| lab.is_whole_link(link));
+    written_in(&first).map(str::to_owned)
 }
 
 /// The error for a `from` that is not the first line.
@@ -40,30 +44,13 @@ pub(crate) fn misplaced(line: &SourceLine) -> Option<String> {
     Some("“from” has to be the first line, in place of the protocol and its nodes".to_owned())
 }
 
-/// Whether the next line looks like the link after `from`, or its rest, as a mail program wraps it.
-pub(super) fn goes_on(written: &str, next: &SourceLine) -> bool {
-    let is_code = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
-    if written.is_empty() {
-        next.text.contains("s1=") && !next.text.contains(' ')
-    } else {
-        written.rsplit_once("s1=").is_some_and(|(_, record)| record.chars().all(is_code))
-            && next.text.chars().all(is_code)
-            && !next.text.chars().skip(1).all(char::is_lowercase)
-    }
-}
-
 /// The cast of a script whose first line has this text after `from`.
 pub(super) fn read<'a>(
     lab: &'a dyn Lab,
     (first, written): (&SourceLine, &str),
     others: &[SourceLine],
 ) -> Result<Cast<'a>, Remark> {
-    let at_first = |mut text: String| {
-        if others.iter().any(|next| next.number == first.number + 1 && goes_on(written, next)) {
-            text += "; the link seems to go on below, but has to be in one line with “from”";
-        }
-        Remark::error(first.number, text)
-    };
+    let at_first = |text: String| Remark::error(first.number, text);
     let mut cast = cast_of(lab, first, written).map_err(at_first)?;
     let (given, mut last_setting) = (cast.values.clone(), first.number);
     for line in others {

@@ -83,7 +83,9 @@ fn read_id(cast: &Cast<'_>, words: Words<'_>, kind: &str, ids: &[&str]) -> Resul
 fn stored_value(cast: &Cast<'_>, value: &Word) -> String {
     let converted = value.unquoted().and_then(|text| {
         let node = cast.nodes().find(|node| cast.name(*node) == text).map(|it| it.to_string());
-        node.or_else(|| Some(cast.lab.span(text).filter(|_| text.ends_with('s'))?.0.to_string()))
+        node.or_else(|| {
+            Some(super::amounts::span(text).filter(|_| text.ends_with('s'))?.0.to_string())
+        })
     });
     converted.unwrap_or_else(|| value.text.clone())
 }

@@ -104,7 +104,7 @@ pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
             }
             Some(Prose::Move) if !is_about_run(number) => (LineKind::Step, vec![0, 1]),
             Some(_) if !is_about_run(number) => (LineKind::Text, vec![0]),
-            _ => (LineKind::Statement, keywords_with_time(lab, &text, &first_keywords)),
+            _ => (LineKind::Statement, keywords_with_time(&text, &first_keywords)),
         };
         OutlineLine { number, kind, text, keywords }
     };
@@ -115,7 +115,7 @@ pub fn outline(lab: &dyn Lab, text: &str) -> Vec<OutlineLine> {
 fn first_keywords(lab: &dyn Lab, text: &str) -> String {
     let name = protocol_name(text, &|name| lab.has_protocol(name));
     let name = name.or_else(|| {
-        Some(lab.origin(&origin::origin_in(text)?).ok()?["protocol"].as_str()?.to_owned())
+        Some(lab.origin(&origin::origin_in(lab, text)?).ok()?["protocol"].as_str()?.to_owned())
     });
     let vocabulary = name.and_then(|name| lab.protocol(&name).ok()?.vocabulary);
     let requests = vocabulary.iter().flat_map(|vocabulary| vocabulary.requests);
@@ -124,8 +124,8 @@ fn first_keywords(lab: &dyn Lab, text: &str) -> String {
 }
 
 /// In an `at` line, the keywords of its action follow those of its time.
-fn keywords_with_time(lab: &dyn Lab, line: &str, first_keywords: &str) -> Vec<usize> {
-    let Some(Ok((instant, action))) = timing::split(lab, line) else {
+fn keywords_with_time(line: &str, first_keywords: &str) -> Vec<usize> {
+    let Some(Ok((instant, action))) = timing::split(line) else {
         return keywords_in(line, first_keywords);
     };
     let before = line[..line.len() - action.len()].split_whitespace().count();

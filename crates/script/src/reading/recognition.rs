@@ -8,7 +8,7 @@ use super::lines::{self, SourceLine};
 use super::ranges::{self, Range};
 use super::words::{self, Word, Words};
 use super::{actions, actor_lines, clocks, first_line, messages, role_words, story_lines};
-use super::{origin, timing};
+use super::{origin, timing, wrapping};
 use crate::base::limits::BYTES_MAX;
 use crate::base::phrasebook::Phrasebook;
 use crate::base::vocabulary::{GENERAL, Vocabulary};
@@ -19,7 +19,7 @@ const LINES_READ: usize = 40;
 const UNKNOWN_LINES_MAX: usize = 3;
 
 /// Finds the words of the protocol with this id or alias.
-type FindVocabulary<'a> = &'a dyn Fn(&str) -> Option<(&'static Vocabulary, Phrasebook)>;
+pub(super) type FindVocabulary<'a> = &'a dyn Fn(&str) -> Option<(&'static Vocabulary, Phrasebook)>;
 
 /// What a line after the first looks like.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,7 +36,7 @@ enum Form {
 }
 
 /// The first line.
-struct Opening<'a> {
+pub(super) struct Opening<'a> {
     line: &'a SourceLine,
     vocabulary: Option<&'static Vocabulary>,
     phrasebook: Phrasebook,
@@ -86,7 +86,8 @@ fn starts_from_scenario(lines: &[SourceLine], find: FindVocabulary<'_>) -> Optio
     let first = lines.next()?;
     let written = origin::written_in(first)?;
     let has_times = lines.clone().any(|line| timing::has_time(&line.text) && !is_sentence(line));
-    if has_times && lines.clone().next().is_some_and(|next| origin::goes_on(written, next)) {
+    let may_be_wrapped = written.is_empty() || written.contains("s1=");
+    if has_times && may_be_wrapped && lines.clone().next().is_some_and(wrapping::may_be_piece) {
         return Some(true);
     }
     let (protocol, start) = written.split_once('/').unwrap_or((written, ""));
@@ -150,12 +151,17 @@ fn are_script(lines: &[SourceLine], find: FindVocabulary<'_>, had_marks: bool) -
 }
 
 impl<'a> Opening<'a> {
-    fn of(line: &'a SourceLine, find: FindVocabulary<'_>) -> Self {
+    pub(super) fn of(line: &'a SourceLine, find: FindVocabulary<'_>) -> Self {
         let words = first_line::split(line).unwrap_or_default();
         let mut words = Words(&words);
         let (vocabulary, phrasebook) = words.take_name(find).unzip();
         let phrasebook = phrasebook.unwrap_or_default();
         Self { line, vocabulary, phrasebook, names: ranges::expanded(words.0) }
+    }
+
+    /// Whether it has a protocol, and after that at most nodes.
+    pub(super) fn names_protocol(&self) -> bool {
+        self.vocabulary.is_some() && self.may_list_nodes() && !self.is_foreign()
     }
 
     fn first_word(&self) -> &str {
@@ -187,7 +193,7 @@ impl<'a> Opening<'a> {
         }
     }
 
-    fn begins_with_node(&self, mut words: Words<'_>) -> bool {
+    pub(super) fn begins_with_node(&self, mut words: Words<'_>) -> bool {
         let is_node = |name: &str| {
             self.names.iter().any(|known| known.text.eq_ignore_ascii_case(name))
                 || matches!(ranges::numbered(name), Some(("n" | "N", _)))
@@ -232,8 +238,8 @@ impl<'a> Opening<'a> {
             && (has_actor && (1..words.0.len()).any(has_verb) || is_request && has_verb(0))
     }
 
-    fn is_statement(&self, words: Words<'_>) -> bool {
-        if actions::has_keyword(words) {
+    pub(super) fn is_statement(&self, words: Words<'_>) -> bool {
+        if actions::has_keyword(words) || super::disks::has_speed(words) {
             return true;
         }
         if words.split_at(":").is_some() {
@@ -259,7 +265,7 @@ impl<'a> Opening<'a> {
 }
 
 /// Whether a line may have a link to a run.
-fn has_link(line: &SourceLine) -> bool {
+pub(super) fn has_link(line: &SourceLine) -> bool {
     let fragment = line.text.split_once("://").and_then(|(_, rest)| rest.split_once('#'));
     fragment.is_some_and(|(_, fragment)| fragment.contains('='))
 }

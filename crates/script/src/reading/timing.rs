@@ -1,16 +1,17 @@
 //! Reads `at 250ms`, with its step and its action.
 
+use super::amounts;
 use super::cast::Cast;
 use super::lines::{self, SourceLine};
 use super::prose::{self, plain_letter};
 use super::statement::{Action, Statement};
-use crate::base::lab::Lab;
 use crate::base::limits::AT_MAX;
 use crate::base::wording::quoted;
 use faultline_kernel::Time;
 
 const KEYWORD: &str = "at";
-const UNITS: &str = "us µs μs ms s sec min second seconds milliseconds";
+/// As in `1 500 000 us`.
+const TIME_WORDS_MAX: usize = 4;
 
 /// When an `at` line happens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,20 +23,18 @@ pub(crate) struct Instant {
 
 /// Whether a line begins with `at` and a time that has a unit, unlike "at 10:30" or "at 3 pm".
 pub(crate) fn has_time(line: &str) -> bool {
-    prose::text_after(line, KEYWORD).is_some_and(|text| {
-        let is_number = |letter| matches!(plain_letter(letter), '0'..='9' | '.' | '_');
-        let (unit, _) = take_word(text.trim_start_matches(is_number).trim_start());
-        text.starts_with(is_number) && UNITS.split(' ').any(|known| known == unit)
-    })
+    after_time(line).is_some()
+}
+
+/// The rest of such a line.
+pub(super) fn after_time(line: &str) -> Option<&str> {
+    split_time(prose::text_after(line, KEYWORD)?).map(|(_, rest)| rest)
 }
 
 /// The instant of a line that begins with `at`, and the text of its action, which may be empty.
-pub(crate) fn split<'t>(
-    lab: &dyn Lab,
-    line: &'t str,
-) -> Option<Result<(Instant, &'t str), String>> {
+pub(crate) fn split(line: &str) -> Option<Result<(Instant, &str), String>> {
     prose::text_after(line, KEYWORD).map(|text| {
-        let (time, rest) = take_time(lab, text)?;
+        let (time, rest) = take_time(text)?;
         let (step, rest) = take_step(rest)?;
         let is_comment = lines::all(rest).next().is_none();
         Ok((Instant { time, step }, if is_comment { "" } else { rest }))
@@ -49,20 +48,23 @@ fn take_word(text: &str) -> (String, &str) {
     (word.trim_end_matches([':', ',', '.']).to_ascii_lowercase(), rest.trim_start())
 }
 
-fn take_time<'t>(lab: &dyn Lab, text: &'t str) -> Result<(Time, &'t str), String> {
-    let (first, after_first) = take_word(text);
-    let (second, after_second) = take_word(after_first);
-    let unit = match &*second {
-        "milliseconds" => "ms",
-        "second" | "seconds" => "s",
-        other => other,
-    };
-    let with_unit = || Some((lab.span(&[&first, " ", unit].concat())?, after_second));
-    match lab.span(&first).map(|span| (span, after_first)).or_else(with_unit) {
-        Some((span, rest)) if span <= AT_MAX => Ok((Time(span.0), rest)),
+/// The first words, if they have the form of a time, and the rest.
+fn split_time(text: &str) -> Option<(&str, &str)> {
+    let ends = text.match_indices(' ').map(|(end, _)| end).chain([text.len()]);
+    ends.take(TIME_WORDS_MAX).find_map(|end| {
+        let time = text[..end].trim_end_matches(|it| ":,.".contains(plain_letter(it)));
+        amounts::is_time(time).then(|| (time, text[end..].trim_start()))
+    })
+}
+
+fn take_time(text: &str) -> Result<(Time, &str), String> {
+    let (first, _) = take_word(text);
+    let (time, rest) = split_time(text).unwrap_or((&first, ""));
+    match amounts::span(time) {
+        Some(span) if span <= AT_MAX => Ok((Time(span.0), &text[text.len() - rest.len()..])),
         Some(_) => Err(format!("a script can go to {} s at most", AT_MAX.0 / 1_000_000)),
-        None if first.is_empty() => Err("a time is missing, as in “at 250ms”".to_owned()),
-        None => Err(format!("{} is no time such as 250ms or 1.5s", quoted(&first))),
+        None if time.is_empty() => Err("a time is missing, as in “at 250ms”".to_owned()),
+        None => Err(format!("{} is no time such as 250ms or 1.5s", quoted(time))),
     }
 }
 
@@ -79,7 +81,7 @@ fn take_step(text: &str) -> Result<(Option<u32>, &str), String> {
 
 /// Reads a line that begins with `at`.
 pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Option<Result<Statement, String>> {
-    Some(split(cast.lab, &line.text)?.and_then(|(instant, rest)| {
+    Some(split(&line.text)?.and_then(|(instant, rest)| {
         let action = match rest {
             "" if instant.step.is_some() => {
                 return Err("“step” says when an action happens, so one has to follow".to_owned());

@@ -69,7 +69,12 @@ pub(crate) fn read(cast: &Cast<'_>, forms: &'static str, words: Words<'_>) -> Ve
         readings.extend(takes_none.then_some(Wanted::Nothing));
         readings.push(Wanted::Within(bounds));
     }
-    readings
+    // Where no list is possible, `1,500` is one number.
+    let joined = super::amounts::without_grouping(&words.written()).filter(|_| readings.is_empty());
+    match joined.and_then(|text| words::split(&text).ok()).filter(|it| it.len() < words.0.len()) {
+        Some(joined) => read(cast, forms, Words(&joined)),
+        None => readings,
+    }
 }
 
 /// Reads `at least 3`, `at most 3`, `more than 3` or `fewer than 3`.

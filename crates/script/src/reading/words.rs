@@ -206,11 +206,28 @@ impl<'a> Words<'a> {
         self.0.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ")
     }
 
+    /// The text with what stood between its numbers, as in `2,5%` or `between 1 and 4`.
+    pub(crate) fn written(self) -> String {
+        let mut text = String::new();
+        for word in self.0 {
+            let is_digit = |letter: char| letter.is_ascii_digit();
+            let is_number = word.text.starts_with(is_digit);
+            text += match word.gap {
+                _ if text.is_empty() => "",
+                Gap::Comma if is_number && text.ends_with(is_digit) => ",",
+                Gap::And if is_number => " and ",
+                _ => " ",
+            };
+            text += &word.text;
+        }
+        text
+    }
+
     /// The result, if nothing is left to read.
     pub(crate) fn finish<T>(self, result: T) -> Result<T, String> {
         match self.is_empty() {
             true => Ok(result),
-            false => Err(format!("{} is not understood here", quoted(&self.text()))),
+            false => Err(format!("{} is not understood here", quoted(&self.written()))),
         }
     }
 }

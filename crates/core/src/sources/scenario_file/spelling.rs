@@ -2,7 +2,7 @@
 //! not understood stays as it is, and the reader says what is wrong with it.
 
 use super::dotted_ballots;
-use super::values::{read_knob, read_span, switch, whole_number, without_unit};
+use super::values::{ambiguous_time, read_knob, read_span, switch, whole_number, without_unit};
 use crate::base::error::quoted;
 use crate::base::typography::{is_dash, is_invisible};
 use crate::catalogue::protocol_catalogue;
@@ -10,6 +10,7 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::protocol_names::ProtocolName;
 use crate::sources::library;
 use crate::{Error, NodeId};
+use faultline_script::amounts;
 use serde_json::{Map, Value};
 
 /// The keys of times, without their `_us`.
@@ -228,7 +229,9 @@ fn scalar(name: &str, value: &Value) -> Option<Value> {
         Some(value.as_str()?.trim().to_ascii_lowercase().into())
     } else if SWITCHES.contains(&name) {
         switch(&text_of(value)?).map(Value::from)
-    } else if NUMBERS.contains(&name) || name.ends_with("ppm") {
+    } else if name.ends_with("ppm") {
+        number(value).or_else(|| amounts::share(value.as_str()?).map(u64::from)).map(Value::from)
+    } else if NUMBERS.contains(&name) {
         number(value).map(Value::from)
     } else {
         None
@@ -281,6 +284,12 @@ fn time(stem: &str, unit: Option<&str>, value: &Value) -> Result<Value, Error> {
     let text = text_of(value)
         .filter(|_| value.is_string() || unit != Some("us") || number(value).is_some());
     let Some(text) = text else { return Ok(value.clone()) };
+    if let Some(ends) = amounts::ends(&text).filter(|_| matches!(stem, "latency" | "disk")) {
+        return list(&ends.map(Value::from), &|end| time(stem, unit, end));
+    }
+    if let Some(error) = ambiguous_time(&text, unit.unwrap_or_default()) {
+        return Err(error);
+    }
     let is_bare = text.trim_end().ends_with(|it: char| it.is_ascii_digit());
     let span = read_span(&[&*text, if is_bare { unit.unwrap_or("s") } else { "" }].concat());
     match span {

@@ -123,7 +123,7 @@ fn what_is_ambiguous_or_wrong_is_refused_with_its_line_and_cause() {
     for (from, to, why) in [
         ("at_us = 350_000", "at = 350", "line 22, column 1: inputs: number 1: at: 350 has no unit"),
         ("at_us = 350_000", "at = \"350\"", "350 has no unit and is ambiguous"),
-        ("at_us = 350_000", "at = \"1,500s\"", "“1,500s” is not a time"),
+        ("at_us = 350_000", "at = \"1,500s\"", "write “1500s” or “1.5s”"),
         ("at_us = 350_000", "at_s = \"5m\"", "“5m” is not a time"),
         ("at_us = 350_000", "At = \"2000min\"", "line 22, column 1: inputs: number 1: at_us: this"),
         ("at_us = 350_000", "at_us = 5\nat = \"6us\"", "at_us is there twice"),

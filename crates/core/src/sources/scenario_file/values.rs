@@ -7,33 +7,13 @@ use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::{Error, Span};
 use faultline_kernel::{Knob, Unit};
+use faultline_script::amounts;
 
-/// The units of time, each with its microseconds. One that ends like another comes before it.
-const UNITS: [(&str, u64); 7] = [
-    ("us", 1),
-    ("µs", 1),
-    ("μs", 1),
-    ("ms", 1_000),
-    ("s", 1_000_000),
-    ("sec", 1_000_000),
-    ("min", 60_000_000),
-];
-
-/// Reads a length of time such as `10s`, `1.5 s`, `250ms`, `300us` or `2min`. `None` if it has no
-/// unit, or is no whole number of microseconds.
+/// Reads a length of time such as `10s`, `1.5 s`, `1,5s`, `250ms`, `300us` or `2min`. `None` if it
+/// has no unit, is no whole number of microseconds, or has two meanings, as `1,500ms` has.
 #[must_use]
 pub fn read_span(text: &str) -> Option<Span> {
-    let text = text.trim().replace('_', "").to_ascii_lowercase();
-    let (number, unit) = UNITS.iter().find_map(|it| Some((text.strip_suffix(it.0)?, it.1)))?;
-    let number = number.trim_end();
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    if part.contains(char::is_whitespace) {
-        return None;
-    }
-    let scale = 10_u64.checked_pow(u32::try_from(part.len()).ok()?)?;
-    let part = if part.is_empty() { 0 } else { whole_number(part)?.checked_mul(unit)? };
-    let span = whole_number(whole)?.checked_mul(unit)?.checked_add(part / scale)?;
-    part.is_multiple_of(scale).then_some(Span(span))
+    amounts::span(text)
 }
 
 /// Reads the name and the value of a protocol's knob. The value is a number, a time such as `350ms`
@@ -50,6 +30,7 @@ pub fn read_knob(protocol: &str, name: &str, value: &str) -> Result<(String, u64
     };
     let (text, choices) = (value.trim(), choices(protocol, knob));
     let read = match knob.unit {
+        Unit::Millis if let Some(error) = ambiguous_time(text, "ms") => return Err(error),
         Unit::Millis if !is_same_name(name, knob.id) && whole_number(text).is_some() => {
             return Err(without_unit(text, name, knob.id));
         }
@@ -57,6 +38,9 @@ pub fn read_knob(protocol: &str, name: &str, value: &str) -> Result<(String, u64
             read_span(text).filter(|span| span.0.is_multiple_of(1_000)).map(|span| span.0 / 1_000)
         }
         Unit::Switch => switch(text).map(u64::from),
+        Unit::Count if knob.id.ends_with("percent") => {
+            text.strip_suffix('%').and_then(whole_number)
+        }
         Unit::Count => None,
     };
     let chosen = || choices.iter().find(|(name, _)| is_same_name(name, text)).map(|it| it.1);
@@ -87,6 +71,11 @@ pub(crate) fn choices(protocol: &ProtocolEntry, knob: &Knob) -> Vec<(String, u64
     own.chain(protocol.label_and_values(knob.id).1).collect()
 }
 
+/// The error for a time such as `1,500ms`. If it has no unit, it has that of its key.
+pub(super) fn ambiguous_time(text: &str, unit: &str) -> Option<Error> {
+    amounts::ambiguity(&[text, " ", unit].concat()).map(Error::new)
+}
+
 /// The error for a number under a key that names no unit.
 pub(super) fn without_unit(number: &str, key: &str, key_with_unit: &str) -> Error {
     let (number, key) = (quoted(number), quoted(key));
@@ -106,8 +95,7 @@ pub fn switch(text: &str) -> Option<bool> {
     }
 }
 
-/// Digits, which may be grouped by underscores as in TOML.
+/// Digits, which may be grouped: `1_500`, `1 500` or `1,500`.
 pub fn whole_number(text: &str) -> Option<u64> {
-    let digits: String = text.trim().chars().filter(|letter| *letter != '_').collect();
-    digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse().ok())?
+    amounts::whole(text)
 }

@@ -35,7 +35,7 @@ use crate::sources::scenario_file::diagrams;
 use crate::sources::{library, link};
 use crate::{Error, Input, Scenario};
 use faultline_kernel::NodeId;
-use faultline_script::Lab;
+use faultline_script::{Lab, Phrasebook, Vocabulary};
 use lab::TheLab;
 
 const NAMED_ERRORS_MAX: usize = 4;
@@ -112,10 +112,36 @@ pub fn plan(text: &str) -> faultline_script::Plan {
 /// Whether a text is meant as a script, be it a wrong one.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
-    faultline_script::is_script_in(text, &|name| {
-        let id = protocol_names::find(name)?.id;
-        Some((lab::vocabulary(id)?, TheLab.declarations(id).phrasebook))
-    })
+    faultline_script::is_script_in(text, &words_of)
+}
+
+/// Whether a text that does not begin like a script has one in it, or lines of one below a link.
+pub(crate) fn is_in_mail(text: &str) -> bool {
+    // A link without a protocol opens the first one, and so does the record of that.
+    let of_link = || origin::protocol_in_link(text).unwrap_or(library::first_protocol().to_owned());
+    faultline_script::is_in_mail(text, &words_of, link::is_in(text).then(of_link).as_deref())
+}
+
+/// Checks that a text which is given as a link is no script, whose lines would be ignored.
+///
+/// # Errors
+/// If it is one.
+#[doc(hidden)]
+pub fn check_is_link(text: &str) -> Result<(), Error> {
+    let is_readable = || link::clean(text).is_ok_and(|it| it.starts_with(link::SCRIPT_PREFIX));
+    let has_words = text.trim().contains(char::is_whitespace);
+    if has_words && link::is_in(text) && !is_readable() && is_in_mail(text) {
+        return Err(Error::new(
+            "line 1: this is a script and not only a link, so its other lines would be ignored; \
+             open it as a script, or give the link alone",
+        ));
+    }
+    Ok(())
+}
+
+fn words_of(name: &str) -> Option<(&'static Vocabulary, Phrasebook)> {
+    let id = protocol_names::find(name)?.id;
+    Some((lab::vocabulary(id)?, TheLab.declarations(id).phrasebook))
 }
 
 /// Whether a text in the place of a script, such as a fenced block, is meant as a diagram.
@@ -137,7 +163,7 @@ pub fn protocol(text: &str) -> Option<&'static str> {
 }
 
 fn named_protocol(text: &str) -> Option<protocol_names::ProtocolName> {
-    let in_link = || origin::protocol_in_link(&faultline_script::origin_in(text)?);
+    let in_link = || origin::protocol_in_link(&faultline_script::origin_in(&TheLab, text)?);
     protocol_names::find(&faultline_script::protocol_name(text, &is_protocol).or_else(in_link)?)
 }
 

@@ -46,6 +46,18 @@ pub(super) fn protocol_in_link(written: &str) -> Option<String> {
     link::protocol_of(&link::clean(written).ok()?)
 }
 
+/// Whether a link has all of its record, and does not end within a parameter.
+pub(super) fn is_whole_link(written: &str) -> bool {
+    let is_whole = |part: &str| match part.split_once('=') {
+        Some(("s1", record)) => link::unpack(record).is_ok(),
+        Some(("p", name)) => protocol_names::find(name).is_some(),
+        Some(("scene", scene)) => scene == link::NO_SCENE || STARTS.contains(&scene),
+        Some((_, value)) => !value.is_empty(),
+        None => false,
+    };
+    link::clean(written).is_ok_and(|fragment| fragment.split('&').all(is_whole))
+}
+
 /// The name of each playground, as the page starts it.
 pub(super) fn playgrounds() -> Vec<String> {
     protocol_catalogue::entries().iter().map(|entry| name_of_playground(entry.id)).collect()
@@ -106,7 +118,10 @@ fn check_protocol(id: &str) -> Result<(), Error> {
 }
 
 fn in_link(written: &str) -> Result<Scenario, Error> {
-    if written.contains(' ') {
+    // Mail programs add a copy of the link, as in `LINK <LINK>`.
+    let is_link =
+        |word: &str| word.contains("://") || word.contains(['#', '=']) && link::is_in(word);
+    if written.contains(' ') && !written.split(' ').all(is_link) {
         return Err(Error::new("only a link can follow “from”, and it has no spaces"));
     }
     let unreadable = |error: Error| Error::new(format!("the link cannot be read: {error}"));

@@ -5,7 +5,7 @@ use crate::course::assignment::{Assignment, LINK_PREFIX};
 use crate::course::identity::{self, MOMENT_PARAMETERS, name_of};
 use faultline_core::internal::{library, parse};
 use faultline_core::playground::{SCENE, STARTS, start_scene};
-use faultline_core::{Error, code, link};
+use faultline_core::{Error, code, link, script};
 
 impl Item {
     /// What a link opens: a tour, a story, a concept, or a scenario, whose
@@ -44,7 +44,7 @@ impl Item {
         if let Some(problem) = Self::problem_by_key(text) {
             return Some(problem);
         }
-        let fragment = match link::clean(text) {
+        let fragment = match script::check_is_link(text).and_then(|()| link::clean(text)) {
             Ok(fragment) if fragment.is_empty() => Err(Error::new("the link is empty")),
             other => other,
         };
