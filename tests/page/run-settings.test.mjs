@@ -55,6 +55,16 @@ for (const size of [SIZES[0], ...atNight(...SIZES.slice(1))]) {
   });
 }
 
+test("a decimal comma in a number field does not change the number", async (t) => {
+  const user = await openSettings(t, SIZES[0]);
+  const timeout = field(user, "shortest election timeout");
+  await timeout.selectText();
+  await timeout.pressSequentially("2,5");
+  assert.equal(await timeout.inputValue(), "2.5");
+  await user.page.keyboard.press("Tab");
+  await user.page.getByRole("alert").getByText("1 – 60000").waitFor();
+});
+
 test("a setting is found by typing, and explained on demand", async (t) => {
   const { page } = await openSettings(t, SIZES[0]);
   await page.getByRole("searchbox", { name: "Find a setting" }).pressSequentially("pre-vote");
