@@ -162,8 +162,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     rows.close()?;
     if let missed @ 1.. = sweep.missed_faults.load(Ordering::Relaxed) {
         print_to_stderr(&format!(
-            "in {missed} of the runs, a fault came after the end or found no leader; \
-             try a later --until"
+            "in {missed} of the runs, a fault came after the end or found no leader"
         ));
     }
     Ok(exit)

@@ -254,15 +254,16 @@ fn names_and_places_go_with_their_node() {
 }
 
 #[test]
-fn a_fault_that_waits_for_a_leader_beyond_the_end_is_reported() {
-    let sweep = |until| {
-        let slow = ["--set=election_min_ms=3000", "--set=election_max_ms=4000"];
-        let rest = ["--follow-leader", "--seeds=1..3", "--metrics=messages", until];
-        let output = faultline(&[&["sweep", "raft/leader-cut-off"][..], &slow, &rest].concat());
+fn a_fault_that_finds_no_leader_or_comes_after_the_end_is_reported() {
+    let sweep = |option| {
+        let rest = ["--follow-leader", "--seeds=1..3", "--metrics=messages", option];
+        let output = faultline(&[&["sweep", "raft/leader-cut-off"][..], &rest].concat());
         assert_eq!(output.code, 0, "{}", output.stderr);
         (output.stdout.matches("\"missed_fault\":true").count(), output.stderr)
     };
-    let (rows, warning) = sweep("--until=2s");
-    assert!(rows == 3 && warning.contains("in 3 of the runs, a fault"), "{rows}: {warning}");
-    assert_eq!(sweep("--until=20s"), (0, String::new()));
+    for option in ["--network=loss=100%", "--until=100ms"] {
+        let (rows, warning) = sweep(option);
+        assert!(rows == 3 && warning.contains("in 3 of the runs, a fault"), "{option}: {warning}");
+    }
+    assert_eq!(sweep("--until=2s"), (0, String::new()));
 }

@@ -293,7 +293,7 @@ fn faults_and_repairs(from: NodeId, to: NodeId) -> Vec<(Vec<Input>, Vec<Input>)>
 }
 
 #[test]
-fn a_repair_goes_where_its_fault_went_whoever_leads() {
+fn a_repair_goes_where_its_fault_went_under_any_leader() {
     for (protocol, kind) in
         ["raft", "multipaxos"].into_iter().flat_map(|it| (0..7).map(move |kind| (it, kind)))
     {

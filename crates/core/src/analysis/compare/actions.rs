@@ -26,7 +26,7 @@ pub struct Actions {
     added: usize,
     /// The leader at each input that has been surveyed, if that input picks out nodes.
     leaders: Vec<Option<NodeId>>,
-    /// For each input, whether it goes with an earlier fault, whoever leads by then.
+    /// For each input, whether it goes with an earlier fault, and not with the leader.
     follows_fault: Vec<bool>,
     /// Whether a fault may be aimed at a whole data centre, which does not move with the leader.
     aims_at_centre: bool,
