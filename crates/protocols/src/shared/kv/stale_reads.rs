@@ -276,10 +276,13 @@ impl Variable {
 
     /// The change that has given the variable this value, if only one can have done so.
     fn only_source(&self, value: u32, since: Tick) -> Option<Change> {
-        let ends_with = |digits| splits(value).any(|split| split.1 == digits);
-        let mut sources = self.changes_since(since).filter(|change| {
-            change.new_value() == Some(value) || change.digits().is_some_and(ends_with)
-        });
+        let appends = |change: &Change| {
+            let split = |digits| splits(value).find(|split| split.1 == digits);
+            let split = change.digits().and_then(split);
+            split.is_some_and(|(before, _)| self.may_have(before, change.written_before))
+        };
+        let is_source = |change: &&Change| change.new_value() == Some(value) || appends(change);
+        let mut sources = self.changes_since(since).filter(is_source);
         let source = sources.next()?;
         (sources.next().is_none() && !self.may_be_forgotten(value, since)).then_some(*source)
     }

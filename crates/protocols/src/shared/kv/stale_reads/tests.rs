@@ -105,6 +105,15 @@ fn a_value_is_old_once_a_read_has_shown_it_with_appended_digits() {
 }
 
 #[test]
+fn an_append_of_the_same_last_digits_does_not_hide_which_write_was_read() {
+    let mut clients = Clients::default();
+    for operation in [put(168), append(68), put(239)] {
+        clients.change(operation, Outcome::Unknown);
+    }
+    assert_eq!([168, 239, 168].map(|value| clients.read(value)), [FRESH, FRESH, GOES_BACK]);
+}
+
+#[test]
 fn a_request_with_an_old_number_replaces_nothing() {
     let mut clients = Clients::default();
     let first = Some(CommandId { client: 1, serial: 1 });
