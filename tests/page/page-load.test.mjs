@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { firstLoad, total } from "./first-load.mjs";
-import { IS_RELEASE_PAGE, atNight, axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
+import {
+  IS_RELEASE_PAGE, atNight, axeViolations, openMonitoredPage, servePage,
+} from "./harness.mjs";
 import { scenarioFragment, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";

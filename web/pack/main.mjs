@@ -1,6 +1,6 @@
 // The last step of `cargo xtask build`: makes the site and the single file of the plain page.
 //
-//     node web/pack/main.mjs FOLDER [target/page/chunks.txt target/wasm32-unknown-unknown/web/build]
+//     node web/pack/main.mjs FOLDER [target/page/chunks.txt FOLDER_OF_BUILD_SCRIPTS]
 //
 // A page without chunks stays as it is, and only gains the editor, the element and the single file.
 
