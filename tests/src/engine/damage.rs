@@ -104,7 +104,7 @@ fn raft_relies_on_the_term_the_vote_and_the_commit_index() {
     damage(&mut session, 4, "current term", "7");
     assert!(violated(&session).is_empty());
     damage(&mut session, 4, "current term", "1");
-    damage(&mut session, 3, "voted for", "");
+    damage(&mut session, 3, "voted for", "n2");
     damage(&mut session, 2, "commit index", "2");
     assert_eq!(violated(&session), ["term-monotone", "vote-once", "committed-durable"]);
 }
@@ -170,7 +170,7 @@ fn damage_does_not_solve_a_task() {
     wait(&mut session, 100);
     session.tell_story();
     assert!(!session.can_damage(n(2)));
-    let damage = Damage::new("voted-for", None, "");
+    let damage = Damage::new("voted-for", None, "n3");
     act(&mut session, ExtraInput::Damage { node: n(2), damage }.into());
     wait(&mut session, 100);
     assert_eq!(violated(&session), ["vote-once"]);

@@ -104,6 +104,7 @@ pub(crate) fn violated(result: &Value) -> Vec<String> {
             let own = result["broken"].as_array().into_iter().flatten().filter_map(Value::as_str);
             own.map(str::to_owned).chain(object.values().flat_map(violated)).collect()
         }
+        Value::Array(items) => items.iter().flat_map(violated).collect(),
         _ => Vec::new(),
     }
 }

@@ -7,10 +7,10 @@
 //!
 //! Progress, and what follows from a lost disk: see `../paxos/properties.rs`.
 
+use super::FastPaxos;
 use super::disk::Disk;
 use super::node_state::{Node, Phase, Role};
 use super::protocol_info::property;
-use super::{FastPaxos, coordinator};
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use crate::shared::consensus::ballot_history::BallotHistory;
 use crate::shared::declare::progress_deadlines::{ballots_end_within, is_late, stable_period};
@@ -23,9 +23,6 @@ mod possible_values;
 
 use possible_values::{AcceptorState, find_ambiguity};
 
-/// How many rounds with an “any” message are remembered.
-const OPENED_ROUNDS_MAX: usize = 32;
-
 /// What the checker remembers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct CheckerState {
@@ -33,11 +30,9 @@ pub struct CheckerState {
     observed: Vec<Option<ObservedNode>>,
     /// The highest promise that was ever on the disk of each node.
     promised: Vec<Ballot>,
-    /// Every value that a client wanted.
-    client_values: Rc<Vec<Decree>>,
     history: Rc<BallotHistory<Decree>>,
-    /// The last rounds for which a coordinator sent an “any” message, and that coordinator.
-    opened: Rc<Vec<(Ballot, NodeId)>>,
+    /// The highest round for which a coordinator sent an “any” message, and that coordinator.
+    opened: Option<(Ballot, NodeId)>,
     /// Since when each node has waited to learn the chosen value.
     waits_since: Vec<Option<Time>>,
 }
@@ -162,25 +157,22 @@ impl NodeCheck<'_> {
         after: ObservedNode,
         state: &mut CheckerState,
     ) {
-        if let Some(client_value) =
-            after.client_value.filter(|client_value| !state.client_values.contains(client_value))
-        {
-            Rc::make_mut(&mut state.client_values).push(client_value);
+        if let Some(value) = after.client_value.filter(|value| !state.history.is_wanted(*value)) {
+            Rc::make_mut(&mut state.history).mark_wanted(value);
         }
         if let Some(round) = after.opened.filter(|_| before.opened != after.opened) {
             self.check_quorum_requirement(round, state);
             if let Some(other) = state.history.earlier_chooser(round, None) {
                 self.report(property::LATER_ROUNDS_AGREE, round, Some(other));
             }
-            state.record_opened_round(round, self.node);
+            state.opened = state.opened.max(Some((round, self.node)));
         }
         let Some(vote) = after.proposal.filter(|_| before.proposal != after.proposal) else {
             return;
         };
         self.check_quorum_requirement(vote.ballot, state);
-        let wanted = state.client_values.contains(&vote.value);
         let history = Rc::make_mut(&mut state.history);
-        if let Some(other) = history.propose(vote.ballot, vote.value, self.node, wanted) {
+        if let Some(other) = history.propose(vote.ballot, vote.value, self.node) {
             self.report(property::ONE_VALUE_PER_ROUND, vote.ballot, Some(other));
         }
         if let Some(other) = history.earlier_chooser(vote.ballot, Some(vote.value)) {
@@ -210,7 +202,8 @@ impl NodeCheck<'_> {
     ) {
         let promised = state.promised[self.node.index()];
         let is_below = |now: Ballot| now < promised;
-        if is_below(after.disk_promised) || after.promised.is_some_and(is_below) {
+        let is_behind = |in_memory: Ballot| in_memory < promised.max(after.disk_promised);
+        if is_below(after.disk_promised) || after.promised.is_some_and(is_behind) {
             self.report(property::PROMISE_ONLY_RISES, promised, None);
         }
         state.promised[self.node.index()] = promised.max(after.disk_promised);
@@ -243,15 +236,11 @@ impl NodeCheck<'_> {
         }
     }
 
-    /// An acceptance is on disk. A value may be chosen with it. In a fast round proposers send
-    /// their values directly, so a value counts as proposed there if a client wants it.
+    /// An acceptance is on disk. A value may be chosen with it.
     fn record_acceptance(&mut self, vote: Vote, state: &mut CheckerState) {
         let Vote { ballot, value } = vote;
         let quorum = self.cluster.config.quorum(ballot);
         let history = Rc::make_mut(&mut state.history);
-        if coordinator::is_fast(ballot) && state.client_values.contains(&value) {
-            history.mark_wanted(ballot);
-        }
         let Some(chosen) = history.accept(ballot, value, self.node, quorum) else { return };
         if let Some(acceptors) = chosen.other_choosers {
             let other = acceptors.iter().find(|acceptor| *acceptor != self.node);
@@ -265,17 +254,6 @@ impl NodeCheck<'_> {
         for other in openers.chain(chosen.conflicting_proposers) {
             self.report(property::LATER_ROUNDS_AGREE, ballot, Some(other));
         }
-    }
-}
-
-impl CheckerState {
-    /// A coordinator sends an “any” message for this round.
-    fn record_opened_round(&mut self, round: Ballot, coordinator: NodeId) {
-        let opened = Rc::make_mut(&mut self.opened);
-        if opened.len() == OPENED_ROUNDS_MAX {
-            opened.remove(0);
-        }
-        opened.push((round, coordinator));
     }
 }
 

@@ -162,7 +162,7 @@ pub(super) fn on_snapshot(
         return;
     }
     cx.note(|| Note::new(note::INSTALLS, &[from.into(), upto.into()]));
-    node.log.collect(upto);
+    node.log.install(upto, store);
     node.store = KvStore::clone(store);
     if let Some(leader) = node.leading_mut() {
         leader.proposals.retain(|proposal| proposal.slot > upto);

@@ -1,7 +1,7 @@
 //! The log of one server. Slots are numbered from 1.
 
 use crate::shared::consensus::ballot::Ballot;
-use crate::shared::kv::kv_store::Command;
+use crate::shared::kv::kv_store::{Command, KvStore};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::CowVec;
@@ -30,6 +30,11 @@ pub struct Log {
     chosen: CowVec<Vote>,
     /// At most [`OPEN_SLOTS_MAX`]; the last one is never a hole.
     open: Vec<Option<Vote>>,
+    /// What the last two snapshots have replaced, each after the slot given. The checker needs it,
+    /// because one handler may apply commands and then replace them, twice.
+    replaced: [Option<(u64, CowVec<Vote>)>; 2],
+    /// The last snapshot that came from another server, and its last slot; also for the checker.
+    installed: Option<(u64, Rc<KvStore>)>,
 }
 
 /// How many slots the log can have after the chosen ones. A server that is further behind has to
@@ -107,8 +112,29 @@ impl Log {
         let open = index(upto.saturating_sub(self.chosen())).min(self.open.len());
         self.open.drain(..open);
         let gone = index(upto.saturating_sub(self.collected));
-        self.chosen = self.chosen.iter_from(gone.min(self.chosen.len())).copied().collect();
+        let kept = self.chosen.iter_from(gone.min(self.chosen.len())).copied().collect();
+        let replaced = (self.collected, core::mem::replace(&mut self.chosen, kept));
+        self.replaced = [Some(replaced), self.replaced[0].take()];
         self.collected = self.collected.max(upto);
+    }
+
+    /// Removes all slots up to `upto`, for the snapshot of another server.
+    pub(super) fn install(&mut self, upto: u64, store: &Rc<KvStore>) {
+        self.collect(upto);
+        self.installed = Some((upto, Rc::clone(store)));
+    }
+
+    /// The last snapshot that came from another server: its last slot, and its variables.
+    pub(super) fn installed(&self) -> Option<(u64, &KvStore)> {
+        self.installed.as_ref().map(|(upto, store)| (*upto, &**store))
+    }
+
+    /// The command that the last handler applied in a slot, even if it then took a snapshot.
+    pub(super) fn applied(&self, slot: u64) -> Option<Vote> {
+        let in_replaced = |(before, votes): &(u64, CowVec<Vote>)| {
+            votes.get(index(slot.checked_sub(before + 1)?)).copied()
+        };
+        self.vote(slot).or_else(|| self.replaced.iter().flatten().find_map(in_replaced))
     }
 
     /// Up to `most` chosen commands, from slot `first` on.

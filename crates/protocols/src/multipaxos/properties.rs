@@ -5,9 +5,9 @@
 //! earlier, and until then a crash can undo it. So a command is chosen as soon as it is on the
 //! disks of a quorum, usually before any server knows.
 //!
-//! From the chosen commands the checker derives what the variables have to be, which clients have
-//! been answered, and what a read has to return, and compares this with the servers; see
-//! `properties/reference_state_machine.rs`. Progress is checked in `properties/progress.rs`.
+//! The checker follows the commands that each server applies. From these it derives what the
+//! server's variables have to be (`properties/applied.rs`), and what its clients are answered
+//! (`properties/clients.rs`). Progress is checked in `properties/liveness.rs`.
 //!
 //! The disks with which a run begins are taken to be right unless they contradict each other. If a
 //! disk is lost these properties can break, because Paxos itself depends on stable storage.
@@ -17,17 +17,20 @@ use super::node_state::{Node, Role};
 use super::protocol_info::property;
 use super::{Disk, MultiPaxos};
 use crate::shared::consensus::ballot::Ballot;
+use crate::shared::kv::fresh_reads::FreshReads;
 use crate::shared::kv::kv_store::Command;
+use alloc::rc::Rc;
 use alloc::vec::Vec;
-use faultline_kernel::{ClusterState, NodeId, PropertyChecker, Violations};
+use faultline_kernel::{ClusterState, CowVec, NodeId, PropertyChecker, Violations};
 
 mod reference_state_machine;
 mod liveness;
 mod connected_quorum;
 mod slot_histories;
-mod client_answer_tracking;
+mod applied;
+mod clients;
 
-use client_answer_tracking::{AnsweredClients, ServerProgress};
+use clients::Clients;
 use liveness::LivenessState;
 use reference_state_machine::ReferenceStateMachine;
 use slot_histories::Slots;
@@ -39,12 +42,18 @@ pub struct CheckerState {
     observed: Vec<Option<ObservedNode>>,
     /// The highest promise that was ever on the disk of each server.
     promised: Vec<Ballot>,
-    /// What happened in each slot that some server does not know to be chosen yet.
+    /// What happened in each slot.
     slots: Slots,
-    /// What the variables have to be after each chosen slot.
-    reference_model: ReferenceStateMachine,
-    /// Which clients have been answered.
-    client_responses: AnsweredClients,
+    /// What the variables of each server have to be, by the commands that it has applied.
+    models: Vec<Rc<ReferenceStateMachine>>,
+    /// For each slot a checksum of the variables after it, at the first server that applied it.
+    checksums: CowVec<u64>,
+    /// Whether two servers have ever applied different commands in one slot.
+    logs_differ: bool,
+    /// The clients of each server.
+    clients: Vec<Clients>,
+    /// The writes that have taken effect, and which of them were confirmed.
+    writes: FreshReads<Command>,
     /// For the properties that demand progress.
     progress: LivenessState,
 }
@@ -54,12 +63,15 @@ pub struct CheckerState {
 struct ObservedNode {
     /// The ballot and the next slot of a leader.
     leads: Option<(Ballot, u64)>,
+    /// How many clients wait for a slot.
+    queued: usize,
     promised: Option<Ballot>,
     /// Up to which slot it applied the log.
     applied: u64,
     reads: u64,
     disk_promised: Ballot,
     disk_chosen: u64,
+    disk_collected: u64,
     /// Its votes in open slots, each with its slot.
     disk_accepted: Vec<(u64, Vote)>,
 }
@@ -83,6 +95,8 @@ impl PropertyChecker<MultiPaxos> for CheckerState {
         if self.observed.len() != cluster.storages.len() {
             self.observed.resize(cluster.storages.len(), None);
             self.promised.resize(cluster.storages.len(), Ballot::NONE);
+            self.models.resize(cluster.storages.len(), Rc::default());
+            self.clients.resize(cluster.storages.len(), Clients::default());
         }
         self.progress.check(changed, cluster, violations);
         let (node, disk) = (cluster.node(changed), cluster.disk(changed));
@@ -98,7 +112,7 @@ impl PropertyChecker<MultiPaxos> for CheckerState {
         let Some(before) = before else {
             self.promised[changed.index()] = after.disk_promised;
             for (slot, vote) in after.disk_accepted {
-                self.slots.at(slot).mark_wanted(vote.ballot);
+                self.slots.at(slot).mark_wanted(vote.command);
                 check.check_starting_vote(slot, vote);
                 check.record_acceptance(slot, vote, self);
             }
@@ -106,9 +120,14 @@ impl PropertyChecker<MultiPaxos> for CheckerState {
         };
         check.check_leader(&before, &after, self);
         check.check_acceptor(&before, &after, self);
-        check.check_learned(&before, &after, self);
+        check.note_requests(&before, &after, self);
         check.check_applied(&before, &after, self);
-        check.check_reads(&before, &after, self);
+        check.check_answers(&before, &after, self);
+        if before.disk_chosen != after.disk_chosen {
+            let observed = self.observed.iter();
+            let all = observed.map(|node| node.as_ref().map_or(0, |node| node.disk_chosen)).min();
+            self.slots.settle(all.unwrap_or(0));
+        }
     }
 }
 
@@ -116,11 +135,13 @@ impl ObservedNode {
     fn at(node: Option<&Node>, disk: &Disk) -> Self {
         Self {
             leads: leads(node),
+            queued: queued(node),
             promised: node.map(|node| node.promised),
             applied: node.map_or(0, |node| node.log.chosen()),
             reads: node.map_or(0, |node| node.local_reads.reads),
             disk_promised: disk.promised,
             disk_chosen: disk.log.chosen(),
+            disk_collected: disk.log.collected(),
             disk_accepted: disk.log.accepted().collect(),
         }
     }
@@ -128,11 +149,13 @@ impl ObservedNode {
     /// Whether none of these facts has changed, as after most steps.
     fn is_unchanged(&self, node: Option<&Node>, disk: &Disk) -> bool {
         self.leads == leads(node)
+            && self.queued == queued(node)
             && self.promised == node.map(|node| node.promised)
             && self.applied == node.map_or(0, |node| node.log.chosen())
             && self.reads == node.map_or(0, |node| node.local_reads.reads)
             && self.disk_promised == disk.promised
             && self.disk_chosen == disk.log.chosen()
+            && self.disk_collected == disk.log.collected()
             && disk.log.accepted().eq(self.disk_accepted.iter().copied())
     }
 }
@@ -142,6 +165,10 @@ fn leads(node: Option<&Node>) -> Option<(Ballot, u64)> {
         Role::Leader(leader) => Some((leader.ballot, leader.next_slot)),
         Role::Candidate(_) | Role::Follower | Role::Preempted { .. } => None,
     }
+}
+
+fn queued(node: Option<&Node>) -> usize {
+    node.and_then(Node::leading).map_or(0, |leader| leader.queue.len())
 }
 
 impl NodeCheck<'_> {
@@ -180,16 +207,7 @@ impl NodeCheck<'_> {
         }
         for proposal in leader.proposals.iter().filter(|proposal| proposal.slot >= from) {
             let vote = Vote { ballot: leader.ballot, command: proposal.command };
-            let has_client = proposal.client.is_some();
-            if has_client {
-                state.client_responses.record_call(
-                    self.node,
-                    leader.ballot,
-                    proposal.slot,
-                    proposal.command,
-                );
-            }
-            self.check_proposal(proposal.slot, vote, has_client, state);
+            self.check_proposal(proposal.slot, vote, proposal.client.is_some(), state);
         }
     }
 
@@ -200,13 +218,12 @@ impl NodeCheck<'_> {
         has_client: bool,
         state: &mut CheckerState,
     ) {
-        if state.slots.is_settled(slot) {
-            return;
-        }
         let Vote { ballot, command } = vote;
-        let wanted = has_client || command == Command::NO_OP;
         let history = state.slots.at(slot);
-        if let Some(other) = history.propose(ballot, command, self.node, wanted) {
+        if has_client || command == Command::NO_OP {
+            history.mark_wanted(command);
+        }
+        if let Some(other) = history.propose(ballot, command, self.node) {
             self.report(property::ONE_VALUE_PER_BALLOT, slot, Some(other));
         }
         if let Some(other) = history.earlier_chooser(ballot, Some(command)) {
@@ -223,12 +240,13 @@ impl NodeCheck<'_> {
     ) {
         let promised = state.promised[self.node.index()];
         let is_below = |now: Ballot| now < promised;
-        if is_below(after.disk_promised) || after.promised.is_some_and(is_below) {
+        let is_behind = |in_memory: Ballot| in_memory < promised.max(after.disk_promised);
+        if is_below(after.disk_promised) || after.promised.is_some_and(is_behind) {
             self.report(property::PROMISE_ONLY_RISES, promised.0, None);
         }
         state.promised[self.node.index()] = promised.max(after.disk_promised);
         for (slot, vote) in &after.disk_accepted {
-            if before.disk_accepted.contains(&(*slot, *vote)) || state.slots.is_settled(*slot) {
+            if before.disk_accepted.contains(&(*slot, *vote)) {
                 continue;
             }
             if is_below(vote.ballot) {
@@ -259,7 +277,6 @@ impl NodeCheck<'_> {
             return;
         };
         if let Some(acceptors) = chosen.other_choosers {
-            state.reference_model.mark_ambiguous();
             let other = acceptors.iter().find(|acceptor| *acceptor != self.node);
             self.report(property::ONE_VALUE_CHOSEN, slot, other);
         }
@@ -269,87 +286,6 @@ impl NodeCheck<'_> {
         for leader in chosen.conflicting_proposers {
             self.report(property::LATER_BALLOTS_AGREE, slot, Some(leader));
         }
-        state.reference_model.apply_chosen(&state.slots);
-    }
-
-    /// A command that a server takes to be chosen is chosen, and all servers take the same one.
-    fn check_learned(
-        &mut self,
-        before: &ObservedNode,
-        after: &ObservedNode,
-        state: &mut CheckerState,
-    ) {
-        let disk = &self.cluster.disk(self.node).log;
-        for slot in before.disk_chosen + 1..=after.disk_chosen {
-            let Some(vote) = disk.vote(slot).filter(|_| !state.slots.is_settled(slot)) else {
-                continue;
-            };
-            let history = state.slots.at(slot);
-            if !history.is_chosen(vote.command) {
-                self.report(property::LEARNED_IS_CHOSEN, slot, None);
-            }
-            let (first, other) = *history.learned.get_or_insert((vote.command, self.node));
-            if first != vote.command {
-                self.report(property::PREFIXES_AGREE, slot, Some(other));
-            }
-        }
-        if before.disk_chosen != after.disk_chosen {
-            let observed = state.observed.iter();
-            let all = observed.map(|node| node.as_ref().map_or(0, |node| node.disk_chosen)).min();
-            state.slots.settle(all.unwrap_or(0));
-            state.reference_model.settle(all.unwrap_or(0));
-        }
-    }
-
-    /// The variables are what the chosen commands make of them if each request takes effect once
-    /// (R3). If the server has applied another command than the chosen one, that is reported
-    /// elsewhere.
-    fn check_applied(&mut self, before: &ObservedNode, after: &ObservedNode, state: &CheckerState) {
-        let Some(node) = self.cluster.node(self.node) else { return };
-        if after.applied == before.applied {
-            return;
-        }
-        let differs = |slot: u64| {
-            let chosen = state.slots.chosen(slot);
-            let applied = node.log.vote(slot).map(|vote| vote.command);
-            chosen.zip(applied).is_some_and(|(chosen, applied)| chosen != applied)
-        };
-        let expected = state.reference_model.after(after.applied);
-        if expected.is_some_and(|expected| !expected.agrees(&node.store))
-            && !(node.log.collected() + 1..=after.applied).any(differs)
-        {
-            self.report(property::APPLIED_ONCE, after.applied, None);
-        }
-    }
-
-    /// A read from memory returns the value that the variable had after the last slot whose client
-    /// has been answered, or after a later one.
-    fn check_reads(
-        &mut self,
-        before: &ObservedNode,
-        after: &ObservedNode,
-        state: &mut CheckerState,
-    ) {
-        let local_reads = self.cluster.node(self.node).map(|node| &node.local_reads);
-        let (upto, server) = state.client_responses.last();
-        if let Some((key, value)) = local_reads
-            .filter(|_| after.reads > before.reads)
-            .and_then(|local_reads| local_reads.last)
-            && !state.reference_model.had_value_since(upto, key, value)
-        {
-            self.report(
-                property::READS_ARE_FRESH,
-                upto,
-                server.filter(|server| *server != self.node),
-            );
-        }
-        let leads = after.leads.map(|(ballot, _)| ballot);
-        let answered = match self.cluster.config.parallel_writes {
-            true => after.applied,
-            false => after.disk_chosen,
-        };
-        let progress = ServerProgress { leads, applied: after.applied, answered };
-        state.client_responses.update(self.node, progress, &state.slots);
     }
 }
 

@@ -12,14 +12,13 @@
 //! properties can break, because Paxos itself depends on stable storage.
 
 use super::disk::Disk;
-use super::node_state::{Node, Phase};
+use super::node_state::Node;
 use super::protocol_info::property;
 use super::{Config, Paxos};
 use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 use crate::shared::consensus::ballot_history::BallotHistory;
 use crate::shared::declare::progress_deadlines::{ballots_end_within, is_late, stable_period};
 use crate::shared::declare::role_groups::nodes;
-use alloc::collections::BTreeSet;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use faultline_kernel::{
@@ -33,8 +32,6 @@ pub struct CheckerState {
     observed: Vec<Option<ObservedNode>>,
     /// The highest promise that was ever on the disk of each node.
     promised: Vec<Ballot>,
-    /// Every value that a client wanted.
-    client_values: Rc<BTreeSet<Decree>>,
     history: Rc<BallotHistory<Decree>>,
     /// Since when each node has waited to learn the chosen value.
     waits_since: Vec<Option<Time>>,
@@ -43,8 +40,6 @@ pub struct CheckerState {
 /// The facts about a node that matter to the checker.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct ObservedNode {
-    /// The proposer's ballot in phase 1 or 2.
-    started_ballot: Option<Ballot>,
     client_value: Option<Decree>,
     proposal: Option<Vote>,
     promised: Option<Ballot>,
@@ -84,7 +79,7 @@ impl PropertyChecker<Paxos> for CheckerState {
         let Some(before) = before else {
             self.promised[changed.index()] = after.disk_promised;
             if let Some(vote) = after.disk_accepted {
-                Rc::make_mut(&mut self.history).mark_wanted(vote.ballot);
+                Rc::make_mut(&mut self.history).mark_wanted(vote.value);
                 check.record_acceptance(vote, self);
             }
             return;
@@ -138,13 +133,8 @@ fn deadline(config: &Config, stable_period: StablePeriod) -> Option<Span> {
 impl ObservedNode {
     fn at(node: Option<&Node>, disk: &Disk) -> Self {
         let proposer = node.and_then(|node| node.proposer.as_ref());
-        let active = proposer.filter(|proposer| match proposer.phase {
-            Phase::Preparing { .. } | Phase::Proposing { .. } => true,
-            Phase::Idle | Phase::Preempted { .. } | Phase::Deferring { .. } => false,
-        });
         let acceptor = node.and_then(|node| node.acceptor.as_ref());
         Self {
-            started_ballot: active.map(|proposer| proposer.tried),
             client_value: proposer.and_then(|proposer| proposer.client_value),
             proposal: node.and_then(Node::proposal),
             promised: acceptor.map(|acceptor| acceptor.promised),
@@ -167,12 +157,7 @@ impl NodeCheck<'_> {
         state: &mut CheckerState,
     ) {
         if let Some(value) = after.client_value.filter(|_| before.client_value.is_none()) {
-            Rc::make_mut(&mut state.client_values).insert(value);
-        }
-        if let Some(ballot) =
-            after.started_ballot.filter(|_| before.started_ballot != after.started_ballot)
-        {
-            Rc::make_mut(&mut state.history).start(ballot);
+            Rc::make_mut(&mut state.history).mark_wanted(value);
         }
         if let Some(vote) = after.proposal.filter(|_| before.proposal != after.proposal) {
             self.check_proposal(vote, state);
@@ -182,9 +167,8 @@ impl NodeCheck<'_> {
     /// There is one value in each ballot, and after a value is chosen it is that one.
     fn check_proposal(&mut self, vote: Vote, state: &mut CheckerState) {
         let Vote { ballot, value } = vote;
-        let wanted = state.client_values.contains(&value);
         let history = Rc::make_mut(&mut state.history);
-        if let Some(other) = history.propose(ballot, value, self.node, wanted) {
+        if let Some(other) = history.propose(ballot, value, self.node) {
             self.report(property::ONE_VALUE_PER_BALLOT, ballot, Some(other));
         }
         if let Some(other) = history.earlier_chooser(ballot, Some(value)) {
@@ -201,7 +185,8 @@ impl NodeCheck<'_> {
     ) {
         let promised = state.promised[self.node.index()];
         let is_below = |now: Ballot| now < promised;
-        if is_below(after.disk_promised) || after.promised.is_some_and(is_below) {
+        let is_behind = |in_memory: Ballot| in_memory < promised.max(after.disk_promised);
+        if is_below(after.disk_promised) || after.promised.is_some_and(is_behind) {
             self.report(property::PROMISE_ONLY_RISES, promised, None);
         }
         state.promised[self.node.index()] = promised.max(after.disk_promised);

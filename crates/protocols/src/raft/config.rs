@@ -50,7 +50,7 @@ pub struct Config {
     #[knob(millis, 1..=60_000, default = 50, extreme = [20, 100])]
     pub heartbeat: Span,
     /// How many entries one AppendEntries carries at most.
-    #[knob(count, 1..=64, default = 8, random = [8, 1, 1], extreme = [2, 64])]
+    #[knob(count, 1..=BATCH_MAX, default = 8, random = [8, 1, 1], extreme = [2, 64])]
     pub batch: u32,
     /// How many AppendEntries may be unacknowledged by one follower.
     #[knob(count, 1..=16, default = 1, random = [1, 4], extreme = [16])]
@@ -101,6 +101,9 @@ pub struct Config {
     #[knob(flatten)]
     pub changes: RuleChanges,
 }
+
+/// How many entries one AppendEntries can carry.
+pub(super) const BATCH_MAX: u64 = 64;
 
 impl ProtocolConfig for Config {
     derived_knobs!(rule_changes = RuleChanges);

@@ -4,35 +4,30 @@ use crate::shared::consensus::ballot_history::BallotHistory;
 use crate::shared::kv::kv_store::Command;
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
+use faultline_kernel::CowVec;
 
-/// The ballots of each slot, until all servers know what is chosen there.
+/// The ballots of each slot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Slots {
-    /// All servers know the chosen commands up to this slot.
-    settled: u64,
+    /// The first slots, whose chosen commands all servers have known. Clones share them.
+    settled: CowVec<Rc<BallotHistory<Command>>, 4>,
+    /// The later slots, and the settled ones to which a server without its disk has returned.
     open: Rc<BTreeMap<u64, BallotHistory<Command>>>,
 }
 
 impl Slots {
     pub(super) fn at(&mut self, slot: u64) -> &mut BallotHistory<Command> {
-        Rc::make_mut(&mut self.open).entry(slot).or_default()
+        let settled = usize::try_from(slot - 1).ok().and_then(|index| self.settled.get(index));
+        let earlier = || settled.map(|history| BallotHistory::clone(history)).unwrap_or_default();
+        Rc::make_mut(&mut self.open).entry(slot).or_insert_with(earlier)
     }
 
-    /// The chosen command of a slot, unless all servers know it.
-    pub(super) fn chosen(&self, slot: u64) -> Option<Command> {
-        self.open.get(&slot)?.first_chosen()
-    }
-
-    pub(super) fn is_settled(&self, slot: u64) -> bool {
-        slot <= self.settled
-    }
-
-    /// All servers know the chosen commands up to this slot: its history is no longer needed.
+    /// All servers know the chosen commands up to this slot, so its history is unlikely to change.
     pub(super) fn settle(&mut self, upto: u64) {
-        if upto > self.settled {
-            self.settled = upto;
-            let open = Rc::make_mut(&mut self.open);
-            *open = open.split_off(&(upto + 1));
+        for slot in self.settled.len() as u64 + 1..=upto {
+            let history = Rc::make_mut(&mut self.open).remove(&slot);
+            // A clone has no spare capacity.
+            self.settled.push(Rc::new(history.as_ref().cloned().unwrap_or_default()));
         }
     }
 }

@@ -136,8 +136,13 @@ fn two_ballots_with_the_same_command_break_nothing() {
     assert_eq!(fixture.propose(1, vote(2, 9), false), [], "the same command in a higher ballot");
     (0..3).for_each(|node| assert_eq!(fixture.accept(node, vote(2, 9)), []));
     (0..3).for_each(|node| assert_eq!(fixture.learn(node, vote(2, 9)), []));
-    let bytes = content_bytes(&fixture.state.slots);
-    assert!(bytes < 20, "slots that all servers know need no memory: {bytes}");
+}
+
+#[test]
+fn a_slot_that_all_servers_have_learned_is_not_forgotten() {
+    let mut fixture = TestCluster::with(&[(0, vote(1, 9)), (1, vote(1, 9))]);
+    (0..3).for_each(|node| assert_eq!(fixture.learn(node, vote(1, 9)), []));
+    assert_eq!(fixture.propose(2, vote(2, 8), true), [property::LATER_BALLOTS_AGREE]);
 }
 
 #[test]
@@ -173,6 +178,7 @@ fn a_promise_that_decreases_in_memory_or_on_disk_is_reported() {
 fn an_acceptance_below_the_promise_is_reported() {
     let mut fixture = TestCluster::new();
     fixture.promise(2, 5);
+    fixture.promise(1, 4);
     assert_eq!(fixture.accept(2, vote(4, 9)), [property::PROMISE_KEPT]);
 }
 
@@ -250,6 +256,7 @@ fn a_read_that_is_older_than_an_answered_write_is_reported() {
     let applies = |node: &mut Node, _: &mut Disk| {
         node.log.append_chosen(1, &[vote(1, 9)]);
         node.store.apply(put(9), true);
+        node.leading_mut().expect("it leads").proposals.clear();
     };
     assert_eq!(fixture.change(0, applies), []);
     assert_eq!(reads(&mut fixture, 2, None), [], "the answer still waits for the disk");
@@ -271,6 +278,7 @@ fn a_leader_that_crashes_before_its_disk_has_the_slot_has_not_answered_the_clien
     let applies = |node: &mut Node, _: &mut Disk| {
         node.log.append_chosen(1, &[vote(1, 9)]);
         node.store.apply(put(9), true);
+        node.leading_mut().expect("it leads").proposals.clear();
     };
     assert_eq!(fixture.change(0, applies), []);
     fixture.storages[0].node = None;

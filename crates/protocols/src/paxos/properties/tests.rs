@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::paxos::disk::DiskWrite;
+use crate::paxos::node_state::Phase;
 use crate::paxos::node_state::{Node, start};
 use crate::paxos::test_helpers::{RecordingCx, decree, vote};
 use crate::paxos::{Config, Quorum};
@@ -171,6 +172,7 @@ fn a_promise_that_was_never_on_disk_may_be_lost_in_a_crash() {
 fn an_acceptance_below_the_promise_is_reported() {
     let mut fixture = TestCluster::new();
     fixture.promise(2, 5);
+    fixture.promise(3, 4);
     assert_eq!(fixture.accept(2, vote(4, "blue")), [property::PROMISE_KEPT]);
 }
 
@@ -285,6 +287,7 @@ fn the_report_of_an_unsafe_vote_names_an_acceptor_of_the_other_value() {
     fixture.prepare(0, vote(2, "red"));
     let storage = &mut fixture.storages[4];
     storage.disk.write(&DiskWrite::Accept(vote(2, "red")));
+    storage.node = Some(start(&storage.disk, &mut RecordingCx::new(4)));
     let cluster = ClusterState {
         config: &fixture.config,
         members: &fixture.members,

@@ -1,265 +1,253 @@
 //! The properties of committed entries.
 
+use super::applied::Branch;
 use super::reference_state_machine::checksum;
 use super::{CheckerState, NodeCheck, ReferenceStateMachine};
 use crate::raft::protocol_info::property;
-use crate::raft::{Entry, Key, Log, Node, ServedRead, ServerSet, Snapshot};
+use crate::raft::{Entry, Log, Node, ServerSet};
+use crate::shared::kv::fresh_reads::Effect;
 use alloc::rc::Rc;
-use faultline_kernel::{CowVec, NodeId};
+use faultline_kernel::NodeId;
 
-/// A committed entry.
+/// A server has taken an entry to be committed.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Commit {
+    index: u64,
+    /// The entry; `None` if the run began with a snapshot that includes it.
+    pub(super) entry: Option<Entry>,
+    /// The server's term. The entry was committed in that term or before.
+    known_in_term: u32,
+    /// The server.
+    pub(super) known_by: NodeId,
+}
+
+/// The first entry that was committed at an index, and what it does after those before it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct CommittedEntry {
-    /// The entry; `None` if the run began with a snapshot that includes it.
-    entry: Option<Entry>,
-    /// The term of the first server that knew it to be committed. It was committed in that term or
-    /// before.
-    known_in_term: u32,
-    /// That server.
-    known_by: NodeId,
+    pub(super) commit: Commit,
     /// How many writes the state machine has applied up to this entry.
-    changes: u64,
+    pub(super) changes: u64,
     /// The [`checksum`] of its variables after this entry.
-    checksum: u64,
-    /// The variable that this entry writes, and its value after this entry.
-    written: Option<(Key, Option<u32>)>,
+    pub(super) checksum: u64,
+    pub(super) effect: Effect,
+}
+
+/// A leader, with its log at the beginning of its term. It may be long gone when the leader of an
+/// earlier term commits an entry that this log lacks.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) struct ElectedLeader {
+    term: u32,
+    server: NodeId,
+    log: Log,
+    /// What its snapshot was made from, unless it was made from the first commits.
+    branch: Option<Rc<Branch>>,
 }
 
 impl NodeCheck<'_> {
+    /// Whether the last committed entry stands for all before it, as it does by log matching.
+    fn last_is_enough(&self, checker_state: &CheckerState) -> bool {
+        self.broken == 0 && !checker_state.branches.exist()
+    }
+
     /// Election safety, and leader completeness at the moment of an election.
     ///
-    /// By log matching only the last committed entry has to be compared. Entries that were
-    /// committed in this term or a later one do not count: the last vote for this leader may have
-    /// arrived late.
+    /// Entries that were committed in this term or a later one do not count: the last vote for this
+    /// leader may have arrived late.
     pub(super) fn check_leader(&mut self, node: &Node, checker_state: &mut CheckerState) {
-        let term = self.after.term;
-        let other =
-            checker_state.leaders.iter().find(|(led, who)| *led == term && *who != self.server);
-        if let Some((_, other)) = other {
-            self.violations.report(
-                property::ELECTION_SAFETY,
-                term.into(),
-                self.server,
-                Some(*other),
-            );
+        let (term, server) = (self.after.term, self.server);
+        if term <= checker_state.highest_term
+            && let Some(other) =
+                checker_state.leaders.iter().find(|it| it.term == term && it.server != server)
+        {
+            self.broken_with(property::ELECTION_SAFETY, term.into(), Some(other.server));
         }
-        checker_state.leaders.push((term, self.server));
-        let mut index = checker_state.committed.len();
-        while let Some(place) = index.checked_sub(1) {
-            match checker_state.committed.get(place) {
-                Some(last) if last.known_in_term >= term => index = place,
-                Some(last) => {
-                    if !holds(&node.log, index as u64, last.entry) {
-                        self.broken_with(
-                            property::LEADER_COMPLETENESS,
-                            index as u64,
-                            Some(last.known_by),
-                        );
-                    }
-                    return;
-                }
-                None => return,
-            }
+        let branch = checker_state.branches.of_snapshot(server, node.snapshot.as_ref()).cloned();
+        checker_state.leaders.push(ElectedLeader {
+            term,
+            server,
+            log: node.log.clone(),
+            branch: branch.clone(),
+        });
+        checker_state.highest_term = checker_state.highest_term.max(term);
+        if self.is_broken(property::LEADER_COMPLETENESS) {
+            return;
+        }
+        let lacks = |commit: &Commit| !checker_state.holds(&node.log, branch.as_ref(), commit);
+        let last_is_enough = self.last_is_enough(checker_state);
+        let is_earlier = |commit: &Commit| commit.known_in_term < term;
+        let others = checker_state.other_commits.iter().copied().filter(is_earlier);
+        let first_commits = checker_state.first_commits(1).filter(is_earlier);
+        let mut earlier =
+            first_commits.take(if last_is_enough { 1 } else { usize::MAX }).chain(others);
+        if let Some(commit) = earlier.find(lacks) {
+            self.broken_with(property::LEADER_COMPLETENESS, commit.index, Some(commit.known_by));
         }
     }
 
-    /// State machine safety: once an entry is committed at an index, no server ever has another
-    /// there.
-    pub(super) fn check_committed(
-        &mut self,
-        node: &Node,
-        first: u64,
-        checker_state: &mut CheckerState,
-    ) {
+    /// State machine safety: no two servers commit, and so apply, different entries at one index.
+    pub(super) fn check_committed(&mut self, node: &Node, checker_state: &mut CheckerState) {
         checker_state.begin_after_snapshot(node, self.server);
-        let known = checker_state.committed.len() as u64;
-        // Entries in a snapshot were checked when the snapshot was taken.
-        for index in first.max(node.log.before().index + 1)..=self.after.commit_index {
-            let entry = node.log.entry(index);
-            let known = checker_state.committed_at(index);
-            let fits = match (entry, known) {
-                (Some(entry), None) => {
-                    checker_state.record_commit(entry, self.after.term, self.server);
-                    true
+        let repeats = self.cluster.config.sabotage.apply_duplicates;
+        let (mut first_new, mut lacking_leader) = (None, None);
+        // Entries in a snapshot were checked when the server that took it committed them.
+        let first = self.before.commit_index.max(node.log.before().index) + 1;
+        for (index, entry) in (first..=self.after.commit_index).zip(node.log.iter_from(first)) {
+            let (known_in_term, known_by) = (self.after.term, self.server);
+            let commit = Commit { index, entry: Some(entry), known_in_term, known_by };
+            let (mut known_since, mut rival) = (None, None);
+            for other in checker_state.commits_at(index) {
+                if other.entry.is_some_and(|other| other != entry) {
+                    rival.get_or_insert(other.known_by);
+                } else if known_since.is_none_or(|term| other.known_in_term < term) {
+                    known_since = Some(other.known_in_term);
                 }
-                (_, Some(committed)) => holds(&node.log, index, committed.entry),
-                (None, None) => false,
-            };
-            if !fits {
-                let first = known.map(|committed| committed.known_by);
-                self.broken_with(property::STATE_MACHINE_SAFETY, index, first);
-                checker_state.observed[self.server.index()].diverged = true;
-                return;
+            }
+            if rival.is_some() {
+                self.broken_with(property::STATE_MACHINE_SAFETY, index, rival);
+            }
+            if known_since.is_none() {
+                first_new.get_or_insert(index);
+            }
+            let is_next = index == checker_state.committed.len() as u64 + 1;
+            if is_next || known_since.is_none_or(|term| known_in_term < term) {
+                checker_state.record_commit(commit, repeats);
+                lacking_leader = checker_state.later_leader_without(&commit).or(lacking_leader);
             }
         }
-        if checker_state.committed.len() as u64 > known {
-            checker_state.configuration = node.configuration();
-            self.check_later_leaders(checker_state);
-            self.check_durable(checker_state);
+        if let Some((index, leader)) = lacking_leader {
+            self.broken_with(property::LEADER_COMPLETENESS, index, Some(leader));
+        }
+        if let Some(first_new) = first_new {
+            let before = core::mem::replace(&mut checker_state.configuration, node.configuration());
+            self.check_durable(
+                if before == node.configuration() { first_new } else { 1 },
+                checker_state,
+            );
+        }
+    }
+
+    /// The committed entries from index `first` on are on the disks of a majority of the
+    /// configuration in which the newest entry was committed.
+    ///
+    /// A follower acknowledges an entry only when it is on its disk, and a leader counts its own
+    /// copy only then too, or when it sent the entry after it was. So this holds from the moment of
+    /// the commit. It is checked then, and whenever a disk loses entries.
+    pub(super) fn check_durable(&mut self, first: u64, checker_state: &CheckerState) {
+        if self.is_broken(property::COMMITTED_DURABLE) {
+            return;
+        }
+        let last_is_enough = self.last_is_enough(checker_state);
+        let count = if last_is_enough { 1 } else { usize::MAX };
+        let others = checker_state.other_commits_from(first).iter().copied();
+        let voters = checker_state.configuration.all_voters();
+        for commit in checker_state.first_commits(first).chain(others).take(count) {
+            let has_it = |server: &NodeId| {
+                let disk = self.cluster.disk(*server);
+                let branch = checker_state.branches.of_snapshot(*server, disk.snapshot.as_ref());
+                checker_state.holds(&disk.log, branch, &commit)
+            };
+            let having: ServerSet = voters.iter().filter(has_it).collect();
+            if !checker_state.configuration.is_quorum(having) {
+                let other = voters.without(having).iter().find(|server| *server != self.server);
+                return self.broken_with(property::COMMITTED_DURABLE, commit.index, other);
+            }
+        }
+    }
+}
+
+impl CheckerState {
+    /// Whether a log has a committed entry, or the snapshot before the log was made from it.
+    fn holds(&self, log: &Log, branch: Option<&Rc<Branch>>, commit: &Commit) -> bool {
+        let Commit { index, entry, .. } = *commit;
+        if entry.is_none() {
+            return index <= log.last_index();
+        }
+        if index > log.before().index {
+            return log.entry(index) == entry;
+        }
+        match branch.and_then(|branch| branch.applied(index)) {
+            Some(applied) => applied == entry,
+            None => self
+                .committed_at(index)
+                .and_then(|it| it.commit.entry)
+                .is_none_or(|it| Some(it) == entry),
         }
     }
 
     /// Leader completeness at the moment of a commit: an old leader may learn that a majority has
-    /// an entry when there is already a new leader.
-    fn check_later_leaders(&mut self, checker_state: &CheckerState) {
-        let index = checker_state.committed.len() as u64;
-        let entry = checker_state.committed.last().and_then(|last| last.entry);
-        let term = self.after.term;
-        let storages = checker_state.observed.iter().zip(self.cluster.storages);
-        for (id, (look, storage)) in (0..).map(NodeId).zip(storages) {
-            let later = look.leads && look.term > term;
-            let lacks = |node: &Node| !holds(&node.log, index, entry);
-            if later && storage.node.as_ref().is_some_and(lacks) {
-                self.broken_with(property::LEADER_COMPLETENESS, index, Some(id));
-            }
+    /// an entry when there has already been a new leader. Returns the index and that leader.
+    fn later_leader_without(&self, commit: &Commit) -> Option<(u64, NodeId)> {
+        if commit.known_in_term >= self.highest_term {
+            return None;
         }
+        let later = self.leaders.iter().filter(|leader| leader.term > commit.known_in_term);
+        let lacking = later.filter(|it| !self.holds(&it.log, it.branch.as_ref(), commit));
+        lacking.last().map(|leader| (commit.index, leader.server))
     }
 
-    /// Committed entries are on the disks of a majority of the configuration in which they were
-    /// committed.
-    ///
-    /// A follower acknowledges an entry only when it is on its disk, and a leader counts its own
-    /// copy only then too, or when it sent the entry after it was. So this holds from the moment of
-    /// the commit. It is checked then, and whenever a disk loses entries; the last entry is enough.
-    pub(super) fn check_durable(&mut self, checker_state: &CheckerState) {
-        let Some(last) = checker_state.committed.last() else {
-            return;
-        };
-        let index = checker_state.committed.len() as u64;
-        let has_it = |server: &NodeId| holds(&self.cluster.disk(*server).log, index, last.entry);
-        let having: ServerSet =
-            checker_state.configuration.all_voters().iter().filter(has_it).collect();
-        if !checker_state.configuration.is_quorum(having) {
-            let mut lacking = checker_state.configuration.all_voters().without(having).iter();
-            let other = lacking.find(|server| *server != self.server);
-            self.broken_with(property::COMMITTED_DURABLE, index, other);
-        }
-    }
-
-    /// Every command of a session is applied once: each state machine has applied as many writes as
-    /// it should have, and one that has applied all committed entries has the right variables.
-    pub(super) fn check_applied(&mut self, node: &Node, checker_state: &CheckerState) {
-        if checker_state.observed[self.server.index()].diverged {
-            return;
-        }
-        let applied = self.after.last_applied;
-        let known = if applied == 0 { None } else { checker_state.committed_at(applied) };
-        let changes = known.map_or(0, |committed| committed.changes);
-        let newest = applied == checker_state.committed.len() as u64;
-        let differs = newest && node.machine.variables != checker_state.reference_model.variables;
-        if self.after.changes != changes || differs {
-            self.broken_with(
-                property::APPLIED_ONCE,
-                applied,
-                known.map(|committed| committed.known_by),
-            );
-        }
-    }
-
-    /// A snapshot holds what its entries have produced, and all snapshots up to the same index are
-    /// equal, whether they were taken or received.
-    pub(super) fn check_snapshot(&mut self, node: &Node, checker_state: &CheckerState) {
-        let Some(snapshot) = &node.snapshot else {
-            return;
-        };
-        if checker_state.observed[self.server.index()].diverged {
-            return;
-        }
-        let made = checker_state.committed_at(snapshot.index.max(1));
-        let made = made.filter(|made| made.entry.is_some());
-        if let Some(made) =
-            made.filter(|made| made.checksum != checksum(&snapshot.machine.variables))
-        {
-            self.broken_with(property::APPLIED_ONCE, snapshot.index, Some(made.known_by));
-        }
-        let storages = (0..).map(NodeId).zip(self.cluster.storages);
-        for (id, other) in storages.filter_map(|(id, storage)| Some((id, storage.node.as_ref()?))) {
-            let same = |other: &Snapshot| other.machine == snapshot.machine;
-            let differs = |other: &Snapshot| other.last() == snapshot.last() && !same(other);
-            if id != self.server && other.snapshot.as_deref().is_some_and(differs) {
-                self.broken_with(property::APPLIED_ONCE, snapshot.index, Some(id));
-            }
-        }
-    }
-}
-
-/// Whether a log has the entry that was committed at `index`, or has it in its snapshot.
-fn holds(log: &Log, index: u64, entry: Option<Entry>) -> bool {
-    let covered = index <= log.before().index;
-    match entry {
-        Some(entry) => covered || log.entry(index) == Some(entry),
-        None => index <= log.last_index(),
-    }
-}
-
-/// Whether a read returned the value that its variable had after the entry at `floor`, or after a
-/// later one.
-pub(super) fn had_value_since(
-    committed: &CowVec<CommittedEntry>,
-    floor: u64,
-    read: &ServedRead,
-) -> bool {
-    let at = |index: u64| usize::try_from(index).unwrap_or(usize::MAX).min(committed.len());
-    let written = |entry: &CommittedEntry| {
-        entry.written.filter(|(key, _)| *key == read.key).map(|(_, value)| value)
-    };
-    let (applied, floor) = (at(read.applied), at(floor));
-    let missed = committed.iter_from(applied).take(floor.saturating_sub(applied));
-    let mut later = committed.iter_from(floor).filter_map(written);
-    missed
-        .filter_map(written)
-        .last()
-        .is_none_or(|value| value == read.value || later.any(|value| value == read.value))
-}
-
-impl CheckerState {
     /// A run may begin with snapshots. The entries in them were committed before the run.
     fn begin_after_snapshot(&mut self, node: &Node, known_by: NodeId) {
         let Some(snapshot) = &node.snapshot else {
             return;
         };
-        if snapshot.index <= self.committed.len() as u64 {
+        if snapshot.index <= self.committed.len() as u64 || self.branches.has_left(known_by) {
             return;
         }
         self.reference_model = Rc::new(ReferenceStateMachine::after(&snapshot.machine));
+        self.branches.begin_with(&self.reference_model, snapshot.index);
         self.configuration = node.configuration();
-        let (known_in_term, changes) = (snapshot.term, snapshot.machine.changes);
-        let checksum = checksum(&snapshot.machine.variables);
-        while (self.committed.len() as u64) < snapshot.index {
+        let (changes, checksum) = (snapshot.machine.changes, checksum(&snapshot.machine.variables));
+        for index in self.committed.len() as u64 + 1..=snapshot.index {
+            let commit = Commit { index, entry: None, known_in_term: snapshot.term, known_by };
             self.committed.push(CommittedEntry {
-                entry: None,
-                known_in_term,
-                known_by,
+                commit,
                 changes,
                 checksum,
-                written: None,
+                effect: Effect::Nothing,
             });
         }
     }
 
-    /// Records a committed entry, and applies it to the reference model.
-    fn record_commit(&mut self, entry: Entry, known_in_term: u32, known_by: NodeId) {
+    /// Records a commit. The entry at the next index is also applied to the reference model.
+    fn record_commit(&mut self, commit: Commit, repeats: bool) {
+        let is_next = commit.index == self.committed.len() as u64 + 1;
+        let Some(entry) = commit.entry.filter(|_| is_next) else {
+            let position =
+                self.other_commits.len() - self.other_commits_from(commit.index + 1).len();
+            return Rc::make_mut(&mut self.other_commits).insert(position, commit);
+        };
         let reference_model = Rc::make_mut(&mut self.reference_model);
-        reference_model.apply(entry);
+        let effect = reference_model.apply(entry, repeats);
         let (changes, checksum) = (reference_model.changes, reference_model.checksum);
-        let written = entry.command.written_key();
-        let written = written.map(|key| (key, reference_model.variables.get(&key).copied()));
-        self.committed.push(CommittedEntry {
-            entry: Some(entry),
-            known_in_term,
-            known_by,
-            changes,
-            checksum,
-            written,
-        });
+        self.committed.push(CommittedEntry { commit, changes, checksum, effect });
     }
 
-    /// The first server that knew this index to be committed.
-    pub(super) fn committed_by(&self, index: u64) -> Option<NodeId> {
-        self.committed_at(index.max(1)).map(|committed| committed.known_by)
+    /// The leader of a term.
+    pub(super) fn leader_of(&self, term: u32) -> Option<NodeId> {
+        self.leaders.iter().find(|leader| leader.term == term).map(|leader| leader.server)
     }
 
-    fn committed_at(&self, index: u64) -> Option<CommittedEntry> {
-        self.committed.get(usize::try_from(index - 1).ok()?).copied()
+    /// Whether any server has committed this entry at this index.
+    pub(super) fn is_committed(&self, index: u64, entry: Entry) -> bool {
+        self.commits_at(index).any(|commit| commit.entry.is_none_or(|other| other == entry))
+    }
+
+    pub(super) fn committed_at(&self, index: u64) -> Option<&CommittedEntry> {
+        self.committed.get(usize::try_from(index.checked_sub(1)?).ok()?)
+    }
+
+    /// The first commit at each index from `first` on, the last one first.
+    fn first_commits(&self, first: u64) -> impl Iterator<Item = Commit> {
+        let indexes = (first..self.committed.len() as u64 + 1).rev();
+        indexes.filter_map(|index| Some(self.committed_at(index)?.commit))
+    }
+
+    fn commits_at(&self, index: u64) -> impl Iterator<Item = &Commit> {
+        let others = self.other_commits_from(index).iter().take_while(move |it| it.index == index);
+        self.committed_at(index).map(|first| &first.commit).into_iter().chain(others)
+    }
+
+    fn other_commits_from(&self, first: u64) -> &[Commit] {
+        &self.other_commits[self.other_commits.partition_point(|commit| commit.index < first)..]
     }
 }

@@ -1,6 +1,6 @@
 //! The properties of the logs: leader append-only, log matching, and one change at a time.
 
-use super::{CheckerState, NodeCheck};
+use super::{CheckerState, NodeCheck, first_changed};
 use crate::raft::protocol_info::property;
 use crate::raft::{Entry, Node};
 use alloc::rc::Rc;
@@ -24,15 +24,12 @@ impl NodeCheck<'_> {
         if before.leads && after.leads && before.term == after.term && !grew {
             self.broken(property::LEADER_APPEND_ONLY, before.log_end.index);
         }
-        let mut first = before.log_end.index.min(after.log_end.index) + 1;
-        let begins = node.log.before().index + 1;
-        first = first.max(begins);
-        while !grew
-            && first > begins
-            && !checker_state.has_seen(first - 1, SeenEntry::at(node, first - 1))
-        {
-            first -= 1;
-        }
+        let has_only_grown = grew && !self.is_broken(property::LOG_MATCHING);
+        let first = match has_only_grown {
+            true => before.log_end.index + 1,
+            false => first_changed(before.log_end, after.log_end),
+        };
+        let first = first.max(node.log.before().index + 1);
         for index in first..=after.log_end.index {
             if let Some(seen) = SeenEntry::at(node, index)
                 && let Err(other) = checker_state.record_seen(index, seen, self.server)
@@ -43,13 +40,26 @@ impl NodeCheck<'_> {
         first
     }
 
-    /// Only one configuration change is under way at a time.
-    pub(super) fn check_one_change(&mut self, node: &Node, checker_state: &CheckerState) {
-        let committed = checker_state.committed.len() as u64;
-        let mut open = node.configurations.iter().filter(|(index, _)| *index > committed);
-        if let (Some(_), Some((index, _))) = (open.next(), open.next()) {
-            let writer = node.log.term_at(*index).and_then(|term| checker_state.leader_of(term));
-            self.broken_with(property::ONE_CHANGE, *index, writer);
+    /// Only one configuration change is under way at a time. Entries from `first` on may be new.
+    pub(super) fn check_one_change(
+        &mut self,
+        node: &Node,
+        first: u64,
+        checker_state: &CheckerState,
+    ) {
+        let is_open = |index: &u64| {
+            node.log.entry(*index).is_some_and(|entry| {
+                entry.command.configuration().is_some()
+                    && !checker_state.is_committed(*index, entry)
+            })
+        };
+        let last = self.after.log_end.index;
+        if !(first..=last).any(|index| is_open(&index)) {
+            return;
+        }
+        if let Some(index) = (node.log.before().index + 1..=last).filter(is_open).nth(1) {
+            let writer = node.log.term_at(index).and_then(|term| checker_state.leader_of(term));
+            self.broken_with(property::ONE_CHANGE, index, writer);
         }
     }
 }
@@ -63,16 +73,6 @@ impl SeenEntry {
 impl CheckerState {
     fn seen_first(&self, index: u64) -> Option<(SeenEntry, NodeId)> {
         self.seen.get(usize::try_from(index - 1).ok()?).copied()
-    }
-
-    /// The leader of a term.
-    fn leader_of(&self, term: u32) -> Option<NodeId> {
-        self.leaders.iter().find(|(led, _)| *led == term).map(|(_, leader)| *leader)
-    }
-
-    /// Whether this entry was checked before.
-    fn has_seen(&self, index: u64, seen: Option<SeenEntry>) -> bool {
-        seen.is_some() && self.seen_first(index).map(|(first, _)| first) == seen
     }
 
     /// Records an entry. Returns an error if another entry was seen with this index and term: the

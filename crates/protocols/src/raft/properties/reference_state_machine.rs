@@ -6,6 +6,7 @@
 
 use crate::raft::clients::state_machine::SESSIONS_MAX;
 use crate::raft::{Command, CommandId, Entry, Key, StateMachine};
+use crate::shared::kv::fresh_reads::Effect;
 use crate::shared::kv::kv_store::append_digits;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -17,7 +18,7 @@ use faultline_kernel::Digest;
 pub(super) struct ReferenceStateMachine {
     /// The variables.
     pub(super) variables: BTreeMap<Key, u32>,
-    /// How many writes were applied.
+    /// How many writes were applied, without repeated commands.
     pub(super) changes: u64,
     /// The [`checksum`] of the variables.
     pub(super) checksum: u64,
@@ -51,18 +52,29 @@ impl ReferenceStateMachine {
         reference_model
     }
 
-    /// Applies the next committed entry.
-    pub(super) fn apply(&mut self, entry: Entry) {
-        match (entry.command, entry.command_id) {
-            (Command::Register { client }, _) => self.register(client),
-            (command, None) => self.carry_out(command),
-            (command, Some(CommandId { client, sequence })) => {
-                let done = self.latest.get(&client).is_some_and(|latest| sequence <= *latest);
-                if self.use_session(client) && !done {
-                    self.latest.insert(client, sequence);
-                    self.carry_out(command);
-                }
+    /// Applies the next entry.
+    ///
+    /// With `repeats` servers apply repeated commands again, against the rule. The variables then
+    /// follow theirs, so that the checker knows what reads return, but the write is not counted.
+    pub(super) fn apply(&mut self, entry: Entry, repeats: bool) -> Effect {
+        if let Command::Register { client } = entry.command {
+            self.register(client);
+            return Effect::Nothing;
+        }
+        let Some(CommandId { client, sequence }) = entry.command_id else {
+            return self.carry_out(entry.command, false);
+        };
+        if !self.use_session(client) {
+            return Effect::Nothing;
+        }
+        match self.latest.get(&client).filter(|latest| sequence <= **latest) {
+            None => {
+                self.latest.insert(client, sequence);
+                self.carry_out(entry.command, false)
             }
+            Some(_) if repeats => self.carry_out(entry.command, true),
+            Some(latest) if sequence == *latest => Effect::Repeated,
+            Some(_) => Effect::Nothing,
         }
     }
 
@@ -86,7 +98,7 @@ impl ReferenceStateMachine {
         true
     }
 
-    fn carry_out(&mut self, command: Command) {
+    fn carry_out(&mut self, command: Command, is_repeated: bool) -> Effect {
         let changed = match command {
             Command::Put { key, value } => Some((key, value)),
             Command::CompareAndSet { key, expected, value } => {
@@ -95,17 +107,21 @@ impl ReferenceStateMachine {
             Command::Append { key, value } => {
                 append_digits(self.variables.get(&key).copied(), value).map(|longer| (key, longer))
             }
-            Command::NoOp
-            | Command::Get { .. }
-            | Command::Register { .. }
-            | Command::Configure(_) => None,
+            Command::Get { key } => {
+                return Effect::Read(key.into(), self.variables.get(&key).copied());
+            }
+            Command::NoOp | Command::Register { .. } | Command::Configure(_) => None,
         };
-        let Some((key, value)) = changed else { return };
-        self.changes += 1;
+        let Some((key, value)) = changed else { return Effect::Nothing };
         self.checksum = self.checksum.wrapping_add(variable_digest(key, value));
         if let Some(before) = self.variables.insert(key, value) {
             self.checksum = self.checksum.wrapping_sub(variable_digest(key, before));
         }
+        if is_repeated {
+            return Effect::WroteAgain(key.into(), value);
+        }
+        self.changes += 1;
+        Effect::Wrote(key.into(), value)
     }
 }
 

@@ -1,33 +1,36 @@
 //! What happened in the ballots of one instance of consensus, as the checkers of the Paxos
-//! protocols record it.
+//! protocols record it. Nothing is ever forgotten: a node that has lost its disk may return to any
+//! ballot.
 
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::quorum::{Acceptors, Quorum};
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
+use faultline_kernel::{CowVec, NodeId};
 
 /// What happened in each ballot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct BallotHistory<V> {
-    ballots: Vec<BallotRecord<V>>,
-    /// The values that clients wanted in ballots whose records were dropped, each with the lowest
-    /// such ballot. An Accept of that ballot may still arrive.
-    wanted_earlier: Vec<(V, Ballot)>,
+pub(crate) struct BallotHistory<V: Clone> {
+    /// The proposals that were accepted, and the latest of the others.
+    proposals: Vec<Proposal<V>>,
+    /// The older proposals that nobody has accepted, and the highest of their ballots. Proposers
+    /// may preempt one another forever, so snapshots share these, and few checks read them.
+    archive: Option<(CowVec<Proposal<V>>, Ballot)>,
+    /// The values that clients wanted.
+    wanted: Vec<V>,
     /// More than one only if the protocol is not safe.
     chosen: Vec<ChosenValue<V>>,
     /// The first value that a node took to be chosen, and that node.
     pub(crate) learned: Option<(V, NodeId)>,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct BallotRecord<V> {
+/// A value in a ballot. Only a fast round has several, unless the protocol is not safe.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Proposal<V> {
     ballot: Ballot,
-    /// The value that was proposed first, and its proposer.
-    proposal: Option<(V, NodeId)>,
-    /// Whether a client wanted the values.
-    wanted: bool,
-    /// The acceptors of each value; more than one value only if the protocol is not safe.
-    accepted: Vec<(V, Acceptors)>,
+    value: V,
+    /// `None` in a fast round, and for a vote with which the run begins.
+    proposer: Option<NodeId>,
+    acceptors: Acceptors,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -42,51 +45,42 @@ struct ChosenValue<V> {
 pub(crate) struct ChoiceCheck {
     /// The acceptors that chose another value before.
     pub(crate) other_choosers: Option<Acceptors>,
-    /// Whether a client wanted the value, and it was proposed.
+    /// Whether a client wanted the value.
     pub(crate) was_proposed: bool,
     /// Who proposed another value in a higher ballot.
     pub(crate) conflicting_proposers: Vec<NodeId>,
 }
 
-/// How many ballots without any acceptance are recorded; proposers may start ballots forever.
-const EMPTY_BALLOTS_MAX: usize = 32;
+/// How many proposals without any acceptance stay outside the archive.
+const UNACCEPTED_MAX: usize = 32;
 
-impl<V> Default for BallotHistory<V> {
+impl<V: Clone> Default for BallotHistory<V> {
     fn default() -> Self {
-        Self { ballots: Vec::new(), wanted_earlier: Vec::new(), chosen: Vec::new(), learned: None }
+        let (proposals, wanted, chosen) = (Vec::new(), Vec::new(), Vec::new());
+        Self { proposals, archive: None, wanted, chosen, learned: None }
     }
 }
 
 impl<V: Copy + PartialEq> BallotHistory<V> {
-    /// The values of this ballot count as wanted by a client: the run begins with one of them on a
-    /// disk, or a client has asked a proposer for it.
-    pub(crate) fn mark_wanted(&mut self, ballot: Ballot) {
-        self.record_mut(ballot).wanted = true;
+    /// A client has asked for this value, or the run begins with it on a disk.
+    pub(crate) fn mark_wanted(&mut self, value: V) {
+        if !self.is_wanted(value) {
+            self.wanted.push(value);
+        }
     }
 
-    /// A proposer starts this ballot. From now on any value may be chosen in it.
-    pub(crate) fn start(&mut self, ballot: Ballot) {
-        self.record_mut(ballot);
+    pub(crate) fn is_wanted(&self, value: V) -> bool {
+        self.wanted.contains(&value)
     }
 
-    /// A proposer proposes a value that a client wants, or that was proposed in a lower ballot.
-    /// Returns the proposer of another value in the same ballot.
-    pub(crate) fn propose(
-        &mut self,
-        ballot: Ballot,
-        value: V,
-        proposer: NodeId,
-        wanted: bool,
-    ) -> Option<NodeId> {
-        let wanted = wanted || self.was_wanted(value, |other| other < ballot);
-        let record = self.record_mut(ballot);
-        let (first, first_proposer) = *record.proposal.get_or_insert((value, proposer));
-        record.wanted |= wanted;
-        (first != value).then_some(first_proposer)
+    /// A proposer proposes a value. Returns the proposer of another value in the same ballot.
+    pub(crate) fn propose(&mut self, ballot: Ballot, value: V, proposer: NodeId) -> Option<NodeId> {
+        self.proposal_mut(ballot, value).proposer.get_or_insert(proposer);
+        self.in_ballot(ballot).filter(|other| other.value != value).find_map(|other| other.proposer)
     }
 
     /// An acceptor has accepted this value, and has it on disk. `Some` if the value becomes chosen
-    /// with this acceptance.
+    /// with this acceptance, or becomes chosen in a lower ballot than before.
     pub(crate) fn accept(
         &mut self,
         ballot: Ballot,
@@ -94,20 +88,24 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         acceptor: NodeId,
         quorum: Quorum,
     ) -> Option<ChoiceCheck> {
-        let acceptors = self.record_mut(ballot).accept(value, acceptor);
+        let proposal = self.proposal_mut(ballot, value);
+        proposal.acceptors.insert(acceptor);
+        let acceptors = proposal.acceptors;
         if !quorum.is_reached_by(acceptors) {
             return None;
         }
-        if let Some(chosen) = self.chosen.iter_mut().find(|chosen| chosen.value == value) {
-            chosen.ballot = chosen.ballot.min(ballot);
-            return None;
+        let other = self.chosen.iter().find(|chosen| chosen.value != value);
+        let other_choosers = other.map(|chosen| chosen.acceptors);
+        match self.chosen.iter_mut().find(|chosen| chosen.value == value) {
+            Some(chosen) if chosen.ballot <= ballot => return None,
+            Some(chosen) => chosen.ballot = ballot,
+            None => self.chosen.push(ChosenValue { ballot, value, acceptors }),
         }
-        let other_choosers = self.chosen.first().map(|chosen| chosen.acceptors);
-        self.chosen.push(ChosenValue { ballot, value, acceptors });
+        let higher = self.all().filter(|other| other.ballot > ballot && other.value != value);
         Some(ChoiceCheck {
             other_choosers,
-            was_proposed: self.was_wanted(value, |other| other <= ballot),
-            conflicting_proposers: self.conflicting_proposers(ballot, value),
+            was_proposed: self.is_wanted(value),
+            conflicting_proposers: higher.filter_map(|other| other.proposer).collect(),
         })
     }
 
@@ -134,7 +132,7 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
     ///
     /// `quorum` is the quorum of each ballot, and `promises` has the highest promise of each
     /// acceptor. An acceptor can still accept a value in a ballot if it has not accepted any there
-    /// and has not promised a higher one.
+    /// and has not promised a higher one. In a ballot without a proposal that can be any value.
     pub(crate) fn possible_conflict(
         &self,
         (ballot, value): (Ballot, V),
@@ -142,94 +140,74 @@ impl<V: Copy + PartialEq> BallotHistory<V> {
         quorum: impl Fn(Ballot) -> Quorum,
         promises: impl Iterator<Item = (NodeId, Ballot)> + Clone,
     ) -> Option<Option<NodeId>> {
-        let mut lower = self.ballots.iter().filter(|record| record.ballot < ballot);
-        lower.find_map(|record| {
-            let is_free = |(acceptor, promised): &(NodeId, Ballot)| {
-                *promised <= record.ballot && !record.has_accepted(*acceptor)
-            };
-            let free = || promises.clone().filter(is_free).map(|(acceptor, _)| acceptor);
-            let rivals = record.rival_acceptors(value)?;
-            let possible: Acceptors = rivals.iter().chain(free()).collect();
-            let witness = || rivals.iter().chain(free()).find(|other| *other != acceptor);
-            quorum(record.ballot).is_reached_by(possible).then(witness)
+        let unbound = |lower: Ballot| {
+            promises.clone().filter(move |(_, promised)| *promised <= lower).map(|(node, _)| node)
+        };
+        let conflict_in = |lower: Ballot, rivals: Acceptors| {
+            let has_accepted = |node| self.in_ballot(lower).any(|it| it.acceptors.contains(node));
+            let mut possible = rivals.iter().chain(unbound(lower).filter(|it| !has_accepted(*it)));
+            let all = rivals.iter().chain(unbound(lower).filter(|it| !has_accepted(*it))).collect();
+            quorum(lower).is_reached_by(all).then(|| possible.find(|other| *other != acceptor))
+        };
+        let conflict_with = |other: &Proposal<V>| {
+            if other.ballot >= ballot {
+                None
+            } else if other.value != value {
+                conflict_in(other.ballot, other.acceptors)
+            } else if self.in_ballot(other.ballot).all(|it| it.proposer.is_none()) {
+                conflict_in(other.ballot, Acceptors::default())
+            } else {
+                None
+            }
+        };
+        if let Some(conflict) = self.proposals.iter().find_map(conflict_with) {
+            return Some(conflict);
+        }
+        // Ballots without any acceptance. The lower one is, the more promises rule it out; but fast
+        // and classic rounds take turns, and their quorums differ.
+        let is_open =
+            |lower: u64| quorum(Ballot(lower)).is_reached_by(unbound(Ballot(lower)).collect());
+        let lower = (1..ballot.0).rev().take_while(|lower| is_open(*lower) || is_open(lower - 1));
+        lower.map(Ballot).find_map(|lower| {
+            let is_harmless = self.in_ballot(lower).next().is_some()
+                && self.in_ballot(lower).all(|other| other.value == value);
+            if is_harmless { None } else { conflict_in(lower, Acceptors::default()) }
         })
     }
 
-    /// Whether a client wanted the value in one of these ballots.
-    fn was_wanted(&self, value: V, is_among: impl Fn(Ballot) -> bool) -> bool {
-        let mut records = self.ballots.iter().filter(|record| is_among(record.ballot));
-        records.any(|record| record.wanted && record.mentions(value))
-            || self
-                .wanted_earlier
-                .iter()
-                .any(|(other, ballot)| *other == value && is_among(*ballot))
+    fn all(&self) -> impl Iterator<Item = &Proposal<V>> {
+        self.archive.iter().flat_map(|(archived, _)| archived.iter()).chain(&self.proposals)
     }
 
-    /// Drops a record, except for the value that a client wanted in it.
-    fn drop_record(&mut self, index: usize) {
-        let BallotRecord { ballot, proposal, wanted, .. } = self.ballots.remove(index);
-        let Some((value, _)) = proposal.filter(|_| wanted) else { return };
-        match self.wanted_earlier.iter_mut().find(|(other, _)| *other == value) {
-            Some((_, lowest)) => *lowest = ballot.min(*lowest),
-            None => self.wanted_earlier.push((value, ballot)),
+    fn in_ballot(&self, ballot: Ballot) -> impl Iterator<Item = &Proposal<V>> {
+        let archive = self.archive.iter().filter(move |(_, highest)| ballot <= *highest);
+        let all = archive.flat_map(|(archived, _)| archived.iter()).chain(&self.proposals);
+        all.filter(move |proposal| proposal.ballot == ballot)
+    }
+
+    /// The record of a proposal. If it is in the archive too, that copy knows of no acceptance.
+    fn proposal_mut(&mut self, ballot: Ballot, value: V) -> &mut Proposal<V> {
+        let is_it = |proposal: &Proposal<V>| proposal.ballot == ballot && proposal.value == value;
+        if let Some(index) = self.proposals.iter().position(is_it) {
+            return &mut self.proposals[index];
         }
-    }
-
-    fn conflicting_proposers(&self, ballot: Ballot, value: V) -> Vec<NodeId> {
-        let higher = self.ballots.iter().filter(|record| record.ballot > ballot);
-        let proposals = higher.filter_map(|record| record.proposal);
-        proposals.filter(|(other, _)| *other != value).map(|(_, proposer)| proposer).collect()
-    }
-
-    /// The record of a ballot; the oldest record of an empty ballot is dropped if there are too
-    /// many.
-    fn record_mut(&mut self, ballot: Ballot) -> &mut BallotRecord<V> {
-        if let Some(index) = self.ballots.iter().position(|record| record.ballot == ballot) {
-            return &mut self.ballots[index];
-        }
-        let is_empty = |record: &BallotRecord<V>| record.accepted.is_empty();
-        if self.ballots.iter().filter(|record| is_empty(record)).count() >= EMPTY_BALLOTS_MAX
-            && let Some(oldest) = self.ballots.iter().position(is_empty)
+        let is_unaccepted = |proposal: &Proposal<V>| proposal.acceptors.count() == 0;
+        if self.proposals.iter().filter(|it| is_unaccepted(it)).count() >= UNACCEPTED_MAX
+            && let Some(oldest) = self.proposals.iter().position(is_unaccepted)
         {
-            self.drop_record(oldest);
+            let oldest = self.proposals.remove(oldest);
+            let (archived, highest) = self.archive.get_or_insert_default();
+            archived.push(oldest);
+            *highest = oldest.ballot.max(*highest);
         }
-        let record = BallotRecord { ballot, proposal: None, wanted: false, accepted: Vec::new() };
-        self.ballots.push(record);
-        let last = self.ballots.len() - 1;
-        &mut self.ballots[last]
-    }
-}
-
-impl<V: Copy + PartialEq> BallotRecord<V> {
-    /// Returns all acceptors of this value so far.
-    fn accept(&mut self, value: V, acceptor: NodeId) -> Acceptors {
-        let index = self.accepted.iter().position(|(known, _)| *known == value);
-        let index = index.unwrap_or_else(|| {
-            self.accepted.push((value, Acceptors::default()));
-            self.accepted.len() - 1
+        let last = self.proposals.len();
+        self.proposals.push(Proposal {
+            ballot,
+            value,
+            proposer: None,
+            acceptors: Acceptors::default(),
         });
-        let (_, acceptors) = &mut self.accepted[index];
-        acceptors.insert(acceptor);
-        *acceptors
-    }
-
-    /// Whether this value was proposed or accepted here.
-    fn mentions(&self, value: V) -> bool {
-        self.proposal.is_some_and(|(proposed, _)| proposed == value)
-            || self.accepted.iter().any(|(accepted, _)| *accepted == value)
-    }
-
-    fn has_accepted(&self, acceptor: NodeId) -> bool {
-        self.accepted.iter().any(|(_, acceptors)| acceptors.contains(acceptor))
-    }
-
-    /// The acceptors of the other value that most have accepted here. `None` if no other value than
-    /// this one can be accepted here.
-    fn rival_acceptors(&self, value: V) -> Option<Acceptors> {
-        let others = self.accepted.iter().filter(|(other, _)| *other != value);
-        let most = others.map(|(_, acceptors)| *acceptors).max_by_key(|all| all.count());
-        let is_open = self.proposal.is_none_or(|(proposed, _)| proposed != value);
-        most.or(is_open.then(Acceptors::default))
+        &mut self.proposals[last]
     }
 }
 
@@ -248,10 +226,9 @@ mod tests {
     #[test]
     fn a_lower_ballot_conflicts_as_long_as_a_quorum_can_still_choose_another_value_there() {
         let mut history = BallotHistory::default();
-        assert_eq!(conflict(&history, [0, 0, 2]), None, "no lower ballot was started");
-        history.start(Ballot(1));
         assert_eq!(conflict(&history, [0, 0, 2]), Some(Some(NodeId(0))), "any value is possible");
-        history.propose(Ballot(1), 'a', NodeId(0), true);
+        assert_eq!(conflict(&history, [0, 2, 2]), None);
+        history.propose(Ballot(1), 'a', NodeId(0));
         assert_eq!(conflict(&history, [0, 0, 2]), Some(Some(NodeId(0))));
         assert_eq!(conflict(&history, [0, 2, 2]), None, "one acceptor is no quorum");
         history.accept(Ballot(1), 'a', NodeId(1), QUORUM);
@@ -262,16 +239,30 @@ mod tests {
     #[test]
     fn a_value_is_chosen_once_and_counts_from_its_lowest_ballot() {
         let mut history = BallotHistory::default();
-        history.propose(Ballot(3), 'a', NodeId(0), true);
-        history.propose(Ballot(2), 'b', NodeId(1), true);
+        history.mark_wanted('a');
+        history.propose(Ballot(3), 'a', NodeId(0));
+        history.propose(Ballot(2), 'b', NodeId(1));
         assert!(history.accept(Ballot(3), 'a', NodeId(0), QUORUM).is_none());
         let chosen = history.accept(Ballot(3), 'a', NodeId(1), QUORUM).expect("a quorum has it");
         assert!(chosen.was_proposed && chosen.other_choosers.is_none());
         assert!(history.earlier_chooser(Ballot(2), Some('b')).is_none());
-        for acceptor in [0, 1] {
-            assert!(history.accept(Ballot(1), 'a', NodeId(acceptor), QUORUM).is_none());
-        }
+        assert!(history.accept(Ballot(1), 'a', NodeId(0), QUORUM).is_none());
+        let chosen = history.accept(Ballot(1), 'a', NodeId(1), QUORUM).expect("in a lower ballot");
+        assert_eq!(
+            (chosen.other_choosers, chosen.conflicting_proposers),
+            (None, [NodeId(1)].into())
+        );
         assert!(history.earlier_chooser(Ballot(2), Some('b')).is_some());
         assert!(history.earlier_chooser(Ballot(2), Some('a')).is_none());
+    }
+
+    #[test]
+    fn a_proposal_is_remembered_after_any_number_of_later_ballots() {
+        let mut history = BallotHistory::default();
+        history.propose(Ballot(1), 'a', NodeId(0));
+        (3..200)
+            .for_each(|ballot| assert_eq!(history.propose(Ballot(ballot), 'b', NodeId(1)), None));
+        assert_eq!(conflict(&history, [0, 0, 2]), Some(Some(NodeId(0))));
+        assert_eq!(history.propose(Ballot(1), 'c', NodeId(2)), Some(NodeId(0)));
     }
 }

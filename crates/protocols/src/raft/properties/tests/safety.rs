@@ -68,23 +68,36 @@ fn a_commit_that_a_later_leader_is_missing_violates_leader_completeness() {
     assert_eq!(cluster.other, Some(NodeId(2)), "the later leader");
 }
 
-/// What a read of x reports that n1 answers with this value. n1 leads and has applied its first
-/// entry; two later entries are committed, a no-op and x = 6.
+/// Lets a server commit and apply its log up to this index.
+fn apply_up_to(cluster: &mut TestCluster, server: u32, last: u64) -> Vec<u8> {
+    cluster.broken_by(server, |node, _| {
+        for (index, entry) in
+            (node.last_applied + 1..=last).zip(node.log.iter_from(node.last_applied + 1))
+        {
+            Rc::make_mut(&mut node.machine).apply(index, &entry);
+        }
+        (node.commit_index, node.last_applied) = (last, last);
+    })
+}
+
+/// What a read reports that n1 answers with this value. n1 leads term 1, and has only x = 5. n2
+/// leads term 2 with a no-op and x = 6, and has applied `came_after` entries when the read comes.
 fn read_by_old_leader(came_after: u64, key: Key, value: Option<u32>) -> Vec<u8> {
     let mut cluster = TestCluster::new();
-    let entries = [put(1, 5), Entry::new(2, Command::NoOp), put(2, 6)];
-    cluster.log(0, &Log::from_iter([put(1, 5)]));
-    cluster.log(1, &Log::from_iter(entries));
+    cluster.config.parallel_writes = true;
+    let log = Log::from_iter([put(1, 5), Entry::new(2, Command::NoOp), put(2, 6)]);
+    (0..2).for_each(|server| assert_eq!(cluster.log(server, &Log::from_iter([put(1, 5)])), []));
     cluster.elect(0, 1);
     cluster.elect(1, 2);
-    cluster.commit(1, came_after);
+    (1..3).for_each(|server| assert_eq!(cluster.log(server, &log), []));
+    assert_eq!(apply_up_to(&mut cluster, 1, came_after), []);
     let client = RequestId(1);
     cluster.broken_by(0, |node, _| {
         let reads = &mut node.leader_state_mut().expect("it leads").reads;
         reads.waiting.push_back(Read { client, key, index: 1, round: 0 });
         reads.received_count += 1;
     });
-    cluster.commit(1, 3);
+    assert_eq!(apply_up_to(&mut cluster, 1, 3), []);
     cluster.broken_by(0, |node, _| {
         let reads = &mut node.leader_state_mut().expect("it leads").reads;
         reads.waiting.clear();
@@ -94,12 +107,24 @@ fn read_by_old_leader(came_after: u64, key: Key, value: Option<u32>) -> Vec<u8> 
 }
 
 #[test]
-fn a_read_is_stale_if_it_misses_a_write_that_was_committed_when_it_came() {
+fn a_read_is_stale_if_it_misses_a_write_that_was_acknowledged_when_it_came() {
     let (written, other) = (Key::sample(0), Key::sample(1));
     assert_eq!(read_by_old_leader(3, written, Some(5)), [property::READS_FRESH]);
     assert_eq!(read_by_old_leader(3, written, Some(6)), []);
     assert_eq!(read_by_old_leader(2, written, Some(5)), [], "only a no-op came before it");
     assert_eq!(read_by_old_leader(3, other, None), [], "another variable was written");
+}
+
+#[test]
+fn a_later_leader_counts_even_if_it_has_crashed_before_the_commit() {
+    let mut cluster = TestCluster::new();
+    cluster.log(0, &log_of(&[1]));
+    cluster.log(1, &log_of(&[1]));
+    cluster.elect(0, 1);
+    cluster.elect(2, 2);
+    cluster.storages[2].node = None;
+    assert_eq!(cluster.check_server(2), []);
+    assert_eq!(cluster.commit(0, 1), [property::LEADER_COMPLETENESS]);
 }
 
 #[test]
@@ -110,16 +135,19 @@ fn two_entries_committed_at_one_index_violate_state_machine_safety() {
     cluster.log(2, &Log::from_iter([put(2, 6)]));
     assert_eq!(cluster.commit(0, 1), []);
     assert_eq!(cluster.commit(1, 1), []);
-    assert_eq!(cluster.commit(2, 1), [property::STATE_MACHINE_SAFETY]);
+    assert_eq!(cluster.commit(2, 1), [property::STATE_MACHINE_SAFETY, property::COMMITTED_DURABLE]);
     assert_eq!(cluster.other, Some(NodeId(0)));
 }
 
 #[test]
-fn replacing_a_committed_entry_violates_state_machine_safety() {
+fn a_replaced_entry_violates_state_machine_safety_once_the_new_one_is_applied() {
     let mut cluster = TestCluster::new();
     (0..3).for_each(|server| assert_eq!(cluster.log(server, &log_of(&[1])), []));
     assert_eq!(cluster.commit(0, 1), []);
-    assert_eq!(cluster.log(0, &log_of(&[2])), [property::STATE_MACHINE_SAFETY]);
+    (0..2).for_each(|server| {
+        assert!(!cluster.log(server, &log_of(&[2])).contains(&property::STATE_MACHINE_SAFETY))
+    });
+    assert_eq!(cluster.commit(1, 1), [property::STATE_MACHINE_SAFETY]);
 }
 
 #[test]
@@ -141,8 +169,8 @@ fn a_crash_may_take_back_what_is_only_in_memory_but_not_what_is_on_disk() {
 fn a_vote_that_changes_within_its_term_violates_one_vote_per_term() {
     let mut cluster = TestCluster::new();
     let mut vote = |current_term, voted_for: Option<u32>| {
-        cluster.broken_by(0, |_, disk| {
-            disk.current_term = current_term;
+        cluster.broken_by(0, |node, disk| {
+            (node.current_term, disk.current_term) = (current_term, current_term);
             disk.voted_for = voted_for.map(NodeId);
         })
     };
