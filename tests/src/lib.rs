@@ -35,5 +35,7 @@ mod hostile_input;
 #[cfg(test)]
 mod manual;
 
+#[cfg(not(feature = "selection"))]
+pub use nightly::second_checker;
 pub use nightly::{extreme_runs, nightly_runs};
 pub use support::{chaos_scenarios, folders, run_outcome};

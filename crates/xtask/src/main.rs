@@ -71,8 +71,8 @@ cargo xtask <command>
   nightly [SEEDS] [--from SEED] [name…]
                          random and extreme faults under ten thousand seeds, or this many, with
                          linearizability wherever it is promised. A name is a protocol, `protocols`
-                         (all of them) or `consensus` (more runs of Raft and Paxos); without one,
-                         all of these
+                         (all of them), `consensus` (more runs of Raft and Paxos) or `checker`
+                         (their properties against a second checker); without one, all of these
   nightly tests          every stage of `test` at full length, also in Firefox and WebKit
   nightly serve          try the page of `serve` in a browser, while files change
   nightly trunk          the same for `trunk serve`

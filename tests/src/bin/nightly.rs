@@ -13,11 +13,14 @@ use std::time::Instant;
 const PROTOCOLS: &str = "protocols";
 /// The name of the second table.
 const CONSENSUS: &str = "consensus";
+/// The name of the third table.
+const CHECKER: &str = "checker";
 
 /// Which runs are asked for.
 struct Selection {
     first: u64,
-    seeds: u64,
+    /// Each table has a number of its own, unless one is given.
+    seeds: Option<u64>,
     names: Vec<String>,
 }
 
@@ -29,13 +32,13 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    let failed = play_protocols(&selection) | play_consensus(&selection);
+    let failed = play_protocols(&selection) | play_consensus(&selection) | play_checker(&selection);
     if failed { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
 impl Selection {
     fn read() -> Result<Self, lexopt::Error> {
-        let mut selection = Self { first: 0, seeds: SEEDS, names: Vec::new() };
+        let mut selection = Self { first: 0, seeds: None, names: Vec::new() };
         let mut parser = Parser::from_env();
         while let Some(argument) = parser.next()? {
             match argument {
@@ -44,7 +47,7 @@ impl Selection {
                 other => return Err(other.unexpected()),
             }
         }
-        match selection.first.checked_add(selection.seeds) {
+        match selection.first.checked_add(selection.seeds.unwrap_or(SEEDS)) {
             Some(_) => Ok(selection),
             None => Err("there are not that many seeds after the first one".into()),
         }
@@ -53,14 +56,14 @@ impl Selection {
     fn add(&mut self, word: String) -> Result<(), String> {
         let is_protocol = protocols().any(|(about, _)| about.id == word);
         match word.parse() {
-            Ok(seeds @ 1..=SEEDS_MAX) => self.seeds = seeds,
-            Err(_) if is_protocol || word == PROTOCOLS || word == CONSENSUS => {
+            Ok(seeds @ 1..=SEEDS_MAX) => self.seeds = Some(seeds),
+            Err(_) if is_protocol || [PROTOCOLS, CONSENSUS, CHECKER].contains(&word.as_str()) => {
                 self.names.push(word)
             }
             _ => {
                 return Err(format!(
                     "“{word}” is neither a number of seeds from 1 to {SEEDS_MAX}, nor a protocol, \
-                     nor {PROTOCOLS} or {CONSENSUS}"
+                     nor {PROTOCOLS}, {CONSENSUS} or {CHECKER}"
                 ));
             }
         }
@@ -81,7 +84,7 @@ fn play_protocols(selection: &Selection) -> bool {
             println!("{}  seconds", extreme_runs::TABLE_HEADER);
         }
         let started = Instant::now();
-        let counts = extreme_runs::play(id, selection.first, selection.seeds);
+        let counts = extreme_runs::play(id, selection.first, selection.seeds.unwrap_or(SEEDS));
         println!("{counts} {:>8.1}", started.elapsed().as_secs_f64());
         for failure in &counts.failures {
             eprintln!("{id}, {failure}");
@@ -100,7 +103,7 @@ fn play_consensus(selection: &Selection) -> bool {
     let mut failed = false;
     for row in &ROWS {
         let started = Instant::now();
-        let outcome = row.play_from(selection.first, selection.seeds);
+        let outcome = row.play_from(selection.first, selection.seeds.unwrap_or(SEEDS));
         println!("{}", TableLine(row, &outcome, started.elapsed()));
         for failure in &outcome.failures {
             eprintln!("{}, {failure}", row.name);
@@ -108,4 +111,30 @@ fn play_consensus(selection: &Selection) -> bool {
         failed |= !outcome.is_fine();
     }
     failed
+}
+
+/// Compares the live properties with the second checker. Returns whether they have disagreed.
+#[cfg(not(feature = "selection"))]
+fn play_checker(selection: &Selection) -> bool {
+    use faultline_tests::second_checker::{SEEDS, TABLE_HEADER, rows};
+    if !selection.has(CHECKER) {
+        return false;
+    }
+    println!("{TABLE_HEADER}");
+    let mut failed = false;
+    for row in rows() {
+        let comparison = row.compare(selection.first, selection.seeds.unwrap_or(SEEDS));
+        println!("{}", row.line(&comparison));
+        for failure in comparison.failures() {
+            eprintln!("{row} {failure}");
+            failed = true;
+        }
+    }
+    failed
+}
+
+/// The second checker names protocols that may be left out.
+#[cfg(feature = "selection")]
+fn play_checker(_: &Selection) -> bool {
+    false
 }

@@ -3,3 +3,5 @@
 
 pub mod extreme_runs;
 pub mod nightly_runs;
+#[cfg(not(feature = "selection"))]
+pub mod second_checker;
