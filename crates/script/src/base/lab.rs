@@ -2,7 +2,7 @@
 
 use super::declarations::Declarations;
 use super::vocabulary::Vocabulary;
-use faultline_kernel::{Knob, ProtocolInfo};
+use faultline_kernel::{Knob, ProtocolInfo, Span};
 use faultline_sim::{ErasedValue, Input, Run, ScheduledInput};
 use serde_json::Value;
 
@@ -117,8 +117,14 @@ pub trait Lab {
     /// Examples of the protocol's requests, if this one has none of their forms.
     fn examples_instead(&self, protocol: &str, request: &Value) -> Option<Vec<Value>>;
 
+    /// Reads a duration such as `200ms`.
+    fn span(&self, text: &str) -> Option<Span>;
+
     /// Whether nothing is missing at the end of a link. Its protocol need not be loaded.
-    fn is_whole_link(&self, link: &str) -> bool;
+    #[doc(hidden)]
+    fn is_whole_link(&self, _link: &str) -> bool {
+        true
+    }
 
     /// These names as a list for an error, with the nearest to the wanted one first.
     fn nearest_first(&self, wanted: &str, known: &[&str]) -> String;
