@@ -22,7 +22,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [protocols, consensus, interface, tests, generators, guides, serve, trunk, fuzz]
+        part:
+          [protocols, consensus, checker, interface, tests, generators, guides, serve, trunk, fuzz]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
