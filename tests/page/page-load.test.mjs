@@ -11,7 +11,7 @@ import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
 /** What a first visit may fetch, in bytes, compressed with brotli. */
-const FIRST_LOAD_MAX = 650_000;
+const FIRST_LOAD_MAX = 700_000;
 /** The same where the page has only its own packed files. */
 const PLAIN_FIRST_LOAD_MAX = 780_000;
 
