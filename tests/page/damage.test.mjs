@@ -25,7 +25,7 @@ test("damage is checked, told in the journal, named by a violation, and undone",
   await user.actOnNode("n2", "Damage state…");
   await dialog.getByLabel("What to change").selectOption("voted for");
   assert.equal(await value.inputValue(), "n1");
-  await value.selectOption({ label: "none" });
+  await value.selectOption({ label: "n3" });
   await user.press("Damage");
   const violation = user.page.locator(".explanation").getByText(/violated after n2 was damaged/);
   await violation.waitFor();
