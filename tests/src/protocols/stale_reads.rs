@@ -99,9 +99,14 @@ fn check(scenario: &Scenario, property: &str) -> (bool, Option<String>) {
     assert!(run.play_until(UNTIL));
     let (broken, stale) = (violations(&run), first_stale_read(&run));
     let is_reported = |at| broken.iter().any(|(id, time)| *id == property && *time <= at);
+    // With quorums, two reads that overlap may disagree about the order of finished writes. That
+    // is not linearizable, but neither read is stale, and neither comes after the other.
+    let implies_linearizable = scenario.protocol != "leaderless";
     let missed = match stale {
         Some(at) => (!is_reported(at)).then_some(at),
-        None if broken.is_empty() => run.check_clients(STEPS).ok().flatten().map(|it| it.at),
+        None if broken.is_empty() && implies_linearizable => {
+            run.check_clients(STEPS).ok().flatten().map(|it| it.at)
+        }
         None => None,
     };
     (stale.is_some(), missed.map(|at| failure_link(scenario, Some(at))))

@@ -77,8 +77,8 @@ fn verdict(scenario: &Scenario, moves: &[Vec<Input>]) -> TaskState {
     watch(&mut session)
 }
 
-/// The seeds with which the moves are drawn for each task.
-const ATTEMPTS: u64 = if cfg!(feature = "full") { 48 } else { 24 };
+/// The seeds with which the moves are drawn for each task. Few moves make a client of a chain wait.
+const ATTEMPTS: u64 = 48;
 
 #[test]
 fn random_moves_get_the_same_verdict_with_and_without_a_solution() {

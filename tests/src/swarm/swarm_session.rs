@@ -271,7 +271,7 @@ fn what_a_swarm_cannot_do_a_scenario_is_refused_for() {
     let slices = refused(|scenario| scenario.time = None);
     assert!(slices.contains("slice_us") || slices.contains("more than 1000"), "{slices}");
     let short = refused(|scenario| scenario.slice_us = Some(faultline_lab::Span(1)));
-    assert!(short.contains("slice_us: 1 is"), "{short}");
+    assert!(short.contains("slice_us: 1us is"), "{short}");
     let named = refused(|scenario| scenario.inputs[0].after = Some(3));
     assert!(named.contains("numbers no events"), "{named}");
     let held = refused(|scenario| scenario.inputs[0].input = Input::Hold { on: true });
