@@ -93,7 +93,8 @@ pub(crate) fn read<'a>(lab: &'a dyn Lab, text: &str) -> Result<Script<'a>, Remar
     };
     let (index, mut first) = (first, lines.remove(first));
     let pieces = wrapping::join_link(&mut first, &lines[index..], &|link| lab.is_whole_link(link));
-    let first_line = lines.drain(index..index + pieces).next_back().map_or(first.number, |it| it.number);
+    let first_line =
+        lines.drain(index..index + pieces).next_back().map_or(first.number, |it| it.number);
     let (mut cast, mut warnings) = casting::read(lab, &first, &lines)?;
     let mut read = Vec::new();
     for line in &lines {
