@@ -28,7 +28,7 @@ fn a_knob_about_saving_needs_a_slow_disk() {
     ] {
         warns(
             start,
-            "writes to disk take no time; add the line “set disk = 50ms”",
+            "writes to disk take no time; add “set disk = 50ms” below this line",
             "set disk = 50ms",
         );
         holds(&format!("{start}; the disk of all takes 1ms"));

@@ -82,8 +82,9 @@ impl Played<'_> {
     fn unmet_need(&self, knob: &Knob) -> Option<String> {
         let cast = &self.script.cast;
         look_up(cast.declared().needs, knob.id)?.split("; ").find_map(|need| match need {
-            SLOW_DISK => (!self.has_slow_disk())
-                .then(|| "writes to disk take no time; add the line “set disk = 50ms”".to_owned()),
+            SLOW_DISK => (!self.has_slow_disk()).then(|| {
+                "writes to disk take no time; add “set disk = 50ms” below this line".to_owned()
+            }),
             // A node that is given a starting state reads it as it would after a restart.
             RESTART if self.is_open_ended() || self.scenario["disks"].is_object() => None,
             RESTART => (!self.has_input("restart")).then(|| {
