@@ -8,7 +8,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import binaryen from "binaryen";
-import { withSortedNames } from "./function-order.mjs";
 
 const { values, positionals: files } = parseArgs({
   options: { "debug-names": { type: "boolean" }, "only-strip": { type: "boolean" } },
@@ -36,8 +35,6 @@ const CHUNK_PASSES = [
   "code-folding", "merge-blocks", "remove-unused-brs", "optimize-instructions", "vacuum",
   "duplicate-function-elimination", "remove-unused-module-elements",
 ];
-/** Sorting the functions takes time too, so it is left to the files that many visits load. */
-const SORTED = /(_bg|_swarms|chunk_\d+)\.wasm$/;
 
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
@@ -49,32 +46,19 @@ binaryen.setLowMemoryUnused(true);
 binaryen.setOneCallerInlineMaxSize(30);
 binaryen.setDebugInfo(values["debug-names"] === true);
 
-/** The bytes of a module after a change. */
-function changed(file, bytes, change) {
-  const module = binaryen.readBinary(bytes);
-  module.setFeatures(module.getFeatures() | FEATURES);
-  change(module);
-  if (!module.validate()) throw new Error(`${file} is not valid`);
-  const result = module.emitBinary();
-  module.dispose();
-  return result;
-}
-
 /** Optimises a file in its place. */
 function optimise(file) {
-  let functionCount = 0;
-  const optimised = changed(file, readFileSync(file), (module) => {
-    if (FULLY_OPTIMISED.test(file)) {
-      module.runPasses(["generate-global-effects"]);
-      module.optimize();
-    } else {
-      module.runPasses(CHUNK_PASSES);
-    }
-    if (SORTED.test(file)) functionCount = module.getNumFunctions();
-  });
-  if (functionCount === 0 || values["debug-names"]) return writeFileSync(file, optimised);
-  const sort = (module) => module.runPasses(["reorder-functions-by-name"]);
-  writeFileSync(file, changed(file, withSortedNames(optimised, functionCount), sort));
+  const module = binaryen.readBinary(readFileSync(file));
+  module.setFeatures(module.getFeatures() | FEATURES);
+  if (FULLY_OPTIMISED.test(file)) {
+    module.runPasses(["generate-global-effects"]);
+    module.optimize();
+  } else {
+    module.runPasses(CHUNK_PASSES);
+  }
+  if (!module.validate()) throw new Error(`${file} is not valid`);
+  writeFileSync(file, module.emitBinary());
+  module.dispose();
 }
 
 /**

@@ -6,8 +6,7 @@
 
 use crate::page_files::WasmProgramFiles;
 use crate::{
-    build_fingerprint, chunk_loader, manual, minify_wasm, page_files, paths, setup, shell, sizes,
-    wasm_opt,
+    build_fingerprint, chunk_loader, manual, page_files, paths, setup, shell, sizes, wasm_opt,
 };
 use anyhow::{Result, ensure};
 use std::ffi::OsStr;
@@ -154,9 +153,9 @@ pub(crate) fn sources() -> Result<Vec<PathBuf>> {
             .filter(|file| !file.starts_with(paths::in_repo("crates/xtask"))),
     );
     // How the page is built is part of what it is built from.
-    let builders = ["build.rs", "chunk_loader.rs", "page_files.rs", "minify_wasm.rs", "xz.rs"];
+    let builders = ["build.rs", "chunk_loader.rs", "page_files.rs", "xz.rs"];
     files.extend(builders.map(|file| paths::in_repo("crates/xtask/src").join(file)));
-    files.extend([wasm_opt::script(), paths::page_tests().join("function-order.mjs")]);
+    files.push(wasm_opt::script());
     Ok(files)
 }
 
@@ -181,9 +180,17 @@ fn build_program(build: PageBuild) -> Result<WasmProgramFiles> {
     chunk_loader::add_loader(&folder, &files)?;
     wasm_opt::optimise(std::iter::once(&files.program).chain(&files.chunks), build)?;
     if build == PageBuild::Release {
-        minify_wasm::minify_pair(&files.program, &files.script)?;
+        minify(&files.script)?;
     }
     Ok(files)
+}
+
+/// Minifies wasm-bindgen's script in its place.
+fn minify(script: &Path) -> Result<()> {
+    let mut node = shell::command("node");
+    node.arg(paths::page_tests().join("node_modules/terser/bin/terser"));
+    node.args(["--module", "--compress", "--mangle", "--output"]).arg(script).arg("--").arg(script);
+    shell::run_quietly(&mut node, "terser")
 }
 
 /// Compiles one of our packages to WebAssembly, as the page is; gives the file.

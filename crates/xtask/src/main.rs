@@ -32,7 +32,6 @@ mod script_lint;
 mod serve;
 mod setup;
 mod shell;
-mod minify_wasm;
 mod sizes;
 mod build_fingerprint;
 mod test;
