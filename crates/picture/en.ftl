@@ -24,6 +24,7 @@ picture-votes = votes
 picture-count = { $count } of { $whole }
 picture-needs = { $count } ({ $needed } needed)
     .short = { $count }, needs { $needed }
+picture-seats = { $name }, { $needed } needed
 picture-reaches = reaches { $count } of { $whole }
 picture-blocked = blocked
 picture-link-capacity = link: { $kbps } kbit/s

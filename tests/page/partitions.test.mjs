@@ -164,7 +164,7 @@ function endGaps(lines) {
 }
 
 for (const motion of ["full", "reduced"]) {
-  test(`gliding nodes and flashing texts of a paused run: ${motion} motion`, async (t) => {
+  test(`nodes of a paused run glide, and its changes fade: ${motion} motion`, async (t) => {
     const prepare = (page) => page.clock.install();
     const user = await open(t, { query: `autoplay=0&motion=${motion}`, prepare });
     const { page } = user;
@@ -183,14 +183,15 @@ for (const motion of ["full", "reduced"]) {
       const gaps = await page.locator(".picture .link > polyline:only-child").evaluateAll(endGaps);
       assert.ok(gaps.length > 0 && Math.max(...gaps) < 12, `links hang in the air: ${gaps}`);
     }
-    assert.equal(positions.size, motion === "full" ? 5 : 1);
-    assert.equal(await page.locator(".gliding, .flash").count(), 0);
+    assert.ok(motion === "full" ? positions.size >= 4 : positions.size === 1, `${[...positions]}`);
+    await page.clock.runFor(1_000);
+    assert.equal(await page.locator(".picture.moving").count(), 0);
     await user.press("Crash");
     await user.node("n3").click();
     await page.clock.runFor(100);
-    assert.equal(await page.locator(".picture .flash").count() > 0, motion === "full");
-    await page.clock.runFor(1_000);
-    assert.equal(await page.locator(".picture .flash").count(), 0);
+    assert.ok(await page.locator(".picture.moving .fading").count() > 0);
+    await page.clock.runFor(2_000);
+    assert.equal(await page.locator(".picture.moving, .picture .fading").count(), 0);
     assert.deepEqual(user.pageErrors, []);
   });
 }

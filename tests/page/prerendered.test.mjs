@@ -90,6 +90,29 @@ for (const [tour, locale, device] of VISITS) {
   });
 }
 
+test("in a window of another size, the nodes glide from the opening to their places", async (t) => {
+  const { page, opening, goLive } = await open(t, "#tour=paxos",
+    { viewport: { width: 1366, height: 650 }, reducedMotion: "no-preference" });
+  await opening.waitFor();
+  await page.evaluate(() => {
+    const frames = globalThis.framesOfNode = [];
+    const look = (time) => {
+      const nodes = document.querySelector(".prerendered") ? ".prerendered .node" : ".node";
+      const { x, y } = document.querySelector(`${nodes} rect`).getBoundingClientRect();
+      frames.push({ time, x, y });
+      requestAnimationFrame(look);
+    };
+    requestAnimationFrame(look);
+  });
+  await goLive();
+  await page.locator(".picture.moving").waitFor({ state: "detached" });
+  const frames = await page.evaluate(() => globalThis.framesOfNode);
+  const between = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
+  const steps = frames.slice(1).map((frame, index) => between(frame, frames[index]));
+  const whole = between(frames[0], frames.at(-1));
+  assert.ok(whole > 20 && Math.max(...steps) < 0.8 * whole, `${whole}: ${steps.filter(Boolean)}`);
+});
+
 test("the first screen's text and links are there without scripts", async (t) => {
   const { page } = await open(t, "", { javaScriptEnabled: false });
   assert.ok(await page.getByRole("heading", { name: "These servers keep" }).isVisible());

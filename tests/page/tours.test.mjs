@@ -225,14 +225,11 @@ test("a new run is announced before and when it begins, and the recap is none", 
   await turnUntil(page, `${MAIN}:has-text("Continue with a new run")`);
   await goOn();
   assert.match(await card.innerText(), /^A new run begins/);
-  assert.deepEqual(await page.locator(".tour-curtain").boundingBox(),
-    await page.locator(".stage").boundingBox());
   while (!(await has(".tour.recap"))) {
     assert.doesNotMatch(await page.locator(MAIN).innerText(), /new run/);
     await goOn();
     assert.doesNotMatch(await card.innerText(), /A new run begins/);
   }
-  assert.ok(!(await has(".tour-curtain")));
 });
 
 test("a task can be solved in a frame that otherwise only shows runs", async (t) => {

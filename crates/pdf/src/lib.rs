@@ -65,7 +65,9 @@ pub fn paint_with(still: &Still, style: Style, typesetter: &mut dyn Typesetter) 
         page.content.rect(0.0, 0.0, picture.size.x, picture.size.y).fill_nonzero();
     }
     for mark in &picture.marks {
-        mark.shapes.iter().for_each(|shape| page.draw(shape, opacity_of(mark)));
+        for (index, shape) in mark.shapes.iter().enumerate() {
+            page.draw(shape, opacity_of(mark) * mark.opacity(index));
+        }
     }
     page.into_document(size, &still.heading)
 }

@@ -11,10 +11,12 @@ pub use crate::base::scripts::{count_words, is_ideographic};
 pub use crate::base::text_line::{TextLine, is_right_to_left, line_of};
 pub use crate::caption::with_caption;
 pub use crate::figure::Drawn;
+pub use crate::graph::message_words::last_of_batch;
 pub use crate::graph::table::graph_table;
 pub use crate::input::clients::{
     Answer, ClientEvent, ClientEventKind, Exchange, Request, RequestState, SceneClient,
 };
+pub use crate::input::declaration::Declaration;
 pub use crate::input::direction::{Direction, PLACE_MAX, Remark, Step, StoryPosition, WordsPlace};
 pub use crate::input::hidden::{HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, Hidden};
 pub use crate::input::labels::Labels;
@@ -23,15 +25,15 @@ pub use crate::input::scene::{
 };
 pub use crate::input::shown_run::{ShownRun, Site, Violation};
 pub use crate::input::source::{
-    Argument, Carried, Ending, History, Incident, IncidentKind, Sending, Source, Statement,
-    StatementKind,
+    Argument, Carried, Ending, History, Incident, IncidentKind, Relatives, Sending, Source,
+    Statement, StatementKind,
 };
 pub use crate::input::space_time::{
     Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime, side_after,
 };
 pub use crate::input::target::{Part, Place, Target};
 pub use crate::pointing::listing::possible_targets;
-pub use crate::stage::{complete, lay_out};
+pub use crate::stage::{complete, declare, lay_out};
 
 /// The font of this size and weight.
 #[must_use]

@@ -10,6 +10,9 @@
 // A folder imports only those before it: see “Layers” in the README.
 mod base;
 mod input;
+
+#[doc(hidden)]
+pub mod animation;
 mod cells;
 mod graph;
 mod signs;
@@ -31,6 +34,7 @@ pub mod event_diagram;
 pub mod sequence;
 #[doc(hidden)]
 pub mod lower_views;
+mod plan;
 mod stage;
 #[doc(hidden)]
 pub mod partition;

@@ -16,20 +16,13 @@ use crate::input::target::Part;
 pub(crate) const HEIGHT: f32 = 24.0;
 const PADDING: Point = Point::new(7.0, 3.0);
 const GAP: f32 = 4.0;
+const GAP_BELOW: f32 = 2.5;
 const SIGN_WIDTH: f32 = 19.0;
 /// The share of the stage's height that it takes at most.
 const SHARE_MAX: f32 = 0.25;
 /// A narrower stage has smaller letters in lower plates, which reach so far into its margin.
 const NARROW: f32 = 700.0;
 const INTO_MARGIN: f32 = 4.5;
-
-/// What the premise takes of the top of the stage.
-pub(crate) struct TopLine {
-    /// The height that it keeps for the whole run.
-    pub(crate) height: f32,
-    /// Where the rest of the line begins, unless the premise has all of it.
-    pub(crate) free_from: Option<f32>,
-}
 
 /// A statement in its place.
 struct Plate {
@@ -40,17 +33,37 @@ struct Plate {
     lines: Vec<String>,
 }
 
-/// Draws the premise at the top of the stage, unless something else has that line and leaves too
-/// little of it. That is `shared` pixels wide.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, shared: f32) -> TopLine {
-    let (top, font) = (stage.top, font_for(stage));
-    let stage = Rect { top: top - if font == Font::SMALL { INTO_MARGIN } else { 0.0 }, ..stage };
+/// The height that it keeps at the top of a stage, for all that the scenario will state.
+pub(crate) fn planned_height(run: &ShownRun<'_>, stage: Rect) -> f32 {
+    if !run.direction.has_premise {
+        return 0.0;
+    }
+    let (top, font, stage) = (stage.top, font_for(stage), into_margin(stage));
     let limit = stage.top + stage.size().y * SHARE_MAX;
     let bottom_of = |statements: &Vec<Statement>| {
         let bottoms = plates(statements, font, stage).into_iter().map(|it| it.rect.bottom);
         bottoms.filter(|bottom| *bottom <= limit).fold(stage.top, f32::max)
     };
     let bottom = run.source.planned_premises().iter().map(bottom_of).fold(stage.top, f32::max);
+    (bottom - top + GAP_BELOW).max(0.0)
+}
+
+fn into_margin(stage: Rect) -> Rect {
+    Rect {
+        top: stage.top - if font_for(stage) == Font::SMALL { INTO_MARGIN } else { 0.0 },
+        ..stage
+    }
+}
+
+/// Draws the premise in its `line`, unless something else has that and leaves too little of it.
+/// That is `shared` pixels wide. Returns where the rest of the line begins, if there is any.
+pub(crate) fn draw(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    line: Rect,
+    shared: f32,
+) -> Option<f32> {
+    let (font, stage, bottom) = (font_for(line), into_margin(line), line.bottom - GAP_BELOW + 0.1);
     let statements = statements(run);
     let is_news = statements.iter().any(|it| !run.was_shown(it.since));
     let plates = plates(&statements, font, stage);
@@ -73,7 +86,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect, shared:
         draw_banner(canvas, &plates, font, true);
         free_from = Some(whole.right + 2.0 * GAP);
     }
-    TopLine { height: (bottom - top + 2.5).max(0.0), free_from }
+    free_from
 }
 
 /// When all else is there, draws a premise that is not in the top line where it covers nothing. A
@@ -103,8 +116,7 @@ pub(crate) fn stands_alone(run: &ShownRun<'_>) -> bool {
     run.direction.steps.is_empty() && run.direction.remark.is_none()
 }
 
-/// Whether the reader sees the settings at the controls of a playground. A story that its reader
-/// has changed keeps its line, so that no node moves.
+/// Whether the reader sees the settings at the controls of a playground.
 pub(crate) fn is_at_controls(run: &ShownRun<'_>) -> bool {
     run.direction.remark.is_some() && run.direction.steps.is_empty()
 }

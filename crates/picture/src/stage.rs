@@ -1,41 +1,31 @@
 //! Lays a moment out on a stage, in phases.
 //!
-//! 1. [`compose`] draws the figure, and returns the places of the nodes.
-//! 2. [`paint_network`] collects the messages, draws them with all that lies behind the nodes, and
-//!    returns what still needs words.
+//! 1. [`compose`] draws the figure and the legend in the places that the [`Plan`] has for them.
+//! 2. [`paint_network`] collects the messages, draws their lines with all that lies behind the
+//!    nodes, and returns what still needs words.
 //! 3. [`write_words`] gives out the space that is left, to the most important words first.
 //! 4. [`pointing::outline`] stresses what is explained.
 
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::{Motion, Piece};
 use crate::base::magnify::magnify;
-use crate::base::shapes::{Picture, Shape, Subject};
+use crate::base::shapes::{Mark, Paint, Picture, Shape, Subject};
 use crate::figure::{self, Drawn, FigureStage};
-use crate::graph::placement::{self, Form, Placement};
+use crate::graph::placement::Placement;
 use crate::graph::traffic::{self, Flight};
 use crate::graph::{self, Drawing, Ground, columns, description, legend};
+use crate::input::declaration::Declaration;
 use crate::input::shown_run::ShownRun;
-use crate::input::target::Part;
+use crate::plan::{self, FigureSpace, Plan};
 use crate::{pointing, premise, sequence, top_line};
-use faultline_kernel::illustration::{Density, FigurePlace, Graph};
+use faultline_kernel::illustration::{FigurePlace, Graph};
 use std::ops::Range;
 
 /// The smallest and the largest stage.
 pub const SIZE_MIN: Point = Point::new(280.0, 200.0);
 /// See [`SIZE_MIN`].
 pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
-
-/// On a larger stage than this, a picture without a density is magnified.
-const SPACIOUS: Point = Point::new(960.0, 600.0);
-/// A few nodes in a picture for beginners need only this.
-const PLAIN: Point = Point::new(680.0, 460.0);
-const MAGNIFIED_MAX: f32 = 2.0;
-/// Up to so many boxes need less.
-const FEW_BOXES: usize = 5;
-/// A figure that nobody has asked for must leave more than this gap between boxes or discs, and
-/// this space to dots.
-const GAP_BESIDE_FIGURE: f32 = 36.0;
-const DOTS_BESIDE_FIGURE: Point = Point::new(320.0, 230.0);
 
 /// How a figure and the graph share the stage.
 struct Composition {
@@ -69,24 +59,37 @@ pub fn complete(run: &mut ShownRun<'_>, size: Point) {
     description::complete(run, bounded(size));
 }
 
-/// Lays a completed moment out on a stage of this size. `figure` draws that of its illustration.
+/// What decides the places on a stage of this size. The run is completed, and has only those parts
+/// hidden that no step of its story shows.
 #[must_use]
-pub fn lay_out<'a>(run: &'a ShownRun<'a>, figure: Option<&dyn Drawn>, size: Point) -> Picture {
-    let graph = run.illustration.graph.as_ref().expect("the illustration has been completed");
-    let size = bounded(size);
-    let factor = magnification(run, graph, size);
-    let mut canvas = Canvas::default();
-    canvas.picture.size = size * (1.0 / factor);
-    let whole = Rect::at(Point::default(), canvas.picture.size).grown(-MARGIN);
-    let top = whole.top + top_line::draw(&mut canvas, run, whole);
-    let bottom = whole.bottom - pointing::band_height(&run.direction, size);
+pub fn declare(run: &ShownRun<'_>, figure: Option<&dyn Drawn>, size: Point) -> Declaration {
+    plan::declare(run, figure, bounded(size))
+}
 
-    let (places, mut composition) =
-        compose(&mut canvas, run, graph, figure, Rect { top, bottom, ..whole });
+/// Lays a completed moment out. `figure` draws that of its illustration.
+#[must_use]
+pub fn lay_out<'a>(
+    run: &'a ShownRun<'a>,
+    figure: Option<&dyn Drawn>,
+    declared: Declaration,
+) -> Picture {
+    let graph = run.illustration.graph.as_ref().expect("the illustration has been completed");
+    let (size, factor) = (declared.stage, declared.magnification());
+    let mut canvas = Canvas::default();
+    canvas.picture.size = plan::whole(&declared).size();
+    let whole = plan::whole(&declared).grown(-MARGIN);
+    top_line::draw(&mut canvas, run, &declared, whole);
+    let (places, mut composition) = compose(&mut canvas, run, graph, figure, declared);
     let mut drawing = Drawing { canvas, run, graph, places };
     let network = paint_network(&mut drawing, &mut composition);
     write_words(&mut drawing, &composition, network.as_ref(), whole);
+    if run.lanes().is_some() {
+        keep_exact(&mut drawing.canvas.picture.marks[composition.figure.clone()]);
+    }
     pointing::outline(&mut drawing.canvas, run, composition.figure);
+    if drawing.canvas.picture.has_lanes {
+        keep_exact(&mut drawing.canvas.picture.marks);
+    }
     if let Some(Network { flights, .. }) = &network {
         graph::accept_shared_labels(&mut drawing, flights);
     }
@@ -102,29 +105,11 @@ fn bounded(size: Point) -> Point {
     Rect::at(SIZE_MIN, SIZE_MAX - SIZE_MIN).nearest_to(size)
 }
 
-/// How many times larger the stage is than the one on which all of the picture has space.
-fn magnification(run: &ShownRun<'_>, graph: &Graph, size: Point) -> f32 {
-    let shown = &run.illustration;
-    let is_sparse =
-        graph.box_lines.is_some() && run.scene.nodes.len() <= FEW_BOXES && shown.figure.is_none();
-    let begins_plain =
-        run.direction.hidden.has("rules") || run.direction.introduced.contains(&"rules");
-    let is_plain = begins_plain && run.scene.nodes.len() <= FEW_BOXES;
-    let stated = match shown.density {
-        Some(Density::Sparse) => Some([720, 390]),
-        Some(Density::Medium) => Some([800, 436]),
-        Some(_) => Some([860, 490]),
-        None => shown.stage_needed,
-    };
-    let line = if run.direction.has_premise { premise::HEIGHT } else { 0.0 };
-    let needed = match stated.filter(|_| !run.direction.view.is_empty() || graph.has_wide_boxes) {
-        Some([wide, high]) => Point::new(f32::from(wide.max(1)), f32::from(high.max(1)) + line),
-        None if is_plain => PLAIN * if run.scene.nodes.len() == 1 { 0.7 } else { 1.0 },
-        None => SPACIOUS * if is_sparse { 0.8 } else { 1.0 },
-    };
-    let factor = (size.x / needed.x).min(size.y / needed.y).clamp(1.0, MAGNIFIED_MAX);
-    // Sixteenths keep the sizes of fonts exact.
-    (factor * 16.0).floor() / 16.0
+/// Time itself moves what is on lanes, so the animator leaves it alone.
+fn keep_exact(marks: &mut [Mark]) {
+    for mark in marks {
+        mark.pieces = vec![Piece { motion: Motion::Exact, ..Piece::new(mark.key()) }];
+    }
 }
 
 fn magnified(mut picture: Picture, factor: f32, size: Point) -> Picture {
@@ -145,11 +130,9 @@ fn compose(
     run: &ShownRun<'_>,
     graph: &Graph,
     figure: Option<&dyn Drawn>,
-    mut area: Rect,
+    declared: Declaration,
 ) -> (Placement, Composition) {
-    let first = canvas.picture.marks.len();
-    canvas.picture.awaits_figure = figure::is_awaited(run);
-    let figure = figure.filter(|_| !canvas.picture.awaits_figure);
+    let (first, area) = (canvas.picture.marks.len(), plan::body(&declared));
     let alone = figure.filter(|_| run.illustration.figure_place == FigurePlace::Alone);
     let stage = alone.and_then(|figure| match figure.stands_above_nodes() {
         true => figure::alone::draw(canvas, run, figure, area),
@@ -163,61 +146,47 @@ fn compose(
         let places = Placement::in_figure(run, nodes, !is_complete);
         return (places, Composition { figure, scope, violation_at });
     }
-    // The legend is about the graph, so it stays above a figure that is below.
-    let is_below =
-        matches!(run.illustration.figure_place, FigurePlace::Below(_)) && figure.is_some();
-    let is_narrow = area.size().x < figure::WIDE && figure.is_some();
-    if !(is_below || is_narrow) {
-        area.bottom -= legend::draw(canvas, run, graph, area);
-    }
+    let is_optional = declared.figure.is_some_and(|figure| !figure.is_asked_for);
+    // Without a count of its own, the graph has that line for the counts of a partition.
+    let has_line = declared.is_usual_view && run.illustration.tally.is_none();
+    let plan = Plan::of(declared);
+    legend::draw(canvas, run, graph, plan.legend);
     let first = canvas.picture.marks.len();
-    match figure {
-        Some(figure) => area = draw_beside(canvas, run, graph, figure, area),
-        None => area = columns::draw(canvas, run, graph, area),
+    match (figure, plan.figure, plan.columns) {
+        (Some(figure), Some(space), _) => {
+            draw_beside(canvas, run, figure, space, is_optional.then_some(area));
+        }
+        (Some(_), None, _) => canvas.picture.left_out.push(run.plain("picture-figure")),
+        (None, _, Some(plot)) => columns::draw(canvas, run, graph, plot),
+        (None, _, None) => {}
     }
     let figure = first..canvas.picture.marks.len();
-    if is_below || is_narrow {
-        area.bottom -= legend::draw(canvas, run, graph, area);
-    }
-    let places = placement::place(run, graph, area, canvas.picture.size);
+    let places = plan.places.at(run, has_line);
     (places, Composition { figure, scope: Scope::Nothing, violation_at: None })
 }
 
-/// Draws a figure beside or below the graph, and returns the space that is left. One that neither
-/// the view nor a step asks for gives way to nodes that would be cramped.
+/// Draws a figure beside or below the graph. One that outgrows its `bounds`, as a tree with many
+/// branches can, is left out.
 fn draw_beside(
     canvas: &mut Canvas,
     run: &ShownRun<'_>,
-    graph: &Graph,
     figure: &dyn Drawn,
-    area: Rect,
-) -> Rect {
-    let mut targets = run.direction.steps.iter().flat_map(|step| &step.targets);
-    let is_asked_for = !run.direction.view.is_empty()
-        || graph.figure_has_logs
-        || graph.has_wide_boxes
-        || targets.any(|it| it.part == Part::Figure(None));
-    let stage = canvas.picture.size;
-    let is_too_little = |rest: Rect| {
-        !is_asked_for
-            && match placement::fit(run, graph, rest, stage).map(|places| places.form) {
-                Some(Form::Box(size) | Form::Disc(size)) => size.gap <= GAP_BESIDE_FIGURE,
-                None if placement::fit(run, graph, area, stage).is_some() => true,
-                _ => rest.size().x < DOTS_BESIDE_FIGURE.x || rest.size().y < DOTS_BESIDE_FIGURE.y,
-            }
-    };
+    space: FigureSpace,
+    bounds: Option<Rect>,
+) {
     let (marks, taken) = (canvas.picture.marks.len(), canvas.taken.len());
-    let rest = figure::draw_apart(canvas, run, figure, area, &is_too_little);
-    // A figure can outgrow its space, as a tree with many branches does.
+    canvas.begin(Subject::Figure);
+    canvas.path(space.line, Paint::rule(1.0));
+    canvas.piece(Piece::new(Subject::Figure.key().and_text("beside")));
+    figure.draw(canvas, run, space.area);
+    let Some(bounds) = bounds else { return };
     let mut shapes = canvas.picture.marks[marks..].iter().flat_map(|mark| &mark.shapes);
-    let is_outside =
-        |it: &Shape| matches!(it, Shape::Box(rect, ..) if !area.grown(MARGIN).encloses(*rect));
-    if !is_asked_for && shapes.any(is_outside) {
+    if shapes.any(|it| matches!(it, Shape::Box(rect, ..) if !bounds.grown(MARGIN).encloses(*rect)))
+    {
         canvas.picture.marks.truncate(marks);
         canvas.taken.truncate(taken);
         canvas.picture.left_out.push(run.plain("picture-figure"));
     }
-    rest
 }
 
 /// Draws as much of the graph as the figure has left to it.
@@ -249,8 +218,8 @@ fn write_words(
     stage: Rect,
 ) {
     let run = drawing.run;
-    if let Some(Network { ground, .. }) = network {
-        graph::name_ground(drawing, ground);
+    if let Some(Network { ground, flights }) = network {
+        graph::name_ground(drawing, ground, flights);
     }
     // The sequence diagram has its clients on lanes.
     if network.is_some() || run.direction.view != sequence::VIEW {

@@ -61,7 +61,7 @@ impl Caption {
 #[must_use]
 pub fn lay_out(panels: &[(Picture, Caption)], columns: Option<usize>) -> Picture {
     let shapes = panels.iter().flat_map(|(picture, _)| &picture.marks).flat_map(|it| &it.shapes);
-    let used = shapes.filter_map(extent).reduce(Rect::joined).unwrap_or_default().grown(2.0);
+    let used = shapes.filter_map(Shape::bounds).reduce(Rect::joined).unwrap_or_default().grown(2.0);
     let width = used.size().x.max(PANEL_WIDTH_MIN).ceil();
     let columns = columns.unwrap_or_else(|| even_columns(panels.len(), width));
     let columns = columns.min(panels.len()).max(1);
@@ -86,13 +86,6 @@ fn even_columns(count: usize, width: f32) -> usize {
     let fits = |columns: &usize| float(*columns) * (width + GAP.x) - GAP.x <= ROW_WIDTH_MAX;
     let most = (1..=count).take_while(fits).count().max(1);
     count.div_ceil(count.div_ceil(most).max(1))
-}
-
-fn extent(shape: &Shape) -> Option<Rect> {
-    match shape {
-        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
-        Shape::Path(points, _) => points.iter().map(|it| Rect::of(*it)).reduce(Rect::joined),
-    }
 }
 
 /// Adds the marks of a picture, moved by an offset.

@@ -3,48 +3,47 @@
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::Key;
 use crate::base::shapes::{Colour, Subject, colour_of};
+use crate::graph::placement::HEADING;
+use crate::input::declaration::Declaration;
 use crate::input::shown_run::ShownRun;
 use crate::pointing::violation;
-use crate::premise::{self, TopLine};
+use crate::premise;
 
 const TALLY_HEIGHT: f32 = 22.0;
 
-/// Writes both, and returns the height that they take. A picture that stands alone has a line for
-/// each, because nothing else would tell the one that is left out.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) -> f32 {
+/// The height that a count needs. The graph has it for its own and for those of a partition.
+pub(crate) fn planned_height(run: &ShownRun<'_>) -> f32 {
+    match run.illustration.tally {
+        _ if run.direction.view.is_empty() => HEADING,
+        Some(_) => TALLY_HEIGHT,
+        None => 0.0,
+    }
+}
+
+/// Writes both. Outside a story each has a line, because nothing else would tell the one that is
+/// left out.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, declared: &Declaration, stage: Rect) {
     let tally = run.illustration.tally.as_ref().map(|(phrase, tint)| (run.say(phrase), *tint));
     let shared = match &tally {
         Some((text, _)) => Font::HEADING.width(text),
         None => violation::width(run),
     };
-    let TopLine { height, free_from } =
-        if run.direction.has_premise && !premise::is_at_controls(run) {
-            premise::draw(canvas, run, stage, shared)
-        } else {
-            TopLine { height: 0.0, free_from: Some(stage.left) }
-        };
-    let Some((text, tint)) = tally else {
-        // The count of a graph of boxes may come and go, and no node moves for that.
-        let has_boxes = run.illustration.graph.as_ref().is_some_and(|it| it.box_lines.is_some());
-        let may_count = has_boxes && run.direction.view.is_empty() && !premise::stands_alone(run);
-        return if may_count { height.max(TALLY_HEIGHT) } else { height };
-    };
-    let (above, left) = match premise::stands_alone(run) {
-        true => (height, Some(stage.left)),
-        false => (0.0, free_from),
-    };
-    if let Some(left) = left {
-        let fits = |font: &Font| font.width(&text) <= stage.right - left;
-        let fonts = [Font::TITLE, Font::HEADING].into_iter().skip(run.is_at_step().into());
-        let font = fonts.into_iter().find(fits).unwrap_or(Font::SMALL);
-        if canvas.fits(&text, font, stage.right - left) {
-            let x = stage.centre().x.max(left + font.width(&text) / 2.0);
-            let middle = Point::new(x, stage.top + above + 9.0);
-            let colour = run.headline_colour(&text, colour_of(tint).unwrap_or(Colour::Ink));
-            canvas.begin(Subject::Figure);
-            canvas.text(middle, Align::Middle, &text, font, colour);
-        }
+    let line = Rect { bottom: stage.top + declared.premise_height, ..stage };
+    let mut free_from = Some(stage.left);
+    if declared.premise_height > 0.0 && run.direction.has_premise && !premise::is_at_controls(run) {
+        free_from = premise::draw(canvas, run, line, shared);
     }
-    height.max(above + TALLY_HEIGHT)
+    let (top, left) =
+        if declared.is_story { (line.top, free_from) } else { (line.bottom, Some(stage.left)) };
+    let (Some((text, tint)), Some(left)) = (tally, left) else { return };
+    let fits = |font: &Font| font.width(&text) <= stage.right - left;
+    let font = [Font::TITLE, Font::HEADING].into_iter().find(fits).unwrap_or(Font::SMALL);
+    if canvas.fits(&text, font, stage.right - left) {
+        let middle = Point::new(stage.centre().x.max(left + font.width(&text) / 2.0), top + 9.0);
+        let colour = run.headline_colour(&text, colour_of(tint).unwrap_or(Colour::Ink));
+        canvas.begin_keyed(Subject::Figure, Key::of("tally"));
+        canvas.text(middle, Align::Middle, &text, font, colour);
+    }
 }

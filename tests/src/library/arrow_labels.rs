@@ -26,6 +26,7 @@ struct Label<'a> {
     way: Way,
     text: &'a str,
     pill: Rect,
+    is_chip: bool,
 }
 
 fn way_of(mark: &Mark) -> Option<Way> {
@@ -48,6 +49,12 @@ fn arrow(mark: &Mark) -> Option<Arrow<'_>> {
     })
 }
 
+/// The track of an explained message leads on to its receiver, in the same colour.
+fn track(mark: &Mark) -> Option<Arrow<'_>> {
+    let (arrow, Shape::Path(points, paint)) = (arrow(mark)?, &mark.shapes[0]) else { return None };
+    paint.stroke.is_some_and(|it| it.0 == arrow.colour).then_some(Arrow { points, ..arrow })
+}
+
 /// On a timeline, only the dashed rest of an arrow has the head. This is the part before it.
 fn travelled<'a>(picture: &'a Picture, rest: &Arrow<'a>) -> Option<Arrow<'a>> {
     let marks = picture.marks.iter().filter(|mark| way_of(mark) == Some(rest.way));
@@ -62,9 +69,12 @@ fn travelled<'a>(picture: &'a Picture, rest: &Arrow<'a>) -> Option<Arrow<'a>> {
 fn label(mark: &Mark) -> Option<Label<'_>> {
     let is_joined = matches!(mark.shapes.first()?, Shape::Path(..));
     match &mark.shapes[usize::from(is_joined)..] {
-        [Shape::Box(pill, ..), .., Shape::Text(_, text, ..)] => {
-            Some(Label { way: way_of(mark)?, text, pill: *pill })
-        }
+        [Shape::Box(pill, radius, _), .., Shape::Text(_, text, ..)] => Some(Label {
+            way: way_of(mark)?,
+            text,
+            pill: *pill,
+            is_chip: 3.0 * radius < pill.size().y,
+        }),
         _ => None,
     }
 }
@@ -82,19 +92,26 @@ fn distance(pill: Rect, arrow: &Arrow<'_>) -> f32 {
 fn verdicts(picture: &Picture) -> Vec<Option<String>> {
     let arrows = Vec::from_iter(picture.marks.iter().filter_map(arrow));
     let beginnings = Vec::from_iter(arrows.iter().filter_map(|rest| travelled(picture, rest)));
+    let tracks = Vec::from_iter(picture.marks.iter().filter_map(track));
     let labels = Vec::from_iter(picture.marks.iter().filter_map(label));
     let verdict = |label: &Label<'_>| {
-        let own = || arrows.iter().chain(&beginnings).filter(|arrow| arrow.way == label.way);
+        let own = || {
+            arrows.iter().chain(&beginnings).chain(&tracks).filter(|arrow| arrow.way == label.way)
+        };
         let to_own = own().map(|arrow| distance(label.pill, arrow)).reduce(f32::min)?;
         // Equal messages share a label, and a relation without words is only the background.
         let differs = |other: &&Arrow<'_>| {
-            let mut its_labels = labels.iter().filter(|it| it.way == other.way).peekable();
-            match its_labels.peek() {
-                Some(_) => its_labels.all(|it| it.text != label.text),
-                None => other.is_in_flight && own().all(|arrow| arrow.colour != other.colour),
+            let its_labels = || labels.iter().filter(|it| it.way == other.way);
+            let has_other_colour = own().all(|arrow| arrow.colour != other.colour);
+            let mut of_same_sort = its_labels().filter(|it| it.is_chip == label.is_chip).peekable();
+            match (of_same_sort.peek(), its_labels().next()) {
+                (Some(_), _) => of_same_sort.all(|it| it.text != label.text),
+                // Only one copy of a broadcast has the name, and a chip may have had no room.
+                (None, Some(_)) => other.way.0 != label.way.0 || has_other_colour,
+                (None, None) => other.is_in_flight && has_other_colour,
             }
         };
-        let mut others = arrows.iter().filter(differs);
+        let mut others = arrows.iter().filter(|other| other.way != label.way).filter(differs);
         // Of two arrows under a label, the one through its centre is the nearer.
         let centre = Rect::around(label.pill.centre(), Point::default());
         let is_centred = own().any(|arrow| distance(centre, arrow) < 1.0);
@@ -165,7 +182,12 @@ fn each_message_that_a_task_offers_has_a_label_at_its_own_arrow() {
         let picture = session.picture(size);
         let messages =
             || picture.marks.iter().filter(|it| matches!(it.subject, Subject::Message(_)));
-        assert_eq!(messages().filter_map(label).count(), 3, "{} wide", size.x);
+        assert_eq!(
+            messages().filter_map(label).filter(|it| !it.is_chip).count(),
+            3,
+            "{} wide",
+            size.x
+        );
         for Label { way, pill, .. } in messages().filter_map(label) {
             let arrows = messages().filter_map(arrow);
             let nearest = arrows.min_by(|a, b| distance(pill, a).total_cmp(&distance(pill, b)));

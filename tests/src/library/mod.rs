@@ -15,6 +15,7 @@ mod goals_in_courses;
 pub(crate) mod goldens;
 mod injected_bugs;
 #[cfg(not(feature = "selection"))]
+mod motion;
 mod picture_contents;
 mod pictures;
 mod pictures_of_time;
@@ -37,6 +38,8 @@ mod stories_in_motion;
 mod tasks;
 #[cfg(not(feature = "selection"))]
 mod telling;
+#[cfg(not(feature = "selection"))]
+mod tempo;
 mod thumbnails;
 #[cfg(not(feature = "selection"))]
 mod tours;

@@ -37,7 +37,13 @@ pub(super) fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
 /// Texts that are cut off, too small, unwritten, or under a later text or box.
 pub(super) fn text_flaws(picture: &Picture) -> Vec<String> {
     let stage = Rect::at(Point::default(), picture.size);
-    let shapes: Vec<&Shape> = shapes(picture).map(|(_, shape)| shape).collect();
+    // In a crowd, the dot of a message passes over the nodes in its way.
+    let is_dot = |mark: &&Mark| {
+        matches!((mark.subject, &mark.shapes[..]), (Subject::Message(_), [Shape::Box(..)]))
+    };
+    let is_crowd = outlines(picture).len() >= MANY_NODES;
+    let marks = picture.marks.iter().filter(|mark| !(is_crowd && is_dot(mark)));
+    let shapes: Vec<&Shape> = marks.flat_map(|mark| &mark.shapes).collect();
     let mut flaws = Vec::new();
     for (place, shape) in shapes.iter().enumerate() {
         let Shape::Text(rect, text, font, _) = shape else { continue };
@@ -247,8 +253,8 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
         assert_eq!(session.moment().time, time, "{id}");
         for (size, first) in STAGES.iter().zip(&mut first_pictures) {
             let picture = session.picture(*size);
-            // The nodes move only for a figure that was blank at first, and to their sides.
-            if (first.awaits_figure && !picture.awaits_figure) || first.sides != picture.sides {
+            // The nodes move only to their sides.
+            if first.sides != picture.sides {
                 first.clone_from(&picture);
             }
             let mut flaws =

@@ -33,7 +33,15 @@ fn protocol_text_ids(about: &ProtocolInfo) -> BTreeSet<String> {
     let prefix = format!("{}-", about.id);
     // The article, meaning, event and short form of a name are attributes of that name.
     let without_attribute = |id: &'static str| {
-        let attributes = ["-article", "-meaning", "-event", "-action", "-short", "-short-detailed"];
+        let attributes = [
+            "-article",
+            "-meaning",
+            "-event",
+            "-action",
+            "-short",
+            "-short-detailed",
+            "-short-batch",
+        ];
         let id = id.strip_suffix("-unnumbered").unwrap_or(id);
         let id = id.strip_suffix("-premise").filter(|id| id.contains("-knob-")).unwrap_or(id);
         attributes.iter().find_map(|attribute| id.strip_suffix(attribute)).unwrap_or(id)

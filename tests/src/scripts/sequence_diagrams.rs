@@ -190,3 +190,65 @@ fn a_panel_of_a_strip_has_the_messages_since_the_one_before() {
     let (first, second) = texts.split_once("First.").expect("it has the caption");
     assert!(first.contains("Accept 1: foo") && !second.contains("Accept 1: foo"), "{texts}");
 }
+
+#[test]
+fn a_batch_is_named_by_all_its_slots() {
+    let lines = "multipaxos A B C;A becomes leader;crash C;write x=1;write y=2;write z=3;\
+        restart C;begin;A sends heartbeats;A sends heartbeats";
+    assert_file(lines, &["|Slots 1 to 3 are chosen|"], &["Slot 1 is chosen"]);
+}
+
+#[test]
+fn a_long_state_loses_whole_words() {
+    let texts = file("swim A B C D;set founders = 3;D joins the group", StoryViewKind::Sequence);
+    assert!(texts.contains('…') && texts.matches('…').count() == texts.matches(" …").count());
+}
+
+fn picture(lines: &str, size: Point) -> Picture {
+    let mut session = at_step(&script(lines), 0);
+    session.set_focus("sequence");
+    session.picture(size)
+}
+
+#[test]
+fn the_bar_of_a_leader_has_the_colour_of_its_term() {
+    let picture = picture("raft A B C;A times out;B times out", Point::new(1_600.0, 500.0));
+    for (node, term) in [(0, 1), (1, 2)] {
+        let marks = picture.marks.iter().filter(|it| it.subject == Subject::InFigure(NodeId(node)));
+        let is_bar =
+            |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text.starts_with("leader"));
+        let bar = marks.into_iter().find(|mark| mark.shapes.iter().any(is_bar)).unwrap();
+        let own = format!("{:?}", faultline_lab::picture::Colour::Hue(term));
+        assert!(format!("{:?}", bar.shapes).contains(&own), "{:?}", bar.shapes);
+    }
+}
+
+#[test]
+fn the_line_of_the_last_step_gets_no_row_of_its_own() {
+    let scenario = script("raft A B C;A times out;write x=1 at A;write x=2 at A");
+    for width in (70..90_u8).map(|tens| f32::from(tens) * 10.0) {
+        let mut options = StoryOptions::default();
+        (options.view, options.size) = (StoryViewKind::Sequence, Some(Point::new(width, 600.0)));
+        let svg = StoryDrawing::draw(&scenario, options).unwrap().svg(Theme::Light.into());
+        let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next());
+        let texts = Vec::from_iter(texts);
+        // Each row ends with the names of its lanes.
+        let last_row = texts.split(|text| *text == "C").nth_back(1).unwrap();
+        assert!(last_row.iter().any(|text| text.contains("done")), "{width}: {last_row:?}");
+    }
+}
+
+#[test]
+fn a_cut_between_the_outer_lanes_is_drawn_at_both() {
+    let picture = picture("raft A B C;cut A from C;A times out", LAPTOP);
+    let lane = |name| places(&picture).iter().find(|it| it.1 == name).unwrap().0.centre().y;
+    let cuts = picture.marks.iter().filter(|it| it.subject == Subject::Partition);
+    let heights = Vec::from_iter(cuts.flat_map(|it| &it.shapes).filter_map(|shape| match shape {
+        Shape::Path(line, _) if line[0].y == line[1].y => Some(line[0].y),
+        _ => None,
+    }));
+    for end in ["A", "C"] {
+        let is_at_end = |y: &f32| (y - lane(end)).abs() < (y - lane("B")).abs() - 1.0;
+        assert!(heights.iter().any(is_at_end), "{end}: {heights:?}");
+    }
+}

@@ -133,7 +133,7 @@ fn a_lost_a_late_and_a_delivered_message_on_one_link_have_their_own_lines() {
     for shape in traffic.flat_map(|mark| mark.shapes) {
         match shape {
             Shape::Box(disc, _, paint) if paint.fill == Some(Colour::Warning) => crosses.push(disc),
-            Shape::Path(line, paint) if matches!(paint.stroke, Some((Colour::Hue(_), 2.0..))) => {
+            Shape::Path(line, paint) if matches!(paint.stroke, Some((Colour::Hue(_), 1.1..))) => {
                 arrows.push(line);
             }
             _ => {}
@@ -141,7 +141,8 @@ fn a_lost_a_late_and_a_delivered_message_on_one_link_have_their_own_lines() {
     }
     assert!(crosses.len() == 1 && !arrows.is_empty(), "{crosses:?} {arrows:?}");
     let mut pieces = arrows.iter().flat_map(|line| line.windows(2));
-    assert!(!pieces.any(|ends| crosses[0].grown(-3.0).is_crossed(ends[0], ends[1])));
+    let is_crossed = pieces.any(|ends| crosses[0].grown(-3.0).is_crossed(ends[0], ends[1]));
+    assert!(!is_crossed, "{crosses:?} {arrows:?}");
     for (index, line) in arrows.iter().enumerate() {
         assert!(arrows[..index].iter().all(|other| other[0] != line[0]), "{arrows:?}");
     }
@@ -162,4 +163,27 @@ fn beside_an_explained_mistake_no_callout_speaks_of_later_writes() {
     assert!(session.task().unwrap().explanation.ends_with("Its copy counts."));
     let texts = drawn(session.picture(Point::new(900.0, 700.0))).join("|");
     assert!(!texts.contains("reaches"), "{texts}");
+}
+
+#[test]
+fn a_delivered_original_is_not_counted_with_its_copy() {
+    let lines = "paxos proposers P Q, acceptors A B C;propose red at P;  Accept to A is duplicated;\
+        \x20 the duplicate is late;begin;crash Q";
+    let texts = strip(&script(lines));
+    assert!(texts.matches("Accept 1").count() == 1 && !texts.contains("2 ×"), "{texts}");
+}
+
+#[test]
+fn a_client_is_not_said_to_wait_for_the_microseconds_between_two_lines() {
+    let texts = strip(&script("raft A B C;A times out;write x=1 at A;  AppendEntries is late"));
+    assert!(texts.contains("write x=1") && !texts.contains("µs"), "{texts}");
+}
+
+#[test]
+fn long_names_do_not_push_out_the_logs() {
+    let lines = "raft billing-store-1 billing-store-2 billing-store-3, spares billing-store-4;\
+        billing-store-1 times out;write x=5;add billing-store-4;billing-store-1 sends heartbeats;\
+        begin;billing-store-1 sends heartbeats";
+    let texts = strip(&script(lines));
+    assert_eq!(texts.matches("|x=5|").count(), 4, "{texts}");
 }

@@ -126,8 +126,10 @@ fn a_rumour_that_is_on_its_way_is_still_being_spread() {
 #[test]
 fn a_count_of_replies_is_not_called_a_count_of_copies() {
     let paxos = end_of("paxos proposers P, acceptors A B C;propose red at P;  Accepted is late");
-    assert!(drawn(paxos.picture(STAGE_SIZE)).contains(&"replies: 0 (2\u{a0}needed)".to_owned()));
+    assert!(drawn(paxos.picture(STAGE_SIZE)).contains(&"acceptances, 2\u{a0}needed".to_owned()));
     let raft = end_of("raft A B C;A times out;write x=1;  AppendEntries reply is late");
-    let sentences = raft.narration().expect("it has a playground").sentences;
-    assert_eq!(sentences[0].short.as_deref(), Some("1 copy confirmed, needs 2"));
+    let picture = raft.picture(STAGE_SIZE);
+    let seats = faultline_lab::picture::animation::whereabouts(&picture);
+    assert!(drawn(picture).contains(&"confirmed, 2\u{a0}needed".to_owned()));
+    assert_eq!(seats.iter().filter(|it| it.is_vote).count(), 0, "the copies are not confirmed");
 }

@@ -47,7 +47,7 @@ fn random_moment(session: &Session, rng: &mut KeyedRng) -> Moment {
 }
 
 /// Something that a user can do here: to a node, a message, a link or the network.
-fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
+pub(crate) fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
     let node = NodeId(u32::try_from(rng.below(session.nodes() as u64)).expect("few nodes"));
     let other = NodeId(u32::try_from(rng.below(session.nodes() as u64)).expect("few nodes"));
     let messages = session.scene().messages;

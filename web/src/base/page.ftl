@@ -172,6 +172,7 @@ page-next-mark = Next milestone
 page-previous-mark = Previous milestone
 page-clock-menu = Speed and position
 page-tempo = Speed
+page-skipping = fast forward
 page-tempo-now = Speed: { $speed }
 page-tempo-adaptive = automatic
 page-tempo-scaled = automatic, { $share }

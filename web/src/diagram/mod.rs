@@ -1,9 +1,8 @@
 //! The picture of a moment in the page: it paints what the lab has laid out, and finds what is at a
 //! point. It is given a picture, and never knows the session or a component of Yew.
 
-pub(crate) mod flashes;
 pub(crate) mod geometry;
-pub(crate) mod glide;
+
 pub(crate) mod highlights;
 pub(crate) mod hit_test;
 pub(crate) mod link_state;

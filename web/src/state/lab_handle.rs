@@ -5,11 +5,13 @@ mod story;
 
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::node_names::NodeNames;
+use crate::browser::{clock, page_url};
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
 use faultline_lab::playground::{Follower, Narration};
 use faultline_wasm::view_options::ViewOptions;
+use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -53,6 +55,8 @@ struct LabState {
     /// Whether the reader waits to catch a message, which no picture may then skip.
     is_catching: Cell<bool>,
     painter: RefCell<Option<Painter>>,
+    /// The frame that finishes a motion while the run stands still.
+    next_frame: RefCell<Option<AnimationFrame>>,
     after_drawing: RefCell<Option<Callback<()>>>,
 }
 
@@ -96,6 +100,7 @@ impl LabHandle {
             pace: Cell::new(1.0),
             is_catching: Cell::new(false),
             painter: RefCell::new(None),
+            next_frame: RefCell::new(None),
             after_drawing: RefCell::new(None),
         }))
     }
@@ -123,6 +128,9 @@ impl LabHandle {
     /// Sends a command to the session.
     pub(crate) fn apply(&self, command: Command) -> Result<(), String> {
         self.note_intervention(&command);
+        if matches!(command, Command::SeekTime(_)) {
+            self.draw_next_at_once();
+        }
         if is_change(&command) || matches!(command, Command::ReturnToStory) {
             self.note_change(None);
         }
@@ -198,6 +206,9 @@ impl LabHandle {
     pub(crate) fn place_node(&self, node: NodeId, place: Option<[u16; 2]>) {
         self.0.has_change.set(true);
         self.0.session.borrow_mut().place_node(node, place);
+        if place.is_some() {
+            self.draw_next_at_once();
+        }
     }
 
     /// Puts a node back where it was before the reader moved it.
@@ -318,7 +329,10 @@ impl LabHandle {
     }
 
     /// Sets the painter of the diagram.
-    pub(crate) fn set_painter(&self, painter: Option<Painter>) {
+    pub(crate) fn set_painter(&self, mut painter: Option<Painter>) {
+        if let Some(painter) = &mut painter {
+            painter.animator.set_reduced_motion(page_url::view_options().reduced_motion);
+        }
         *self.0.painter.borrow_mut() = painter;
     }
 
@@ -332,11 +346,26 @@ impl LabHandle {
         self.0.after_drawing.replace(callback);
     }
 
+    /// Leaves out the motion to the next picture, which has to follow the pointer without lag.
+    fn draw_next_at_once(&self) {
+        self.with_painter(|painter| painter.animator.cut());
+    }
+
     /// Draws the current moment.
     pub(crate) fn draw(&self) {
-        self.with_painter(|painter| {
-            painter.draw(self.read(|session| session.picture(painter.viewport.picture_size())));
+        let is_moving = self.with_painter(|painter| {
+            let picture = self.read(|session| session.picture(painter.viewport.picture_size()));
+            painter.draw(picture, clock::now_ms());
+            painter.is_moving
         });
+        // A run that plays or catches up is drawn again anyway.
+        let needs_frame = is_moving == Some(true) && !self.read(Session::playing);
+        let lab = Rc::downgrade(&self.0);
+        let draw = move |_| {
+            let lab = lab.upgrade().map(Self);
+            lab.filter(|lab| !lab.read(Session::is_catching_up)).inspect(Self::draw);
+        };
+        self.0.next_frame.replace(needs_frame.then(|| request_animation_frame(draw)));
         let callback = self.0.after_drawing.borrow().clone();
         callback.inspect(|callback| callback.emit(()));
     }

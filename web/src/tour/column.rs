@@ -57,7 +57,7 @@ pub(super) fn Column(props: &Props) -> Html {
     let Some(telling) = telling else { return Html::default() };
     let is_recap = place.script == tour.recap() && !is_away;
     let away_class = is_away.then_some("is-away");
-    html! { <>
+    html! {
         <section class={classes!("story", "tour", is_recap.then_some("recap"), away_class)}
             aria-label={tour.title()}>
             <h2>{ tour.name() }</h2>
@@ -69,12 +69,7 @@ pub(super) fn Column(props: &Props) -> Html {
                 { recap::view_offers(tour, &send) }
             }
         </section>
-        if place.step == 0 && starts_over(place) {
-            <div key={place.script} class="tour-curtain" aria-hidden="true">
-                { words::plain("page-tour-new-run") }
-            </div>
-        }
-    </> }
+    }
 }
 
 /// Lets the run cut to its next caption, or gives it its usual speed back.

@@ -38,6 +38,7 @@ pub(crate) struct FrameLoop {
     stepped_at: f64,
     clock_text: String,
     speed_text: String,
+    is_skipping: bool,
 }
 
 /// The time since the last frame, in milliseconds; zero for the first frame after a rest.
@@ -78,6 +79,7 @@ impl FrameLoop {
         let has_news = follow();
         lab.draw();
         mark_first_message(lab);
+        self.update_skipping_sign(lab);
         let changed = lab.view_version(view_version.epoch) != view_version;
         let (playing, pending) = lab.read(|session| (session.playing(), session.pending()));
         let redraw_panels =
@@ -109,6 +111,17 @@ impl FrameLoop {
         }
         self.stepped_at = now;
         lab.advance_without_motion(REDUCED_MOTION_STEP_MS);
+    }
+
+    /// Says in a corner of the picture that idle time is being skipped.
+    fn update_skipping_sign(&mut self, lab: &LabHandle) {
+        let is_skipping = lab.read(Session::is_skipping);
+        if std::mem::replace(&mut self.is_skipping, is_skipping) != is_skipping
+            && let Some(Some(scene)) = lab.with_painter(|painter| painter.svg().parent_element())
+        {
+            let sign = if is_skipping { words::plain("page-skipping") } else { String::new() };
+            set(&scene, "data-skipping", &sign);
+        }
     }
 
     fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {

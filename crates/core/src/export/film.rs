@@ -7,6 +7,7 @@ use super::story_player::StoryPlayer;
 use super::texts::say;
 use crate::base::markup;
 use crate::catalogue::words::count_words;
+use crate::picture::animation::Animator;
 use crate::{Command, Error, Scenario, StepView, StoryView};
 use std::collections::VecDeque;
 
@@ -62,6 +63,9 @@ pub struct Film {
     caption: Caption,
     unread: VecDeque<Caption>,
     length_ms: u32,
+    animator: Animator,
+    /// Whether the run has moved on since the last frame.
+    has_moved: bool,
 }
 
 impl Film {
@@ -85,6 +89,8 @@ impl Film {
             caption: Caption::default(),
             unread: VecDeque::new(),
             length_ms: 0,
+            has_moved: false,
+            animator: Animator::default(),
         })
     }
 
@@ -118,6 +124,7 @@ impl Film {
         if self.player.playing() && (story.is_some() || self.length_ms < RUN_MS) {
             let frame = self.frame(FRAME_MS);
             self.player.tick(FRAME_MS.into());
+            self.has_moved = true;
             return Ok(frame);
         }
         let Some(story) = story else {
@@ -129,6 +136,10 @@ impl Film {
                 FilmProgress::Ended
             });
         };
+        // The picture comes to rest before it is held. That takes the frame which shows it first.
+        if std::mem::take(&mut self.has_moved) || self.animator.is_moving() {
+            return Ok(self.frame(FRAME_MS));
+        }
         self.note_captions(&story);
         if let Some(caption) = self.unread.pop_front() {
             let words = [&caption.text, &caption.question].map(|it| count_words(it));
@@ -180,7 +191,11 @@ impl Film {
             say("export-step-of", &numbers) + " · "
         });
         let position = step.unwrap_or_default() + &self.player.clock_text();
-        let stage = self.player.picture(slide::STAGE_SIZE);
+        if duration_ms > FRAME_MS {
+            self.animator.cut();
+        }
+        let seconds = duration_ms as f32 / 1_000.0;
+        let stage = self.animator.frame(self.player.picture(slide::STAGE_SIZE), seconds);
         let picture = slide::lay_out(stage, &self.title, &position, &self.caption);
         FilmProgress::Frame(paint(&picture, self.theme, &self.title), duration_ms)
     }

@@ -3,15 +3,16 @@
 
 use crate::base::sort::sort_by_rank;
 use crate::catalogue::words::translated;
+use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject::SubjectHints;
 use crate::scenario::story::Step;
 use crate::{Pointer, Scenario};
 use faultline_kernel::illustration::Bars;
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Explanation;
-use faultline_picture::internal::{self as layout, Hidden, StoryPosition};
-use faultline_sim::Log;
+use faultline_picture::internal::{self as layout, HIDDEN_BRIEF, Hidden, StoryPosition};
 use faultline_sim::internal::Intervention;
+use faultline_sim::{Log, MessageId};
 use std::cell::Cell;
 
 /// With more nodes, a step of a retold run shows only the message that has led to it.
@@ -62,6 +63,8 @@ pub(crate) struct Direction<'a> {
     remark: Option<&'a Remark>,
     /// The time after which a panel of a strip shows the messages.
     panel_since: Option<Time>,
+    /// The parts that are hidden, in place of those that the story hides now.
+    hiding: Option<&'a [String]>,
 }
 
 impl<'a> Direction<'a> {
@@ -78,12 +81,21 @@ impl<'a> Direction<'a> {
             selected: None,
             remark: None,
             panel_since: None,
+            hiding: None,
         }
     }
 
     /// Tells the story of a scenario. There is no time once the reader has left it.
     pub(crate) fn of_story(story: &'a Scenario, story_time: Option<Time>) -> Self {
         Self { story: Some(story), story_time, ..Self::new(story) }
+    }
+
+    /// The messages of routine kinds that are shown even where routine is hidden. They bring
+    /// commits, so a story that hides those does without them.
+    pub(crate) fn shown_news(self, play: &ScenarioRun) -> Vec<MessageId> {
+        let hidden = self.hidden();
+        let is_shown = !hidden.has("routine") || (self.view.is_empty() && !hidden.has("commits"));
+        if is_shown { play.news() } else { Vec::new() }
     }
 
     pub(super) fn steps(self) -> &'a [Step] {
@@ -108,6 +120,11 @@ impl<'a> Direction<'a> {
         Self { task, ..self }
     }
 
+    /// The time of the last step up to this one.
+    pub(crate) fn last_step_until(self, time: Time) -> Time {
+        self.steps().iter().map(|step| step.at_us).rfind(|at| *at <= time).unwrap_or_default()
+    }
+
     /// Whether the run rests at an open task that names moves on single messages.
     fn offers_messages(self) -> bool {
         let Some((story, StoryPosition::Step(step))) = self.story.zip(self.position()) else {
@@ -120,24 +137,62 @@ impl<'a> Direction<'a> {
 
     /// The parts that the story hides now: those of this step, or of the one that it goes to.
     pub(crate) fn hidden(self) -> Hidden<'a> {
+        if let Some(parts) = self.hiding {
+            return Hidden(parts);
+        }
         let next = |time| self.steps().partition_point(|step| step.at_us < time);
         let step = self.story_time.map(next).or(self.task);
         let staging = self.story.zip(step).and_then(|(story, step)| story.staging_of(step));
         Hidden(staging.map_or(&self.scenario.staging.hide, |staging| &staging.hide))
     }
 
-    /// The parts that the first step of a tour's script hides, and its last step shows.
-    fn introduced(self) -> Vec<&'a str> {
-        let scenario = self.scenario;
-        let hidden = |step| scenario.staging_of(step).map_or(&[][..], |staging| &staging.hide);
-        let last = hidden(scenario.steps.len().saturating_sub(1));
-        let is_new = |part: &&String| scenario.staging.is_in_tour && !last.contains(part);
-        hidden(0).iter().filter(is_new).map(String::as_str).collect()
+    /// The parts that each step hides, or else those that the scenario does.
+    fn hidden_by_steps(self) -> impl Iterator<Item = &'a [String]> + Clone {
+        (0..self.steps().len().max(1)).map(move |step| {
+            let staging = self.story.and_then(|story| story.staging_of(step));
+            &staging.map_or(&self.scenario.staging.hide, |staging| &staging.hide)[..]
+        })
+    }
+
+    /// What the plan is made for: without the parts that no step shows, and with the details that
+    /// any step wants.
+    pub(super) fn hidden_throughout(self) -> Vec<String> {
+        let steps = self.hidden_by_steps();
+        let mut parts = Vec::new();
+        for part in steps.clone().flatten() {
+            let counts =
+                || part.starts_with(HIDDEN_BRIEF) || steps.clone().all(|it| it.contains(part));
+            if !parts.contains(part) && counts() {
+                parts.push(part.clone());
+            }
+        }
+        parts
+    }
+
+    /// The parts that are hidden now, and those for which that plan has no place.
+    pub(super) fn hidden_within(self, throughout: &[String]) -> Vec<String> {
+        let mut parts = self.hidden().0.to_vec();
+        for part in throughout {
+            let placeless = match part.as_str() {
+                "boxes" | "figure" | "table" | "chart" => part,
+                "logs" if !parts.contains(part) => "table",
+                _ => continue,
+            };
+            if parts.iter().all(|known| known != placeless) {
+                parts.push(placeless.to_owned());
+            }
+        }
+        parts
+    }
+
+    /// The same with these parts hidden.
+    pub(super) fn hiding(self, parts: &'a [String]) -> Self {
+        Self { hiding: Some(parts), ..self }
     }
 
     /// The parts that are hidden of what happens at a time: those of the step that follows it.
     pub(super) fn hidden_at(self, time: Time) -> Hidden<'a> {
-        Self { story_time: self.story_time.map(|_| time), ..self }.hidden()
+        Self { story_time: self.story_time.map(|_| time), hiding: None, ..self }.hidden()
     }
 
     /// The same steps in this view, with the places, subject and premise of this scenario.
@@ -239,8 +294,7 @@ impl<'a> Direction<'a> {
             selected: self.selected,
             pointed_now: pointer_now.and_then(|pointer| nodes_of(pointer).next()),
             explained: self.remark.and_then(|remark| nodes_of(&remark.pointer).next()),
-            follows_story: self.position().is_some()
-                || (has_subject && self.story_time.is_some() && !self.steps().is_empty()),
+            follows_story: self.position().is_some() || (has_subject && !self.steps().is_empty()),
             named,
             pointed,
         };
@@ -270,7 +324,7 @@ impl<'a> Direction<'a> {
             view,
             has_premise: scenario.has_premise() && !self.hidden().has("rules"),
             hidden: self.hidden(),
-            introduced: self.introduced(),
+            is_for_beginners: self.hidden_by_steps().any(|parts| Hidden(parts).has("rules")),
             pattern: scenario.staging.pattern(nodes).unwrap_or_default(),
             places: (0..).map(NodeId).take(nodes).map(|it| scenario.staging.place(it)).collect(),
             steps: self.steps().iter().enumerate().map(plain_step).collect(),

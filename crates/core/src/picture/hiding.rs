@@ -1,18 +1,23 @@
 //! Takes the parts that a step hides out of its picture. The layout leaves out the rest: the key,
 //! the links, the clients, and the words for roles.
 
-use crate::base::scene::Scene;
+use crate::base::scene::{MessageId, Scene};
+use faultline_kernel::MessageKind;
 use faultline_kernel::illustration::{
-    Card, Content, FigurePlace, Illustration, Participation, Row, SideCount, Sign, Tint,
+    Card, Cell, Content, FigurePlace, Illustration, Participation, Row, SideCount, Sign, Tint,
 };
 use faultline_picture::internal::Hidden;
 
 const MASK: Sign = Sign::new("VenetianMask");
 
-/// The scene without its hidden messages and timers, if anything is hidden.
-pub(super) fn of_scene(scene: &Scene, hidden: Hidden<'_>) -> Option<Scene> {
+/// The scene without its hidden messages and timers, if anything is hidden. `news` are messages of
+/// routine kinds that are no routine.
+pub(super) fn of_scene(scene: &Scene, hidden: Hidden<'_>, news: &[MessageId]) -> Option<Scene> {
     let mut scene = (!hidden.0.is_empty()).then(|| scene.clone())?;
-    scene.messages.retain(|message| !hidden.has_message(message.kind));
+    scene.messages.retain(|message| {
+        let routine = message.kind.routine && !news.contains(&message.name);
+        !hidden.has_message(&MessageKind { routine, ..*message.kind })
+    });
     if hidden.has("timers") {
         scene.nodes.iter_mut().for_each(|node| node.countdowns.clear());
     }
@@ -25,7 +30,7 @@ pub(super) fn of_illustration(illustration: &mut Illustration, hidden: Hidden<'_
         return;
     }
     let hides = |part| hidden.has(part);
-    // A detail that is hidden for now keeps its line, so that no node moves when it appears.
+
     let added_lines = illustration.cards.iter_mut().map(|card| show_details(card, hidden)).max();
     illustration.cards.iter_mut().for_each(|card| of_card(card, hidden));
     // Among the icons of the others, a traitor without its mask would still stand out.
@@ -77,6 +82,7 @@ fn show_details(card: &mut Card, hidden: Hidden<'_>) -> u8 {
 
 fn of_card(card: &mut Card, hidden: Hidden<'_>) {
     card.chip.take_if(|_| hidden.has("terms"));
+    card.comparison.take_if(|_| hidden.has("terms"));
     if hidden.has("roles") {
         card.sign.take_if(|sign| *sign == Sign::CROWN);
         card.participation = Participation::Member;
@@ -96,6 +102,7 @@ fn hides_row(hidden: Hidden<'_>, row: &Row) -> bool {
         Content::Timer => "timers",
         Content::Log(..) => "logs",
         Content::Votes(_) => "votes",
+        Content::Slot(Some(Cell { id: Some(Cell::ROUND), .. })) if row.fields.is_empty() => "terms",
         _ => "",
     };
     hidden.has(part)

@@ -18,13 +18,13 @@ pub(crate) use direction::{Direction, Remark};
 #[doc(hidden)]
 pub use faultline_picture::internal::{TextLine, is_right_to_left};
 #[doc(hidden)]
-pub use faultline_picture::partition;
-#[doc(hidden)]
 pub use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
+#[doc(hidden)]
+pub use faultline_picture::{animation, partition};
 pub(crate) use kit::ALL_FIGURES;
 #[cfg(feature = "chunks")]
 pub(crate) use kit::GRIDS_ONLY;
@@ -49,10 +49,45 @@ pub(crate) fn lay_out(
     size: Point,
     direction: Direction<'_>,
 ) -> Picture {
-    let quieter = hiding::of_scene(scene, direction.hidden());
-    let scene = quieter.as_ref().unwrap_or(scene);
+    let mut quieter = hiding::of_scene(scene, direction.hidden(), &direction.shown_news(play));
+    if let Some(timeout) = play.planned_timeout(direction.last_step_until(scene.moment.time)) {
+        timeout.drain_rings(quieter.get_or_insert_with(|| scene.clone()));
+    }
+    with_plan(play, quieter.as_ref().unwrap_or(scene), violations, size, direction, false).0
+}
+
+/// Lays a scene out on the plan for all that its story shows. With `lists_targets`, it also finds
+/// what a step could point at.
+fn with_plan(
+    play: &ScenarioRun,
+    scene: &Scene,
+    violations: &[u32],
+    size: Point,
+    direction: Direction<'_>,
+    lists_targets: bool,
+) -> (Picture, Vec<PossibleTarget>) {
+    let throughout = direction.hidden_throughout();
+    let hidden = direction.hidden_within(&throughout);
     let reader = RunReader::new(play, scene, direction.scenario);
-    reader.lay_out(&mut reader.shown_run(direction, violations), direction, size)
+    let mut run = reader.shown_run(direction.hiding(&hidden), violations);
+    if lists_targets {
+        run.labels = layout::Labels::new(true);
+    }
+    let sequence = reader.sequence(&mut run, direction, size);
+    layout::complete(&mut run, size);
+    // It lacks its figure until the page has loaded the code for that.
+    let figure = sequence.as_deref().or_else(|| reader.figure(&run));
+    let declared = if hidden == throughout || sequence.is_some() {
+        layout::declare(&run, figure, size)
+    } else {
+        let reader = RunReader::new(play, scene, direction.scenario);
+        let mut fullest = reader.shown_run(direction.hiding(&throughout), &[]);
+        layout::complete(&mut fullest, size);
+        layout::declare(&fullest, reader.figure(&fullest), size)
+    };
+    let picture = layout::lay_out(&run, figure, declared);
+    let targets = if lists_targets { layout::possible_targets(&run, &picture) } else { Vec::new() };
+    (picture, targets)
 }
 
 /// The picture of [`lay_out`], and what a step could point at in it.
@@ -63,12 +98,7 @@ pub(crate) fn with_targets(
     size: Point,
     direction: Direction<'_>,
 ) -> (Picture, Vec<PossibleTarget>) {
-    let reader = RunReader::new(play, scene, direction.scenario);
-    let mut run = reader.shown_run(direction, violations);
-    run.labels = layout::Labels::new(true);
-    let picture = reader.lay_out(&mut run, direction, size);
-    let targets = layout::possible_targets(&run, &picture);
-    (picture, targets)
+    with_plan(play, scene, violations, size, direction, true)
 }
 
 /// The chart beside the graph of a scene, if it has one.

@@ -14,11 +14,11 @@ use crate::run::scene_clients::{RequestState, SceneClient, clients_at, clients_i
 use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
 use faultline_kernel::{Importance, MessageKind, NodeId, ProtocolInfo, Span, Time, Value};
+use faultline_picture::Point;
 use faultline_picture::internal::{
-    Answer, Argument, Carried, Drawn, Ending, History, Labels, Request, Sending, ShownRun, Source,
-    Statement, Violation, complete, lay_out,
+    Answer, Argument, Carried, Drawn, Ending, History, Labels, Relatives, Request, SceneMessage,
+    Sending, ShownRun, Source, Statement, Violation,
 };
-use faultline_picture::{Picture, Point};
 use faultline_sim::internal::Reception;
 use faultline_sim::{ClientId, EventKind, Input, Log, LossReason, Party, Record};
 use std::any::Any;
@@ -67,6 +67,7 @@ impl<'a> RunReader<'a> {
             protocol: self.about(),
             scene: self.scene,
             illustration: self.illustrate(view, &subject),
+            news: self.play.news(),
             decisive_event: subject.event,
             violation: None,
             explanation: direction.explanation(),
@@ -99,18 +100,6 @@ impl<'a> RunReader<'a> {
                     .is_about_earlier_request(event, self.scene.moment.events),
             });
         run
-    }
-
-    /// Lays a moment out. It lacks its figure until the page has loaded the code for that.
-    pub(super) fn lay_out(
-        &self,
-        run: &mut ShownRun<'_>,
-        direction: Direction<'_>,
-        size: Point,
-    ) -> Picture {
-        let sequence = self.sequence(run, direction, size);
-        complete(run, size);
-        lay_out(run, sequence.as_deref().or_else(|| self.figure(run)), size)
     }
 
     /// The sequence diagram, if that is the view and the stage has space for it.
@@ -270,6 +259,14 @@ impl Source for RunReader<'_> {
             brief: self.play.brief(flight.sent_by),
             sent: message.sent_us,
         }
+    }
+
+    fn sending_of(&self, message: &SceneMessage) -> Option<u32> {
+        self.play.sending_of(message)
+    }
+
+    fn relatives(&self, event: u32) -> Relatives {
+        self.play.relatives(event)
     }
 
     fn sent_in(&self, event: u32) -> Option<(&'static MessageKind, Carried)> {

@@ -23,8 +23,7 @@ pub fn scenario() -> Result<Scenario, Error> {
     scenario.workload = Some(WRITES);
     scenario.open_us = Some(OPENS_AT);
     scenario.staging = Staging::default();
-    scenario.staging.hide =
-        Vec::from(["terms", "votes", "counts", "table", "key"].map(str::to_owned));
+    scenario.staging.hide = Vec::from(["terms", "counts", "key"].map(str::to_owned));
     Ok(scenario)
 }
 

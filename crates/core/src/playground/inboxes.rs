@@ -84,9 +84,13 @@ fn label(play: &ScenarioRun, flight: &FlightView) -> String {
         let is_dash = matches!(value, Value::Label(text) if text.as_str() == "–");
         (name, play.names().argument(about.id, if is_dash { Value::Nothing } else { value }))
     };
-    let arguments: Vec<_> = play.run.view().message(flight).into_iter().map(argument).collect();
-    let id = [about.id, "message", about.messages[usize::from(flight.kind)].id, "short"];
-    say_if_known(&id, &arguments).unwrap_or_else(|| message(about, flight))
+    let fields = play.run.view().message(flight);
+    let last = faultline_picture::internal::last_of_batch(&fields);
+    let arguments: Vec<_> = fields.into_iter().chain(last).map(argument).collect();
+    let kind = about.messages[usize::from(flight.kind)].id;
+    let say = |form| say_if_known(&[about.id, "message", kind, form], &arguments);
+    let words = last.and_then(|_| say("short-batch")).or_else(|| say("short"));
+    words.unwrap_or_else(|| message(about, flight))
 }
 
 fn timers(play: &ScenarioRun, node: NodeId) -> Vec<WaitingTimer> {

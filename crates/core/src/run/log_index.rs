@@ -1,5 +1,6 @@
 //! Where in a log the events are that pictures ask for, so that no frame reads the whole log.
 
+use crate::run::news::KnownNews;
 use crate::run::past_messages::{PastMessages, PastViews};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Round;
@@ -30,6 +31,7 @@ pub(crate) struct LogIndex {
     digest: u64,
     pub(super) messages: PastMessages,
     pub(super) views: PastViews,
+    pub(super) news: KnownNews,
     /// One for each kind of timer.
     timers: Vec<Timeouts>,
 }
@@ -66,7 +68,7 @@ impl LogIndex {
             self.lists = vec![Vec::new(); DELIVERIES];
             self.first_sends.clear();
             self.timers.clear();
-            (self.messages, self.views) = Default::default();
+            (self.messages, self.views, self.news) = Default::default();
             known = 0;
         } else if known == log.len() {
             return;

@@ -25,7 +25,7 @@ pub(crate) struct SubjectHints {
     pub(crate) pointed_now: Option<NodeId>,
     /// The first node that the playground's sentence is about.
     pub(crate) explained: Option<NodeId>,
-    /// Whether the reader follows the story, and has not intervened.
+    /// Whether the story decides. It also does in a what-if, which keeps the plan of its step.
     pub(crate) follows_story: bool,
 }
 

@@ -36,6 +36,12 @@ impl Session {
             self.cancel_navigation();
         }
         let has_read = self.is_of_a_reader(&command) || before.1.is_some();
+        if !matches!(command, Command::Play | Command::Pause | Command::Tempo(_)) {
+            self.playback_clock.begin_anew();
+        }
+        if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
+            self.playback_clock.wait_for_docking();
+        }
         let outcome = self.execute(command);
         match outcome {
             Ok(()) => {

@@ -1,15 +1,25 @@
-//! The speed of playback: slow while messages are in flight, fast while nothing happens.
+//! The speed of playback. Time goes to causes: it is slow while a message that matters is in flight
+//! or docks and while a timer runs out, it rests at a decision, and it skips all else.
 
 use crate::session::command::Tempo;
+use faultline_sim::EventKind;
 
 /// How long a message of average latency takes from node to node on the screen, in seconds.
-const CROSSING_SECONDS: f64 = 0.9;
+const CROSSING_SECONDS: f64 = 1.1;
+/// How long a message takes to dock, in seconds, and the slowdown of the other messages meanwhile.
+const DOCKING_SECONDS: f64 = 0.35;
+const DOCKING_SLOWDOWN: f64 = 5.0;
+/// How many seconds of docking there are at most without a quiet time. Under a steady load,
+/// something is always docking.
+const DOCKING_SECONDS_MAX: f64 = 4.0;
+/// How long the clock rests at a decision, and how long a timer is seen to run out, in seconds.
+const REST_SECONDS: f64 = 1.0;
+const TIMEOUT_SECONDS: f64 = 1.0;
+/// How many timers are seen to run out after an action. Later ones only repeat these.
+const TIMEOUTS_MAX: u8 = 2;
 
 /// The speedup while all messages in flight are routine, such as heartbeats.
-const ROUTINE_SPEEDUP: f64 = 4.0;
-
-/// The slowdown while a new sentence is read. Most sentences hold for at least one latency.
-const READING_SLOWDOWN: f64 = 3.0;
+const ROUTINE_SPEEDUP: f64 = 4.5;
 
 /// The speedup while the reader waits for the nodes to notice a fault.
 const WAITING_SPEEDUP: f64 = 2.5;
@@ -32,6 +42,8 @@ pub(crate) struct TempoContext {
     pub(crate) traffic: TrafficLevel,
     /// The virtual seconds until the next event; `None` if there is none.
     pub(crate) next: Option<f64>,
+    /// The virtual seconds until the last stretch of a timer begins, and the length of that.
+    pub(crate) timeout: Option<[f64; 2]>,
 }
 
 /// The messages in flight at one moment.
@@ -46,7 +58,7 @@ pub(crate) enum TrafficLevel {
 }
 
 /// Turns the time of the user into virtual time.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct PlaybackClock {
     pub(crate) tempo: Tempo,
     /// The speed now, in virtual seconds per second.
@@ -57,6 +69,22 @@ pub(crate) struct PlaybackClock {
     reading: f64,
     /// For how many more seconds after the reading the reader waits for the result of a fault.
     pub(super) waiting: f64,
+    /// For how many more seconds it rests, and something docks.
+    rest: f64,
+    docking: f64,
+    is_skipping: bool,
+    since_action: SinceAction,
+}
+
+/// What the reader has been given time for since the last action or step.
+#[derive(Clone, Debug, Default)]
+struct SinceAction {
+    /// Whether no message that matters has followed it yet.
+    is_unanswered: bool,
+    /// The kinds of the decisions.
+    decisions: Vec<(EventKind, u8)>,
+    timeouts: u8,
+    docking_seconds: f64,
 }
 
 impl PlaybackClock {
@@ -65,13 +93,45 @@ impl PlaybackClock {
         self.speed
     }
 
-    /// Lets time pass slowly for at least so many seconds, unless the speed is fixed.
+    /// Whether it is passing over a time in which nothing matters.
+    pub(crate) fn is_skipping(&self) -> bool {
+        self.is_skipping
+    }
+
+    /// Starts afresh, after an action or at a step: every kind of decision is new again.
+    pub(crate) fn begin_anew(&mut self) {
+        self.since_action = SinceAction { is_unanswered: true, ..SinceAction::default() };
+        (self.rest, self.docking) = (0.0, 0.0);
+    }
+
+    /// Waits while a message or a request docks.
+    pub(crate) fn wait_for_docking(&mut self) {
+        if self.since_action.docking_seconds < DOCKING_SECONDS_MAX {
+            self.docking = DOCKING_SECONDS;
+        }
+    }
+
+    /// Rests at a decision, unless there has been one of its kind.
+    pub(crate) fn rest_at(&mut self, kind: (EventKind, u8)) {
+        if !self.since_action.decisions.contains(&kind) {
+            self.since_action.decisions.push(kind);
+            self.rest = REST_SECONDS;
+        }
+    }
+
+    /// Whether the next timer that runs out is given time.
+    pub(crate) fn watches_timers(&self) -> bool {
+        self.since_action.timeouts < TIMEOUTS_MAX
+    }
+
+    /// Skips no time for at least so many seconds, once an action has had its effect.
     pub(crate) fn linger(&mut self, seconds: f64) {
         self.reading = self.reading.max(seconds);
     }
 
     /// The virtual seconds that pass in `elapsed` seconds.
     pub(crate) fn advance(&mut self, elapsed: f64, around: TempoContext) -> f64 {
+        self.is_skipping = false;
         let factor = match self.tempo {
             Tempo::Fixed(speed) => {
                 self.speed = speed;
@@ -80,19 +140,44 @@ impl PlaybackClock {
             Tempo::Scaled(factor) => factor,
             Tempo::Adaptive => 1.0,
         };
-        let slow = around.latency / CROSSING_SECONDS;
-        if self.reading > 0.0 {
-            self.reading -= elapsed * factor;
-            self.speed = slow * factor / READING_SLOWDOWN;
-            return elapsed * self.speed;
+        let (slow, seconds) = (around.latency / CROSSING_SECONDS, elapsed * factor);
+        let (is_resting, is_docking) = (self.rest > 0.0, self.docking > 0.0);
+        for left in [&mut self.rest, &mut self.docking, &mut self.reading] {
+            *left -= seconds;
         }
+        if is_resting {
+            return 0.0;
+        }
+        if is_docking || around.traffic == TrafficLevel::Busy {
+            self.since_action.is_unanswered &= around.traffic != TrafficLevel::Busy;
+            self.since_action.docking_seconds += if is_docking { seconds } else { 0.0 };
+            (self.speed, self.quiet) = (slow * factor, 0.0);
+            return elapsed * self.speed / if is_docking { DOCKING_SLOWDOWN } else { 1.0 };
+        }
+        self.since_action.docking_seconds = (self.since_action.docking_seconds - seconds).max(0.0);
+        match around.timeout {
+            Some([wait, length]) if wait <= 0.0 => {
+                self.speed = length / TIMEOUT_SECONDS * factor;
+                let step = (elapsed * self.speed).min(around.next.unwrap_or(f64::MAX));
+                self.since_action.timeouts += u8::from(step - wait >= length - 1e-9);
+                step
+            }
+            _ if self.reading > 0.0 && !self.since_action.is_unanswered => {
+                self.speed = slow * factor;
+                elapsed * self.speed
+            }
+            timeout => self.skip(elapsed, factor, around).min(timeout.map_or(f64::MAX, |it| it[0])),
+        }
+    }
+
+    /// The same while nothing matters.
+    fn skip(&mut self, elapsed: f64, factor: f64, around: TempoContext) -> f64 {
+        let slow = around.latency / CROSSING_SECONDS;
+        self.is_skipping = true;
         self.waiting -= elapsed * factor;
         let factor = if self.waiting > 0.0 { factor * WAITING_SPEEDUP } else { factor };
-        if around.traffic != TrafficLevel::Idle {
-            self.quiet = 0.0;
-            let hurry = if around.traffic == TrafficLevel::Routine { ROUTINE_SPEEDUP } else { 1.0 };
-            // It slows down at once, so that the beginning of the flight is seen.
-            self.speed = slow * factor * hurry;
+        if around.traffic == TrafficLevel::Routine {
+            (self.speed, self.quiet) = (slow * factor * ROUTINE_SPEEDUP, 0.0);
             return elapsed * self.speed;
         }
         // The speed follows from the whole length of the quiet time: with the time that is left it
@@ -114,17 +199,25 @@ mod tests {
     #[test]
     fn a_message_takes_about_a_second_on_the_screen() {
         let mut playback_clock = PlaybackClock::default();
-        let around =
-            TempoContext { latency: 0.0125, traffic: TrafficLevel::Busy, next: Some(0.001) };
+        let around = TempoContext {
+            latency: 0.0125,
+            traffic: TrafficLevel::Busy,
+            next: Some(0.001),
+            timeout: None,
+        };
         let passed: f64 = (0..60).map(|_| playback_clock.advance(FRAME, around)).sum();
-        assert!((0.012..0.015).contains(&passed), "{passed}");
+        assert!((0.011..0.012).contains(&passed), "{passed}");
     }
 
     #[test]
     fn routine_messages_are_played_faster() {
         let mut playback_clock = PlaybackClock::default();
-        let around =
-            TempoContext { latency: 0.0125, traffic: TrafficLevel::Routine, next: Some(0.001) };
+        let around = TempoContext {
+            latency: 0.0125,
+            traffic: TrafficLevel::Routine,
+            next: Some(0.001),
+            timeout: None,
+        };
         let passed: f64 = (0..60).map(|_| playback_clock.advance(FRAME, around)).sum();
         assert!((0.05..0.06).contains(&passed), "{passed}");
     }
@@ -137,7 +230,12 @@ mod tests {
         while left > 1e-9 && frames < 600 {
             left -= playback_clock.advance(
                 FRAME,
-                TempoContext { latency: 0.0125, traffic: TrafficLevel::Idle, next: Some(left) },
+                TempoContext {
+                    latency: 0.0125,
+                    traffic: TrafficLevel::Idle,
+                    next: Some(left),
+                    timeout: None,
+                },
             );
             frames += 1;
         }
@@ -146,7 +244,12 @@ mod tests {
 
     #[test]
     fn a_network_with_latencies_of_seconds_has_a_speed() {
-        let around = TempoContext { latency: 10.0, traffic: TrafficLevel::Idle, next: Some(0.2) };
+        let around = TempoContext {
+            latency: 10.0,
+            traffic: TrafficLevel::Idle,
+            next: Some(0.2),
+            timeout: None,
+        };
         let passed = PlaybackClock::default().advance(FRAME, around);
         assert!((0.0..=0.2).contains(&passed), "{passed}");
     }
@@ -155,7 +258,12 @@ mod tests {
     fn a_fixed_speed_stays_the_same() {
         let mut playback_clock =
             PlaybackClock { tempo: Tempo::Fixed(0.02), ..PlaybackClock::default() };
-        let around = TempoContext { latency: 0.0125, traffic: TrafficLevel::Idle, next: None };
+        let around = TempoContext {
+            latency: 0.0125,
+            traffic: TrafficLevel::Idle,
+            next: None,
+            timeout: None,
+        };
         assert!((playback_clock.advance(0.5, around) - 0.01).abs() < 1e-12);
     }
 }

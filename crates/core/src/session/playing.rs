@@ -3,15 +3,23 @@
 
 use super::Session;
 use crate::run::scenario_run::mean_latency;
+use crate::run::timeouts::Timeout;
 use crate::scenario::TIME_MAX;
 use crate::session::command::Tempo;
 use crate::session::playback_clock::{TempoContext, TrafficLevel};
 use crate::session::story::captions::what_if_start;
-use faultline_kernel::{Span, Time};
-use faultline_sim::{FlightStatus, FlightView};
+use faultline_kernel::{ExchangeRole, Span, Time};
+use faultline_sim::{EventKind, FlightStatus, FlightView};
 
 /// A what-if of a script does not slow down for a message that still has longer to go.
 const AWAITED_MAX: Span = Span::seconds(1);
+
+/// Among so many nodes, messages are dots: none docks, and only requests are followed.
+const CROWD: usize = 20;
+/// A dot has nothing to read, so time passes that much faster.
+const CROWD_SPEEDUP: f64 = 2.0;
+/// Of more events in a frame than these, none can be seen.
+const SEEN_EVENTS_MAX: u32 = 512;
 
 impl Session {
     /// Lets `elapsed_ms` milliseconds pass, if time runs. Returns whether the moment has changed.
@@ -22,7 +30,8 @@ impl Session {
         if self.is_reading(elapsed_ms) {
             return false;
         }
-        let around = self.tempo_context();
+        let followed = self.followed_messages();
+        let around = self.tempo_context(followed.as_deref());
         // An infinity or NaN would stay in `carry` for ever.
         let elapsed_ms = if elapsed_ms.is_finite() { elapsed_ms } else { 0.0 };
         let elapsed = (elapsed_ms / 1_000.0).clamp(0.0, 0.25);
@@ -32,7 +41,12 @@ impl Session {
         // A reader who has asked for a slower run is that much more patient.
         let share = if let Tempo::Scaled(factor) = self.tempo() { factor.min(1.0) } else { 1.0 };
         let hurry = if hurries { self.story.hurry(elapsed_ms * share) } else { 1.0 };
-        self.carry += self.playback_clock.advance(elapsed * hurry, around) * 1e6;
+        let crowd = if self.nodes() >= CROWD && !matches!(self.tempo(), Tempo::Fixed(_)) {
+            CROWD_SPEEDUP
+        } else {
+            1.0
+        };
+        self.carry += self.playback_clock.advance(elapsed * hurry * crowd, around) * 1e6;
         let whole = self.carry.floor();
         self.carry -= whole;
         #[expect(
@@ -42,7 +56,9 @@ impl Session {
         )]
         let time = Time(self.cursor.time.0 + whole.clamp(0.0, 1e12) as u64);
         let stop = self.next_stop().unwrap_or(TIME_MAX);
+        let before = self.cursor.events;
         self.advance_at_reading_pace(time.min(self.time_limit()).min(stop), elapsed * 1_000.0);
+        self.give_time_to_events(before, &followed.unwrap_or_default());
         self.follow_story(stop);
         true
     }
@@ -70,9 +86,39 @@ impl Session {
         self.follow_story(stop);
     }
 
+    /// Whether the run is passing quickly over a time in which nothing matters.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_skipping(&self) -> bool {
+        self.playing && self.playback_clock.is_skipping()
+    }
+
+    /// Lets the clock wait for what has arrived since the event `first`, and rest at decisions.
+    fn give_time_to_events(&mut self, first: u32, followed: &[FlightView]) {
+        let count = self.cursor.events.saturating_sub(first);
+        // A story that tells each event in a sentence has its own waits.
+        if count > SEEN_EVENTS_MAX || self.is_slowed_for_reading() {
+            return;
+        }
+        let log = self.branch_run().play.run.log();
+        let records = Vec::from_iter(log.iter_from(first).take(count as usize).copied());
+        for record in records {
+            match record.kind() {
+                EventKind::Deliver | EventKind::Request if self.nodes() >= CROWD => {}
+                EventKind::Deliver if followed.iter().all(|it| it.sent_by != record.cause) => {}
+                EventKind::Deliver | EventKind::Request => self.playback_clock.wait_for_docking(),
+                kind @ (EventKind::Note | EventKind::Broken) if record.mark().is_some() => {
+                    self.playback_clock.rest_at((kind, record.subkind()));
+                }
+                _ => {}
+            }
+        }
+    }
+
     /// After time has passed: stops at a step of the story, and at the end.
     fn follow_story(&mut self, stop: Time) {
         if self.cursor.time >= stop {
+            self.playback_clock.begin_anew();
             self.arrive_at_stop();
         }
         if self.playing && (self.waits_for_move() || (self.ended() && !self.story.holds_a_step())) {
@@ -95,31 +141,46 @@ impl Session {
         self.playback_clock.tempo = clamp_tempo(tempo);
     }
 
-    /// The messages in flight at this moment, without those that are held.
-    fn traffic(&self) -> TrafficLevel {
+    /// The messages in flight that the reader wants to follow; `None` if there are no others either.
+    fn followed_messages(&self) -> Option<Vec<FlightView>> {
         let play = &self.branch_run().play;
-        if play.run.view().flights().next().is_none() {
-            return TrafficLevel::Idle;
-        }
-        let hidden = self.direction().hidden();
-        let routine = |kind: u8| {
-            let kind = &self.protocol.about.messages[usize::from(kind)];
-            kind.routine || hidden.has_message(kind)
-        };
+        play.run.view().flights().next()?;
         // A script may hold a message back for ever, which must not slow a what-if down.
         let is_off_script = self.scenario.script().is_some() && what_if_start(self).is_some();
         let horizon = if is_off_script { self.cursor.time + AWAITED_MAX } else { Time(u64::MAX) };
         let mut messages = play.messages();
         messages.retain(|message| message.arrives <= horizon);
         if messages.is_empty() {
-            return TrafficLevel::Idle;
+            return None;
         }
-        let news =
-            |message: &FlightView| message.transit != FlightStatus::Held && !routine(message.kind);
-        if messages.iter().any(news) { TrafficLevel::Busy } else { TrafficLevel::Routine }
+        let (direction, is_crowd) = (self.direction(), self.nodes() >= CROWD);
+        let (hidden, news) = (direction.hidden(), direction.shown_news(play));
+        messages.retain(|message| {
+            let mut kind = self.protocol.about.messages[usize::from(message.kind)];
+            kind.routine &= !news.contains(&message.name);
+            message.transit != FlightStatus::Held
+                && !(kind.routine || hidden.has_message(&kind))
+                && (!is_crowd || kind.exchange_role == ExchangeRole::Request)
+        });
+        Some(messages)
     }
 
-    fn tempo_context(&self) -> TempoContext {
+    /// The last stretch of the timer that runs out next, if the reader can see its ring.
+    fn watched_timeout(&self) -> Option<Timeout> {
+        let (play, direction) = (&self.branch_run().play, self.direction());
+        if self.nodes() >= CROWD
+            || !self.playback_clock.watches_timers()
+            || direction.hidden().has("timers")
+        {
+            return None;
+        }
+        let planned = play.planned_timeout(direction.last_step_until(self.cursor.time));
+        planned
+            .or_else(|| play.next_timeout())
+            .filter(|it| it.from < it.until && self.cursor.time < it.until)
+    }
+
+    fn tempo_context(&self, followed: Option<&[FlightView]>) -> TempoContext {
         let play = &self.branch_run().play;
         let seconds = |us: u64| {
             #[expect(
@@ -138,7 +199,14 @@ impl Session {
         let latency = halves.fold(mean_latency(play.network()), Ord::max);
         TempoContext {
             latency: seconds((latency + transmission).0.clamp(500, 10_000_000)),
-            traffic: self.traffic(),
+            traffic: match followed {
+                None => TrafficLevel::Idle,
+                Some([]) => TrafficLevel::Routine,
+                Some(_) => TrafficLevel::Busy,
+            },
+            timeout: self.watched_timeout().map(|Timeout { from, until, .. }| {
+                [seconds(from.0) - seconds(self.cursor.time.0), seconds(until.since(from).0)]
+            }),
             next: self.next_event_at().map(|next| seconds(next.since(self.cursor.time).0)),
         }
     }

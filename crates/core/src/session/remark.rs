@@ -44,7 +44,7 @@ impl Session {
         self.playback_clock.waiting = milliseconds / 1_000.0;
     }
 
-    /// Slows the run down for so many milliseconds of the reader's time.
+    /// Keeps the run from skipping ahead for so many milliseconds of the reader's time.
     pub(crate) fn give_time_to_read(&mut self, milliseconds: f64) {
         self.playback_clock.linger(milliseconds / 1_000.0);
     }

@@ -1,6 +1,6 @@
 //! A node with what it holds.
 
-use super::{Cell, Phrase, Sign, Tint};
+use super::{Cell, Comparison, Phrase, Sign, Tint};
 use crate::{StoredIn, VoteCount};
 use alloc::vec::Vec;
 
@@ -30,6 +30,8 @@ pub struct Card {
     pub box_lines: Option<u8>,
     /// What it holds. Where space is short, the last rows are left out.
     pub rows: Vec<Row>,
+    /// The last two values that it has compared.
+    pub comparison: Option<Comparison>,
 }
 
 impl Card {
@@ -72,6 +74,8 @@ pub struct Row {
     pub fields: &'static [&'static str],
     /// Whether the graph shows it only while it is explained or its node is selected.
     pub is_detail: bool,
+    /// For votes: the number of what they are for, such as a term. Another number has new seats.
+    pub round: u64,
 }
 
 impl Row {
@@ -85,6 +89,7 @@ impl Row {
             bar: None,
             fields: &[],
             is_detail: false,
+            round: 0,
         }
     }
 
@@ -124,6 +129,12 @@ impl Row {
         Self { is_detail: true, ..self }
     }
 
+    /// Sets the [`Self::round`] of its votes.
+    #[must_use]
+    pub fn in_round(self, round: u64) -> Self {
+        Self { round, ..self }
+    }
+
     /// The same with a bar below it.
     #[must_use]
     pub fn with_bar(self, part: u64, whole: u64) -> Self {
@@ -156,6 +167,8 @@ pub enum Content {
     /// A queue as long as it is: a dot for each thing that waits, the next one first. The second
     /// field counts further ones.
     Dots(Vec<Tint>, u64),
+    /// The place for one value: a chip, or a pale slot while there is none.
+    Slot(Option<Cell>),
 }
 
 impl Content {

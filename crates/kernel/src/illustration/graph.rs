@@ -19,8 +19,13 @@ pub struct Graph {
     /// How many lines stand beside each disc: its status, and then its rows that are no details.
     /// Without any, discs are bare, unless they have logs.
     pub disc_lines: u8,
-    /// Whether the figure is a table of the logs that the cards have. It takes their place where
-    /// the stage has space for it, so that nothing is drawn twice.
+    /// Whether the logs beside discs have their indexes, and pale slots for the next entries.
+    pub has_indexed_logs: bool,
+    /// Whether nodes count votes. Each then has a place beside it, where its last two rows of
+    /// [`super::Content::Votes`] are drawn as seats.
+    pub has_quorums: bool,
+    /// Whether the figure is a table of the logs that the cards have. It takes their place in a
+    /// large cluster and in a story that points at it, if the stage has space for it.
     pub figure_has_logs: bool,
     /// Whether the positions of nodes carry meaning, so that a partition does not move them.
     pub keeps_places: bool,

@@ -12,6 +12,7 @@ mod lanes;
 mod moment;
 mod noted;
 mod phrase;
+mod token;
 mod tree;
 mod view_subject;
 
@@ -26,6 +27,7 @@ pub use moment::Round;
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
 pub use noted::Noted;
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
+pub use token::{Comparison, Token, TokenReader};
 pub use tree::{Branch, Tree};
 pub use view_subject::{DecisiveEvent, ViewSubject};
 
@@ -67,6 +69,11 @@ pub struct Illustration {
     /// message is found by the id of its kind, the time of its sending, and its first field.
     #[doc(hidden)]
     pub message_details: Vec<((&'static str, Time, Value), Phrase)>,
+    /// What its messages are seen to carry.
+    pub tokens: Option<TokenReader>,
+    /// The messages of routine kinds that will be counted, or will change more than a timer: their
+    /// indexes in [`Illustrated::in_flight`]. They are drawn and played like any other news.
+    pub news: Vec<usize>,
     /// Whether most of its messages are background, so that a step shows only those that it points
     /// at. Otherwise it leaves out only routine ones.
     pub has_much_traffic: bool,

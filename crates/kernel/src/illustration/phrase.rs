@@ -145,9 +145,17 @@ pub struct Cell {
     pub is_narrow: bool,
     /// In a log: whether it also stands for all cells before it, as a snapshot does.
     pub covers_earlier: bool,
+    /// With this it is a chip, which is dashed until it is filled. It travels between the cells and
+    /// [tokens](super::Token) that have the same id. In a log, the id is the index.
+    pub id: Option<u64>,
+    /// Whether a client has brought it, so that it comes from that client when it appears.
+    pub is_requested: bool,
 }
 
 impl Cell {
+    /// The [id](Self::id) of a term or a ballot, which a story can hide.
+    pub const ROUND: u64 = u64::MAX;
+
     /// A cell with one line.
     #[must_use]
     pub fn new(text: Phrase, tint: Tint, filled: bool) -> Self {
@@ -162,6 +170,14 @@ impl Cell {
             joins_next: false,
             is_narrow: false,
             covers_earlier: false,
+            id: None,
+            is_requested: false,
         }
+    }
+
+    /// The same as a chip with this [id](Self::id).
+    #[must_use]
+    pub fn with_id(self, id: u64) -> Self {
+        Self { id: Some(id), ..self }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect, crossing, float};
+use super::keys::{Key, Piece};
 use super::shapes::{CardPart, Colour, Mark, Paint, Picture, Role, Shape, Subject};
 use faultline_kernel::NodeId;
 
@@ -22,7 +23,7 @@ pub(crate) enum Align {
 }
 
 /// A picture that is being laid out.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Canvas {
     pub(crate) picture: Picture,
     /// What later things must not cover.
@@ -40,6 +41,7 @@ pub struct Canvas {
 }
 
 /// What has been drawn of a node.
+#[derive(Clone)]
 pub(crate) struct DrawnNode {
     pub(crate) id: NodeId,
     pub(crate) outline: Rect,
@@ -55,6 +57,18 @@ impl Canvas {
     /// The shapes from now on stand for this.
     pub(crate) fn begin(&mut self, subject: Subject) {
         self.picture.marks.push(Mark::new(subject, Vec::new()));
+    }
+
+    /// Begins a mark that this key tells from the others of its subject.
+    pub(crate) fn begin_keyed(&mut self, subject: Subject, key: Key) {
+        self.begin(subject);
+        self.piece(Piece::new(key));
+    }
+
+    /// The shapes from now on are this piece of the latest mark.
+    pub(crate) fn piece(&mut self, piece: Piece) {
+        let mark = self.picture.marks.last_mut().expect("a mark was begun");
+        mark.pieces.push(Piece { first: mark.shapes.len(), ..piece });
     }
 
     /// Begins a mark of the message that an event has sent.
@@ -76,6 +90,9 @@ impl Canvas {
     pub(crate) fn join_with_earlier_mark(&mut self) {
         let latest = self.picture.marks.pop().expect("a mark was begun");
         let earlier = self.mark_mut(latest.subject).expect("the subject has been drawn");
+        let shifted = |piece: Piece| Piece { first: piece.first + earlier.shapes.len(), ..piece };
+        let pieces = Vec::from_iter(latest.pieces.into_iter().map(shifted));
+        earlier.pieces.extend(pieces);
         earlier.shapes.extend(latest.shapes);
         earlier.rows.extend(latest.rows);
     }

@@ -2,6 +2,7 @@
 
 use super::font::Font;
 use super::geometry::{Point, Rect};
+use super::keys::Motion;
 use super::shapes::{Mark, Paint, Shape};
 
 /// By how much a figure is magnified if it loses nothing by that, the best first.
@@ -18,6 +19,11 @@ pub(crate) fn magnify(marks: &mut [Mark], origin: Point, factor: f32) {
     let scaled = |rect: Rect| Rect::around(moved(rect.centre()), rect.size() * factor);
     for (_, area) in marks.iter_mut().flat_map(|mark| &mut mark.parts) {
         *area = scaled(*area);
+    }
+    for piece in marks.iter_mut().flat_map(|mark| &mut mark.pieces) {
+        if let Motion::Travels(point) = &mut piece.motion {
+            *point = moved(*point);
+        }
     }
     for shape in marks.iter_mut().flat_map(|mark| &mut mark.shapes) {
         match shape {

@@ -4,6 +4,7 @@
 use super::floor_plan::{FloorPlan, HealButton, Seating};
 use super::font::Font;
 use super::geometry::{Point, Rect};
+use super::keys::{Key, Piece};
 use faultline_kernel::illustration::Tint;
 use faultline_kernel::{NodeId, Value};
 use faultline_sim::{ClientId, MessageId};
@@ -20,8 +21,7 @@ pub struct Picture {
     pub left_out: Vec<String>,
     /// Whether each node stands at the start of a lane, which is that node all along.
     pub has_lanes: bool,
-    /// Whether a story leaves the figure out because it is still blank. The nodes have the whole
-    /// stage, and move aside when it appears.
+    /// Always `false`: a figure has its place from the start of a story.
     pub awaits_figure: bool,
     /// The nodes of each side of a partition in the graph, and the rectangle around its area.
     pub sides: Vec<(Vec<NodeId>, Rect)>,
@@ -51,6 +51,10 @@ pub struct Mark {
     pub(crate) parts: Vec<(CardPart, Rect)>,
     /// The areas whose texts belong together, such as a label and its value.
     pub(crate) rows: Vec<Rect>,
+    /// Its pieces, in order. Shapes before the first one are a piece with the key of its subject.
+    pub(crate) pieces: Vec<Piece>,
+    /// The opacity of each shape, which is less than 1 while it fades or is past; empty if all are opaque.
+    pub(crate) opacities: Vec<f32>,
 }
 
 /// A part of a node's card that has a meaning of its own.
@@ -67,8 +71,30 @@ pub enum CardPart {
 
 impl Mark {
     pub(crate) fn new(subject: Subject, shapes: Vec<Shape>) -> Self {
-        let (parts, rows) = (Vec::new(), Vec::new());
-        Self { subject, shapes, is_dimmed: false, sent_by: None, parts, rows }
+        let (parts, rows, pieces, opacities) = Default::default();
+        Self { subject, shapes, is_dimmed: false, sent_by: None, parts, rows, pieces, opacities }
+    }
+
+    /// What tells it from other marks, and stays the same from frame to frame.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn key(&self) -> Key {
+        self.pieces.first().map_or_else(|| self.subject.key(), |piece| piece.key)
+    }
+
+    /// The opacity of the shape with this index, which is less than 1 if it fades or is past.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn opacity(&self, shape: usize) -> f32 {
+        self.opacities.get(shape).copied().unwrap_or(1.0)
+    }
+
+    /// Takes shapes out. The others stay in their pieces.
+    pub(crate) fn remove_shapes(&mut self, is_removed: impl Fn(&Shape) -> bool) {
+        for piece in &mut self.pieces {
+            piece.first -= self.shapes[..piece.first].iter().filter(|it| is_removed(it)).count();
+        }
+        self.shapes.retain(|shape| !is_removed(shape));
     }
 
     /// The part of it that is at this point.
@@ -116,9 +142,33 @@ pub enum Subject {
     Premise,
     /// The data centre with this number: its area, its name, or its distance from an earlier one.
     Centre(usize),
+    /// In a frame of an animation: what is gone and still fades, or a ripple.
+    #[doc(hidden)]
+    Fading,
 }
 
 impl Subject {
+    pub(crate) fn key(self) -> Key {
+        match self {
+            Self::Node(node) => Key::at(node, "node"),
+            Self::InFigure(node) => Key::at(node, "row"),
+            Self::Link(from, to) => Key::at(from, "link").and(to.0.into()),
+            Self::Message(MessageId { from, to, sent_us, ordinal, copy }) => {
+                let way = Key::at(from, "sent").and(to.0.into());
+                way.and(sent_us.0).and(ordinal.into()).and(copy.into())
+            }
+            Self::Client(client) => Key::of("client").and_text(&client.to_string()),
+            Self::Centre(number) => Key::of("centre").and(number as u64),
+            Self::Partition => Key::of("partition"),
+            Self::Violation => Key::of("violation"),
+            Self::Legend => Key::of("legend"),
+            Self::Figure => Key::of("figure"),
+            Self::Pointer => Key::of("pointer"),
+            Self::Premise => Key::of("premise"),
+            Self::Fading => Key::of("fading"),
+        }
+    }
+
     /// The two nodes of a message or a link.
     pub(crate) fn way(self) -> Option<(NodeId, NodeId)> {
         match self {
@@ -179,11 +229,21 @@ pub(crate) enum Role {
     EmptyCell,
     /// The whole length that a bar can have.
     Track,
+    /// A seat of a quorum that a vote has filled.
+    Seat,
     /// A line on lanes that the words of arrows keep off, as they do walls.
     Boundary,
 }
 
 impl Shape {
+    /// The space that it takes.
+    pub(crate) fn bounds(&self) -> Option<Rect> {
+        match self {
+            Self::Box(rect, ..) | Self::Text(rect, ..) | Self::Sign(rect, ..) => Some(*rect),
+            Self::Path(points, _) => points.iter().copied().map(Rect::of).reduce(Rect::joined),
+        }
+    }
+
     /// Texts and signs are plain: a text is known by its label.
     pub(crate) fn role(&self) -> Role {
         match self {

@@ -4,6 +4,7 @@ use super::axes::{Labels, round_up, titled};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Paint, Role, colour_of};
 use crate::figure::Drawn;
 use crate::input::shown_run::ShownRun;
@@ -49,9 +50,11 @@ fn draw_bins(canvas: &mut Canvas, run: &ShownRun<'_>, samples: &[Span], axis: u6
         let height = (plot.size().y * float(count) / float(highest)).max(2.0);
         let corner = Point::new(plot.left + float(bin) * width + 1.0, plot.bottom - height);
         let bar = Rect::at(corner, Point::new(width - 2.0, height));
+        canvas.piece(Piece::new(Key::of("bin").and(bin as u64)));
         canvas.boxed(bar, 2.0, Paint::area(Colour::Hue(1)));
     }
     let feet = [plot.left, plot.right].map(|x| Point::new(x, plot.bottom));
+    canvas.piece(Piece::new(Key::of("axis")));
     canvas.path(feet, Paint::line(Colour::Soft, 1.0));
     for (halves, align) in [(0, Align::Left), (1, Align::Middle), (2, Align::Right)] {
         let below = feet[0].towards(feet[1], float(halves) / 2.0) + Point::new(0.0, 10.0);
@@ -86,6 +89,7 @@ impl Drawn for Histogram {
         let given = self.marks.iter().map(|it| (it.0, (run.say(&it.1), Font::SMALL, Colour::Soft)));
         let flags: Vec<_> = found.chain(given).collect();
         for (time, label) in &flags {
+            canvas.piece(Piece::new(Key::of("flag").and_text(&label.0)));
             let x = plot.left + plot.size().x * float(time.0) / float(axis);
             // Each is a flag at the right of its pole. With the earliest on top, none meets a pole.
             let rank = flags.iter().filter(|other| is_high && other.0 < *time).count();
@@ -158,6 +162,7 @@ impl Drawn for Bars {
             let middle = area.top + (float(place) + 0.5) * pitch;
             let track =
                 Rect::at(Point::new(left, middle - pitch * 0.36), Point::new(length, pitch * 0.72));
+            canvas.piece(Piece::new(Key::of("bar").and_text(name)));
             canvas.path(track.corners(), Paint::faint(Colour::Quiet).with_role(Role::Track));
             if name.is_empty() {
                 continue;
@@ -188,6 +193,7 @@ impl Drawn for Bars {
         }
         if let Some((number, meaning)) = &self.level {
             let line = [area.top, area.bottom].map(|y| Point::new(end(*number), y));
+            canvas.piece(Piece::new(Key::of("level")));
             canvas.path(line, Paint::line(Colour::Ink, 1.6).dashed_if(true));
             let label = (run.say(meaning), Font::SMALL_BOLD, Colour::Soft);
             labels.place(canvas, label, &[line[0] - Point::new(0.0, LEVEL_HEIGHT / 2.0)]);

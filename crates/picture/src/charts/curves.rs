@@ -8,6 +8,7 @@ use super::axes::{Labels, round_up, titled};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, crossing, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::numbers::decimal;
 use crate::base::shapes::{Colour, Paint, colour_of};
 use crate::base::spread::spread;
@@ -130,6 +131,7 @@ fn draw_key(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, area: Rect) 
         }
         let space = if next.y < area.bottom - 70.0 { area.size().x } else { 0.0 };
         if canvas.fits(&text, Font::HEADING, space) {
+            canvas.piece(Piece::new(Key::of("series")));
             canvas.text(next, Align::Left, &text, Font::HEADING, colour(series.tint));
             (next.x, top) = (next.x + width + 14.0, next.y + 10.0);
         }
@@ -140,6 +142,7 @@ fn draw_key(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, area: Rect) 
 fn draw_axes(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, plot: &Plot) {
     let has_half = plot.top.is_multiple_of(2) && plot.area.size().y >= 70.0;
     for value in [0, plot.top].into_iter().chain(has_half.then_some(plot.top / 2)) {
+        canvas.piece(Piece::new(Key::of("value").and(value)));
         let line = plot.across(value);
         canvas
             .path(line, if value > 0 { Paint::rule(1.0) } else { Paint::line(Colour::Soft, 1.0) });
@@ -152,6 +155,7 @@ fn draw_axes(canvas: &mut Canvas, run: &ShownRun<'_>, chart: &Chart, plot: &Plot
     let start = plot.begin.since(plot.origin).0;
     let mut written_until = f32::MIN;
     for count in start / step + 1..=start.saturating_add(plot.length.0) / step {
+        canvas.piece(Piece::new(Key::of("time").and(count * step)));
         let after = Span(count * step);
         let foot = plot.at(plot.begin + Span(after.0 - start), 0);
         canvas.path([foot, foot + Point::new(0.0, 4.0)], Paint::line(Colour::Soft, 1.0));
@@ -184,6 +188,7 @@ fn draw_lines(
 ) {
     let font = Font::HEADING;
     for (value, meaning, tint) in levels(chart) {
+        canvas.piece(Piece::new(Key::of("level").and(value)));
         let (line, text) = (plot.across(value), run.say(meaning));
         canvas.path(line, Paint::line(colour(tint), 1.8).dashed_if(true));
         let inset = Point::new(font.width(&text) / 2.0 + 4.0, 0.0);
@@ -196,6 +201,7 @@ fn draw_lines(
     let curve = chart.series.first().filter(|_| chart.marks.len() > 1);
     let curve = curve.map(|it| plot.curve(it, run.scene.moment.time));
     for (place, ((time, _, tint), text)) in marks.zip(&texts).enumerate() {
+        canvas.piece(Piece::new(Key::of("event").and(time.0)));
         let (line, text) = ([0, plot.top].map(|it| plot.at(*time, it)), text.clone());
         // What happens again and again is a dot on the first curve, and the latest has the words.
         let pieces = curve.iter().flat_map(|it| it.windows(2));
@@ -227,6 +233,7 @@ fn draw_lines(
 fn draw_curves(canvas: &mut Canvas, chart: &Chart, plot: &Plot, now: Time) -> Vec<Point> {
     let mut ends = Vec::new();
     for series in &chart.series {
+        canvas.piece(Piece::new(Key::of("curve")));
         let (curve, colour) = (plot.curve(series, now), colour(series.tint));
         let end = curve.last().copied().unwrap_or(plot.at(now, 0));
         let has_area = chart.series.len() <= FILLED_MAX && !series.is_comparison && ends.is_empty();
@@ -292,6 +299,7 @@ impl Drawn for Chart {
         let mut labels = Labels::within(Rect { left: inner.left, bottom: inner.bottom, ..area });
         if let Some((font, _)) = margin {
             for (place, height) in heights_of_names(&ends, font, &plot) {
+                canvas.piece(Piece::new(Key::of("end").and(place as u64)));
                 let series = &self.series[place];
                 let text = label(run, self, series);
                 let centre = Point::new(ends[place].x + NAME_GAP + font.width(&text) / 2.0, height);

@@ -14,6 +14,7 @@ pub(crate) enum NodeShape {
 pub(crate) const OFF_STAGE: Point = Point::new(-100.0, -100.0);
 
 /// The nodes on the stage.
+#[derive(Clone)]
 pub(crate) struct Arrangement {
     pub(crate) shape: NodeShape,
     /// The outline of each node.

@@ -6,6 +6,7 @@ use crate::base::canvas::Align;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::icons;
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Paint, colour_or_soft};
 use crate::input::scene::Condition;
 use crate::signs;
@@ -50,10 +51,12 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, font: f32) {
     let larger = Font { size: font.max(NAME_SIZE_MIN), ..bold };
     let has_space = count > 1 && larger.width(&run.name(node.id)) + NAME_SPARE <= next.size().x;
     let free = write_name(drawing, lines.take(), if has_space { larger } else { bold }, ink);
+    drawing.canvas.piece(Piece::held_by(node.id, Key::at(node.id, "status")));
     let free = match status {
         Some(status) => write_status(drawing, status, free, &mut lines, shown.len()),
         None => free,
     };
+    drawing.canvas.piece(Piece::held_by(node.id, Key::at(node.id, "number")));
     if let Some((chip, tint)) = &card.chip
         && let (chip, colour) = (run.say(chip), colour_or_soft(*tint))
         && let Some(font) = [bold, plain]
@@ -79,22 +82,17 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, font: f32) {
 
 /// The border of a box, and the colour of its ground.
 fn look(drawing: &NodeDrawing<'_>, ink: Colour) -> (Paint, Option<Colour>) {
-    let NodeDrawing { run, node, card, .. } = *drawing;
+    let NodeDrawing { node, card, .. } = *drawing;
     let is_apart = matches!(card.participation, Participation::Learner | Participation::Outside);
     match node.condition {
         Condition::Up if is_apart => {
             (Paint::outline(ink, 1.6).dashed_if(true), card.is_filled.then_some(ink))
         }
-        Condition::Up if card.is_filled => {
-            (Paint::outline(ink, if run.is_at_step() { 3.0 } else { 2.0 }), Some(ink))
-        }
+        Condition::Up if card.is_filled => (Paint::outline(ink, 2.6), Some(ink)),
         Condition::Up if card.participation == Participation::Candidate => {
             (Paint::outline(ink, 1.8), Some(ink))
         }
-        // A step stands still, so the colours of states can be compared.
-        Condition::Up if run.is_at_step() && ink != Colour::Soft => {
-            (Paint::outline(ink, 1.3), Some(ink))
-        }
+        Condition::Up if ink != Colour::Soft => (Paint::outline(ink, 1.3), Some(ink)),
         Condition::Up => (Paint::outline(Colour::Quiet, 1.3), None),
         _ => (Paint::outline(ink, 1.6).dashed_if(true), Some(Colour::Soft)),
     }

@@ -5,7 +5,8 @@ use super::regions::Area;
 use crate::base::canvas::pill_size;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject};
-use crate::input::shown_run::{ShownRun, Site};
+use crate::input::declaration::Declaration;
+use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
 
 /// The space between two parts, which holds a distance: beside each other, and above each other.
@@ -26,20 +27,24 @@ pub(super) fn are_apart(run: &ShownRun<'_>, one: NodeId, other: NodeId) -> bool 
 }
 
 /// Whether the nodes are placed by their data centres. A story's places stay if they part them.
-pub(super) fn decide_places(run: &ShownRun<'_>) -> bool {
-    let bounds = |site: &Site| {
-        let places = site.nodes.iter().filter_map(|node| run.direction.pattern.get(node.index()));
+pub(super) fn decide_places(declared: &Declaration) -> bool {
+    let bounds = |site: &Vec<NodeId>| {
+        let places = site.iter().filter_map(|node| declared.pattern.get(node.index()));
         places.map(|&[x, y]| Rect::of(Point::new(x.into(), y.into()))).reduce(Rect::joined)
     };
-    pairs(&run.sites).any(|(one, other)| {
+    pairs(&declared.sites).any(|(one, other)| {
         bounds(one).zip(bounds(other)).is_none_or(|(one, other)| one.gap_to(other) <= 0.0)
     })
 }
 
 /// Divides an area among the data centres, and the nodes that are in none. More than two parts are
 /// in two rows, so that each of three borders on both others.
-pub(super) fn parts(run: &ShownRun<'_>, nodes: &[NodeId], area: Rect) -> Vec<(Vec<NodeId>, Rect)> {
-    let mut groups = Vec::from_iter(run.sites.iter().map(|site| site.nodes.clone()));
+pub(super) fn parts(
+    declared: &Declaration,
+    nodes: &[NodeId],
+    area: Rect,
+) -> Vec<(Vec<NodeId>, Rect)> {
+    let mut groups = declared.sites.clone();
     let rest = nodes.iter().filter(|node| !groups.iter().any(|group| group.contains(node)));
     groups.push(rest.copied().collect());
     groups.retain(|group| !group.is_empty());

@@ -1,15 +1,17 @@
 //! Clients beside the nodes that they asked. A client keeps its answer until the next request, but
 //! a step shows only those that have something to do with it.
 
+use super::chips::{self, Chip};
 use super::{Drawing, labels};
 use crate::base::canvas::Align;
 use crate::base::font::Font;
-use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::geometry::{Point, Rect};
+use crate::base::keys::Piece;
+use crate::base::shapes::{Colour, Paint, Subject, colour_of};
 use crate::input::clients::{RequestState, SceneClient};
 use crate::input::shown_run::ShownRun;
 use crate::input::target::Part;
-use faultline_kernel::illustration::FigurePlace;
+use faultline_kernel::illustration::{FigurePlace, Tint};
 use faultline_kernel::{NodeId, Span};
 
 /// How many clients are shown while the run moves, and at a step.
@@ -17,7 +19,11 @@ const CLIENTS_MAX: usize = 3;
 const AT_STEP_MAX: usize = 6;
 /// For how many latencies after its request has ended a step still shows a client.
 const LINGER_LATENCIES: u64 = 6;
-const PADDING: f32 = 4.0;
+/// A shorter wait only comes from the pauses between the lines of a script.
+const WAIT_MIN: Span = Span::millis(1);
+/// The space around the words of a request, and the width of the sign before them.
+const PADDING: Point = Point::new(10.0, 6.0);
+const SIGN_WIDTH: f32 = 20.0;
 
 pub(super) fn draw(drawing: &mut Drawing<'_>) {
     let run = drawing.run;
@@ -117,77 +123,85 @@ fn at_step(run: &ShownRun<'_>) -> Vec<(SceneClient, usize)> {
     all.map(|(client, waiting)| (client.clone(), waiting)).collect()
 }
 
+/// A sign with the request as a chip, and below them what has come of it.
 fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) {
     let run = drawing.run;
     let (request, (state, colour)) = (heading(run, client), outcome(run, client, waiting));
-    let size = labels::font(drawing, false).size.min(14.0);
-    let (plain, bold) = (Font { size, is_bold: false }, Font { size, is_bold: true });
-    // Most answers fit into the width of the request, so the client stays where it is.
-    let asked = plain.wrap(&request, plain.width(&request).min(10.0 * size));
-    let width = plain
-        .widest(&asked)
-        .max(size * if run.is_at_step() || is_free_play(run) { 7.5 } else { 5.0 });
-    let lines = bold.wrap(&state, width.max(bold.width(&state) * 0.72));
-    let icon = 3.0 * size - 20.0;
-    let words = Point::new(
-        width.max(bold.widest(&lines)),
-        float(lines.len() + asked.len()) * plain.line_height(),
-    );
-    // At a step it stands on a low plate with its sign at the left, so it leaves space for arrows.
-    let (extent, sign, first) = match run.is_at_step() {
-        true => (
-            words + Point::new(icon + 3.0 * PADDING, PADDING),
-            Point::new(PADDING + icon / 2.0, (words.y + PADDING) / 2.0),
-            Point::new(icon + 2.0 * PADDING + words.x / 2.0, PADDING / 2.0),
-        ),
-        false => (
-            words + Point::new(0.0, icon + 2.0),
-            Point::new(words.x / 2.0, icon / 2.0),
-            Point::new(words.x / 2.0, icon + 2.0),
-        ),
-    };
-    let outline = drawing.outline(client.node);
-    let anchor = outline.grown((size - 11.0) * 12.0);
-    let (area, canvas) = (drawing.places.nodes.area.grown(-2.0), &mut drawing.canvas);
-    // A figure that fills the stage matters more than a client for which it has no space nearby.
-    let is_aside = run.illustration.figure_place == FigurePlace::Alone
-        && run.lanes().is_none()
-        && !run.points_at(Part::Client(client.id))
-        && !run.points_at(Part::Clients);
-    let search = if is_aside { labels::around } else { labels::anywhere };
-    // Beyond a wall it would seem to ask across the partition, so it rather stands close.
-    let is_beyond = |rect: &Rect| canvas.is_walled_off(*rect, outline.centre());
-    let found = search(canvas, anchor, extent, area).found;
-    let close = found.filter(is_beyond).and_then(|_| search(canvas, outline, extent, area).found);
-    let Some(rect) = close.filter(|rect| !is_beyond(rect)).or(found) else {
-        if is_aside {
-            return;
-        }
+    let font = Font { size: labels::font(drawing, true).size.min(13.0), is_bold: true };
+    let asked = font.wrap(&request, font.width(&request).min(10.0 * font.size));
+    let chip = labels::measure(font, &asked) + PADDING;
+    // Most answers fit into this width, so the client stays where it is.
+    let width = (SIGN_WIDTH + chip.x).max(7.5 * font.size);
+    let lines = font.wrap(&state, width.max(font.width(&state) * 0.72));
+    let told = labels::measure(font, &lines);
+    let subject = Subject::Client(client.id);
+    let key = subject.key().and(client.node.0.into());
+    let Some(rect) = place(drawing, client, Point::new(width.max(told.x), chip.y + told.y + 4.0))
+    else {
         // Between many nodes, a single line may still fit.
-        canvas.begin(Subject::Client(client.id));
-        let texts = [run.named_value(request, state.clone()), state];
-        texts.iter().find_map(|text| labels::beside_node(drawing, client.node, text, colour));
+        if !is_aside(run, client) {
+            drawing.canvas.begin_keyed(subject, key);
+            let texts = [run.named_value(request, state.clone()), state];
+            texts.iter().find_map(|text| labels::beside_node(drawing, client.node, text, colour));
+        }
         return;
     };
-    let at = |down: f32| rect.corners()[0] + first + Point::new(0.0, down);
-    canvas.begin(Subject::Client(client.id));
-    let line = Paint::line(colour, 1.5).dashed_if(!run.is_at_step());
+    let outline = drawing.outline(client.node);
     let block = drawing.places.blocks.get(client.node.index()).copied().unwrap_or(outline);
+    let (canvas, line) = (&mut drawing.canvas, Paint::line(colour, 1.5).dashed_if(true));
+    canvas.begin(subject);
+    canvas.piece(Piece::at(client.node, key.and_text("line")));
     labels::join_to_node(canvas, rect.grown(1.0), outline.grown(2.0), block, line);
-    if run.is_at_step() {
-        canvas.boxed(rect.grown(2.0), 8.0, Paint::outline(colour, 1.2));
-        canvas.taken.push(rect);
-    } else {
-        canvas.boxed(rect.grown(2.0), 8.0, Paint::default());
-        labels::clear_ground(canvas, rect);
-    }
-    canvas.sign(rect.corners()[0] + sign, icon, icondata_lu::LuUser.data, Colour::Soft);
-    let pitch = plain.line_height();
-    let middle = pitch * float(asked.len()) / 2.0;
-    canvas.paragraph(at(middle), Align::Middle, &asked, plain, pitch, Colour::Ink);
-    let middle = pitch * (float(asked.len()) + float(lines.len()) / 2.0);
-    canvas.paragraph(at(middle), Align::Middle, &lines, bold, pitch, colour);
+    canvas.piece(Piece::new(key));
+    canvas.boxed(rect.grown(2.0), 8.0, Paint::default());
+    labels::clear_ground(canvas, rect);
+    let middle = Point::new(rect.centre().x + SIGN_WIDTH / 2.0, rect.top + chip.y / 2.0);
+    let sign = middle - Point::new(f32::midpoint(chip.x, SIGN_WIDTH) + 1.0, 0.0);
+    canvas.piece(Piece::new(key.and_text("sign")));
+    canvas.sign(sign, SIGN_WIDTH - 3.0, icondata_lu::LuUser.data, Colour::Soft);
+    let mut piece =
+        Piece::at(client.node, key.and(client.request.into())).coming_from(key.and_text("sign"));
+    piece
+        .cargo
+        .extend((client.state == RequestState::Waiting).then(|| chips::request_key(client.node)));
+    canvas.piece(piece);
+    let ink = request_chip(run, client, colour).draw_ground(canvas, Rect::around(middle, chip));
+    canvas.paragraph(middle, Align::Middle, &asked, font, font.line_height(), ink);
+    canvas.piece(Piece::at(client.node, key.and_text("outcome")));
+    let below = Point::new(rect.centre().x, rect.bottom - told.y / 2.0);
+    canvas.paragraph(below, Align::Middle, &lines, font, font.line_height(), colour);
     canvas.keep_clear(&[rect.centre(), outline.centre()]);
+}
+
+/// The look of a request: in the colour of its value, and solid once it is done.
+fn request_chip(run: &ShownRun<'_>, client: &SceneClient, outcome: Colour) -> Chip {
+    let values = run.source.request(client.request).map(|it| it.values).unwrap_or_default();
+    let colour = values.into_iter().find_map(|(_, value)| colour_of(Tint::Of(value)));
+    Chip {
+        colour: colour.unwrap_or(Colour::Soft),
+        is_final: outcome == Colour::Good,
+        ..Chip::default()
+    }
+}
+
+/// A figure that fills the stage matters more than a client for which it has no space nearby.
+fn is_aside(run: &ShownRun<'_>, client: &SceneClient) -> bool {
+    run.illustration.figure_place == FigurePlace::Alone
+        && run.lanes().is_none()
+        && !run.points_at(Part::Client(client.id))
+        && !run.points_at(Part::Clients)
+}
+
+/// The place that the plan keeps for the client of a node, or else the nearest free one.
+fn place(drawing: &Drawing<'_>, client: &SceneClient, size: Point) -> Option<Rect> {
+    let (outline, canvas) = (drawing.outline(client.node), &drawing.canvas);
+    labels::reserved(drawing, drawing.places.aside(client.node).client, outline, size).or_else(
+        || {
+            let search =
+                if is_aside(drawing.run, client) { labels::around } else { labels::anywhere };
+            search(canvas, outline.grown(8.0), size, drawing.places.nodes.area.grown(-2.0)).found
+        },
+    )
 }
 
 /// The request of a client. A view may have several, so it calls them by their names.
@@ -208,7 +222,8 @@ fn outcome(run: &ShownRun<'_>, client: &SceneClient, waiting: usize) -> (String,
         // A time that ran on would change the picture in every frame.
         // A story that hides parts of its picture is not about times.
         RequestState::Waiting
-            if !(run.is_at_step() && (wants_times || run.direction.hidden.0.is_empty())) =>
+            if !(run.is_at_step() && (wants_times || run.direction.hidden.0.is_empty()))
+                || (waiting < 2 && run.scene.moment.time.since(client.asked_at) < WAIT_MIN) =>
         {
             (run.plain("picture-waiting"), Colour::Warning)
         }

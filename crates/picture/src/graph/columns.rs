@@ -3,7 +3,9 @@
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
+use crate::input::declaration::Declaration;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::{Bars, Graph};
 
@@ -18,29 +20,30 @@ const SLOTS_MIN: usize = 6;
 const SLOTS_MAX: usize = 24;
 
 /// The place of the chart in an area, and what it leaves to the nodes.
-fn place(run: &ShownRun<'_>, area: Rect) -> Option<[Rect; 2]> {
+pub(crate) fn place(declared: &Declaration, area: Rect) -> Option<[Rect; 2]> {
+    if !declared.has_columns {
+        return None;
+    }
     if area.size().x >= STAGE_WIDTH_MIN {
         let width = area.size().x * 0.25;
         let size = Point::new(width - 30.0, area.size().y.min(HEIGHT_MAX));
         let plot = Rect::around(Point::new(area.right - width / 2.0 + 5.0, area.centre().y), size);
         return Some([plot, Rect { right: area.right - width, ..area }]);
     }
-    // A story that hides other parts has kept the chart because it speaks of it.
-    let is_wanted = !run.direction.hidden.0.is_empty() && area.size().y >= 3.0 * HEIGHT_BELOW;
+    let is_wanted = declared.needs_columns && area.size().y >= 3.0 * HEIGHT_BELOW;
     let top = area.bottom - HEIGHT_BELOW;
     is_wanted.then_some([Rect { top, ..area }, Rect { bottom: top - 6.0, ..area }])
 }
 
-/// Draws the chart if it has space in an area, and returns the rest of that area.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> Rect {
-    let Some((chart, [plot, rest])) = graph.columns.as_ref().zip(place(run, area)) else {
-        return area;
-    };
+/// Draws the chart in its place.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, plot: Rect) {
+    let Some(chart) = &graph.columns else { return };
     let size = plot.size();
     let title = Font::HEADING.wrap(&run.say(&chart.title), size.x);
     let heading = 15.0 * float(title.len());
     let (top, base) = (plot.top + heading + 26.0, plot.bottom - 20.0);
-    canvas.begin(Subject::Figure);
+    let key = Key::of("columns");
+    canvas.begin_keyed(Subject::Figure, key);
     let start = Point::new(plot.left, plot.top + heading / 2.0);
     canvas.paragraph(start, Align::Left, &title, Font::HEADING, 15.0, Colour::Soft);
     canvas.path([plot.left, plot.right].map(|x| Point::new(x, base)), Paint::rule(1.0));
@@ -54,9 +57,11 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     for (index, (_, count, tint)) in chart.bars.iter().enumerate() {
         let (left, right) = (middle(index) - pitch * 0.4, middle(index) + pitch * 0.4);
         let bar = Rect { left, top: level(*count).min(base - 1.0), right, bottom: base };
+        canvas.piece(Piece::new(key.and(index as u64)));
         canvas.boxed(bar, 2.0, Paint::area(colour_or_soft(*tint)));
     }
     if let Some(earlier) = &graph.earlier_columns {
+        canvas.piece(Piece::new(key.and_text("earlier")));
         let paint = Paint::line(Colour::Quiet, 2.0).dashed_if(true);
         let place = |it: &Point| Point::new(middle(0) + it.x * pitch, base - (base - top) * it.y);
         // It has to be seen in front of the columns too.
@@ -83,10 +88,10 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     for (index, (name, count, _)) in chart.bars.iter().enumerate().rev().step_by(every.max(1)) {
         let at = |y| Point::new(middle(index), y);
         let number = count.to_string();
+        canvas.piece(Piece::new(key.and(index as u64).and_text("count")));
         canvas.text(at(level(*count) - 9.0), Align::Middle, &number, Font::SMALL_BOLD, Colour::Ink);
         canvas.text(at(base + 11.0), Align::Middle, &run.say(name), Font::SMALL, Colour::Soft);
     }
-    rest
 }
 
 /// The tops of some columns: where each belongs among columns with this step, and its share of the

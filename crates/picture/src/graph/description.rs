@@ -1,7 +1,7 @@
 //! Completes what a protocol says about its nodes, so that the layout always has a graph and a card
 //! for each node. A protocol may give only cards, or only a [`faultline_kernel::NodeView`].
 
-use crate::base::geometry::Point;
+use crate::base::geometry::{Point, float};
 use crate::input::scene::SceneNode;
 use crate::input::shown_run::ShownRun;
 use crate::input::target::Part;
@@ -12,9 +12,10 @@ use faultline_kernel::{CellState, RoleShape, StripCell, Value};
 
 /// A longer badge has no space beside the name.
 const CHIP_BYTES_MAX: usize = 10;
-/// A table of logs needs a stage of this size, and no more nodes than these.
+/// A table of logs needs a stage of this size. Up to so many nodes have space for their own.
 const LOGS_STAGE_MIN: Point = Point::new(820.0, 400.0);
 const LOGS_NODES_MAX: usize = 7;
+const TABLE_ROW: f32 = 22.0;
 
 /// Fills in what is missing, for a stage of this size.
 pub(crate) fn complete(run: &mut ShownRun<'_>, stage: Point) {
@@ -55,15 +56,14 @@ fn spell_out_table(run: &mut ShownRun<'_>) {
     }
 }
 
-/// The logs stand either in the table or beside the discs. A story keeps to the discs until it
-/// speaks of the table, so that a beginner has one thing to look at.
+/// The logs stand beside the discs, unless these are too many or a story points at the table.
 fn choose_place_of_logs(run: &mut ShownRun<'_>, stage: Point) {
-    let count = run.scene.nodes.iter().filter(|node| run.is_present(node.id)).count();
-    let has_space =
-        stage.x >= LOGS_STAGE_MIN.x && stage.y >= LOGS_STAGE_MIN.y && count <= LOGS_NODES_MAX;
-    let steps = &run.direction.steps;
-    let mut targets = steps.iter().flat_map(|step| &step.targets);
-    let is_wanted = steps.is_empty() || targets.any(|it| matches!(it.part, Part::Figure(Some(_))));
+    let count = run.present_count();
+    let height = LOGS_STAGE_MIN.y + float(count.saturating_sub(LOGS_NODES_MAX)) * TABLE_ROW;
+    let has_space = stage.x >= LOGS_STAGE_MIN.x && stage.y >= height;
+    let mut targets = run.direction.steps.iter().flat_map(|step| &step.targets);
+    let is_wanted =
+        count > LOGS_NODES_MAX || targets.any(|it| matches!(it.part, Part::Figure(Some(_))));
     let shown = &mut run.illustration;
     let Some(graph) = shown.graph.as_mut().filter(|graph| graph.figure_has_logs) else { return };
     if !(has_space && is_wanted) {

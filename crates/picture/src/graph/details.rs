@@ -2,8 +2,9 @@
 //! claims or a step names, the main rows of the selected node, and rows that have no line.
 
 use super::placement::Form;
-use super::{Drawing, discs, labels, node, rows, sides};
+use super::{Drawing, discs, labels, node, quorums, rows, sides};
 use crate::base::geometry::Rect;
+use crate::base::keys::Piece;
 use crate::base::numbers::decimal;
 use crate::base::shapes::{CardPart, Colour, Shape, Subject};
 use crate::input::scene::SceneNode;
@@ -16,7 +17,9 @@ use faultline_kernel::illustration::{Content, Row};
 pub(super) fn draw_named(drawing: &mut Drawing<'_>) {
     let run = drawing.run;
     for node in run.scene.nodes.iter().filter(|node| node.clock_ppm != 1_000_000) {
-        if !matches!(drawing.places.form, Form::Dot(radius) if radius < 12.0) || run.is_at_step() {
+        if !matches!(drawing.places.form, Form::Dot(radius) if radius < 12.0)
+            || run.points_at(Part::Node(node.id))
+        {
             write(drawing, node.id, &clock_rate(run, node.clock_ppm), Colour::Warning);
         }
     }
@@ -74,7 +77,8 @@ pub(super) fn draw_others(drawing: &mut Drawing<'_>) {
             Form::Dot(_) => usize::MAX,
         };
         let is_box = matches!(form, Form::Box(_));
-        let lined = rows::main(card, node).filter(|(_, row)| is_box || !discs::is_ring(row));
+        let has_line = |row: &Row| (is_box || !discs::is_ring(row)) && !quorums::has_row(run, row);
+        let lined = rows::main(card, node).filter(|(_, row)| has_line(row));
         let mut shown: Vec<usize> = lined.skip(lines).map(|(index, _)| index).collect();
         if is_selected {
             shown = rows::main(card, node).map(|(index, _)| index).collect();
@@ -186,6 +190,7 @@ fn claim(drawing: &mut Drawing<'_>, node: NodeId, plate: Option<Rect>) {
 fn write(drawing: &mut Drawing<'_>, node: NodeId, text: &str, colour: Colour) -> Option<Rect> {
     drawing.canvas.node(node)?;
     drawing.canvas.begin(Subject::Node(node));
+    drawing.canvas.piece(Piece::at(node, Subject::Node(node).key().and_text(text)));
     let plate = labels::beside_node(drawing, node, text, colour);
     plate.into_iter().for_each(|plate| drawing.canvas.row(plate));
     drawing.canvas.join_with_earlier_mark();

@@ -6,6 +6,7 @@ use crate::base::canvas::Align;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::icons;
+use crate::base::keys::Key;
 use crate::base::shapes::{CardPart, Colour, Paint, colour_or_soft};
 use crate::input::scene::{Condition, SceneNode};
 use crate::input::shown_run::ShownRun;
@@ -53,6 +54,9 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, is_seat: bool) {
     if is_up && card.participation == Participation::Candidate {
         (0..2).for_each(|_| canvas.boxed(outline, radius, Paint::faint(colour)));
     }
+    let ink = if is_outside { Colour::Soft } else { Colour::Ink };
+    write_name(drawing, if is_filled { Colour::Paper } else { ink }, is_seat);
+    let canvas = &mut *drawing.canvas;
     // Lanes have no legend that would explain a ring, and their bars tell the time.
     let has_timer = run.present_count() <= TIMERS_MAX
         && (!canvas.picture.has_lanes || run.targets().any(|it| it.part == Part::Node(node.id)));
@@ -61,18 +65,18 @@ pub(super) fn draw(drawing: &mut NodeDrawing<'_>, is_seat: bool) {
             match (&row.content, node.countdowns.first()) {
                 (Content::Timer, Some(timer)) if has_timer => {
                     canvas.part(CardPart::Timer, Rect { bottom: outline.top + 6.0, ..outline });
+                    canvas.piece(rings::piece(Key::at(node.id, "timer")));
                     rings::draw(canvas, outline.grown(-1.0), timer.left, colour);
                 }
                 (Content::Meter(part, whole, tint), _) => {
                     let share = rows::share(*part, *whole);
+                    canvas.piece(rings::piece(Key::at(node.id, "meter")));
                     rings::draw(canvas, outline.grown(2.5), share, colour_or_soft(*tint));
                 }
                 _ => {}
             }
         }
     }
-    let ink = if is_outside { Colour::Soft } else { Colour::Ink };
-    write_name(drawing, if is_filled { Colour::Paper } else { ink }, is_seat);
 }
 
 /// Writes the name, below a sign if there is one. A seat whose name is beside it has only its sign.

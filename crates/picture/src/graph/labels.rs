@@ -225,12 +225,29 @@ pub(super) fn name_fault(drawing: &mut Drawing<'_>, owner: Subject, sign: Rect, 
         let lines = font.wrap(text, font.width(text) * share);
         let place = around(canvas, sign, measure(font, &lines), area);
         if let Some(rect) = place.found.filter(|rect| rect.gap_to(sign) < SIGN_GAP_MAX) {
-            canvas.begin(owner);
+            canvas.begin_keyed(owner, owner.key().and_text(text));
             clear_ground(canvas, rect);
             canvas.paragraph(rect.centre(), Align::Middle, &lines, font, pitch, Colour::Warning);
             return;
         }
     }
+}
+
+/// The place that the plan keeps for a thing of this size, unless something has taken it or a wall
+/// parts it from its node. What is larger reaches away from the node, or downwards.
+pub(super) fn reserved(
+    drawing: &Drawing<'_>,
+    place: Option<Rect>,
+    node: Rect,
+    size: Point,
+) -> Option<Rect> {
+    let (place, canvas) = (place?, &drawing.canvas);
+    let excess = (size.x - place.size().x).max(0.0) / 2.0;
+    let x = place.centre().x + excess.copysign(place.centre().x - node.centre().x);
+    let is_above = place.bottom <= node.top;
+    let y = if is_above { place.bottom - size.y / 2.0 } else { place.top + size.y / 2.0 };
+    let rect = Rect::around(Point::new(x, y), size).moved_into(drawing.places.nodes.area);
+    (canvas.is_free(rect) && !canvas.is_walled_off(rect, node.centre())).then_some(rect)
 }
 
 /// Takes the space of a text, and hides the links and messages that would run through it.

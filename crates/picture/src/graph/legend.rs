@@ -6,6 +6,7 @@ use super::{discs, rings, traces};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::Piece;
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::scene::{Condition, MessageState};
 use crate::input::shown_run::ShownRun;
@@ -39,11 +40,11 @@ pub(crate) fn height(run: &ShownRun<'_>, graph: &Graph, width: f32) -> f32 {
     HEIGHT + if width < NARROW && is_long { SECOND_LINE } else { 0.0 }
 }
 
-/// Draws the line at the bottom of an area, and returns its height.
-pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) -> f32 {
-    let height = height(run, graph, area.size().x);
+/// Draws the line in its place.
+pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area: Rect) {
+    let height = area.size().y;
     if height == 0.0 || run.direction.hidden.has("key") {
-        return height;
+        return;
     }
     let last_line = Point::new(area.left + 4.0, area.bottom - 7.0);
     let mut next = last_line - Point::new(0.0, height - HEIGHT);
@@ -55,6 +56,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
         }
         let start = next + Point::new(SAMPLE + 5.0, 0.0);
         (font.width(text) <= area.right - start.x).then(|| {
+            canvas.piece(Piece::new(Subject::Legend.key().and_text(text)));
             canvas.text(start, Align::Left, text, font, Colour::Soft);
             let sample = Rect::of(next + Point::new(SAMPLE / 2.0, 0.0)).grown(SAMPLE / 2.0);
             next = start + Point::new(font.width(text) + size, 0.0);
@@ -87,13 +89,19 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         rings::draw(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
-    // Among many nodes any message may be a dot, and a step shows no routine.
+    // Among many nodes any message is a dot.
     if let Some(routine) = &graph.routine
         && run.present_count() < MANY
-        && !run.is_at_step()
         && let Some(sample) = entry(canvas, &run.say(routine))
     {
         canvas.disc(sample.centre(), 4.0, Paint::area(Colour::Quiet));
+    }
+    if run.present_count() >= MANY
+        && let Some(sample) = entry(canvas, &run.plain("picture-message"))
+    {
+        let (start, dot) = (Point::new(sample.left - 3.0, sample.centre().y), sample.centre());
+        canvas.path([start, dot], Paint::line(Colour::Ink, 1.0));
+        canvas.disc(dot + Point::new(3.0, 0.0), 4.0, Paint::area(Colour::Ink));
     }
     for (name, paint, is_arrow) in lines(run, graph) {
         let Some(sample) = entry(canvas, &name) else { continue };
@@ -105,12 +113,10 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     // Routine messages are lost so often that the entry would flicker.
     if (run.scene.sides.len() > 1 || !run.scene.cut_links.is_empty() || has_crash(run))
         && (has_loss || graph.routine.is_some())
-        && !run.is_at_step()
         && let Some(sample) = entry(canvas, &run.plain("picture-lost-message"))
     {
         canvas.cross(sample.centre(), 6.0, true);
     }
-    height
 }
 
 /// Whether the nodes say in words what they are.
@@ -126,8 +132,7 @@ fn has_rings(run: &ShownRun<'_>) -> bool {
         && !(are_timers && run.present_count() > discs::TIMERS_MAX)
 }
 
-/// What the lines without a label are, their paint, and whether they are arrows. Among many nodes,
-/// messages have no labels either.
+/// What the lines without a label are, their paint, and whether they are arrows.
 fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
     let count = run.present_count();
     let is_unexplained = |it: &&Trace| graph.arrow_key.iter().all(|(_, tint)| *tint != it.tint);
@@ -143,9 +148,7 @@ fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
     for (meaning, tint) in &graph.arrow_key {
         lines.push((run.say(meaning), Paint::line(colour_or_soft(*tint), 1.7), true));
     }
-    if count >= MANY && !run.is_at_step() {
-        lines.push((run.plain("picture-message"), Paint::line(Colour::Ink, 1.5), true));
-    }
+
     lines
 }
 

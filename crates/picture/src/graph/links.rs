@@ -3,8 +3,9 @@
 use super::network::is_cut;
 use super::placement::MANY;
 use super::routes::Route;
-use super::traffic::{Flight, has_arrow_between};
-use super::{Drawing, centres, labels, patterns, traces};
+use super::traffic::Flight;
+
+use super::{Drawing, centres, labels, traces};
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::scene::{CutLink, LinkKind};
@@ -38,8 +39,9 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
     };
     let usual = Paint { stroke: Some((colour, 1.0)), ..Paint::rule(1.0) };
     for way @ (one, other) in quiet_links(drawing) {
-        // At a step, the arrow of a message stands for its link.
-        if !(is_traced(way) || (run.is_at_step() && has_arrow_between(flights, way))) {
+        // The arrow of a past message stands for its link, and so does one that ends at a wall.
+        let stands_for_it = |it: &Flight| it.joins(way) && (it.is_past() || it.is_blocked);
+        if !(is_traced(way) || flights.iter().any(stands_for_it)) {
             let paint = match scene.link_kind(one, other) {
                 LinkKind::Strong => Paint::line(Colour::Quiet, 1.8),
                 kind => usual.dashed_if(kind == LinkKind::Weak),
@@ -47,7 +49,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
             let route = drawing.route(way);
             drawing.canvas.keep_clear(&route.0);
             // One line with their distance stands for all links between two data centres.
-            if run.is_at_step() || !centres::are_apart(run, one, other) {
+            if is_pointed_at(drawing, way) || !centres::are_apart(run, one, other) {
                 drawing.canvas.begin(Subject::Link(one, other));
                 drawing.canvas.path(route.0, paint);
             }
@@ -62,7 +64,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
             drawing.canvas.keep_clear(&route.0);
         }
     }
-    scene.cut_links.iter().filter_map(|link| draw_cut(drawing, link, flights)).collect()
+    scene.cut_links.iter().filter_map(|link| draw_cut(drawing, link)).collect()
 }
 
 /// Says what the scissors mean. A story leaves that to its captions.
@@ -83,9 +85,9 @@ fn quiet_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
     let has_own_links =
         has_traces && (drawing.graph.disc_lines == 0 || drawing.graph.box_lines.is_some());
     let mut links = Vec::new();
-    // At a step they would run through its regions, or clutter the graph beside its figure.
+    // They would run through the regions of a view, or clutter the graph beside its figure.
     let has_regions = run.illustration.regions.iter().any(|region| !region.nodes.is_empty());
-    let is_busy = run.is_at_step() && (has_regions || run.illustration.figure.is_some());
+    let is_busy = !run.is_beside_graph() && (has_regions || run.illustration.figure.is_some());
     if drawing.places.count() < MANY
         && !(has_own_links || is_busy || run.direction.hidden.has("links"))
     {
@@ -111,27 +113,22 @@ fn quiet_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
 }
 
 /// A dashed line with scissors. If only one direction is cut, it is an arrow.
-fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink, flights: &[Flight]) -> Option<Scissors> {
+fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink) -> Option<Scissors> {
     let (run, scene) = (drawing.run, drawing.run.scene);
     let way @ (from, to) = if link.cut_forth { (link.from, link.to) } else { (link.to, link.from) };
     if !(drawing.is_present(from) && drawing.is_present(to)) || scene.is_partitioned(from, to) {
         return None;
     }
-    let is_pointed = run.is_at_message(way, Some("")) || run.is_at_message((to, from), Some(""));
     let is_aside = run.illustration.has_much_traffic
         && (scene.cut_links.len() > CUTS_ASIDE_MAX || scene.is_down(from));
-    // At a step, the cross of a message that runs into the cut says it.
-    let is_said = flights.iter().any(|it| it.joins(way) && it.is_blocked);
-    if run.is_at_step() && (is_said || (is_aside && !is_pointed)) {
+    if run.is_at_step() && is_aside && !is_pointed_at(drawing, way) {
         return None;
     }
     let (route, canvas) = (Route::between(&drawing.places.nodes, way), &mut drawing.canvas);
     let sign = drawing.places.nodes.area.grown(-signs::SCISSORS_RADIUS).nearest_to(route.at(0.5));
     let paint = signs::cut_paint();
-    canvas.begin(Subject::Link(from, to));
-    if run.direction.position.is_none() {
-        canvas.keep_clear(&route.0);
-    }
+    canvas.begin_keyed(Subject::Link(from, to), Subject::Link(from, to).key().and_text("cut"));
+    canvas.keep_clear(&route.0);
     if link.cut_forth == link.cut_back {
         canvas.path(route.0, paint);
     } else {
@@ -142,15 +139,16 @@ fn draw_cut(drawing: &mut Drawing<'_>, link: &CutLink, flights: &[Flight]) -> Op
     Some(Scissors { link: Subject::Link(from, to), space })
 }
 
+fn is_pointed_at(drawing: &Drawing<'_>, (one, other): (NodeId, NodeId)) -> bool {
+    [(one, other), (other, one)].iter().any(|way| drawing.run.is_at_message(*way, Some("")))
+}
+
 fn working_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
     let (scene, mut links) = (drawing.run.scene, Vec::new());
-    let all: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-    let tiers = patterns::tiers(drawing.run, &all);
-    let tier = |node| tiers.iter().position(|tier| tier.contains(&node)).unwrap_or(0);
     let present = &drawing.places.present;
     for (index, &one) in present.iter().enumerate() {
         for &other in &present[index + 1..] {
-            let are_neighbours = tiers.len() == 1 || tier(one).abs_diff(tier(other)) == 1;
+            let are_neighbours = drawing.places.may_be_linked(one, other);
             let is_linked = scene.link_kind(one, other) != LinkKind::None;
             if is_linked && are_neighbours && !is_cut(scene, (one, other)) {
                 links.push((one, other));

@@ -1,9 +1,9 @@
-//! The words of messages. Those of requests in flight are filled; replies and the past are hollow.
+//! Finds places for the words that do not ride on a token: those of past messages, and those that
+//! are needed although their token has no room for them.
 //!
-//! While the run moves, messages that say the same share one label, which stays beside their route.
-//! At a step, a label is on its arrow, or beside one that is short or has an oncoming one. Three or
-//! more equal messages from or to one node share a label, unless a step names or offers each.
-//! A label that would be nearer to another arrow is left out, unless the step names its message.
+//! A label is on its arrow, or beside one that is short or has an oncoming one. Three or more equal
+//! messages from or to one node share a label, unless a step names or offers each. A label that
+//! would be nearer to another arrow is left out, unless the step names its message.
 
 use super::nearest_arrow::Arrow;
 use super::placement::MANY;
@@ -13,10 +13,11 @@ use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::Piece;
+use crate::base::leader;
 use crate::base::shapes::{Colour, Paint};
 use crate::input::shown_run::ShownRun;
 use crate::input::target::Part;
-use faultline_kernel::ExchangeRole;
 
 /// How far words may be from their best place along the way, and how far beside it. A line joins
 /// those that are not near.
@@ -28,6 +29,8 @@ const GRID: f32 = 6.0;
 const GRID_STEPS: i8 = 20;
 /// The share of an arrow at which the line from a distant label ends. Arrows begin close together.
 const JOINED_AT: f32 = 0.7;
+/// Where else it can end, if it would lead through a node.
+const OTHER_JOINTS: [f32; 6] = [0.6, 0.5, 0.4, 0.8, 0.3, 0.2];
 /// So much of an arrow stays in sight, or its words stand beside it.
 const SHAFT_MIN: f32 = 96.0;
 /// What it costs, in pixels of distance, to hide a line, a head or too much of the own arrow.
@@ -41,18 +44,12 @@ const REPEATED_COST: f32 = 44.0;
 const UNPOINTED_COST: f32 = 110.0;
 /// How many labels there are at most, apart from those that the explanation needs.
 const UNPOINTED_MAX: usize = 4;
-/// The share of its route at which the label of a moving message stands.
-const MOVING_SHARE: f32 = 0.4;
 /// So many messages from one node or to one that say the same are a fan.
-const FAN_MIN: usize = 3;
+pub(super) const FAN_MIN: usize = 3;
 /// How many messages on one way have words; the last of these counts the others.
 const WORDED_ON_WAY_MAX: usize = 3;
 /// By how much the words of a message are wider for its number.
 const BADGE_WIDTH: f32 = 14.0;
-/// How many messages that a step points at have large words at most.
-const LARGE_MAX: usize = 6;
-/// The same in a task, where each label has to keep clear of all other arrows.
-const LARGE_OFFERED_MAX: usize = 3;
 
 /// The words of one message, which stands for all that say the same on its way.
 struct Label<'a> {
@@ -70,44 +67,19 @@ struct Place<'a> {
     font: Font,
 }
 
-/// Writes one label for each text: first those that the explanation needs.
-pub(super) fn draw_in_motion(drawing: &mut Drawing<'_>, flights: &[Flight]) {
-    // A label passes soon, so it may lie on an idle link, but should hide no arrow.
-    drawing.canvas.lines.clear();
-    let worded = || flights.iter().filter(|flight| flight.words.is_some());
-    worded().for_each(|flight| drawing.canvas.keep_clear(&flight.route.until(flight.end)));
-    let limit = if drawing.places.count() >= MANY { 0 } else { UNPOINTED_MAX };
-    let font = Font { size: labels::font(drawing, true).size.min(14.0), is_bold: true };
-    let mut said = Vec::new();
-    for flight in worded().filter(|it| it.is_explained).chain(worded()) {
-        if said.contains(&&flight.words) || (said.len() >= limit && !flight.is_explained) {
-            continue;
-        }
-        said.push(&flight.words);
-        // The slowest copy has the label, so that it stays in place while the others arrive.
-        let copies = worded().filter(|it| it.words == flight.words);
-        let slowest = copies.min_by(|a, b| a.progress.total_cmp(&b.progress)).unwrap_or(flight);
-        let label = Label { flight: slowest, text: flight.words.clone().unwrap_or_default() };
-        let limit = if flight.is_explained { f32::MAX } else { 1.5 * UNPOINTED_COST };
-        write(drawing, &[&label], font, limit, flights);
-    }
-}
-
-/// Writes the labels of the messages that a step points at, or of the others.
-pub(super) fn draw_at_step(drawing: &mut Drawing<'_>, flights: &[Flight], are_pointed: bool) {
+/// Writes the labels of the messages that are explained, or of the others. Returns whether each is
+/// nearest to its own arrow.
+pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_pointed: bool) -> bool {
     let run = drawing.run;
     let labels = labels_of(run, flights, are_pointed);
     let is_first_on_way = |index: &usize| {
         labels[..*index].iter().all(|it| it.flight.way != labels[*index].flight.way)
     };
     if !are_pointed && (0..labels.len()).filter(is_first_on_way).count() > UNPOINTED_MAX {
-        return;
+        return true;
     }
-    // What a step is about has large words, unless these are longer than their arrows.
-    let has_space = |it: &Label<'_>| it.size(Font::NAME).x <= it.flight.route.length();
-    let large_max = if run.direction.offers_messages { LARGE_OFFERED_MAX } else { LARGE_MAX };
-    let is_large = are_pointed && labels.len() <= large_max && labels.iter().all(has_space);
-    let font = if is_large { Font::NAME } else { Font::SMALL_BOLD };
+    let mut are_clear = true;
+    let font = if are_pointed { Font::HEADING } else { Font::SMALL_BOLD };
     let mut drawn: Vec<&Flight> = Vec::new();
     // What is said already comes last, so that it takes the place of nothing else.
     for is_repeated in [false, true] {
@@ -129,63 +101,76 @@ pub(super) fn draw_at_step(drawing: &mut Drawing<'_>, flights: &[Flight], are_po
                 }
                 fan.retain(|it| it.text == *text);
                 let limit = cost_max(flight, is_said);
-                drawn.extend(write(drawing, &fan, font, limit, flights));
+                if let Some((flight, misleads)) = write(drawing, &fan, font, limit, flights) {
+                    drawn.push(flight);
+                    are_clear &= !misleads;
+                }
             }
         }
     }
+    drawn.iter().for_each(|flight| flight.is_named.set(true));
+    are_clear
 }
 
 /// Writes the one of these labels that has the best place, if that costs less than `limit`.
+/// Returns its message, and whether it is nearer to another arrow.
 fn write<'a>(
     drawing: &mut Drawing<'_>,
     choices: &[&'a Label<'a>],
     font: Font,
     limit: f32,
     flights: &[Flight],
-) -> Option<&'a Flight> {
-    let still = if drawing.is_still() { flights } else { &[] };
-    let arrows = traces::arrows_with(drawing, flights);
+) -> Option<(&'a Flight, bool)> {
+    let still = drawing.standing(flights);
+    let arrows = traces::arrows_with(drawing, still);
     let (canvas, area) = (&mut drawing.canvas, drawing.places.nodes.area);
     let mut best = Cheapest::below(limit);
     for label in choices {
         search(&mut best, canvas, label, font, area, still, &arrows);
     }
-    let misleads = |place: &Place<'_>| {
-        place.label.flight.arrow(!still.is_empty()).confusion(place.rect, &arrows).is_some()
-    };
+    let misleads =
+        |place: &Place<'_>| place.label.flight.arrow().confusion(place.rect, &arrows).is_some();
     let mut found = best.found;
     if limit == f32::MAX && found.as_ref().is_none_or(misleads) {
         let mut clear = Cheapest::below(f32::MAX);
-        for label in if still.is_empty() { &[] } else { choices } {
+        for label in choices {
             search_widely(&mut clear, canvas, label, area, &arrows);
         }
         // The words of a message that is named are needed, wherever they find space.
         let anywhere = || {
             let label = *choices.iter().find(|label| label.flight.is_needed)?;
-            let on_way = label.flight.route.at(MOVING_SHARE * label.flight.end);
+            let on_way = label.flight.route.at(JOINED_AT * label.flight.share);
             let search = || labels::anywhere(canvas, Rect::of(on_way), label.size(font), area);
             found.or_else(|| Some(Place { label, rect: search().found?, on_way, font }))
         };
         found = clear.found.or_else(anywhere);
     }
-    if let Some(place) = found.filter(|it| it.label.flight.is_offered && !still.is_empty()) {
+    if let Some(place) = found.filter(|it| it.label.flight.is_offered) {
         found = away_from_other_words(place, canvas, area, &arrows).or(found);
     }
     let place @ Place { label, rect, mut on_way, font } = found?;
     let flight = label.flight;
-    if !still.is_empty() && misleads(&place) {
+    if misleads(&place) {
         on_way = flight.route.at(flight.share * JOINED_AT);
     }
     canvas.begin_message(flight.subject, flight.sent);
+    canvas.piece(Piece::new(flight.key("leader")));
     if !rect.grown(NEAR).contains(on_way) {
         let colour = if flight.fate == Fate::Lost { Colour::Warning } else { flight.colour };
-        labels::draw_leader(canvas, rect.grown(-8.0), Rect::of(on_way), Paint::line(colour, 0.8));
-        if !still.is_empty() {
-            canvas.keep_clear(&[rect.nearest_to(on_way), on_way]);
-        }
+        let (label, nodes) = (rect.grown(-8.0), &drawing.places.nodes.outlines);
+        let line_to =
+            |end| leader::around(label, Rect::of(end), &canvas.taken, canvas.picture.size);
+        let is_open = |line: &Vec<Point>| {
+            line.windows(2).all(|it| nodes.iter().all(|node| !node.is_crossed(it[0], it[1])))
+        };
+        let others = OTHER_JOINTS.map(|share| flight.route.at(share * flight.share));
+        let line = [on_way].into_iter().chain(others).map(line_to).find(is_open);
+        canvas.path(line.unwrap_or_else(|| line_to(on_way)), Paint::line(colour, 0.8));
+        canvas.keep_clear(&[rect.nearest_to(on_way), on_way]);
     }
+    canvas.piece(Piece::new(flight.key("name")));
     draw_pill(canvas, label, font, rect);
-    Some(flight)
+    Some((flight, misleads(&place)))
 }
 
 /// A better place for an offered label that is at an arrow with other words. Where it cannot be
@@ -197,7 +182,7 @@ fn away_from_other_words<'a>(
     arrows: &[Arrow],
 ) -> Option<Place<'a>> {
     let others = Vec::from_iter(arrows.iter().filter(|it| it.words != label.flight.words).cloned());
-    label.flight.arrow(true).confusion(rect, &others)?;
+    label.flight.arrow().confusion(rect, &others)?;
     let mut best = Cheapest::below(f32::MAX);
     search_widely(&mut best, canvas, label, area, &others);
     best.found
@@ -213,7 +198,7 @@ fn search_widely<'a>(
     arrows: &[Arrow],
 ) {
     let (flight, font) = (label.flight, Font::SMALL_BOLD);
-    let (arrow, size) = (flight.arrow(true), label.size(font));
+    let (arrow, size) = (flight.arrow(), label.size(font));
     let (on_way, own) = (flight.route.at(flight.share * JOINED_AT), flight.route.until(flight.end));
     let steps = || (-GRID_STEPS..=GRID_STEPS).map(|step| f32::from(step) * GRID);
     for shift in steps().flat_map(|y| steps().map(move |x| Point::new(x, y))) {
@@ -239,7 +224,7 @@ fn search_widely<'a>(
 
 /// Whether the label of one message can stand for another. A step that names the way of a message
 /// wants its words on that way, unless all past messages compete for the space.
-fn says_same(run: &ShownRun<'_>, one: &Flight, other: &Flight) -> bool {
+pub(super) fn says_same(run: &ShownRun<'_>, one: &Flight, other: &Flight) -> bool {
     let mut named =
         run.targets().filter(|it| matches!(it.part, Part::Way(_)) && it.place.is_some());
     one.words == other.words
@@ -262,15 +247,18 @@ fn fan_of<'a>(run: &ShownRun<'_>, own: &'a Label<'a>, all: &'a [Label<'a>]) -> V
 fn cost_max(flight: &Flight, is_said: bool) -> f32 {
     match (flight.is_explained, is_said) {
         (true, false) => f32::MAX,
+        // Without its words, the one past message of a sentence would say nothing.
+        (false, false) if flight.has_arrived() => MISLEADING_COST,
         (false, false) => UNPOINTED_COST,
         _ => REPEATED_COST,
     }
 }
 
-/// The messages that get words at a step, among those that it points at or the others.
+/// The messages that still need words, among those that are explained or the others.
 fn labels_of<'a>(run: &ShownRun<'_>, flights: &'a [Flight], are_pointed: bool) -> Vec<Label<'a>> {
-    let worded =
-        || flights.iter().filter(|it| it.is_explained == are_pointed && it.words.is_some());
+    let is_open = |it: &&Flight| it.is_past() || (are_pointed && !it.is_named.get());
+    let own = || flights.iter().filter(|it| it.is_explained == are_pointed && it.words.is_some());
+    let worded = || own().filter(is_open);
     let mut labels: Vec<Label<'_>> = Vec::new();
     for flight in worded() {
         let on_way = || worded().filter(|it| it.way == flight.way);
@@ -298,8 +286,7 @@ impl Label<'_> {
     }
 }
 
-/// Offers the free places for a label. The heads of `still` stay in sight. While the run moves
-/// there are none, and the label stands beside the route, so that its arrow can pass.
+/// Offers the free places for a label. The heads of `still` stay in sight.
 fn search<'a>(
     best: &mut Cheapest<Place<'a>>,
     canvas: &Canvas,
@@ -311,8 +298,7 @@ fn search<'a>(
 ) {
     let (flight @ Flight { route, share: progress, .. }, size) = (label.flight, label.size(font));
     let (length, own) = (route.length().max(1.0), route.until(flight.end));
-    let (is_still, covered) = (!still.is_empty(), route.covered_by(size));
-    let arrow = flight.arrow(is_still);
+    let (arrow, covered) = (flight.arrow(), route.covered_by(size));
     let (normal, flat) = (route.direction().turned(), (size.x - size.y) / 2.0);
     // Beside a steep line it is the end of the words that touches it, and else their middle.
     let lean = (3.0 * normal.x).clamp(-1.0, 1.0);
@@ -320,7 +306,6 @@ fn search<'a>(
     let beside = |gap: f32| normal * (reach + gap) + Point::new(flat * lean, 0.0);
     let inwards = normal.dot(area.centre() - route.at(0.5));
     let best_share = match flight.fate {
-        _ if !is_still => MOVING_SHARE * flight.end,
         Fate::Arrived(_) => 0.48,
         _ => (progress - (covered / 2.0 + 44.0) / length).max(progress / 2.0),
     };
@@ -332,7 +317,6 @@ fn search<'a>(
     let last = if flight.fate == Fate::Lost { *progress } else { flight.end };
     for step in 0..=2 * GAPS.len() {
         let (aside, cost) = match step.checked_sub(1) {
-            None if !is_still => continue,
             None => (Point::default(), if is_short { HIDING_COST + 0.6 * covered } else { 0.0 }),
             Some(step) => {
                 let side = if (step % 2 == 0) == (normal.y < 0.0) { 1.0 } else { -1.0 };
@@ -358,7 +342,7 @@ fn search<'a>(
             // Near another line, or beyond one, words could belong to that.
             let between = rect.grown(9.0).joined(Rect::of(on_way));
             let doubts = float(near) + 2.0 * canvas.hidden(between, &own).min(2.0);
-            let is_ahead = is_still && share > *progress;
+            let is_ahead = share > *progress;
             let cost = cost + HIDING_COST * (hidden + float(u8::from(is_ahead))) + 6.0 * doubts;
             let confusion = if cost < best.cost { arrow.confusion(rect, arrows) } else { None };
             let cost = cost + confusion.map_or(0.0, |pixels| MISLEADING_COST + pixels);
@@ -370,13 +354,10 @@ fn search<'a>(
 }
 
 fn draw_pill(canvas: &mut Canvas, Label { flight, text }: &Label<'_>, font: Font, rect: Rect) {
-    let Flight { kind, colour, fate, .. } = **flight;
+    let Flight { colour, fate, .. } = **flight;
     let is_stopped = matches!(fate, Fate::Held | Fate::Lost);
-    let colour = if fate == Fate::Lost { Colour::Warning } else { colour };
-    let (paint, ink) = match (kind.exchange_role, fate) {
-        (ExchangeRole::Request, Fate::Flying) => (Paint::area(colour), Colour::Paper),
-        _ => (Paint::outline(colour, 1.3), colour),
-    };
+    let ink = if fate == Fate::Lost { Colour::Warning } else { colour };
+    let paint = Paint::outline(ink, 1.1);
     canvas.taken.push(rect);
     let (radius, mut middle) = (rect.size().y / 2.0, rect.centre());
     canvas.boxed(rect, radius, paint.dashed_if(is_stopped));

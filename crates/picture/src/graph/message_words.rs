@@ -24,6 +24,12 @@ pub(crate) fn words_and_colour(
     }
 }
 
+/// The words of a message that was lost a moment ago. A step can also point at it as `lost`.
+pub(super) fn name_of_lost(run: &ShownRun<'_>, words: String) -> String {
+    let arguments = [("words", words.into()), ("", run.plain("picture-lost").into())];
+    run.shared("picture-was-lost", &arguments)
+}
+
 /// Of the message that was sent in this event, whatever has become of it. It is quickest to ask in
 /// the order of events.
 pub(crate) fn of_sending(run: &ShownRun<'_>, event: u32) -> Option<(String, Colour)> {
@@ -41,6 +47,8 @@ pub(crate) fn described(
     let mut fields = fields.unwrap_or_default();
     let stamp = fields.iter().find(|(id, _)| run.illustration.stamp_field == Some(*id)).copied();
     fields.extend(stamp.map(|(_, value)| ("stamp", value)));
+    let last = last_of_batch(&fields);
+    fields.extend(last);
     for (_, value) in &mut fields {
         // In a cell a dash stands for nothing; a sentence has words for that.
         if matches!(value, Value::Label(text) if text.as_str() == "–") {
@@ -54,7 +62,8 @@ pub(crate) fn described(
     };
     let wants_details = run.direction.hidden.wants_details(kind.id);
     let detailed = || wants_details.then(|| own().or_else(|| say("short-detailed")))?;
-    let words = is_known.then(|| detailed().or_else(|| say("short"))).flatten();
+    let short = || last.and_then(|_| say("short-batch")).or_else(|| say("short"));
+    let words = is_known.then(|| detailed().or_else(short)).flatten();
     let tint = |(id, value): &(&str, Value)| {
         let mut hues = run.illustration.hue_field.unwrap_or_default().split(' ');
         let number = match value {
@@ -74,4 +83,12 @@ pub(crate) fn described(
     };
     let words = brief.map(|brief| run.verbatim(brief)).or(words);
     (words.unwrap_or_else(|| run.name_of_kind("message", kind.id)), colour)
+}
+
+/// A batch repeats its fields. The last value of the first one is an argument of its label
+/// `.short-batch`.
+#[must_use]
+pub fn last_of_batch(fields: &[(&'static str, Value)]) -> Option<(&'static str, Value)> {
+    let ((first, _), others) = fields.split_first()?;
+    others.iter().rfind(|(id, _)| id == first).map(|(_, value)| ("last", *value))
 }

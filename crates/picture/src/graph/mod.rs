@@ -4,10 +4,13 @@
 //! messages, [`paint`] draws both, and [`annotate`] writes what belongs to the nodes.
 
 pub(crate) mod arrangement;
+mod asides;
 mod boxes;
 mod centres;
+mod chips;
 mod clients;
 pub(crate) mod columns;
+mod comparisons;
 mod contours;
 pub(crate) mod description;
 mod details;
@@ -19,6 +22,7 @@ pub(crate) mod heal_buttons;
 mod labels;
 pub(crate) mod legend;
 mod links;
+mod logs;
 mod message_labels;
 pub(crate) mod message_words;
 mod nearest_arrow;
@@ -29,6 +33,7 @@ mod past_messages;
 mod patterns;
 pub(crate) mod placement;
 mod queues;
+mod quorums;
 mod regions;
 mod rings;
 pub(crate) mod routes;
@@ -38,8 +43,10 @@ pub(crate) mod seats;
 mod short_rows;
 mod sides;
 pub(crate) mod table;
+mod tokens;
 mod traces;
 pub(crate) mod traffic;
+mod trails;
 pub(crate) mod walls;
 
 use crate::base::canvas::Canvas;
@@ -75,11 +82,16 @@ impl Drawing<'_> {
         node.index() < self.run.scene.nodes.len() && self.run.is_present(node)
     }
 
-    /// Whether messages are drawn for a picture at rest: at a step that points, or at one that
-    /// shows the past messages of a few nodes.
+    /// Whether the picture is at rest: at a step that points, or at one that shows the past
+    /// messages of a few nodes.
     fn is_still(&self) -> bool {
         let has_past = self.run.direction.recap_from.is_some();
         self.run.is_at_step() || (has_past && self.places.count() < placement::MANY)
+    }
+
+    /// The messages that stand still, and so can be kept clear without making a label jump.
+    fn standing<'a>(&self, flights: &'a [Flight]) -> &'a [Flight] {
+        if self.is_still() { flights } else { &flights[..flights.partition_point(Flight::is_past)] }
     }
 
     fn route(&self, way: (NodeId, NodeId)) -> Route {
@@ -108,7 +120,7 @@ pub(crate) fn paint(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Ground {
     if let Some(obstacle) = &obstacle {
         obstacle.draw(drawing);
     }
-    traffic::draw(drawing, flights);
+    trails::draw(drawing, flights);
     Ground { regions, cuts, obstacle }
 }
 
@@ -123,8 +135,10 @@ pub(crate) fn paint_nodes(drawing: &mut Drawing<'_>) {
     drawing.canvas.areas = occupied;
 }
 
-/// Writes the names of sides and regions, and the gauges of links.
-pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground) {
+/// Draws the dots that pass over a crowd and the quorums, and writes the names of sides and regions, and the gauges of links.
+pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[Flight]) {
+    trails::draw_over_crowd(drawing, flights);
+    quorums::draw_all(drawing);
     heal_buttons::reserve_all(drawing);
     sides::name(drawing);
     regions::name(&mut drawing.canvas, &ground.regions, &drawing.places.nodes);
@@ -137,23 +151,34 @@ pub(crate) fn annotate(drawing: &mut Drawing<'_>) {
     details::draw_named(drawing);
     clients::draw(drawing);
     details::draw_others(drawing);
+    comparisons::draw_all(drawing);
 }
 
 /// Labels the messages that a step points at. They are what it is about, so they come before its
 /// callout. While the run moves they come after it, or it would jump whenever one passes.
 pub(crate) fn name_pointed(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     if drawing.is_still() {
-        message_labels::draw_at_step(drawing, flights, true);
-        traces::name(drawing, flights, true);
+        name_explained(drawing, flights);
     }
+}
+
+fn name_explained(drawing: &mut Drawing<'_>, flights: &[Flight]) {
+    let before = flights.iter().any(|it| it.is_needed).then(|| drawing.canvas.clone());
+    tokens::draw(drawing, flights, true);
+    let are_clear = message_labels::draw(drawing, flights, true);
+    // Where needed words would be taken for those of another message, they come before the chips.
+    if let Some(before) = before.filter(|_| !are_clear) {
+        drawing.canvas = before;
+        flights.iter().for_each(|flight| flight.is_named.set(false));
+        message_labels::draw(drawing, flights, true);
+        tokens::draw(drawing, flights, true);
+    }
+    traces::name(drawing, flights, true);
 }
 
 /// Where named messages share their labels, a target that has its arrow is not left out.
 pub(crate) fn accept_shared_labels(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     let run = drawing.run;
-    if run.direction.recap_from.is_none() {
-        return;
-    }
     for target in run.targets() {
         let on_way = flights.iter().filter(|flight| target.part.has_way(flight.way));
         if on_way.flat_map(|flight| &flight.words).any(|it| run.is_named(&target, it, true)) {
@@ -169,11 +194,10 @@ pub(crate) fn name_lines(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[
         obstacle.name(drawing);
     }
     links::name_cuts(drawing, &ground.cuts);
-    if drawing.is_still() {
-        message_labels::draw_at_step(drawing, flights, false);
-        traces::name(drawing, flights, false);
-    } else {
-        traces::name(drawing, flights, false);
-        message_labels::draw_in_motion(drawing, flights);
+    if !drawing.is_still() {
+        name_explained(drawing, flights);
     }
+    message_labels::draw(drawing, flights, false);
+    traces::name(drawing, flights, false);
+    tokens::draw(drawing, flights, false);
 }

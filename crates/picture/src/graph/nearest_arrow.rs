@@ -12,6 +12,8 @@ pub(super) struct Arrow {
     pub(super) way: (NodeId, NodeId),
     pub(super) words: Option<String>,
     pub(super) line: Vec<Point>,
+    /// The line with the dashed track ahead of it, if it has one. Its own label may be there too.
+    pub(super) track: Option<Vec<Point>>,
     /// Whether a click on its label picks it, so that even an equal arrow is the wrong one.
     pub(super) is_offered: bool,
 }
@@ -25,7 +27,8 @@ impl Arrow {
         let differs = |it: &Self| self.is_offered || it.words != self.words;
         let others = all.iter().filter(|it| is_apart(it) && differs(it));
         let nearest = others.map(distance_to).reduce(f32::min)?;
-        Some(distance_to(self) + LEAD_MIN - nearest).filter(|excess| *excess > 0.0)
+        let own = distance([left, right], self.track.as_ref().unwrap_or(&self.line));
+        Some(own + LEAD_MIN - nearest).filter(|excess| *excess > 0.0)
     }
 }
 

@@ -39,9 +39,11 @@ pub(crate) fn obstacle(
         (link.cut_forth && (link.from, link.to) == (from, to))
             || (link.cut_back && (link.to, link.from) == (from, to))
     };
-    // At a step, the cross takes the place of the scissors.
-    let gap = if run.is_at_step() { 0.0 } else { BEFORE_SCISSORS };
-    scene.cut_links.iter().any(cuts).then(|| (0.5 - gap / route.length().max(1.0)).max(0.2))
+    scene
+        .cut_links
+        .iter()
+        .any(cuts)
+        .then(|| (0.5 - BEFORE_SCISSORS / route.length().max(1.0)).max(0.2))
 }
 
 /// Whether a node that is drawn has crashed.

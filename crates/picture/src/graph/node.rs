@@ -4,6 +4,7 @@ use super::{boxes, disc_lines, discs};
 use crate::base::canvas::{Canvas, DrawnNode};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::Piece;
 use crate::base::shapes::{Colour, Subject, colour_of};
 use crate::input::scene::{Condition, SceneNode};
 use crate::input::shown_run::ShownRun;
@@ -34,9 +35,14 @@ pub(crate) struct DiscLines {
     /// How much wider a block of rows may be, if its texts need that.
     pub(crate) spare: f32,
     pub(crate) font: f32,
+    /// Whether a log has a line for its indexes, on its far side.
+    pub(crate) has_indexes: bool,
 }
 
 impl DiscLines {
+    /// The height of the line for the indexes of a log.
+    pub(super) const INDEXES: f32 = 15.0;
+
     pub(super) fn is_lane_head(self) -> bool {
         self.step == 0.0
     }
@@ -63,6 +69,8 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, fr
         Frame::Disc(outline, _) | Frame::Seat(outline) => (outline, outline.size().x / 2.0),
     };
     canvas.begin(Subject::Node(node.id));
+    let is_lit = node.condition == Condition::Up && run.card(node.id).is_filled;
+    canvas.piece(Piece::at(node.id, Subject::Node(node.id).key()).lit_if(is_lit));
     let drawn = DrawnNode { id: node.id, outline, radius, rows: Vec::new(), claimed: Vec::new() };
     let mut drawing = NodeDrawing { canvas, run, node, card: run.card(node.id), drawn };
     match frame {
@@ -78,7 +86,11 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, node: &SceneNode, fr
 
 /// The size of a box that has only the name of a node.
 pub(crate) fn name_tag_size(run: &ShownRun<'_>, node: &SceneNode, font: f32) -> Point {
-    let name = Font { size: font, is_bold: true }.width(&run.name(node.id));
+    tag_size(Font { size: font, is_bold: true }.width(&run.name(node.id)), font)
+}
+
+/// The same for a name of this width.
+pub(super) fn tag_size(name: f32, font: f32) -> Point {
     Point::new(name + 16.0, box_height(font, 0))
 }
 

@@ -87,7 +87,7 @@ impl Obstacle {
 
     pub(super) fn draw(&self, drawing: &mut Drawing<'_>) {
         let (canvas, line) = (&mut drawing.canvas, self.route.until(self.share));
-        canvas.begin(self.subject);
+        canvas.begin_keyed(self.subject, self.subject.key().and_text("obstacle"));
         canvas.keep_clear(&line);
         canvas.path(line, Paint::line(Colour::Warning, 1.6));
         canvas.cross(self.cross().centre(), CROSS_RADIUS, true);

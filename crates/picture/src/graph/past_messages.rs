@@ -8,6 +8,7 @@ use super::placement::MANY;
 use super::traffic::{Fate, Flight, has_arrow_between};
 use super::{Drawing, traces};
 use crate::base::shapes::{Colour, Subject};
+
 use crate::input::source::{Ending, Sending};
 use crate::input::target::Part;
 use faultline_kernel::ExchangeRole;
@@ -186,7 +187,16 @@ pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<F
     let event = *run.explanation.events.first()?;
     let last = run.source.arrival_behind(event)?;
     let sending = from_named_node(drawing, last, event).unwrap_or(last);
+    // A plain yes that was counted is still seen in its seat.
+    let is_plain_yes = || {
+        let (read, fields) =
+            run.illustration.tokens.zip(run.source.sent_in(sending.event)?.1.fields)?;
+        let token = read.0(sending.kind.id, &fields, run.card(sending.way.0))?;
+        Some(token.is_yes && token.chips.is_empty())
+    };
+    let has_seat = drawing.graph.has_quorums && is_plain_yes() == Some(true);
     if sending.kind.routine
+        || has_seat
         || has_arrow_between(flights, sending.way)
         || traces::has_words_between(run, sending.way)
         || is_severed(run.scene, sending.way)

@@ -1,18 +1,23 @@
 //! Arranges the nodes: at the places of a story, in the structure of their protocol, or in a ring.
 
 use super::arrangement::padding;
+use super::asides::QUORUM_ROW;
 use super::centres;
 use super::placement::{Size, on_stage};
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::order::sorted;
-use crate::input::shown_run::ShownRun;
+use crate::input::declaration::Declaration;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Graph, Structure};
+use faultline_kernel::illustration::Structure;
 
 /// Neighbours are no further apart than this.
 const DISTANCE_MAX: Point = Point::new(190.0, 170.0);
 /// In a story, labels stand between them.
 const STORY_DISTANCE_MAX: Point = Point::new(300.0, 190.0);
+/// The height that boxes keep before they leave space for seats, and the distance that their tokens
+/// would like.
+const SEATS_HEIGHT_MIN: f32 = 330.0;
+const TOKENS_DISTANCE: f32 = 230.0;
 /// A wrapped row has no more nodes than these.
 const WRAPPED_MAX: usize = 6;
 /// The height that a callout needs.
@@ -42,35 +47,35 @@ struct Pattern {
     gaps: Point,
 }
 
-/// Whether the scenario has given a place to every node.
-pub(super) fn has_given_places(run: &ShownRun<'_>) -> bool {
-    !run.direction.pattern.is_empty()
-}
-
 /// The blocks of these nodes, if they fit in this size.
 pub(super) fn arrange(
-    run: &ShownRun<'_>,
-    graph: &Graph,
+    declared: &Declaration,
     nodes: &[NodeId],
     Space { area, stage }: Space,
     size: Size,
     extent: Extent<'_>,
 ) -> Option<Blocks> {
-    if centres::decide_places(run) {
+    if centres::decide_places(declared) {
         let mut blocks = Blocks::new();
-        for (group, part) in centres::parts(run, nodes, area) {
+        for (group, part) in centres::parts(declared, nodes, area) {
             blocks.extend(in_centre(&group, part, size, extent)?);
         }
         return Some(blocks);
     }
-    let most = if run.direction.steps.is_empty() { DISTANCE_MAX } else { STORY_DISTANCE_MAX };
+    let mut most = if declared.is_story { STORY_DISTANCE_MAX } else { DISTANCE_MAX };
     // Regions and outlines need some space around the nodes.
     let margin =
         (size.gap * size.gap / 150.0 + 1.0).min(if most == DISTANCE_MAX { 36.0 } else { 14.0 });
-    let inner = area.grown(-margin.max(if size.gap < 20.0 { 0.0 } else { padding(area) }));
+    let mut inner = area.grown(-margin.max(if size.gap < 20.0 { 0.0 } else { padding(area) }));
+    // Boxes that count have their seats above them, if the stage is high enough.
+    if declared.nodes.has_quorums && declared.nodes.box_lines.is_some() {
+        inner.top +=
+            (inner.size().y - SEATS_HEIGHT_MIN).max(0.0).min(2.0 * QUORUM_ROW.y + 10.0 - margin);
+        most.y = most.y.max(TOKENS_DISTANCE);
+    }
     let fit = |pattern: Pattern| pattern.stretched(inner, extent, size.gap, most);
-    if has_given_places(run) {
-        let point = |node: &NodeId| (*node, on_stage(run.direction.pattern[node.index()], stage));
+    if declared.has_given_places() {
+        let point = |node: &NodeId| (*node, on_stage(declared.pattern[node.index()], stage));
         let pattern =
             Pattern { points: nodes.iter().map(point).collect(), gaps: Point::new(0.6, 0.3) };
         let found =
@@ -82,12 +87,11 @@ pub(super) fn arrange(
             return Some(blocks);
         }
     }
-    let has_structure =
-        matches!(run.illustration.structure, Structure::Tiers(_) | Structure::Places(_));
-    if graph.box_lines.is_none() && !has_structure {
+    let has_structure = matches!(declared.structure, Structure::Tiers(_) | Structure::Places(_));
+    if declared.nodes.box_lines.is_none() && !has_structure {
         let block = Point::new(size.width, extent(*nodes.first()?).y);
         // A view has other space for a callout.
-        let foot = if run.direction.view.is_empty() { FOOT } else { 0.0 };
+        let foot = if declared.is_usual_view { FOOT } else { 0.0 };
         let centres =
             in_ring(nodes.len(), area.grown(-(size.gap * 0.3).max(2.0)), block, size.gap, foot)?;
         let blocks = nodes.iter().zip(centres);
@@ -96,12 +100,12 @@ pub(super) fn arrange(
         );
     }
     // A protocol's places are meant for a wide area, where smaller nodes are better than a turn.
-    let is_upright = matches!(run.illustration.structure, Structure::Places(_))
-        && inner.size().x >= inner.size().y;
+    let is_upright =
+        matches!(declared.structure, Structure::Places(_)) && inner.size().x >= inner.size().y;
     let tried = if is_upright && !size.may_wrap { 1 } else { 2 };
-    let mut found = patterns(run, nodes, inner).into_iter().take(tried).find_map(fit);
+    let mut found = patterns(declared, nodes, inner).into_iter().take(tried).find_map(fit);
     if found.is_none() && size.may_wrap {
-        let all = wrapped(run, graph, nodes).into_iter().filter_map(fit);
+        let all = wrapped(declared, nodes).into_iter().filter_map(fit);
         found = all.min_by(|one, other| other.0.total_cmp(&one.0));
     }
     Some(found?.1)
@@ -118,11 +122,11 @@ fn in_centre(nodes: &[NodeId], part: Rect, size: Size, extent: Extent<'_>) -> Op
 }
 
 /// These nodes in the tiers of their structure, of which none is empty.
-pub(super) fn tiers(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
-    let mut tiers = match &run.illustration.structure {
+pub(super) fn tiers(declared: &Declaration, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
+    let mut tiers = match &declared.structure {
         Structure::Tiers(tiers) => tiers.clone(),
-        Structure::Groups if !run.direction.view.is_empty() => {
-            let group = |node: &NodeId| run.scene.nodes[node.index()].group;
+        Structure::Groups if !declared.is_usual_view => {
+            let group = |node: &NodeId| declared.members[node.index()].group;
             sorted(nodes, |node| group(node) as usize)
                 .chunk_by(|one, other| group(one) == group(other))
                 .map(<[NodeId]>::to_vec)
@@ -130,7 +134,7 @@ pub(super) fn tiers(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
         }
         // The graph alone keeps to two rows, which a wall can divide in any way.
         Structure::Groups => {
-            let is_upper = |node: &&NodeId| run.scene.nodes[node.index()].group.is_multiple_of(2);
+            let is_upper = |node: &&NodeId| declared.members[node.index()].group.is_multiple_of(2);
             let (upper, lower) = nodes.iter().partition(is_upper);
             vec![upper, lower]
         }
@@ -144,9 +148,9 @@ pub(super) fn tiers(run: &ShownRun<'_>, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
 }
 
 /// The structure and its turned form, the better one first.
-fn patterns(run: &ShownRun<'_>, nodes: &[NodeId], area: Rect) -> [Pattern; 2] {
-    let (tiers, is_wide) = (tiers(run, nodes), area.size().x >= 1.1 * area.size().y);
-    let pattern = match &run.illustration.structure {
+fn patterns(declared: &Declaration, nodes: &[NodeId], area: Rect) -> [Pattern; 2] {
+    let (tiers, is_wide) = (tiers(declared, nodes), area.size().x >= 1.1 * area.size().y);
+    let pattern = match &declared.structure {
         Structure::Places(places) => Pattern::of_places(places, nodes),
         _ if tiers.len() < 2 && nodes.len() == 2 && !is_wide => Pattern::ring(nodes).turned(),
         _ if tiers.len() < 2 => Pattern::ring(nodes),
@@ -158,14 +162,14 @@ fn patterns(run: &ShownRun<'_>, nodes: &[NodeId], area: Rect) -> [Pattern; 2] {
 
 /// Tiers in several rows, and all nodes in a line that winds to and fro. In two rows, that line is
 /// still a ring.
-fn wrapped(run: &ShownRun<'_>, graph: &Graph, nodes: &[NodeId]) -> Vec<Pattern> {
-    let (tiers, mut all) = (tiers(run, nodes), Vec::new());
+fn wrapped(declared: &Declaration, nodes: &[NodeId]) -> Vec<Pattern> {
+    let (tiers, mut all) = (tiers(declared, nodes), Vec::new());
     let (mut order, half) = (tiers.concat(), nodes.len().div_ceil(2).max(1));
-    if let Structure::Places(places) = &run.illustration.structure {
+    if let Structure::Places(places) = &declared.structure {
         let in_rows = |[x, y]: &[u8; 2]| usize::from(u16::from_be_bytes([*y, *x])) + 1;
         order = sorted(&order, |node| places.get(node.index()).map_or(0, in_rows));
     }
-    for length in if graph.keeps_places { half..=half } else { 1..=WRAPPED_MAX } {
+    for length in if declared.nodes.keeps_places { half..=half } else { 1..=WRAPPED_MAX } {
         if tiers.len() > 1 {
             let rows = tiers.iter().flat_map(|tier| tier.chunks(length)).map(<[NodeId]>::to_vec);
             all.push(Pattern::of_rows(&rows.collect::<Vec<_>>()));

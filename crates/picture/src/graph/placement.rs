@@ -1,17 +1,18 @@
-//! Where the nodes are, and how large. That depends only on the members, their data centres and
-//! the stage, so a fault moves no node. [`seats`] has the one exception.
+//! Where the nodes are, and how large. That follows from the declaration, so a fault moves no node.
+//! [`seats`] has the one exception.
 
 use super::arrangement::{Arrangement, NodeShape, OFF_STAGE};
+use super::asides::{self, Aside};
 use super::node::{self, DiscLines, Frame};
 use super::walls::{self, Walls};
 use super::{centres, dots, patterns, seats};
 use crate::base::floor_plan::{FloorPlan, Footprint, Seat, Seating};
 use crate::base::geometry::{Point, Rect};
 use crate::base::order::sorted;
+use crate::input::declaration::Declaration;
 use crate::input::direction::PLACE_MAX;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Content, Graph, SideCount};
 
 /// From so many nodes on, they fill the area instead of a ring.
 pub(super) const MANY: usize = 20;
@@ -20,7 +21,7 @@ const PLACED_DISCS_MAX: usize = 40;
 /// With more nodes than these, no label fits between them.
 const DENSE: usize = 80;
 /// The height of a side's heading.
-pub(super) const HEADING: f32 = 28.0;
+pub(crate) const HEADING: f32 = 28.0;
 
 /// How every node is drawn.
 #[derive(Clone, Copy)]
@@ -44,6 +45,8 @@ pub(crate) struct Size {
     pub(super) lines: u8,
     /// The width of the disc, which a box does not have.
     diameter: f32,
+    /// Whether a log has a line for its indexes.
+    has_indexes: bool,
     /// Whether the structure may be wrapped or turned to make it fit.
     pub(super) may_wrap: bool,
 }
@@ -51,11 +54,11 @@ pub(crate) struct Size {
 const ALL: u8 = u8::MAX;
 
 const fn boxed(width: f32, font: f32, gap: f32, lines: u8, may_wrap: bool) -> Size {
-    Size { width, font, gap, lines, diameter: 0.0, may_wrap }
+    Size { width, font, gap, lines, diameter: 0.0, has_indexes: false, may_wrap }
 }
 
 const fn disc(diameter: f32, width: f32, font: f32, gap: f32, lines: u8) -> Size {
-    Size { width, font, gap, lines, diameter, may_wrap: gap < 20.0 }
+    Size { width, font, gap, lines, diameter, has_indexes: diameter >= 40.0, may_wrap: gap < 20.0 }
 }
 
 /// From the best to the smallest. As space shrinks, boxes get smaller, then the structure is
@@ -92,9 +95,9 @@ const WIDE_BOXES: [Size; 8] = [
     boxed(104.0, 12.0, 10.0, ALL, false),
 ];
 const DISCS: [Size; 8] = [
-    disc(68.0, 196.0, 15.0, 56.0, ALL),
-    disc(56.0, 170.0, 14.0, 40.0, ALL),
-    disc(46.0, 144.0, 13.0, 28.0, ALL),
+    disc(68.0, 224.0, 15.0, 56.0, ALL),
+    disc(56.0, 200.0, 14.0, 40.0, ALL),
+    disc(46.0, 160.0, 13.0, 28.0, ALL),
     disc(40.0, 120.0, 12.0, 16.0, ALL),
     disc(34.0, 102.0, 12.0, 8.0, ALL),
     disc(34.0, 102.0, 12.0, 8.0, 2),
@@ -103,11 +106,16 @@ const DISCS: [Size; 8] = [
 ];
 
 /// The places of all nodes.
+#[derive(Clone)]
 pub(crate) struct Placement {
     pub(crate) form: Form,
     pub(crate) nodes: Arrangement,
     /// The outline of each node together with its lines.
     pub(super) blocks: Vec<Rect>,
+    /// The places that are kept beside each node.
+    pub(super) asides: Vec<Aside>,
+    /// The nodes of each tier, between which links are drawn.
+    pub(super) tiers: Vec<Vec<NodeId>>,
     /// The nodes that are drawn, and those on each side if there is a partition.
     pub(super) present: Vec<NodeId>,
     pub(super) sides: Vec<Vec<NodeId>>,
@@ -120,114 +128,114 @@ pub(crate) struct Placement {
 }
 
 /// Gives the nodes their places in an area of a stage.
-pub(crate) fn place(run: &ShownRun<'_>, graph: &Graph, area: Rect, stage: Point) -> Placement {
-    let mut places = fit(run, graph, area, stage).unwrap_or_else(|| {
-        let mut places = Placement::empty(run, Form::Dot(0.0), area);
-        places.fill(run);
-        places.is_crowded = run.present_count() >= MANY;
+pub(crate) fn place(declared: &Declaration, area: Rect, stage: Point) -> Placement {
+    let mut places = fit(declared, area, stage).unwrap_or_else(|| {
+        let mut places = Placement::empty(declared.members.len(), Form::Dot(0.0), area);
+        places.present = declared.present();
+        places.fill(declared);
+        places.is_crowded = places.count() >= MANY;
         places
     });
-    if run.sites.is_empty() && !(graph.keeps_places || patterns::has_given_places(run)) {
-        places.exchange_seats(run);
+    if declared.sites.is_empty() && !(declared.nodes.keeps_places || declared.has_given_places()) {
+        places.exchange_seats(declared);
     }
-    places.move_chosen(run, stage);
-    places.add_walls(run, false);
+    places.move_chosen(declared, stage);
+    places.add_footprints(false);
+    if places.count() < MANY {
+        let all = Vec::from_iter((0..).map(NodeId).take(declared.members.len()));
+        places.tiers = patterns::tiers(declared, &all);
+    }
+    places.asides = asides::reserve(&places, declared.nodes.has_quorums);
     places
 }
 
 /// The largest boxes or discs that fit into an area, unless the nodes are many.
-pub(crate) fn fit(
-    run: &ShownRun<'_>,
-    graph: &Graph,
-    area: Rect,
-    stage: Point,
-) -> Option<Placement> {
-    let has_given_places = graph.box_lines.is_none() && patterns::has_given_places(run);
-    if run.present_count() >= if has_given_places { PLACED_DISCS_MAX } else { MANY } {
+pub(crate) fn fit(declared: &Declaration, area: Rect, stage: Point) -> Option<Placement> {
+    let has_given_places = declared.nodes.box_lines.is_none() && declared.has_given_places();
+    let (space, present) = (patterns::Space { area, stage }, declared.present());
+    if present.len() >= if has_given_places { PLACED_DISCS_MAX } else { MANY } {
         return None;
     }
-    // Discs may begin to count during a run, and no node moves for that.
-    let may_count = graph.count != SideCount::None || graph.box_lines.is_none();
-    // A view may count only during a partition, so its headings take the space that they find.
-    let top = area.top + if may_count && run.direction.view.is_empty() { HEADING } else { 0.0 };
-    let (space, nodes) = (patterns::Space { area: Rect { top, ..area }, stage }, all_present(run));
-    forms(run, graph).into_iter().find_map(|(form, size)| {
-        let extent = |node: NodeId| extent(run, form, node);
-        let blocks = patterns::arrange(run, graph, &nodes, space, size, &extent)?;
-        let mut places = Placement::empty(run, form, area);
-        places.add_blocks(blocks, space.area);
+    forms(declared, present.len()).into_iter().find_map(|(form, size)| {
+        let extent = |node: NodeId| extent(declared, form, node);
+        let blocks = patterns::arrange(declared, &present, space, size, &extent)?;
+        let mut places = Placement::empty(declared.members.len(), form, area);
+        places.present.clone_from(&present);
+        places.add_blocks(blocks);
         Some(places)
     })
 }
 
 /// The forms that are tried, the largest first.
-fn forms(run: &ShownRun<'_>, graph: &Graph) -> Vec<(Form, Size)> {
+fn forms(declared: &Declaration, count: usize) -> Vec<(Form, Size)> {
+    let graph = declared.nodes;
     if let Some(lines) = graph.box_lines {
         // The more nodes there are, the more of the space their arrows need.
-        let skipped = usize::from(run.present_count() > 4) + usize::from(run.present_count() > 6);
+        let skipped = usize::from(count > 4) + usize::from(count > 6);
         let sizes = match graph.has_wide_boxes {
             true => [&WIDE_BOXES[skipped..], &BOXES[7..]].concat(),
             // Places that are given cannot be spread out to make space.
-            false if patterns::has_given_places(run) => BOXES[skipped..].to_vec(),
+            false if declared.has_given_places() => BOXES[skipped..].to_vec(),
             false => BOXES.to_vec(),
         };
         let limited = sizes.into_iter().map(|size| Size { lines: size.lines.min(lines), ..size });
         return limited.map(|size| (Form::Box(size), size)).collect();
     }
-    let mut rows = run.illustration.cards.iter().flat_map(|card| &card.rows);
-    let has_logs = rows.any(|row| matches!(row.content, Content::Log(..)))
-        || run.direction.introduced.contains(&"logs");
     let form = |mut size: Size| {
         size.lines = size.lines.min(graph.disc_lines);
         if size.lines == 0 {
             size.width = size.diameter + size.gap;
             return (Form::Dot(size.diameter / 2.0), size);
         }
+        size.has_indexes &= graph.has_indexes && size.lines > 1;
         // Only a log needs more than a status does.
-        if !has_logs {
+        if !graph.has_logs {
             size.width = size.width.min(10.5 * size.font);
         }
         (Form::Disc(size), size)
     };
     // In a view, the largest discs with their rows would leave only stubs of the arrows.
-    let skipped = usize::from(!run.direction.view.is_empty() && graph.disc_lines > 1);
+    let skipped = usize::from(!declared.is_usual_view && graph.disc_lines > 1);
     DISCS.map(form)[skipped..].to_vec()
 }
 
 /// The size of a node with its lines.
-fn extent(run: &ShownRun<'_>, form: Form, node: NodeId) -> Point {
-    let card = run.card(node);
+fn extent(declared: &Declaration, form: Form, node: NodeId) -> Point {
+    let member = declared.members[node.index()];
     match form {
-        Form::Box(size) if card.is_idle => {
-            node::name_tag_size(run, &run.scene.nodes[node.index()], size.font)
-        }
-        Form::Box(size) => {
-            let lines = card.box_lines.unwrap_or(size.lines).min(size.lines);
-            Point::new(size.width, node::box_height(size.font, lines))
-        }
+        Form::Box(size) => match member.name_width {
+            Some(width) => node::tag_size(width * size.font, size.font),
+            None => {
+                let lines = member.box_lines.unwrap_or(size.lines).min(size.lines);
+                Point::new(size.width, node::box_height(size.font, lines))
+            }
+        },
         Form::Disc(size) => {
             let lines = f32::from(size.lines) * DiscLines::pitch(size.font) + 2.0;
-            Point::new(size.width, size.diameter + lines)
+            let indexes = if size.has_indexes { DiscLines::INDEXES } else { 0.0 };
+            Point::new(size.width, size.diameter + lines + indexes)
         }
         Form::Dot(radius) => Point::new(radius, radius) * 2.0,
     }
 }
 
 impl Placement {
-    fn empty(run: &ShownRun<'_>, form: Form, area: Rect) -> Self {
+    fn empty(members: usize, form: Form, area: Rect) -> Self {
         let shape = match form {
             Form::Box(_) => NodeShape::Box,
             Form::Disc(size) => NodeShape::Disc(size.diameter / 2.0),
             Form::Dot(radius) => NodeShape::Disc(radius),
         };
-        let blocks = vec![Rect::of(OFF_STAGE); run.scene.nodes.len()];
+        let blocks = vec![Rect::of(OFF_STAGE); members];
         let nodes = Arrangement { shape, outlines: blocks.clone(), area };
         Self {
             form,
             nodes,
             blocks,
-            present: all_present(run),
-            sides: partition(run),
+            asides: Vec::new(),
+            tiers: Vec::new(),
+            present: Vec::new(),
+            sides: Vec::new(),
             plan: FloorPlan::default(),
             seating: Seating::default(),
             walls: Walls::default(),
@@ -238,11 +246,25 @@ impl Placement {
     /// The places that a figure has given to the nodes.
     pub(crate) fn in_figure(run: &ShownRun<'_>, nodes: Arrangement, has_walls: bool) -> Self {
         let radius = if let NodeShape::Disc(radius) = nodes.shape { radius } else { 0.0 };
-        let empty = Self::empty(run, Form::Dot(radius), nodes.area);
+        let empty = Self::empty(run.scene.nodes.len(), Form::Dot(radius), nodes.area);
         let mut places = Self { blocks: nodes.outlines.clone(), nodes, ..empty };
+        (places.present, places.sides) = (all_present(run), partition(run));
         if has_walls {
-            places.add_walls(run, true);
+            places.add_footprints(true);
+            places.add_walls(run);
         }
+        places
+    }
+
+    /// These places with the walls of a moment. With `has_line`, the sides reach up into the line
+    /// above the nodes.
+    pub(crate) fn at(&self, run: &ShownRun<'_>, has_line: bool) -> Self {
+        let mut places = Self { sides: partition(run), ..self.clone() };
+        if has_line {
+            places.nodes.area.top -= HEADING;
+            places.plan.area = places.nodes.area;
+        }
+        places.add_walls(run);
         places
     }
 
@@ -260,16 +282,31 @@ impl Placement {
         match self.form {
             Form::Box(size) => Frame::Box(outline, size.font),
             Form::Dot(_) => Frame::Disc(outline, None),
-            Form::Disc(Size { width, font, lines, diameter, .. }) => {
+            Form::Disc(Size { width, font, lines, diameter, has_indexes, .. }) => {
                 let outwards = (self.blocks[node.index()].centre().y - outline.centre().y).signum();
                 let distance = f32::midpoint(diameter, font) + 6.5;
-                let first = outline.centre() + Point::new(0.0, distance * outwards);
+                let first = Point::new(
+                    self.blocks[node.index()].centre().x,
+                    outline.centre().y + distance * outwards,
+                );
                 let (step, count) = (DiscLines::pitch(font) * outwards, lines.into());
                 // `clamp` would bring the formatting of floats into the first load of the page.
                 let spare = self.free_width(node).max(0.0).min(3.0 * font);
-                Frame::Disc(outline, Some(DiscLines { first, step, count, width, spare, font }))
+                let lines = DiscLines { first, step, count, width, spare, font, has_indexes };
+                Frame::Disc(outline, Some(lines))
             }
         }
+    }
+
+    /// Whether two nodes stand in the only tier, or in neighbouring ones.
+    pub(super) fn may_be_linked(&self, one: NodeId, other: NodeId) -> bool {
+        let tier = |node| self.tiers.iter().position(|tier| tier.contains(&node)).unwrap_or(0);
+        self.tiers.len() < 2 || tier(one).abs_diff(tier(other)) == 1
+    }
+
+    /// The places that are kept beside a node.
+    pub(super) fn aside(&self, node: NodeId) -> Aside {
+        self.asides.get(node.index()).copied().unwrap_or_default()
     }
 
     /// How many nodes are drawn.
@@ -290,17 +327,28 @@ impl Placement {
 
     /// Puts the nodes into these blocks. The lines of a disc are on its outer side, away from the
     /// messages.
-    fn add_blocks(&mut self, blocks: Vec<(NodeId, Rect)>, area: Rect) {
+    fn add_blocks(&mut self, blocks: Vec<(NodeId, Rect)>) {
+        let area = self.nodes.area;
         let whole = blocks.iter().map(|(_, block)| *block).reduce(Rect::joined).unwrap_or(area);
         for (node, block) in blocks {
             self.blocks[node.index()] = block;
             self.nodes.outlines[node.index()] = match self.form {
                 Form::Box(_) | Form::Dot(_) => block,
-                Form::Disc(Size { diameter, .. }) => {
+                Form::Disc(Size { diameter, has_indexes, .. }) => {
                     let is_level = (block.centre().y - whole.centre().y).abs() <= 1.0;
-                    let middle = if is_level { self.nodes.area } else { whole }.centre().y;
+                    let middle = if is_level { area } else { whole }.centre().y;
                     let inwards = if block.centre().y < middle - 1.0 { 0.5 } else { -0.5 };
-                    let offset = Point::new(0.0, (block.size().y - diameter) * inwards);
+                    // At the side of a ring, a wide log would lie on the routes to the next disc.
+                    let is_at_side =
+                        block.top > whole.top + 1.0 && block.bottom < whole.bottom - 1.0;
+                    let across = (whole.centre().x - block.centre().x)
+                        / (whole.size().x - block.size().x).max(1.0);
+                    let spare = if is_at_side && has_indexes {
+                        0.6 * (block.size().x - diameter)
+                    } else {
+                        0.0
+                    };
+                    let offset = Point::new(spare * across, (block.size().y - diameter) * inwards);
                     Rect::of(block.centre() + offset).grown(diameter / 2.0)
                 }
             };
@@ -308,14 +356,15 @@ impl Placement {
     }
 
     /// Spreads dots over the area, or over the parts that their data centres have.
-    fn fill(&mut self, run: &ShownRun<'_>) {
+    fn fill(&mut self, declared: &Declaration) {
         let area = self.nodes.area;
         let spare = (area.size().y * 0.25).min(HEADING);
-        let inner = Rect { top: area.top + spare, bottom: area.bottom - spare, ..area };
-        let parts = if run.sites.is_empty() {
+        let top = area.top + (spare - declared.line_height).max(0.0);
+        let inner = Rect { top, bottom: area.bottom - spare, ..area };
+        let parts = if declared.sites.is_empty() {
             vec![(self.present.clone(), inner)]
         } else {
-            centres::parts(run, &self.present, inner)
+            centres::parts(declared, &self.present, inner)
         };
         let radii = parts.iter().map(|(nodes, part)| dots::spread(nodes, *part, &mut self.blocks));
         let radius = radii.fold(f32::MAX, f32::min);
@@ -325,12 +374,12 @@ impl Placement {
     }
 
     /// Untangles interleaved sides. A node stays in its tier, and takes only a seat of its size.
-    fn exchange_seats(&mut self, run: &ShownRun<'_>) {
+    fn exchange_seats(&mut self, declared: &Declaration) {
         let (blocks, outlines) = (self.blocks.clone(), self.nodes.outlines.clone());
         let (order, tiers) = if self.is_crowded {
             (sorted(&self.present, |node| blocks[node.index()].left as usize), Vec::new())
         } else {
-            (self.present.clone(), patterns::tiers(run, &self.present))
+            (self.present.clone(), patterns::tiers(declared, &self.present))
         };
         let seat = |owner: NodeId| {
             let block = blocks[owner.index()];
@@ -339,7 +388,7 @@ impl Placement {
             let first_alike = tier.and_then(|tier| tier.iter().find(is_alike));
             Seat { owner, centre: block.centre(), class: first_alike.map_or(0, |it| it.index()) }
         };
-        self.seating = seats::assign(run, order.into_iter().map(seat).collect());
+        self.seating = seats::assign(declared, order.into_iter().map(seat).collect());
         for [node, owner] in &self.seating.moves {
             self.blocks[node.index()] = blocks[owner.index()];
             self.nodes.outlines[node.index()] = outlines[owner.index()];
@@ -347,10 +396,10 @@ impl Placement {
     }
 
     /// Moves the nodes for which a place was chosen. Those of a story were fitted in as a whole.
-    fn move_chosen(&mut self, run: &ShownRun<'_>, stage: Point) {
+    fn move_chosen(&mut self, declared: &Declaration, stage: Point) {
         for node in &self.present {
-            let Some(place) = place_of(run, *node) else { continue };
-            if run.direction.pattern.get(node.index()) == Some(&place) {
+            let Some(&Some(place)) = declared.places.get(node.index()) else { continue };
+            if declared.pattern.get(node.index()) == Some(&place) {
                 continue;
             }
             let (block, outline) =
@@ -362,7 +411,7 @@ impl Placement {
         }
     }
 
-    fn add_walls(&mut self, run: &ShownRun<'_>, is_figure: bool) {
+    fn add_footprints(&mut self, is_figure: bool) {
         let radius = if let NodeShape::Disc(radius) = self.nodes.shape { radius } else { 0.0 };
         let mut footprints = Vec::new();
         for &id in &self.present {
@@ -377,9 +426,13 @@ impl Placement {
                 footprints.push(Footprint { node: Some(id), core: lines, radius: 0.0 });
             }
         }
+        let area = self.nodes.area;
+        self.plan = FloorPlan { area, is_figure, footprints, first_half: Vec::new() };
+    }
+
+    fn add_walls(&mut self, run: &ShownRun<'_>) {
         let halves = run.source.cuts().find(|groups| groups.len() <= 2);
-        let first_half = halves.into_iter().flatten().next().unwrap_or_default();
-        self.plan = FloorPlan { area: self.nodes.area, is_figure, footprints, first_half };
+        self.plan.first_half = halves.into_iter().flatten().next().unwrap_or_default();
         self.walls = walls::between(&self.plan, &self.sides);
     }
 
@@ -400,10 +453,6 @@ pub(super) fn partition(run: &ShownRun<'_>) -> Vec<Vec<NodeId>> {
 
 fn all_present(run: &ShownRun<'_>) -> Vec<NodeId> {
     run.scene.nodes.iter().map(|node| node.id).filter(|node| run.is_present(*node)).collect()
-}
-
-fn place_of(run: &ShownRun<'_>, node: NodeId) -> Option<[u16; 2]> {
-    *run.direction.places.get(node.index())?
 }
 
 /// The point of a stage that a place stands for.

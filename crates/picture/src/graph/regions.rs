@@ -10,6 +10,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::Key;
 use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::{NodeId, Value};
@@ -62,7 +63,8 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, nodes: &Arrangement)
         let Some(whole) = padded.iter().copied().reduce(Rect::joined) else { continue };
         taken.extend(members);
         let paint = Paint { stroke: Some((colour, 1.2)), ..Paint::faint(colour) };
-        canvas.begin(subject);
+        let key = members.iter().fold(Key::of("region"), |key, node| key.and(node.0.into()));
+        canvas.begin_keyed(subject, key);
         // One area must not take in a node that does not belong to it: then each node gets its own.
         let is_clear = outside.iter().all(|other| other.gap_to(whole) > REACH_MIN - 3.0 - reach);
         let radius = 8.0 + reach;
@@ -125,7 +127,7 @@ pub(crate) fn name(canvas: &mut Canvas, areas: &[Area], nodes: &Arrangement) {
             canvas.picture.left_out.push(name.clone());
             continue;
         };
-        canvas.begin(area.subject);
+        canvas.begin_keyed(area.subject, Key::of("region").and_text(name));
         canvas.boxed(rect, 5.0, Paint::outline(*colour, 1.2));
         let ink = if *colour == Colour::Quiet { Colour::Soft } else { *colour };
         canvas.paragraph(rect.centre(), Align::Middle, &lines, font, font.line_height(), ink);

@@ -2,6 +2,7 @@
 
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::{Key, Motion, Piece};
 use crate::base::shapes::{Colour, Paint};
 
 /// A ring changes in so many steps, so that most frames leave it as it is.
@@ -17,4 +18,9 @@ pub(super) fn draw(canvas: &mut Canvas, circle: Rect, share: f32, colour: Colour
         let points: Vec<Point> = arms.take(steps + 1).map(|arm| circle.centre() + arm).collect();
         canvas.path(points, Paint::line(colour, (radius * 0.14).max(2.4)));
     }
+}
+
+/// The piece of a ring. The clock drains it, so it takes on a new look at once.
+pub(super) fn piece(key: Key) -> Piece {
+    Piece { motion: Motion::Travels(Point::default()), ..Piece::new(key) }
 }

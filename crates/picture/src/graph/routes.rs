@@ -186,8 +186,8 @@ impl Route {
             let crosses = |piece: &[Point]| it.is_crossed(piece[0] + aside, piece[1] + aside);
             !ends.contains(&node) && self.0.windows(2).any(crosses)
         };
-        if distance.abs() > 1.0 && nodes.outlines.iter().enumerate().any(is_hit) {
-            return self.move_right(nodes, way, distance / 2.0);
+        if nodes.outlines.iter().enumerate().any(is_hit) {
+            return self.move_right(nodes, way, (distance / 2.0).trunc());
         }
         self.0.iter_mut().for_each(|point| *point = *point + aside);
         if let [first, last] = &mut self.0[..] {

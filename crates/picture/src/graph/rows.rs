@@ -1,10 +1,12 @@
 //! The rows of a node, in its box or beside its disc: a label, and what the node holds.
 
+use super::chips::{self, Chip};
 use super::node::NodeDrawing;
-use super::{rings, short_rows};
+use super::{quorums, rings, short_rows};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{CardPart, Colour, Paint, colour_of};
 use crate::cells::{CELL_HEIGHT, SmallBox, strike};
 use crate::input::scene::{Condition, SceneNode};
@@ -20,6 +22,7 @@ const DRAWN_CELLS_MAX: usize = 16;
 const DOT_WIDTH: f32 = 11.0;
 /// The least width of a bar, or of the tube of a queue.
 const BAR_WIDTH_MIN: f32 = 34.0;
+const SLOT_WIDTH: f32 = 56.0;
 /// The width of the ring of a timer, and of the sign of the disk with its gap.
 const RING_WIDTH: f32 = 14.0;
 const DISK_SIGN_WIDTH: f32 = 16.0;
@@ -76,20 +79,21 @@ pub(super) fn main<'a>(
     card.rows.iter().enumerate().filter(|(_, row)| !row.is_detail && has_content(row, node))
 }
 
-/// The indexes of the rows for so many lines of a box. In a view whose lines suffice, a crashed
+/// The indexes of the rows for so many lines of a box. If they suffice, a crashed
 /// node also says what it has lost.
 pub(super) fn in_lines(run: &ShownRun<'_>, node: &SceneNode, lines: usize) -> Vec<usize> {
     let card = run.card(node.id);
     let had_value =
         |row: &Row| !matches!(row.content, Content::Nothing | Content::Blank | Content::Timer);
     let with_lost = card.rows.iter().enumerate().filter(|(_, row)| {
-        !row.is_detail && (has_content(row, node) || (is_lost(row, node) && had_value(row)))
+        !(row.is_detail || quorums::has_row(run, row))
+            && (has_content(row, node) || (is_lost(row, node) && had_value(row)))
     });
     let with_lost: Vec<usize> = with_lost.map(|(index, _)| index).collect();
-    if with_lost.len() <= lines && (run.is_at_step() || !run.direction.view.is_empty()) {
+    if with_lost.len() <= lines {
         return with_lost;
     }
-    main(card, node).map(|(index, _)| index).collect()
+    main(card, node).filter(|it| !quorums::has_row(run, it.1)).map(|(index, _)| index).collect()
 }
 
 /// Whether a row shows a field that the sentence claims.
@@ -123,6 +127,13 @@ pub(super) fn value(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> (String,
             }
             (run.labelled_list(&texts), Colour::Ink)
         }
+        Content::Slot(Some(cell)) => {
+            (run.say(&cell.text), colour_of(cell.tint).unwrap_or(Colour::Ink))
+        }
+        Content::Slot(None) => {
+            let own = run.say_if_known(&[run.protocol.id, "picture", "nothing"], &[]);
+            (own.unwrap_or_else(|| run.plain("picture-none")), Colour::Soft)
+        }
         Content::Dots(tints, more) => ((tints.len() as u64 + more).to_string(), Colour::Ink),
         _ => (String::new(), Colour::Soft),
     }
@@ -130,7 +141,7 @@ pub(super) fn value(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> (String,
 
 /// “2 of 5”, and until they are enough, how many are needed if that fits. A step can point at
 /// any wording by both labels.
-fn count_of_votes(
+pub(super) fn count_of_votes(
     run: &ShownRun<'_>,
     node: NodeId,
     votes: &VoteCount,
@@ -180,6 +191,11 @@ fn picture_widths(run: &ShownRun<'_>, node: &SceneNode, row: &Row) -> Option<[f3
             let rest = if *more > 0 { 22.0 } else { 0.0 };
             let widest = widths.iter().copied().fold(0.0, f32::max);
             Some([widest + count, widths.iter().sum::<f32>() + rest])
+        }
+        Content::Slot(Some(cell)) => Some([SmallBox::of(run, cell).size().x + 2.0; 2]),
+        // A step that names the word for an empty slot gets that word.
+        Content::Slot(None) if !run.names_at(node.id, &value(run, node, row).0) => {
+            Some([BAR_WIDTH_MIN, SLOT_WIDTH])
         }
         Content::Timer => Some([RING_WIDTH; 2]),
         Content::Meter(..) => Some([BAR_WIDTH_MIN, 2.0 * BAR_WIDTH_MIN]),
@@ -235,7 +251,8 @@ pub(super) fn draw(
         canvas.picture.left_out.push(value);
         return None;
     }
-    let mut rest = lines.take();
+    let (mut rest, key) = (lines.take(), key(node.id, row, &label));
+    canvas.piece(Piece::held_by(node.id, key));
     let taken = if has_spare_line || needed == 0.0 { 0.0 } else { needed + GAP };
     if !label.is_empty() && canvas.fits(&label, plain, first.size().x - taken) {
         if is_kept(row, node) && needed + DISK_SIGN_WIDTH <= beside_label {
@@ -250,13 +267,14 @@ pub(super) fn draw(
     }
     let half = pitch(font.size) / 2.0 - 1.5;
     let whole = Rect { top: first.top - half, bottom: rest.top + half, ..first.grown(1.0) };
-    let is_text = is_lost(row, node) || !draw_picture(drawing, row, rest, whole);
+    let is_text = is_lost(row, node) || !draw_picture(drawing, row, key, [rest, whole]);
     let canvas = &mut *drawing.canvas;
     if is_text {
         let (at, align) = if label.is_empty() { (0, Align::Left) } else { (1, Align::Right) };
         canvas.text(rest.corners()[at], align, &value, font, colour);
     }
     if let Some([part, all]) = row.bar.filter(|_| !is_lost(row, node)) {
+        canvas.piece(Piece::new(key.and_text("bar")));
         let track = Rect { top: whole.bottom - 1.0, bottom: whole.bottom + 1.5, ..first };
         draw_meter(canvas, track, share(part, all), None);
     }
@@ -269,6 +287,11 @@ pub(super) fn draw(
     Some(whole)
 }
 
+/// A row keeps its identity when the arguments of its label change.
+pub(super) fn key(node: NodeId, row: &Row, label: &str) -> Key {
+    Key::at(node, "line").and_text(row.label.id.unwrap_or(label))
+}
+
 /// The sign that says why a crashed node still has a row.
 fn draw_disk_sign(canvas: &mut Canvas, centre: Point) {
     canvas.sign(centre, 12.0, icondata_lu::LuHardDrive.data, Colour::Soft);
@@ -276,12 +299,26 @@ fn draw_disk_sign(canvas: &mut Canvas, centre: Point) {
 }
 
 /// Draws a value that is no text along a line, within the `whole` row. Returns whether it was one.
-fn draw_picture(drawing: &mut NodeDrawing<'_>, row: &Row, line: Rect, whole: Rect) -> bool {
+fn draw_picture(
+    drawing: &mut NodeDrawing<'_>,
+    row: &Row,
+    key: Key,
+    [line, whole]: [Rect; 2],
+) -> bool {
     let canvas = &mut *drawing.canvas;
     match &row.content {
         Content::Cells(cells, more) | Content::Log(cells, more) if !cells.is_empty() => {
             let is_log = matches!(row.content, Content::Log(..));
-            draw_cells(canvas, drawing.run, cells, *more, is_log, line);
+            draw_cells(drawing, key, cells, *more, is_log, line);
+        }
+        Content::Slot(Some(cell)) => {
+            draw_cells(drawing, key, std::slice::from_ref(cell), 0, false, line);
+        }
+        Content::Slot(None) if picture_widths(drawing.run, drawing.node, row).is_some() => {
+            let left = (line.right - SLOT_WIDTH).max(line.left);
+            let slot = Rect { left, top: line.top - 8.5, bottom: line.top + 8.5, ..line };
+            canvas.piece(Piece::at(drawing.node.id, key.and_text("slot")));
+            chips::draw_slot(canvas, slot);
         }
         Content::Dots(tints, more) if !tints.is_empty() => draw_queue(canvas, tints, *more, line),
         Content::Timer => {
@@ -315,14 +352,15 @@ fn draw_meter(canvas: &mut Canvas, whole: Rect, share: f32, colour: Option<Colou
 
 /// The last cells of a log or the first ones of anything else, and the number of the others.
 fn draw_cells(
-    canvas: &mut Canvas,
-    run: &ShownRun<'_>,
+    drawing: &mut NodeDrawing<'_>,
+    key: Key,
     cells: &[Cell],
     more: u64,
     is_log: bool,
     row: Rect,
 ) {
-    let cells = Vec::from_iter(cells.iter().map(|cell| (SmallBox::of(run, cell), cell.is_struck)));
+    let (run, node, canvas) = (drawing.run, drawing.node.id, &mut *drawing.canvas);
+    let cells = Vec::from_iter(cells.iter().map(|cell| (SmallBox::of(run, cell), cell)));
     let shown = |count: usize| if is_log { &cells[cells.len() - count..] } else { &cells[..count] };
     let rest = |count: usize| match more + (cells.len() - count) as u64 {
         0 => String::new(),
@@ -342,12 +380,20 @@ fn draw_cells(
         canvas.text(Point::new(row.right, row.top), Align::Right, &rest, Font::SMALL, Colour::Soft);
         left += if rest.is_empty() { 2.0 } else { 0.0 };
     }
-    for (cell, is_struck) in shown(count) {
-        let size = Point::new(cell.size().x, CELL_HEIGHT - 1.0);
+    let first = if is_log { more + (cells.len() - count) as u64 } else { 0 };
+    for (position, (look, cell)) in (first..).zip(shown(count)) {
+        let size = Point::new(look.size().x, CELL_HEIGHT - 1.0);
         let rect = Rect::at(Point::new(left, row.top - size.y / 2.0), size);
-        cell.draw(canvas, rect);
-        if *is_struck {
-            strike(canvas, rect);
+        let chip = cell.id.map(|_| Chip::of(run, cell));
+        if let Some((piece, chip)) = chip.and_then(|chip| Some((chip.piece_at(node)?, chip))) {
+            canvas.piece(piece);
+            chip.draw(canvas, rect, Font::SMALL_BOLD);
+        } else {
+            canvas.piece(Piece::held_by(node, key.and(position)));
+            look.draw(canvas, rect);
+            if cell.is_struck {
+                strike(canvas, rect);
+            }
         }
         left += size.x + 2.0;
     }

@@ -10,7 +10,7 @@ use crate::base::geometry::{Point, crossing};
 use crate::base::order::sorted;
 use crate::base::polygon::spanning_tree;
 use crate::base::recent::Recent;
-use crate::input::shown_run::ShownRun;
+use crate::input::declaration::Declaration;
 use faultline_kernel::NodeId;
 use std::cell::RefCell;
 
@@ -22,8 +22,8 @@ thread_local! {
 }
 
 /// Who sits where after the cuts of a run. The seats are in the order in which sides fill them.
-pub(super) fn assign(run: &ShownRun<'_>, seats: Vec<Seat>) -> Seating {
-    let moves = run.source.cuts().find_map(|groups| moves_for(&seats, &groups));
+pub(super) fn assign(declared: &Declaration, seats: Vec<Seat>) -> Seating {
+    let moves = declared.named_sides.iter().find_map(|groups| moves_for(&seats, groups));
     Seating { seats, moves: moves.unwrap_or_default() }
 }
 

@@ -12,6 +12,7 @@ pub(super) fn shorten(run: &ShownRun<'_>, row: &Row) -> Row {
         Content::Cells(cells, _) | Content::Log(cells, _) => {
             phrases.extend(cells.iter_mut().map(|cell| &mut cell.text));
         }
+        Content::Slot(Some(cell)) => phrases.push(&mut cell.text),
         _ => {}
     }
     for phrase in phrases {

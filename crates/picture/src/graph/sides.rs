@@ -7,6 +7,7 @@ use crate::base::canvas::{Align, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::polygon;
 use crate::base::shapes::{Colour, Paint, Shape, Subject};
 use crate::input::scene::Condition;
@@ -66,16 +67,30 @@ pub(super) fn draw(drawing: &mut Drawing<'_>) {
             None => Colour::Quiet,
         };
         if !area.is_empty() {
+            canvas.piece(Piece::new(line_key("side", area)));
             canvas.path(area.clone(), Paint::faint(colour));
         }
     }
     // The gap sets two sides of one colour apart. In a figure it would erase what lies behind it.
     if !places.plan.is_figure {
         for wall in &places.walls.all {
+            canvas.piece(Piece::new(line_key("gap", &wall.line)));
             canvas.path(trimmed(wall.line.clone()), Paint::line(Colour::Paper, GAP));
         }
     }
     walls::draw(canvas, &places.walls);
+}
+
+/// The key of a wall or an area is its course: another partition fades in, and does not sweep
+/// across the nodes.
+pub(super) fn line_key(kind: &str, line: &[Point]) -> Key {
+    line.iter().fold(Key::of(kind), |key, point| key.and(point.x as u64).and(point.y as u64))
+}
+
+/// The key of the heading of a side, or of all nodes.
+fn heading_key(drawing: &Drawing<'_>, side: Option<usize>) -> Key {
+    let nodes = side.into_iter().flat_map(|side| &drawing.places.sides[side]);
+    nodes.fold(Key::of("heading"), |key, node| key.and(node.0.into()))
 }
 
 /// Shortens both ends of a gap, whose round caps would erase the texts above and below the graph.
@@ -159,7 +174,7 @@ fn name_side(drawing: &mut Drawing<'_>, side: usize) -> bool {
     }
     let others = sides.iter().map(Vec::len).sum::<usize>() - sides[side].len();
     let text = run.shared("picture-side", &[("count", others.into())]);
-    drawing.canvas.begin(Subject::Partition);
+    drawing.canvas.begin_keyed(Subject::Partition, heading_key(drawing, Some(side)));
     write_heading(drawing, Some(side), &text, Colour::Warning)
 }
 
@@ -169,7 +184,7 @@ fn write_verdict(drawing: &mut Drawing<'_>, side: Option<usize>, verdict: &Verdi
     let text = verdict.text(run);
     let short = run.shared("picture-count", &[("count", count.into()), ("whole", whole.into())]);
     let may_shorten = verdict.has_count(run) && !run.names_anywhere(&text);
-    drawing.canvas.begin(Subject::Figure);
+    drawing.canvas.begin_keyed(Subject::Figure, heading_key(drawing, side));
     if write_heading(drawing, side, &text, colour) {
         return;
     }
@@ -191,7 +206,7 @@ fn write_heading(
     text: &str,
     colour: Colour,
 ) -> bool {
-    let is_large = drawing.canvas.picture.size.x > 780.0 && !drawing.run.is_at_step();
+    let is_large = drawing.canvas.picture.size.x > 780.0 && drawing.run.is_beside_graph();
     let forms = [(19.0, 1.1), (15.0, 1.1), (14.0, 1.1), (14.0, 0.7), (12.0, 1.1), (12.0, 0.7)];
     let mut best = Cheapest::below(f32::MAX);
     for (index, (size, share)) in forms.into_iter().enumerate().skip(usize::from(!is_large)) {

@@ -84,7 +84,7 @@ fn colour(trace: &Trace) -> Option<Colour> {
 fn is_ground(run: &ShownRun<'_>, trace: &Trace) -> bool {
     run.present_count() >= MANY
         && run.direction.view.is_empty()
-        && !run.is_at_step()
+        && run.direction.steps.is_empty()
         && colour(trace).is_none()
 }
 
@@ -102,7 +102,7 @@ pub(super) fn paint(run: &ShownRun<'_>, trace: &Trace) -> Paint {
         0.8
     } else if trace.is_weak {
         1.1
-    } else if trace.words.is_some() && run.is_at_step() {
+    } else if trace.words.is_some() {
         1.9
     } else {
         width
@@ -113,7 +113,7 @@ pub(super) fn paint(run: &ShownRun<'_>, trace: &Trace) -> Paint {
 pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     let (run, scene) = (drawing.run, drawing.run.scene);
     for (trace, holds) in shown(drawing) {
-        if is_replaced(drawing, flights, trace) {
+        if is_replaced(flights, trace) {
             continue;
         }
         let (route, way @ (from, to)) = (route_of(drawing, trace), (trace.from, trace.to));
@@ -123,11 +123,9 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
         let paint = if holds { paint(run, trace) } else { Paint::line(Colour::Quiet, 0.8) };
         let paint = paint.dashed_if(trace.is_weak || !is_open);
         let canvas = &mut drawing.canvas;
-        canvas.begin(if trace.is_arrow {
-            Subject::Link(from, to)
-        } else {
-            Subject::Link(from.min(to), from.max(to))
-        });
+        let (first, last) = if trace.is_arrow { way } else { (from.min(to), from.max(to)) };
+        let subject = Subject::Link(first, last);
+        canvas.begin_keyed(subject, subject.key().and_text("trace").and((first == from).into()));
         let is_faint =
             drawing.places.is_crowded && colour(trace).is_none() && !is_ground(run, trace);
         canvas.picture.marks.last_mut().into_iter().for_each(|mark| mark.is_dimmed = is_faint);
@@ -156,17 +154,11 @@ fn route_of(drawing: &Drawing<'_>, trace: &Trace) -> Route {
     route
 }
 
-/// At a step, the arrow of a message stands for a line without words, and that of a past one for
-/// any trace. While the run moves, lines would flicker if they gave way.
-fn is_replaced(drawing: &Drawing<'_>, flights: &[Flight], trace: &Trace) -> bool {
-    let stands_for_it = |flight: &Flight| {
-        let says_more = !trace.is_arrow && colour(trace).is_some();
-        let is_past = matches!(flight.subject, Subject::Link(..));
-        // A step keeps what a trace says, unless it names the message.
-        if trace.words.is_some() { is_past && flight.is_needed } else { is_past || !says_more }
-    };
-    let way = (trace.from, trace.to);
-    drawing.run.is_at_step() && flights.iter().any(|it| it.joins(way) && stands_for_it(it))
+/// The arrow of a past message stands for a trace on its link, but for one with words only if a
+/// step names the message.
+fn is_replaced(flights: &[Flight], trace: &Trace) -> bool {
+    let stands_for_it = |it: &Flight| it.is_past() && (trace.words.is_none() || it.is_needed);
+    flights.iter().any(|it| it.joins((trace.from, trace.to)) && stands_for_it(it))
 }
 
 fn arrow(drawing: &Drawing<'_>, trace: &Trace) -> Arrow {
@@ -175,20 +167,17 @@ fn arrow(drawing: &Drawing<'_>, trace: &Trace) -> Arrow {
         way: (trace.from, trace.to),
         words,
         line: route_of(drawing, trace).0,
+        track: None,
         is_offered: false,
     }
 }
 
-/// The arrows of these messages, and at a step also the traces that have words.
+/// The arrows of these messages, and the traces that have words.
 pub(super) fn arrows_with(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec<Arrow> {
-    let is_still = drawing.is_still();
-    let mut arrows =
-        Vec::from_iter(flights.iter().filter(|it| it.is_arrow).map(|it| it.arrow(is_still)));
-    if is_still {
-        for (trace, _) in shown(drawing) {
-            if trace.words.is_some() && !is_replaced(drawing, flights, trace) {
-                arrows.push(arrow(drawing, trace));
-            }
+    let mut arrows = Vec::from_iter(flights.iter().filter(|it| it.is_arrow).map(Flight::arrow));
+    for (trace, _) in shown(drawing) {
+        if trace.words.is_some() && !is_replaced(flights, trace) {
+            arrows.push(arrow(drawing, trace));
         }
     }
     arrows
@@ -199,17 +188,19 @@ pub(super) fn arrows_with(drawing: &Drawing<'_>, flights: &[Flight]) -> Vec<Arro
 pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: bool) {
     let run = drawing.run;
     let font = Font { size: labels::font(drawing, false).size.min(13.0), is_bold: false };
-    // While the run moves, the words would jump whenever a message passes.
-    let arrows = if drawing.is_still() { arrows_with(drawing, flights) } else { Vec::new() };
+    if run.illustration.traces.iter().flatten().all(|trace| trace.words.is_none()) {
+        return;
+    }
+    let arrows = arrows_with(drawing, drawing.standing(flights));
     for (trace, holds) in shown(drawing) {
         let Some(words) = trace.words.as_ref().filter(|_| holds) else { continue };
         let (words, way) = (run.say(words), (trace.from, trace.to));
         let is_named = run.is_at_message(way, Some(&words));
-        if is_named != are_named || is_replaced(drawing, flights, trace) {
+        if is_named != are_named || is_replaced(flights, trace) {
             continue;
         }
-        // At a step, what has happened looks like a past message.
-        let has_pill = is_named || (run.is_at_step() && is_history(drawing, trace));
+        // What has happened looks like a past message.
+        let has_pill = is_named || is_history(drawing, trace);
         let size =
             if has_pill { pill_size(&words) } else { font.measure(&words) + Point::new(4.0, 0.0) };
         let nearby = || {
@@ -219,7 +210,8 @@ pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight], are_named: boo
         let place = place_words(drawing, trace, size, &arrows);
         let Some(rect) = place.or_else(|| is_named.then(nearby)?) else { continue };
         let (ink, canvas) = (colour(trace).unwrap_or(Colour::Soft), &mut drawing.canvas);
-        canvas.begin(Subject::Link(way.0, way.1));
+        let subject = Subject::Link(way.0, way.1);
+        canvas.begin_keyed(subject, subject.key().and_text("words"));
         if has_pill {
             canvas.pill(rect, &words, Paint::outline(ink, 1.0));
             canvas.taken.push(rect);

@@ -1,34 +1,42 @@
-//! Messages. One with news is an arrow that grows towards its receiver, routine ones are grey dots,
-//! and a lost one ends in a cross. A step shows only those that matter to it.
+//! Which messages are drawn, as what, and where on their routes they are. A pause, a step and a
+//! playing run have the same places, so nothing slides backwards when the run goes on.
 
-use super::message_words::{described, words_and_colour};
+use super::chips::Chip;
+use super::message_labels::FAN_MIN;
+use super::message_words::{described, name_of_lost};
 use super::nearest_arrow::Arrow;
 use super::network::{is_cut, obstacle};
 use super::placement::MANY;
 use super::routes::Route;
-use super::{Drawing, past_messages};
+use super::{Drawing, past_messages, tokens};
 use crate::base::geometry::{Rect, float};
-use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::keys::Key;
+use crate::base::shapes::{Colour, Subject};
 use crate::input::scene::{MessageState, SceneMessage};
-use faultline_kernel::{ExchangeRole, MessageKind, NodeId};
+use crate::input::shown_run::ShownRun;
+use crate::input::source::Carried;
+use faultline_kernel::{ExchangeRole, MessageKind, NodeId, illustration};
+use std::cell::Cell;
 
 /// With more messages than these that have news, all are dots.
 const ARROWS_MAX: usize = 40;
-/// With more messages than these that have news, a task has no space to label each.
-const OFFERED_MAX: usize = 8;
-/// The share of its route that an arrow has from the start, so that it is seen at once.
-const HEAD_START: f32 = 0.3;
-/// The share that it has at a step, where a label stands on it.
-const STEP_SHARES: [f32; 2] = [0.62, 0.86];
+/// With more messages than these that have news, a task has no space to label each, and a step
+/// amid much traffic shows only those that it points at.
+const FEW_MAX: usize = 8;
+/// The least and the greatest share of its route that a token has behind it from the start, so
+/// that it is clear of its sender.
+const HEAD_START: [f32; 2] = [0.3, 0.6];
+/// The least for the chips of a broadcast, which need more to be clear of each other.
+const BROADCAST_HEAD_START: f32 = 0.48;
 /// Where the first message that waits is on its route, and how far behind it the next one is.
 const WAITING_AT: f32 = 0.9;
 const QUEUE_STEP: f32 = 0.12;
-/// How far right of its link a message is: a reply, so that it can pass a request, and at a step
-/// beside an oncoming one and beside a cut.
-const REPLY_ASIDE: f32 = 5.0;
+/// How far right of its link a reply is, so that it can pass a request, and how far a past
+/// one is from a cut or from another on its way.
+const ASIDE: f32 = 8.0;
 pub(super) const APART: f32 = 9.0;
 const BESIDE_CUT: f32 = 16.0;
-const CROSS_RADIUS: f32 = 8.0;
+pub(super) const CROSS_RADIUS: f32 = 8.0;
 
 /// What has become of a message.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,8 +74,17 @@ pub(crate) struct Flight {
     pub(super) is_needed: bool,
     /// Whether a task lets the reader pick it. A click on its label does so, so it shares none.
     pub(super) is_offered: bool,
-    /// Whether it is an arrow, and not only a dot.
+    /// Whether it has a line from its sender, and is not only a dot.
     pub(super) is_arrow: bool,
+    /// What it is seen to carry, and whether it has a tick.
+    pub(super) chips: Vec<Chip>,
+    pub(super) is_yes: bool,
+    /// Whether several others have left its sender with the same chips.
+    pub(super) is_broadcast: bool,
+    /// Whether its words ride along, unless another copy of its broadcast has them.
+    pub(super) wants_name: bool,
+    /// Whether its words have been written, or those of a copy that stands for it.
+    pub(super) is_named: Cell<bool>,
 }
 
 impl Flight {
@@ -96,6 +113,11 @@ impl Flight {
             is_needed: false,
             is_offered: false,
             is_arrow: false,
+            chips: Vec::new(),
+            is_yes: false,
+            is_broadcast: false,
+            wants_name: false,
+            is_named: Cell::new(false),
         }
     }
 
@@ -103,15 +125,27 @@ impl Flight {
         matches!(self.fate, Fate::Arrived(_))
     }
 
+    /// Whether it is only shown because something points at it, or because it waits in a channel.
+    pub(super) fn is_past(&self) -> bool {
+        matches!(self.subject, Subject::Link(..))
+    }
+
+    /// The key of one of its pieces.
+    pub(super) fn key(&self, piece: &str) -> Key {
+        self.subject.key().and(self.sent.unwrap_or(0).into()).and_text(piece)
+    }
+
     /// Whether its arrow joins these nodes, in either direction.
     pub(super) fn joins(&self, (one, other): (NodeId, NodeId)) -> bool {
         self.is_arrow && (self.way == (one, other) || self.way == (other, one))
     }
 
-    /// A moving arrow counts with its whole route, so that labels can stay in place.
-    pub(super) fn arrow(&self, is_still: bool) -> Arrow {
-        let line = self.route.until(if is_still { self.share } else { self.end });
-        Arrow { way: self.way, words: self.words.clone(), line, is_offered: self.is_offered }
+    pub(super) fn arrow(&self) -> Arrow {
+        // An explained message has a track to its receiver.
+        let has_track = self.is_explained && matches!(self.fate, Fate::Flying | Fate::Held);
+        let (line, track) =
+            (self.route.until(self.share), has_track.then(|| self.route.until(self.end)));
+        Arrow { way: self.way, words: self.words.clone(), line, track, is_offered: self.is_offered }
     }
 
     /// Turns the share of its time into a place on its route. The simulator loses a blocked message
@@ -135,14 +169,17 @@ impl Flight {
         if self.is_in_vain || self.fate == Fate::Lost {
             self.end = self.end.min(before_receiver);
         }
-        let [least, most] = STEP_SHARES;
+        let start = tokens::length(self) / (self.end * self.route.length()).max(1.0);
+        let least = if self.is_broadcast { BROADCAST_HEAD_START } else { HEAD_START[0] };
+        let start = if start > HEAD_START[1] { least } else { start.max(least) };
         self.share = self.end
             * match self.fate {
+                // On an ordered channel, a message waits behind those that are under way.
+                Fate::Held if self.is_past() => 0.5,
                 Fate::Held if self.is_arrow => WAITING_AT - QUEUE_STEP * float(ahead.min(4)),
-                Fate::Flying if self.is_arrow && drawing.is_still() => {
-                    least + (most - least) * time
+                Fate::Flying if self.is_arrow && drawing.places.count() < MANY => {
+                    start + (1.0 - start) * time
                 }
-                Fate::Flying if self.is_arrow => HEAD_START + (1.0 - HEAD_START) * time,
                 _ => time,
             };
         if self.fate == Fate::Lost && self.is_arrow {
@@ -167,66 +204,102 @@ pub(super) fn has_arrow_between(flights: &[Flight], way: (NodeId, NodeId)) -> bo
 /// The messages that are drawn, with their places: the past ones first.
 pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
     let (run, is_swarming) = (drawing.run, drawing.places.count() >= MANY);
-    let has_news = |message: &SceneMessage| {
-        !message.kind.routine
+    let has_line = |message: &SceneMessage| {
+        has_news(run, message)
             && (!is_swarming || message.kind.exchange_role == ExchangeRole::Request)
     };
-    let news = run.scene.messages.iter().filter(|it| has_news(it)).count();
-    let are_few = news <= ARROWS_MAX;
-    let are_offered = run.direction.offers_messages && news <= OFFERED_MAX;
+    let news = run.scene.messages.iter().filter(|it| has_line(it)).count();
     let mut flights = past_messages::of_step(drawing);
-    let (past, mut arrows) = (flights.len(), 0);
+    let (past, mut arrows, mut colours) = (flights.len(), 0, Vec::new());
     for message in &run.scene.messages {
         let way @ (from, to) = (message.name.from, message.name.to);
         if from == to || !(drawing.is_present(from) && drawing.is_present(to)) {
             continue;
         }
-        let is_wanted = (are_few && has_news(message)) || message.fate == MessageState::Held;
+        let is_wanted =
+            (news <= ARROWS_MAX && has_line(message)) || message.fate == MessageState::Held;
         let has_space = arrows < ARROWS_MAX;
-        let Some(mut flight) = in_flight(drawing, message, is_wanted, has_space, are_offered)
+        let Some(mut flight) = in_flight(drawing, message, is_wanted, has_space, news <= FEW_MAX)
         else {
             continue;
         };
-        // A past message has the line between its nodes to itself.
-        if has_arrow_between(&flights[..past], way)
-            && !flight.is_explained
-            && flight.fate != Fate::Held
-        {
-            (flight.is_arrow, flight.words) = (false, None);
+        if !flight.is_arrow && has_news(run, message) {
+            flight.colour = colour_of_kind(run, message, &mut colours);
         }
+        // A past message has the space for words between its nodes to itself.
+        flight.wants_name &= !has_arrow_between(&flights[..past], way);
         let is_told = flights[..past].iter().any(|it| it.way == way);
         if !(flight.fate == Fate::Lost && is_told) {
             arrows += usize::from(flight.is_arrow);
             flights.push(flight);
         }
     }
+    drop_delivered_originals(&mut flights);
+    let past = flights.partition_point(Flight::is_past);
     drop_stale_crosses(&mut flights, is_swarming);
     flights.extend(past_messages::of_sentence(drawing, &flights));
     past_messages::add_since_last_step(drawing, &mut flights);
     past_messages::add_waiting(drawing, &mut flights);
-    // A cross on the link would lie on the arrow there, so it gets a line of its own.
-    for index in 0..flights.len() {
-        if drawing.is_still() && flights[index].fate == Fate::Lost {
-            flights[index].is_arrow = has_arrow_between(&flights, flights[index].way);
-        }
-    }
+    let current = Vec::from_iter(flights.extract_if(past.., |flight| !flight.is_past()));
+    flights.extend(current);
+    locate_all(drawing, &mut flights);
+    flights
+}
+
+fn locate_all(drawing: &Drawing<'_>, flights: &mut [Flight]) {
     for index in 0..flights.len() {
         if flights[index].is_arrow {
-            let (distance, way) =
-                (distance_from_link(drawing, &flights, index), flights[index].way);
+            let (distance, way) = (distance_from_link(drawing, flights, index), flights[index].way);
             flights[index].route.move_right(&drawing.places.nodes, way, distance);
         }
         let (earlier, [flight, ..]) = flights.split_at_mut(index) else { continue };
+        let waits_here = |it: &&Flight| it.way == flight.way && it.fate == Fate::Held;
         let is_held = flight.fate == Fate::Held;
-        let ahead =
-            if is_held { earlier.iter().filter(|it| it.way == flight.way).count() } else { 0 };
-        flight.locate(drawing, ahead);
-        // On an ordered channel, a message waits behind those that are under way.
-        if is_held && matches!(flight.subject, Subject::Link(..)) {
-            flight.share = flight.share.min(flight.end * (STEP_SHARES[0] - QUEUE_STEP));
-        }
+        flight.locate(drawing, if is_held { earlier.iter().filter(waits_here).count() } else { 0 });
     }
-    flights
+}
+
+/// Whether a message will be counted, or will change more than a timer.
+fn has_news(run: &ShownRun<'_>, message: &SceneMessage) -> bool {
+    !message.kind.routine || run.news.contains(&message.name)
+}
+
+/// The colour of the first message of a kind. It stands for all that are too many to be read.
+fn colour_of_kind(
+    run: &ShownRun<'_>,
+    message: &SceneMessage,
+    known: &mut Vec<(&'static str, Colour)>,
+) -> Colour {
+    if let Some((_, colour)) = known.iter().find(|(id, _)| *id == message.kind.id) {
+        return *colour;
+    }
+    let carried = run.source.carried_by(&message.name);
+    let own = carried_chips(run, message, &carried).0.first().map(|chip| chip.colour);
+    let kind = MessageKind { routine: false, ..*message.kind };
+    let colour = own.unwrap_or_else(|| described(run, &kind, carried).1);
+    known.push((message.kind.id, colour));
+    colour
+}
+
+/// The chips of a message, and whether it is a yes.
+fn carried_chips(
+    run: &ShownRun<'_>,
+    message: &SceneMessage,
+    carried: &Carried,
+) -> (Vec<Chip>, bool) {
+    let read = run.illustration.tokens.zip(carried.fields.as_ref());
+    let sender = run.card(message.name.from);
+    let token = read.and_then(|(read, fields)| read.0(message.kind.id, fields, sender));
+    let token = token.unwrap_or_default();
+    // A part that the story hides in the nodes is not seen on its way either.
+    let part = |id| if id == Some(illustration::Cell::ROUND) { "terms" } else { "logs" };
+    let cells = token.chips.iter().filter(|cell| !run.direction.hidden.has(part(cell.id)));
+    let chips = cells.map(|cell| Chip::of(run, cell));
+    let is_settled = run.direction.hidden.has("commits");
+    (
+        chips.map(|chip| Chip { is_final: chip.is_final || is_settled, ..chip }).collect(),
+        token.is_yes,
+    )
 }
 
 /// A message of the scene, unless it would only distract from a step.
@@ -235,48 +308,91 @@ fn in_flight(
     message: &SceneMessage,
     is_wanted: bool,
     has_space: bool,
-    are_offered: bool,
+    are_few: bool,
 ) -> Option<Flight> {
     let (run, way) = (drawing.run, (message.name.from, message.name.to));
-    let fate = match message.fate {
+    let mut flight = Flight::new(drawing, Subject::Message(message.name), way, message.kind);
+    flight.progress = message.progress;
+    flight.fate = match message.fate {
         MessageState::Flying => Fate::Flying,
         MessageState::Held => Fate::Held,
         MessageState::Lost { .. } => Fate::Lost,
     };
+    let is_lost = flight.fate == Fate::Lost;
+    flight.is_in_vain = run.scene.is_down(way.1) && (!is_lost || message.progress > 0.99);
     let is_claimed =
-        fate != Fate::Lost && run.explanation.messages.contains(&(way.0, way.1, message.kind.id));
+        !is_lost && run.explanation.messages.contains(&(way.0, way.1, message.kind.id));
     let may_be_named = run.is_at_message(way, None);
-    let mut label = None;
     if is_claimed || (has_space && (is_wanted || may_be_named)) {
-        label = Some(match fate {
-            _ if run.is_at_step() => words_and_colour(run, message),
-            Fate::Lost => (None, Colour::Warning),
-            _ => {
-                let (words, colour) =
-                    described(run, message.kind, run.source.carried_by(&message.name));
-                (Some(words), colour)
-            }
-        });
+        read(drawing, message, &mut flight);
     }
-    let is_named = is_claimed
-        || (may_be_named
-            && label.as_ref().is_some_and(|it| run.is_at_message(way, it.0.as_deref())));
-    let is_offered = are_offered && fate != Fate::Lost && (is_wanted || is_named);
-    let is_explained = is_named || is_offered;
+    let words = flight.words.as_deref();
+    flight.is_needed =
+        is_claimed || (may_be_named && words.is_some() && run.is_at_message(way, words));
+    flight.is_offered =
+        run.direction.offers_messages && are_few && !is_lost && (is_wanted || flight.is_needed);
+    flight.is_explained = flight.is_needed || flight.is_offered;
     // Too many to have words, they are still what the step is about.
-    let is_needed = is_explained || fate == Fate::Held || (may_be_named && label.is_none());
-    if run.is_at_step() && !is_needed && (message.kind.routine || run.illustration.has_much_traffic)
-    {
+    let matters =
+        flight.is_explained || flight.fate == Fate::Held || (may_be_named && words.is_none());
+    let is_background =
+        run.illustration.has_much_traffic && !(are_few && run.direction.view.is_empty());
+    if run.is_at_step() && is_background && !matters {
         return None;
     }
-    let mut flight = Flight::new(drawing, Subject::Message(message.name), way, message.kind);
-    (flight.fate, flight.progress, flight.is_explained) = (fate, message.progress, is_explained);
-    (flight.is_needed, flight.is_offered) = (is_named, is_offered);
-    flight.is_in_vain = run.scene.is_down(way.1) && (fate != Fate::Lost || message.progress > 0.99);
-    if let Some((words, colour)) = label.filter(|_| is_explained || is_wanted) {
-        (flight.words, flight.colour, flight.is_arrow) = (words, colour, true);
+    flight.is_arrow = words.is_some() && (flight.is_explained || is_wanted);
+    if !flight.is_arrow {
+        (flight.words, flight.colour, flight.is_yes) = (None, Colour::Quiet, false);
+        flight.chips.clear();
     }
     Some(flight)
+}
+
+/// Finds out what a message says and carries.
+fn read(drawing: &Drawing<'_>, message: &SceneMessage, flight: &mut Flight) {
+    let (run, is_swarming) = (drawing.run, drawing.places.count() >= MANY);
+    let sent = run.source.sending_of(message);
+    let carried = match flight.fate {
+        // It takes a replay to read a lost message, which is not worth it in a crowd.
+        Fate::Lost if is_swarming => Carried::default(),
+        Fate::Lost => sent.and_then(|it| run.source.sent_in(it)).map(|it| it.1).unwrap_or_default(),
+        _ => run.source.carried_by(&message.name),
+    };
+    (flight.chips, flight.is_yes) = carried_chips(run, message, &carried);
+    let kind = MessageKind { routine: !has_news(run, message), ..*message.kind };
+    let (words, colour) = described(run, &kind, carried);
+    flight.colour = flight.chips.last().map_or(colour, |chip| chip.colour);
+    flight.words = Some(match flight.fate {
+        Fate::Lost => name_of_lost(run, words),
+        Fate::Held if !run.scene.holding => run.shared("picture-held", &[("words", words.into())]),
+        _ => words,
+    });
+    if is_swarming {
+        (flight.chips, flight.is_yes) = (Vec::new(), false);
+        return;
+    }
+    // A name must not pass from one message to another. So of a wave of ticks only the first has
+    // one, and a lost copy has one only if all copies were lost.
+    let relatives = sent.map(|event| run.source.relatives(event)).unwrap_or_default();
+    flight.is_broadcast = relatives.copies >= FAN_MIN && !flight.chips.is_empty();
+    let is_lost_copy = |it: &&SceneMessage| {
+        (it.name.from, it.name.sent_us, it.kind.id)
+            == (message.name.from, message.name.sent_us, kind.id)
+            && matches!(it.fate, MessageState::Lost { .. })
+    };
+    flight.wants_name = match flight.fate {
+        Fate::Lost => run.scene.messages.iter().filter(is_lost_copy).count() >= relatives.copies,
+        _ => !(flight.is_yes && relatives.has_forerunner),
+    };
+}
+
+/// A step that names a message means its copy while that is in flight.
+fn drop_delivered_originals(flights: &mut Vec<Flight>) {
+    let is_copy = |it: &&Flight| matches!(it.subject, Subject::Message(name) if name.copy);
+    let copies =
+        Vec::from_iter(flights.iter().filter(is_copy).map(|it| (it.way, it.words.clone())));
+    let has_copy = |own: &Flight| copies.iter().any(|it| (it.0, &it.1) == (own.way, &own.words));
+    flights.retain(|flight| !(flight.has_arrived() && has_copy(flight)));
 }
 
 /// A link has at most one cross, and none while a message with news is on its way there. Among many
@@ -294,118 +410,38 @@ fn drop_stale_crosses(flights: &mut Vec<Flight>, is_swarming: bool) {
     });
 }
 
-/// How far to its right an arrow is. At a step, the arrows of two nodes to each other move apart:
-/// that with the earlier message is read first, or else that with the question.
+/// How far to its right an arrow is. Past messages in both directions move apart: the earlier one
+/// is read first, or else the question.
 fn distance_from_link(drawing: &Drawing<'_>, flights: &[Flight], index: usize) -> f32 {
-    let (scene, Flight { way, route, fate, kind, .. }) = (drawing.run.scene, &flights[index]);
-    if !drawing.is_still() {
-        let is_reply = kind.exchange_role != ExchangeRole::Request && *fate != Fate::Lost;
-        return if is_reply { REPLY_ASIDE } else { 0.0 };
+    let (scene, own @ Flight { way, route, .. }) = (drawing.run.scene, &flights[index]);
+    if !own.is_past() {
+        let is_reply = own.kind.exchange_role != ExchangeRole::Request;
+        let is_oncoming = |it: &Flight| {
+            let is_request = it.kind.exchange_role == ExchangeRole::Request;
+            it.is_arrow && is_request && !it.is_past() && it.way == (way.1, way.0)
+        };
+        let gives_way = is_reply || flights.iter().any(is_oncoming);
+        return if gives_way && drawing.places.count() < MANY { ASIDE } else { 0.0 };
     }
     let turn = |it: &Flight| {
         let number = if let Fate::Arrived(number) = it.fate { number } else { Some(usize::MAX) };
         (number, it.kind.exchange_role != ExchangeRole::Request, it.way.0 > it.way.1)
     };
-    let on = |way| flights.iter().filter(|it| it.is_arrow && it.way == way).map(turn).min();
-    let passes =
-        matches!(fate, Fate::Arrived(_)) || obstacle(drawing.run, &[], *way, route).is_none();
+    let (past, current) = flights.split_at(flights.partition_point(Flight::is_past));
+    let on = |way| past.iter().filter(|it| it.way == way).map(turn).min();
     // Messages with different fates have lines of their own, so that none seems to share another's.
     let rank = |it: &Flight| u8::from(!it.has_arrived()) + u8::from(it.fate == Fate::Lost);
-    let ranks = || flights.iter().filter(|it| it.is_arrow && it.way == *way).map(rank);
-    let own_rank = rank(&flights[index]);
-    let line = float((0..own_rank).filter(|lower| ranks().any(|it| it == *lower)).count());
+    let ranks = || past.iter().filter(|it| it.way == *way).map(rank);
+    let line = float((0..rank(own)).filter(|lower| ranks().any(|it| it == *lower)).count());
+    let is_used = |way| drawing.is_still() && current.iter().any(|it| it.is_arrow && it.way == way);
+    let passes = own.has_arrived() || obstacle(drawing.run, &[], *way, route).is_none();
     match on(*way).zip(on((way.1, way.0))) {
         Some((own, oncoming)) => route.side(own < oncoming) * (APART + line * BESIDE_CUT),
-        None if ranks().any(|it| it != own_rank) => route.side(true) * APART * (2.0 * line - 1.0),
+        None if is_used(*way) && is_used((way.1, way.0)) => -2.0 * APART - line * BESIDE_CUT,
+        None if is_used(*way) => -BESIDE_CUT - line * BESIDE_CUT,
+        None if is_used((way.1, way.0)) => BESIDE_CUT + line * BESIDE_CUT,
+        None if ranks().any(|it| it != rank(own)) => route.side(true) * APART * (2.0 * line - 1.0),
         None if passes && is_cut(scene, *way) && !scene.is_partitioned(way.0, way.1) => BESIDE_CUT,
         None => 0.0,
     }
-}
-
-/// Draws the arrows and crosses, and then the dots.
-pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) {
-    let is_swarming = drawing.places.count() >= MANY;
-    let is_dot = |it: &&Flight| !it.is_arrow && (it.fate != Fate::Lost || is_swarming);
-    for flight in flights {
-        let (from, to) = flight.way;
-        let has_link = |drawing: &Drawing<'_>| {
-            drawing.canvas.has_mark(Subject::Link(from, to))
-                || drawing.canvas.has_mark(Subject::Link(to, from))
-        };
-        // No link crosses a partition, and not all boxes have one, so a message may need a track.
-        let needs_track = match flight.fate {
-            Fate::Arrived(_) => false,
-            // It says for whom the message was meant.
-            Fate::Lost => flight.is_explained && drawing.is_still() && !flight.is_blocked,
-            _ if flight.is_arrow => drawing.run.is_at_step() || !has_link(drawing),
-            _ if is_swarming => false,
-            _ => flight.is_blocked || (drawing.graph.box_lines.is_some() && !has_link(drawing)),
-        };
-        if needs_track || !is_dot(&flight) {
-            drawing.canvas.begin_message(flight.subject, flight.sent);
-        }
-        if needs_track {
-            let track = flight.route.until(flight.end);
-            let is_stressed =
-                flight.is_explained && drawing.run.is_at_step() && flight.fate != Fate::Lost;
-            let (colour, width) =
-                if is_stressed { (flight.colour, 1.3) } else { (Colour::Quiet, 0.8) };
-            drawing.canvas.path(track, Paint::line(colour, width).dashed_if(true));
-        }
-        if !is_dot(&flight) {
-            draw_arrow(drawing, flight, is_swarming);
-        }
-    }
-    let radius = if is_swarming { 2.0 } else { 4.0 };
-    for flight in flights.iter().filter(is_dot) {
-        drawing.canvas.begin(flight.subject);
-        drawing.canvas.disc(flight.route.at(flight.share), radius, Paint::area(Colour::Quiet));
-    }
-}
-
-fn draw_arrow(drawing: &mut Drawing<'_>, flight: &Flight, is_swarming: bool) {
-    let (is_at_step, canvas) = (drawing.is_still(), &mut drawing.canvas);
-    let come = flight.route.until(flight.share);
-    let is_request = flight.kind.exchange_role == ExchangeRole::Request;
-    match flight.fate {
-        Fate::Lost => {
-            let (colour, width) =
-                if flight.is_arrow { (Colour::Warning, 1.2) } else { (Colour::Quiet, 0.8) };
-            let width = if flight.is_explained { 2.4 } else { width };
-            canvas.path(come, Paint::line(colour, width).dashed_if(true));
-            let radius = if flight.is_arrow { CROSS_RADIUS } else { 6.0 };
-            canvas.cross(flight.route.at(flight.share), radius, true);
-        }
-        // What is past is thinner than what is on its way.
-        Fate::Arrived(_) => canvas
-            .arrow(&come, Paint::line(flight.colour, if flight.is_explained { 2.2 } else { 1.3 })),
-        Fate::Flying | Fate::Held => {
-            let width = if flight.is_explained && is_at_step {
-                2.8
-            } else if is_request && !is_swarming {
-                2.4
-            } else {
-                1.6
-            };
-            let paint = Paint::line(flight.colour, width);
-            canvas.arrow(&come, paint.dashed_if(flight.fate == Fate::Held));
-        }
-    }
-    let open = flight.route.until(flight.end);
-    if flight.is_explained {
-        canvas.protect(open.clone());
-    }
-    if !is_at_step {
-        return;
-    }
-    // A hollow cross says that the message will not arrive.
-    let is_doomed = (flight.is_blocked || flight.is_in_vain) && flight.fate != Fate::Lost;
-    let cross = flight.route.at(if is_doomed { flight.end } else { flight.share });
-    if is_doomed {
-        canvas.cross(cross, CROSS_RADIUS, false);
-    }
-    if is_doomed || flight.fate == Fate::Lost {
-        canvas.taken.push(Rect::of(cross).grown(CROSS_RADIUS));
-    }
-    canvas.keep_clear(&open);
 }

@@ -6,6 +6,7 @@ use crate::base::canvas::{Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::floor_plan::{FloorPlan, Footprint};
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::Piece;
 use crate::base::polygon;
 use crate::base::recent::Recent;
 use crate::base::shapes::{Colour, Paint, Subject};
@@ -82,9 +83,10 @@ pub(crate) fn between(plan: &FloorPlan, sides: &[Vec<NodeId>]) -> Walls {
         area = whole.grown(REACH).within(area);
     }
     let bonus = if plan.is_figure { SQUARE_BONUS_IN_FIGURE } else { SQUARE_BONUS };
-    let is_in_first =
-        |side: &Vec<NodeId>| side.first().is_some_and(|it| plan.first_half.contains(it));
-    let halves = sides.iter().map(is_in_first).collect();
+    let count_in_first =
+        |side: &[NodeId]| side.iter().filter(|it| plan.first_half.contains(it)).count();
+    let is_kept = sides.iter().all(|side| [0, side.len()].contains(&count_in_first(side)));
+    let halves = sides.iter().map(|side| is_kept && count_in_first(side) > 0).collect();
     let build = |task: &Task| {
         let mut walls = Walls { areas: vec![Vec::new(); sides.len()], ..Walls::default() };
         walls.divide(task, &task.members, &polygon::rounded(area, CORNER_RADIUS));
@@ -126,8 +128,11 @@ impl Walls {
             return;
         }
         let by_half = members.iter().map(|(it, side)| (*it, usize::from(task.halves[*side])));
-        let line = widest_gap(&by_half.collect::<Vec<_>>(), 2, task.bonus)
-            .or_else(|| widest_gap(members, self.areas.len(), task.bonus));
+        let by_half = Vec::from_iter(by_half);
+        let line = match is_one_side(&by_half) {
+            true => widest_gap(members, self.areas.len(), task.bonus),
+            false => widest_gap(&by_half, 2, task.bonus),
+        };
         let Some([from, to]) = line else {
             return contours::add(self, members, cell);
         };
@@ -189,7 +194,10 @@ fn widest_gap(members: &[Member], sides: usize, bonus: f32) -> Option<[Point; 2]
 /// Draws the walls into a mark that has been begun.
 pub(crate) fn draw(canvas: &mut Canvas, walls: &Walls) {
     let first = canvas.lines.len();
-    walls.all.iter().for_each(|wall| canvas.path(wall.line.clone(), signs::wall_paint()));
+    for wall in &walls.all {
+        canvas.piece(Piece::new(super::sides::line_key("wall", &wall.line)));
+        canvas.path(wall.line.clone(), signs::wall_paint());
+    }
     walls.lines.iter().for_each(|piece| canvas.keep_clear(piece));
     canvas.walls = first..canvas.lines.len();
 }
@@ -213,7 +221,7 @@ pub(crate) fn name(canvas: &mut Canvas, run: &ShownRun<'_>, walls: &[[Point; 2]]
         }
     }
     if let Some(rect) = best.found {
-        canvas.begin(Subject::Partition);
+        canvas.begin_keyed(Subject::Partition, Subject::Partition.key().and_text(&word));
         canvas.pill(rect, &word, Paint::outline(Colour::Warning, 1.2));
         canvas.taken.push(rect);
     }

@@ -13,6 +13,7 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
 use crate::base::icons;
+use crate::base::keys::{Key, Piece};
 use crate::base::magnify::{FACTORS, magnify, reduced};
 use crate::base::shapes::{Colour, Paint, Role, Subject, colour_or_soft};
 use crate::cells::{SmallBox, draw_key, is_tentative, key_behind, key_width};
@@ -166,7 +167,7 @@ impl Table<'_> {
                 self.line(canvas, meaning, &edges, area);
             }
         }
-        canvas.begin(Subject::Figure);
+        canvas.begin_keyed(Subject::Figure, Key::of("slots"));
         let slot = if first < widths.len() { slot.max(widths[widths.len() - 1]) } else { slot };
         while self.slots() > widths.len() && slot >= CELL_WIDTH_MIN && left + slot <= right + 0.5 {
             for row in 0..self.grid.rows.len() {
@@ -184,7 +185,7 @@ impl Table<'_> {
         for row in 1..self.grid.rows.len() {
             if side(row).is_some() && side(row) != side(row - 1) {
                 let line = ends.map(|x| Point::new(x, self.top + float(row) * self.row_height));
-                canvas.begin(Subject::Figure);
+                canvas.begin_keyed(Subject::Figure, Key::of("between rows").and(row as u64));
                 canvas.path(line, signs::wall_paint());
             }
         }
@@ -211,9 +212,11 @@ impl Table<'_> {
     }
 
     /// What is drawn next belongs to a row.
-    fn begin(&self, canvas: &mut Canvas, row: usize) {
+    fn begin(&self, canvas: &mut Canvas, row: usize, key: Key) {
         let node = self.grid.rows.get(row).and_then(|row| row.1);
         canvas.begin(node.map_or(Subject::Figure, Subject::InFigure));
+        let key = key.and_text(self.names.get(row).map_or("", String::as_str));
+        canvas.piece(node.map_or(Piece::new(key), |node| Piece::at(node, key)));
     }
 
     fn bottom(&self) -> f32 {
@@ -238,7 +241,7 @@ impl Table<'_> {
         }
         let x = edges[count];
         points.push(Point::new(x, self.bottom() + BAND - 3.0));
-        canvas.begin(Subject::Figure);
+        canvas.begin_keyed(Subject::Figure, Key::of("line").and_text(meaning));
         canvas.path(points, Paint::line(Colour::Good, 2.0));
         if canvas.fits(meaning, Font::SMALL_BOLD, area.size().x) {
             let size = Font::SMALL_BOLD.measure(meaning);
@@ -251,7 +254,7 @@ impl Table<'_> {
     fn names(&self, canvas: &mut Canvas, left: f32) {
         let indent = indent(self.run, self.grid);
         for (row, (name, (_, node))) in self.names.iter().zip(&self.grid.rows).enumerate() {
-            self.begin(canvas, row);
+            self.begin(canvas, row, Key::of("name"));
             let scene = self.run.scene;
             let is_down = node.is_some_and(|it| scene.is_down(it));
             let (font, colour) =
@@ -275,7 +278,7 @@ impl Table<'_> {
             canvas.text(start, Align::Left, &heading, Font::SMALL, Colour::Soft);
         }
         for (row, lines) in self.results.iter().enumerate() {
-            self.begin(canvas, row);
+            self.begin(canvas, row, Key::of("result"));
             let (start, pitch) = (start(self.middle(row)), Font::SMALL.line_height());
             canvas.paragraph(start, Align::Left, lines, Font::SMALL, pitch, Colour::Ink);
         }
@@ -285,11 +288,13 @@ impl Table<'_> {
     fn column(&self, canvas: &mut Canvas, index: usize, band: Band, blocks: &mut [Option<Rect>]) {
         let (column, next) = (&self.grid.columns[index], self.grid.columns.get(index + 1));
         let above = Point::new(band.left + band.width / 2.0, self.top - BAND / 2.0);
-        canvas.begin(Subject::Figure);
+        let key = Key::of("column").and_text(&self.columns[index].heading);
+        canvas.begin_keyed(Subject::Figure, key);
         canvas.text(above, Align::Middle, &self.columns[index].heading, Font::SMALL, Colour::Soft);
+        canvas.piece(Piece::new(key.and_text("quorum")));
         self.quorum(canvas, index, band);
         for (row, (cell, block)) in column.cells.iter().zip(blocks).enumerate() {
-            self.begin(canvas, row);
+            self.begin(canvas, row, key);
             let own = self.slot(row, band);
             let rect = block.take().map_or(own, |before| before.joined(own));
             let has_next = matches!(next.and_then(|it| it.cells.get(row)), Some(Some(_)));

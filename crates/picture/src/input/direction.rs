@@ -19,8 +19,8 @@ pub struct Direction<'a> {
     pub has_premise: bool,
     /// The parts that the story leaves out at this moment.
     pub hidden: Hidden<'a>,
-    /// In a tour, the parts that this script introduces. No node moves when they appear.
-    pub introduced: Vec<&'a str>,
+    /// Whether any step hides the rules, as those for beginners do.
+    pub is_for_beginners: bool,
     /// The places of all nodes before any was moved, or none if a node had no place.
     pub pattern: Vec<[u16; 2]>,
     /// For each node, where its centre was put.

@@ -105,7 +105,8 @@ pub(crate) fn label_id<'a>(protocol: &str, message: &'a str) -> &'a str {
     let own = message.strip_prefix(protocol).and_then(|rest| rest.strip_prefix('-'));
     let id = own.unwrap_or(message);
     let bare = GROUPS.iter().find_map(|group| id.strip_prefix(group)).unwrap_or(id);
-    let name = bare.strip_suffix("-short").or_else(|| bare.strip_suffix("-short-detailed"));
+    let forms = ["-short", "-short-detailed", "-short-batch"];
+    let name = forms.iter().find_map(|form| bare.strip_suffix(form));
     if id.starts_with("picture-") { bare } else { name.unwrap_or(bare) }
 }
 

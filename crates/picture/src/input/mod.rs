@@ -1,6 +1,7 @@
 //! What the layout is given: plain data of a moment, and two traits for the rest.
 
 pub(crate) mod clients;
+pub(crate) mod declaration;
 pub(crate) mod direction;
 pub(crate) mod explanation;
 pub(crate) mod hidden;

@@ -46,6 +46,8 @@ pub struct ShownRun<'a> {
     pub scene: &'a Scene,
     /// What the protocol wants shown.
     pub illustration: Illustration,
+    /// The messages of routine kinds that will be counted, or will change more than a timer.
+    pub news: Vec<MessageId>,
     /// The last violation of what was promised.
     pub violation: Option<Violation>,
     /// What has just happened, unless a story says where to look.

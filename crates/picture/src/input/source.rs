@@ -1,6 +1,7 @@
 //! What the layout asks its caller while it draws: texts, and what has happened lately.
 
 use super::clients::{Answer, Exchange, Request, SceneClient};
+use super::scene::SceneMessage;
 use super::space_time::{Arrow, SpaceTime};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{MessageKind, MessageView, NodeId, Span, Time, Value};
@@ -29,6 +30,10 @@ pub trait Source {
     fn link_loads(&self) -> Vec<faultline_sim::LinkLoad>;
     /// What a message in flight carries.
     fn carried_by(&self, message: &MessageId) -> Carried;
+    /// The event in which a message of the scene was sent, whether it is in flight or lost.
+    fn sending_of(&self, message: &SceneMessage) -> Option<u32>;
+    /// The messages that are like the one which was sent in an event.
+    fn relatives(&self, event: u32) -> Relatives;
     /// The kind of the message that was sent in an event, and what it carried. It is quickest to
     /// ask in the order of events.
     fn sent_in(&self, event: u32) -> Option<(&'static MessageKind, Carried)>;
@@ -178,6 +183,15 @@ pub struct Carried {
     pub brief: Option<String>,
     /// When it was sent.
     pub sent: Time,
+}
+
+/// The other messages of the same kind as one message.
+#[derive(Clone, Copy, Default)]
+pub struct Relatives {
+    /// How many its handler has sent, with that one.
+    pub copies: usize,
+    /// Whether another was sent to the same receiver shortly before.
+    pub has_forerunner: bool,
 }
 
 /// A message that was sent.

@@ -112,7 +112,8 @@ impl<'a> Stage<'a> {
                 true => Paint::area(colour(chord)),
                 false => Paint::outline(colour(chord), 1.0),
             };
-            canvas.begin(Subject::Link(chord.from, chord.to));
+            let link = Subject::Link(chord.from, chord.to);
+            canvas.begin_keyed(link, link.key().and_text("words"));
             canvas.pill(rect, &words, paint);
             canvas.taken.push(rect);
         }

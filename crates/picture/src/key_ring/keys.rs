@@ -7,6 +7,7 @@ use super::nodes::beside;
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Paint, Subject, colour_of};
 use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
@@ -39,6 +40,7 @@ impl Stage<'_> {
         canvas.begin(Subject::Figure);
         let (mut places, mut dots) = (Vec::new(), Vec::new());
         for key in &self.ring.keys {
+            canvas.piece(Piece::new(Key::of("position").and(key.position)));
             match self.ring.keys.len() <= NAMED_MAX {
                 true => places.push(self.place_key(canvas, key)),
                 false => self.draw_dot(canvas, key, &mut dots),
@@ -59,6 +61,7 @@ impl Stage<'_> {
         canvas.begin(Subject::Figure);
         for (key, place) in self.ring.keys.iter().zip(places) {
             let (Some(rect), cell) = (*place, SmallBox::of(self.run, &key.cell)) else { continue };
+            canvas.piece(Piece::new(Key::of("key").and(key.position)));
             canvas.boxed(rect, 5.0, paint(&cell));
             self.key_words(key, &cell).write(canvas, rect.centre());
         }

@@ -1,12 +1,12 @@
 //! The callout: a few words on a plate at the nearest free place, with a line to what it is about.
 
-use super::extents::bounds;
 use super::free_space::{CLEARANCE, Leader, Obstacles};
 use super::targets::Spot;
 use crate::base::canvas::{Align, Canvas, MARGIN};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Paint, Role, Shape, Subject};
 use crate::input::direction::{Direction, PlaceOnStage, WordsPlace};
 use std::cell::Cell;
@@ -171,11 +171,13 @@ pub(super) fn draw(
     let Some((rect, form)) = found else { return canvas.picture.left_out.push(words.into()) };
     // An empty cell gives way.
     for mark in &mut canvas.picture.marks {
-        let is_hit = |it: &Shape| bounds(it).is_some_and(|it| it.gap_to(rect) < CLEARANCE);
-        mark.shapes.retain(|it| !(it.role() == Role::EmptyCell && is_hit(it)));
+        let is_hit = |it: &Shape| it.bounds().is_some_and(|it| it.gap_to(rect) < CLEARANCE);
+        mark.remove_shapes(|it| it.role() == Role::EmptyCell && is_hit(it));
     }
-    canvas.begin(Subject::Pointer);
+    let key = Key::of("callout").and_text(words);
+    canvas.begin_keyed(Subject::Pointer, key.and_text("line"));
     draw_line(canvas, rect, &aims, &obstacles);
+    canvas.piece(Piece::new(key));
     canvas.boxed(rect, 6.0, Paint::area(Colour::Pointer));
     let (Lettering { font, line_height, .. }, lines) = match form.checked_sub(usual.len()) {
         None => (USUAL, usual.swap_remove(form)),

@@ -1,9 +1,10 @@
 //! Makes what is explained stand out, and hides nothing for that.
 
-use super::extents::{bounds, is_struck, letters};
+use super::extents::{is_struck, letters};
 use super::targets::Spot;
 use crate::base::canvas::Canvas;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::{Key, Piece};
 use crate::base::shapes::{Colour, Mark, Paint, Picture, Role, Shape, Subject};
 
 /// The width of an outline, and the most that a line has which is pointed at.
@@ -19,7 +20,7 @@ const BADGE_MAX: f32 = 26.0;
 pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour, is_still: bool) {
     let stage = Rect::at(Point::default(), canvas.picture.size).grown(-1.5);
     let (mut below, mut above, mut outlines) = (Vec::new(), Vec::new(), Vec::new());
-    let mut first = usize::MAX;
+    let (mut first, mut pieces, mut weight) = (usize::MAX, Vec::new(), Key::of("weight"));
     for spot in spots {
         let rect = clear_of_texts(&canvas.picture, spot.rect).within(stage);
         let mark = &mut canvas.picture.marks[spot.mark];
@@ -27,8 +28,10 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour, is_still
             Some(radius) if !spot.is_whole => {
                 // A thing has one outline, which is red if its own was.
                 let count = mark.shapes.len();
-                mark.shapes.retain(|it| it.role() != Role::ViolationRing);
+                mark.remove_shapes(|it| it.role() == Role::ViolationRing);
                 let colour = if mark.shapes.len() < count { Colour::Violation } else { colour };
+                let key = mark.subject.key().and_text("outline");
+                pieces.push(Piece { first: above.len(), ..Piece::new(key) });
                 above.push(Shape::Box(rect, radius, Paint::line(colour, OUTLINE_WIDTH)));
                 outlines.push(rect);
                 continue;
@@ -36,16 +39,17 @@ pub(super) fn draw(canvas: &mut Canvas, spots: &[Spot], colour: Colour, is_still
             _ if spot.is_whole => below.push(Shape::Box(rect, 6.0, Paint::line(Colour::Glow, 2.5))),
             _ => add_weight(&mut below, mark),
         }
-        first = first.min(spot.mark);
+        (first, weight) = (first.min(spot.mark), weight.with(mark.key()));
     }
+    pieces.push(Piece { first: above.len(), ..Piece::new(weight.and_text("badges")) });
     let others = canvas.picture.marks.iter().filter(|it| !matches!(it.subject, Subject::Node(_)));
     for mark in others.filter(|_| is_still) {
         add_badges(&mut above, &canvas.picture, mark, &outlines);
     }
-    let mark = |shapes| Mark::new(Subject::Pointer, shapes);
-    canvas.picture.marks.push(mark(above));
+    let mark = |shapes, pieces| Mark { pieces, ..Mark::new(Subject::Pointer, shapes) };
+    canvas.picture.marks.push(mark(above, pieces));
     if !below.is_empty() {
-        canvas.picture.marks.insert(first, mark(below));
+        canvas.picture.marks.insert(first, mark(below, vec![Piece::new(weight)]));
     }
 }
 
@@ -107,7 +111,7 @@ fn add_weight(shapes: &mut Vec<Shape>, mark: &Mark) {
 fn add_badges(shapes: &mut Vec<Shape>, picture: &Picture, mark: &Mark, outlines: &[Rect]) {
     let mut badge = None::<Rect>;
     for (place, shape) in mark.shapes.iter().enumerate().filter(|_| !mark.is_dimmed) {
-        let Some(rect) = bounds(shape) else { continue };
+        let Some(rect) = shape.bounds() else { continue };
         let is_disc = matches!(shape, Shape::Box(_, radius, Paint { fill: Some(_), .. })
             if rect.size().x.max(rect.size().y) <= BADGE_MAX.min(2.0 * radius + 0.1));
         let has_text = matches!(mark.shapes.get(place + 1), Some(Shape::Text(text, ..))

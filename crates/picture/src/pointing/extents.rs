@@ -22,14 +22,6 @@ pub(super) fn is_slot(shape: &Shape) -> bool {
     matches!(shape.role(), Role::EmptyCell | Role::Track)
 }
 
-/// The space that a shape takes.
-pub(super) fn bounds(shape: &Shape) -> Option<Rect> {
-    match shape {
-        Shape::Box(rect, ..) | Shape::Text(rect, ..) | Shape::Sign(rect, ..) => Some(*rect),
-        Shape::Path(points, _) => points.iter().copied().map(Rect::of).reduce(Rect::joined),
-    }
-}
-
 /// For each text, the space that its letters take, which is lower than its line.
 pub(super) fn letters(picture: &Picture) -> impl Iterator<Item = Rect> {
     picture.marks.iter().flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {

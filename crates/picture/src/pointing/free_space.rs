@@ -1,6 +1,6 @@
 //! Finds the place for a box at which it hides least, and its line crosses least.
 
-use super::extents::{bounds, is_slot, letters};
+use super::extents::{is_slot, letters};
 use super::targets::Spot;
 use crate::base::canvas::{Canvas, MARGIN};
 use crate::base::cheapest::Cheapest;
@@ -62,7 +62,7 @@ impl Obstacles {
         }
         // No line leads between the entries of a legend.
         for mark in marks.iter().filter(|it| it.subject == Subject::Legend) {
-            let whole = mark.shapes.iter().filter_map(bounds).reduce(Rect::joined);
+            let whole = mark.shapes.iter().filter_map(Shape::bounds).reduce(Rect::joined);
             solid.extend(whole.filter(|it| it.size().y < 40.0));
         }
         let is_dot = |it: &&Mark| {
@@ -75,7 +75,7 @@ impl Obstacles {
             let mut add = |points: &[Point], weight: f32| {
                 segments.extend(points.windows(2).map(|ends| ([ends[0], ends[1]], weight)));
             };
-            let Some(rect) = bounds(shape) else { continue };
+            let Some(rect) = shape.bounds() else { continue };
             match shape {
                 _ if is_slot(shape) => {
                     let is_later = mark.subject == Subject::Figure;

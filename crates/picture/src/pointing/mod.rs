@@ -17,6 +17,7 @@ pub(crate) use callout::band_height;
 
 use crate::base::canvas::Canvas;
 use crate::base::geometry::Rect;
+use crate::base::keys::Piece;
 use crate::base::shapes::{Colour, Mark, Paint, Role, Shape, Subject};
 use crate::graph::message_words::words_and_colour;
 use crate::input::direction::StoryPosition;
@@ -160,5 +161,6 @@ fn ground_of(mark: &Mark) -> Option<Mark> {
     };
     let shapes: Vec<Shape> =
         mark.shapes.iter().filter(|_| mark.is_dimmed).filter_map(ground).collect();
-    (!shapes.is_empty()).then(|| Mark::new(Subject::Pointer, shapes))
+    let pieces = || vec![Piece::new(mark.key().and_text("ground"))];
+    (!shapes.is_empty()).then(|| Mark { pieces: pieces(), ..Mark::new(Subject::Pointer, shapes) })
 }

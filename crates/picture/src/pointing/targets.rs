@@ -1,7 +1,7 @@
 //! Finds what is explained among the marks of a picture.
 
 use super::columns::{cell_with_heading, heading_label};
-use super::extents::{Boxed, as_box, bounds, is_slot, is_struck, letters, widened};
+use super::extents::{Boxed, as_box, is_slot, is_struck, letters, widened};
 use crate::base::canvas::DrawnNode;
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Mark, Picture, Role, Shape, Subject};
@@ -303,7 +303,7 @@ impl Finder<'_> {
     fn around(&self, marks: &[usize]) -> Option<Spot> {
         let shapes = marks.iter().flat_map(|mark| &self.picture.marks[*mark].shapes);
         let shapes = shapes.filter(|shape| !matches!(shape.role(), Role::Rule | Role::EmptyCell));
-        let rect = shapes.filter_map(bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
+        let rect = shapes.filter_map(Shape::bounds).reduce(Rect::joined)?.grown(GAP - 1.0);
         Some(Spot::new(marks[0], widened(rect), 6.0))
     }
 
@@ -420,7 +420,9 @@ impl Finder<'_> {
             matches!(self.run.illustration.figure, Some(Figure::Grid(_) | Figure::Bars(_)));
         for shape in self.shapes_of_figure().filter(|_| is_table && self.figure.contains(&mark)) {
             let is_drawn = !matches!(shape, Shape::Path(..));
-            let Some(cell) = bounds(shape).filter(|_| is_drawn || is_slot(shape)) else { continue };
+            let Some(cell) = shape.bounds().filter(|_| is_drawn || is_slot(shape)) else {
+                continue;
+            };
             let off = cell.centre() - text.centre();
             let is_cell = cell.size().y > text.size().y + 1.0;
             // What is written behind the cells of a row belongs to it.

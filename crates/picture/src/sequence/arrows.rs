@@ -112,10 +112,19 @@ pub(super) fn draw_walls<'a>(canvas: &mut Canvas, band: &Band<'a>) -> Vec<(&'a F
                 walls.extend(partition.walls().first().map(|wall| (fault, *wall)));
             }
             &FaultKind::Cut([from, to]) => {
-                let y = band.y(from) + if to > from { band.pitch } else { -band.pitch } / 2.0;
-                let line = ends.map(|x| Point::new(x, y));
+                // A lane between the two is not cut off, so each of them then has a line of its own.
+                let is_apart = from.abs_diff(to) > 1;
+                let gap = band.pitch * if is_apart { 0.3 } else { 0.5 };
+                let beside = |lane: usize, other: usize| {
+                    let y = band.y(lane) + if other > lane { gap } else { -gap };
+                    ends.map(|x| Point::new(x, y))
+                };
+                let line = beside(from, to);
                 canvas.begin(Subject::Partition);
                 canvas.path(line, signs::cut_paint());
+                if is_apart {
+                    canvas.path(beside(to, from), signs::cut_paint());
+                }
                 for x in ends.into_iter().filter(|x| band.area.left < *x && *x < band.end()) {
                     let post = [from, to].map(|lane| Point::new(x, band.y(lane)));
                     canvas.path(post, signs::cut_paint().dashed_if(false));

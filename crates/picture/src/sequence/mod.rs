@@ -201,6 +201,13 @@ pub fn colour(tint: Tint) -> Option<Colour> {
     colour_of(tint).filter(|colour| *colour != Colour::Quiet)
 }
 
+/// The colour of a term or a ballot, if the protocol's messages have such colours.
+#[doc(hidden)]
+#[must_use]
+pub fn round_colour(run: &ShownRun<'_>, number: u64) -> Option<Colour> {
+    run.illustration.hue_field.and_then(|_| colour(Tint::Hue(number)))
+}
+
 /// The colour of the term or the ballot among the arguments of a note, or else that of any leader.
 #[must_use]
 pub fn leader_colour(run: &ShownRun<'_>, names: &[&str], values: &[Value]) -> Colour {

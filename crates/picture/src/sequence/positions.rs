@@ -65,6 +65,10 @@ struct Contents<'a> {
 }
 
 impl Contents<'_> {
+    fn is_only_line(&self) -> bool {
+        self.is_line && self.items.is_empty() && self.lanes.is_empty()
+    }
+
     fn width(&self) -> f32 {
         let mut widths = BTreeMap::<usize, f32>::new();
         for (lane, item) in &self.items {
@@ -135,7 +139,15 @@ impl<'a> Positions<'a> {
         let mut least = 0.0;
         for (index, column) in contents.into_iter().enumerate() {
             let left = positions.left_of(sequence, &column, least);
-            let left = if index == 0 { 0.0 } else { fit(left, widths[index]) };
+            let left = match index {
+                0 => 0.0,
+                // The line of the last step gets no band of its own.
+                _ if is_cut && index + 1 == widths.len() && column.is_only_line() => {
+                    let band = ((left - PAUSE - INSET) / width).floor().max(0.0);
+                    left.min((band + 1.0) * width - INSET)
+                }
+                _ => fit(left, widths[index]),
+            };
             let needed = |arrow: &usize| match sequence.arrows[*arrow].end {
                 End::Delivered(at) => positions.hops[*arrow] + widths[columns.of_event(at)],
                 _ => positions.hops[*arrow],

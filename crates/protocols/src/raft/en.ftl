@@ -484,6 +484,10 @@ raft-picture-lacks-quorum = { $crashed ->
    *[other] { $count } of { $whole } running: no majority
 }
 raft-picture-term = term { $term }
+raft-picture-commit-index = committed: { $index }
+raft-picture-term-name = term
+raft-picture-copies-confirmed = confirmed
+raft-picture-read-confirmed = for the read
 raft-picture-votes = votes
 raft-picture-voted-for = voted for
 raft-picture-commit = commit

@@ -28,15 +28,19 @@ fn colours(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec<Colour> 
 }
 
 #[test]
-fn a_story_shows_a_table_only_once_there_is_something_in_it() {
+fn a_table_has_its_place_before_there_is_something_in_it() {
     let mut written = json!(library_scenario("raft", "first-leader").expect("it is there"));
     written["focus"] = json!("overview");
     written["steps"][4]["point"] = json!({ "on": ["figure.n4#x=9"] });
     let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
     session.tell_story();
     let has_table = |it: &Picture| it.marks.iter().any(|mark| mark.subject == Subject::Figure);
-    let shown: Vec<bool> = steps(&mut session).iter().map(has_table).collect();
-    assert_eq!(shown[..4], [false, false, true, true]);
+    let pictures = steps(&mut session);
+    assert!(pictures.iter().all(|it| has_table(it) && !it.awaits_figure));
+    assert_eq!(
+        crate::library::pictures::outlines(&pictures[0]),
+        crate::library::pictures::outlines(&pictures[3])
+    );
 }
 
 #[test]

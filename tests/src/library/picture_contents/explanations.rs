@@ -253,6 +253,6 @@ fn the_arrow_comes_from_the_acceptor_that_the_sentence_names() {
         let sentence = session.narration().and_then(|it| it.explanation).expect("it is told");
         let named = sentence.nodes.iter().find(|node| node.0 >= 2).expect(&sentence.text);
         let words = texts(&picture, link(named.0 + 1, 2)).join(" ");
-        assert!(words.contains("reports"), "{seed}: {}", sentence.text);
+        assert!(words.contains("reports"), "{seed}: {}: {words}", sentence.text);
     }
 }

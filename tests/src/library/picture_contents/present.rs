@@ -114,24 +114,27 @@ fn a_deleted_entry_stands_before_the_entry_that_replaced_it() {
 }
 
 #[test]
-fn in_the_table_a_deleted_entry_stands_above_the_entry_that_replaced_it() {
+fn a_deleted_entry_stands_above_the_entry_that_replaced_it() {
     let picture = picture_at("raft", "leader-cut-off", 1_100_000);
-    let row = labels(&picture, |it| it == Subject::InFigure(N1));
+    let row = labels(&picture, |it| it == Subject::Node(N1));
     let centre = |text| row.iter().rfind(|it| it.1 == text).expect(text).0.centre();
-    let (deleted, new) = (centre("y=2"), centre("no-op"));
-    assert!((deleted.x - new.x).abs() < 1.0 && deleted.y < new.y, "{row:?}");
-    assert!(new.x < centre("y=7").x, "{row:?}");
+    let (deleted, new) = (centre("y=2"), centre("y=7"));
+    // What has replaced it is the narrow no-op before that write.
+    assert!((new.x - 50.0..new.x).contains(&deleted.x) && deleted.y < new.y - 12.0, "{row:?}");
 }
 
 #[test]
-fn the_logs_are_either_in_a_table_or_at_the_discs() {
+fn the_logs_are_at_the_discs_unless_those_are_too_many() {
     for protocol in ["raft", "multipaxos"] {
-        let mut session = sandbox(protocol, 1_000);
-        let write = Input::request(N1, Some(json!({ "put": "x", "value": 7 })));
-        apply(&mut session, Command::Intervene(write));
-        after(&mut session, 300);
         let [wide, _, narrow] = STAGES;
-        for (stage, has_table) in [(wide, true), (narrow, false)] {
+        for (servers, stage, has_table) in [(5, wide, false), (5, narrow, false), (9, wide, true)] {
+            let mut scenario = crate::support::random_commands::sandbox(protocol);
+            scenario.config.insert("servers".to_owned(), servers);
+            let mut session = open(&scenario);
+            after(&mut session, 1_000);
+            let write = Input::request(N1, Some(json!({ "put": "x", "value": 7 })));
+            apply(&mut session, Command::Intervene(write));
+            after(&mut session, 300);
             let picture = session.picture(stage);
             let has_write = |subject| texts(&picture, |it| it == subject).contains(&"x=7");
             let places = [Subject::InFigure(N1), Subject::Node(N1)].map(has_write);
@@ -210,17 +213,20 @@ fn a_broadcast_has_one_label() {
 }
 
 #[test]
-fn labels_and_clients_keep_their_places_while_messages_move() {
+fn words_ride_with_their_messages_and_clients_keep_their_places() {
     let mut session = writing();
     let first = after(&mut session, 3);
     assert!(!texts(&first, is_message).is_empty() && !texts(&first, is_client).is_empty());
     for _ in 0..6 {
         let next = after(&mut session, 1);
         assert_ne!(shapes(&next, is_message), shapes(&first, is_message));
-        assert_eq!(labels(&next, is_message), labels(&first, is_message));
+        assert_ne!(labels(&next, is_message), labels(&first, is_message));
+        assert_eq!(texts(&next, is_message), texts(&first, is_message));
     }
     for _ in 0..40 {
-        assert_eq!(labels(&after(&mut session, 2), is_client)[0], labels(&first, is_client)[0]);
+        let next = after(&mut session, 2);
+        let [now, before] = [&next, &first].map(|picture| labels(picture, is_client).remove(0));
+        assert_eq!((now.0, now.1), (before.0, before.1));
     }
 }
 

@@ -78,8 +78,13 @@ fn interleaved_sides_move_apart_only_if_they_were_named_and_stay_there_when_they
 fn a_second_wall_leaves_the_first_where_it_is() {
     let mut session = run_of("raft", "servers", 5);
     let ids = |indexes: &[u32]| Vec::from_iter(indexes.iter().copied().map(NodeId));
+    let cuts = [vec![ids(&[3, 4]), ids(&[0, 1, 2])], vec![ids(&[3, 4]), ids(&[0]), ids(&[1, 2])]];
+    let [first, second] = cuts.map(|sides| after(&mut session, Input::cut(&sides)));
+    assert_eq!(first.sides.last(), second.sides.last());
+    // The wall around n1 has to bend, and only its tip reaches out to the new one.
     let cuts = [vec![ids(&[0]), ids(&[1, 2, 3, 4])], vec![ids(&[0]), ids(&[1, 2]), ids(&[3, 4])]];
     let [first, second] = cuts.map(|sides| after(&mut session, Input::cut(&sides)));
-    assert_eq!(first.sides[0], second.sides[0]);
+    assert!(first.sides[0].1.grown(15.0).encloses(second.sides[0].1));
+    assert!(second.sides[0].1.encloses(first.sides[0].1));
     assert_eq!(partition::heal_buttons(&second).len(), 3);
 }

@@ -101,7 +101,7 @@ fn a_blocked_write_is_explained_before_a_later_one_that_succeeded() {
     let mut reader = two_leaders();
     let sentence = reader.explanation();
     assert_eq!(sentence.headline_and_reason().0, "n1 cannot commit x = 1.");
-    assert_eq!(sentence.short.as_deref(), Some("2 copies confirmed, needs 3"));
+    assert_eq!(sentence.short, None, "the seats show the count");
     assert_eq!(reader.session.explanation().map(|it| it.entries), Some(vec![(N1, 2)]));
     let actions = ["You cut n1 and n5 off from the others.", "You asked n1 to write x = 1."];
     assert_eq!(reader.texts()[1..3], actions);

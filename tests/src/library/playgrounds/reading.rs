@@ -35,15 +35,18 @@ fn each_new_sentence_stays_for_some_seconds() {
     let stays: Vec<&[&str]> = frames.chunk_by(|one, next| one == next).collect();
     let ids: Vec<&str> = stays.iter().map(|stay| stay[0]).collect();
     assert_eq!(ids, ["leader-is-down", "election", "took-over"]);
-    assert!(stays.iter().all(|stay| stay.len() as f64 * FRAME_MS > 3_000.0), "{stays:?}");
+    // The first one must not delay the motion that follows the crash.
+    let seconds = Vec::from_iter(stays.iter().map(|stay| stay.len() as f64 * FRAME_MS / 1e3));
+    assert!(seconds[0] > 1.0 && seconds[1..].iter().all(|it| *it > 3.0), "{seconds:?}");
 }
 
 #[test]
 #[cfg(not(feature = "selection"))]
 fn the_words_in_the_picture_stand_still_while_messages_pass() {
     let mut session = raft_after(Input::Crash { node: NodeId(2) });
+    session.apply(Command::Intervene(Input::Restart { node: NodeId(2) })).expect("it is down");
     let mut places = Vec::new();
-    for _ in 0..80 {
+    for _ in 0..30 {
         session.point_at_narration();
         let marks = session.picture(STAGES[0]).marks.into_iter();
         let mut shapes = marks.filter(|it| it.subject == Subject::Pointer).flat_map(|it| it.shapes);

@@ -52,7 +52,8 @@ fn outages() -> [(Input, Input); 3] {
 fn the_votes_of_an_old_election_do_not_return_after_a_repair() {
     for (fault, repair) in outages() {
         let mut session = playground("raft");
-        assert!(mentions_of_votes(&after(&mut session, 100).1) > 0, "at first they are news");
+        let at_first = (0..20).map(|_| mentions_of_votes(&after(&mut session, 5).1));
+        assert!(at_first.sum::<usize>() > 0, "at first they are news");
         act(&mut session, fault);
         after(&mut session, 20);
         act(&mut session, repair);

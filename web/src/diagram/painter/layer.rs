@@ -3,6 +3,7 @@
 use super::shapes;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{KeptElement, set_text};
+use faultline_lab::picture::animation::Key;
 use faultline_lab::picture::{Mark, Shape, Subject, TextLine};
 use web_sys::Element;
 
@@ -16,7 +17,10 @@ pub(super) struct Layer {
 }
 
 struct PaintedMark {
+    key: Key,
     mark: Mark,
+    /// The opacity that each element has.
+    opacities: Vec<f32>,
     /// How far it has moved as a whole since it appeared.
     offset: Point,
     group: KeptElement,
@@ -34,18 +38,16 @@ impl Layer {
         let mut old = std::mem::take(&mut self.marks).into_iter();
         self.marks.reserve(marks.len());
         for mark in marks {
-            // A plain link and the arrow of a message have one subject, and places far apart.
-            let is_kept = |it: &PaintedMark| {
-                it.mark.subject == mark.subject
-                    && (it.mark.shapes.len() == 1) == (mark.shapes.len() == 1)
-            };
+            let key = mark.key();
+            let is_kept = |it: &PaintedMark| it.key == key && it.mark.subject == mark.subject;
             let index = old.as_slice().iter().take(LOOKAHEAD).position(is_kept);
             let kept = index.and_then(|index| old.nth(index));
             let mut painted = kept.unwrap_or_else(|| {
                 let next = old.as_slice().first().map(|it| &it.group.element);
                 let offset = Point::default();
                 let group = KeptElement::new(&self.group, next, shapes::group(mark, offset));
-                PaintedMark { mark: mark.clone(), offset, group, elements: Vec::new() }
+                let (opacities, elements) = (Vec::new(), Vec::new());
+                PaintedMark { key, mark: mark.clone(), opacities, offset, group, elements }
             });
             painted.update(&self.group, mark);
             self.marks.push(painted);
@@ -65,9 +67,12 @@ impl PaintedMark {
         }
         self.elements.truncate(mark.shapes.len());
         self.mark.shapes.truncate(self.elements.len());
+        self.opacities.resize(mark.shapes.len(), 1.0);
         for (place, shape) in mark.shapes.iter().enumerate() {
-            if moved.is_some() || !self.mark.shapes.get(place).is_some_and(|it| is_same(it, shape))
-            {
+            let fades = std::mem::replace(&mut self.opacities[place], mark.opacity(place))
+                != mark.opacity(place);
+            let is_shown = self.mark.shapes.get(place).is_some_and(|it| is_same(it, shape));
+            if moved.is_some() || fades || !is_shown {
                 self.paint(place, shape);
             }
         }
@@ -75,7 +80,8 @@ impl PaintedMark {
 
     /// Shows a shape in place of the one that is there, or after the last one.
     fn paint(&mut self, place: usize, shape: &Shape) {
-        let (parent, description) = (&self.group.element, shapes::describe(shape, self.offset));
+        let (parent, mut description) = (&self.group.element, shapes::describe(shape, self.offset));
+        description.1.push(shapes::opacity(self.opacities[place]));
         match self.elements.get_mut(place) {
             Some(element) => element.update(parent, description),
             None => self.elements.push(KeptElement::new(parent, None, description)),

@@ -12,6 +12,7 @@ use crate::diagram::svg_element::{
     KeptElement, add_element, fill_in, keep_all, rect_attributes, set, toggle,
 };
 use crate::diagram::viewport::Viewport;
+use faultline_lab::picture::animation::Animator;
 use faultline_lab::picture::{FONT_FAMILY, Mark, Picture, SIZE_MAX, Shape, Subject};
 use layer::Layer;
 use wasm_bindgen::JsCast;
@@ -23,10 +24,9 @@ const SINGLE_DOTS_MAX: usize = 40;
 /// With more nodes than these a picture is dense. The browser keeps them in a layer, and
 /// does not paint them again when a message passes. For fewer nodes, that costs more than it saves.
 const FEW_NODES_MAX: usize = 40;
-
-/// Adjusts a picture before it is painted. It gets the last picture of the same run, if there is
-/// one, then the next picture and the outlines of its nodes.
-type Transition = Box<dyn Fn(Option<&Picture>, &mut Picture, &[Rect])>;
+/// How long the first frame after a rest counts, and any other at most, in milliseconds.
+const FRAME_MS: f64 = 16.0;
+const FRAME_MS_MAX: f64 = 100.0;
 
 /// The elements of the diagram, and the picture that they show.
 pub(crate) struct Painter {
@@ -35,10 +35,14 @@ pub(crate) struct Painter {
     joined_dots: Vec<KeptElement>,
     /// They are there while the picture is dense.
     backdrops: Vec<KeptElement>,
+    /// The frame that is shown, which is the picture once nothing moves.
     pub(crate) picture: Picture,
-    /// Whether `picture` belongs to the run that is open.
-    is_of_this_run: bool,
-    pub(crate) transition: Option<Transition>,
+    pub(crate) animator: Animator,
+    /// When it was drawn, in milliseconds.
+    drawn_at_ms: f64,
+    /// Whether more frames are needed.
+    pub(crate) is_moving: bool,
+
     /// The outline of each node as it was laid out; empty for one that is not drawn.
     pub(crate) outlines: Vec<Rect>,
     pub(crate) viewport: Viewport,
@@ -59,8 +63,9 @@ impl Painter {
             joined_dots: Vec::new(),
             backdrops: Vec::new(),
             picture: Picture::default(),
-            is_of_this_run: false,
-            transition: None,
+            animator: Animator::default(),
+            drawn_at_ms: 0.0,
+            is_moving: false,
             outlines: Vec::new(),
             viewport: Viewport::new(Point::default()),
             shown_viewport: None,
@@ -86,8 +91,7 @@ impl Painter {
     /// Forgets what belonged to the run before.
     pub(crate) fn clear(&mut self) {
         self.viewport = Viewport::new(self.viewport.size);
-        self.picture.awaits_figure = false;
-        self.is_of_this_run = false;
+
         self.button_places.clear();
     }
 
@@ -97,12 +101,16 @@ impl Painter {
         self.viewport.resize(Point::new(frame.client_width() as f32, frame.client_height() as f32));
     }
 
-    /// Shows a picture that was laid out for the viewport.
-    pub(crate) fn draw(&mut self, mut picture: Picture) {
+    /// Shows the next frame on the way to a picture that was laid out for the viewport.
+    pub(crate) fn draw(&mut self, picture: Picture, now_ms: f64) {
         self.outlines = outlines(&picture.marks);
-        let before = std::mem::replace(&mut self.is_of_this_run, true).then_some(&self.picture);
-        if let Some(transition) = &self.transition {
-            transition(before, &mut picture, &self.outlines);
+        let elapsed_ms = now_ms - std::mem::replace(&mut self.drawn_at_ms, now_ms);
+        let elapsed_ms =
+            if elapsed_ms > FRAME_MS_MAX && !self.is_moving { FRAME_MS } else { elapsed_ms };
+        let picture = self.animator.frame(picture, (elapsed_ms.min(FRAME_MS_MAX) / 1_000.0) as f32);
+        if self.animator.is_moving() != self.is_moving {
+            self.is_moving = !self.is_moving;
+            toggle(&self.svg, "moving", self.is_moving);
         }
         if self.shown_viewport.replace(self.viewport) != Some(self.viewport) {
             let part = self.viewport.in_sight();
@@ -122,9 +130,6 @@ impl Painter {
         }
         keep_all(&mut self.joined_dots, &self.layers[1].group, shapes::join_dots(joined));
         self.set_dense(nodes.iter().filter(|mark| is_node(mark)).count() > FEW_NODES_MAX);
-        if picture.awaits_figure != self.picture.awaits_figure {
-            toggle(&self.svg, "gains-figure", self.picture.awaits_figure);
-        }
         self.picture = picture;
         self.move_buttons();
     }

@@ -23,6 +23,7 @@ pub(super) fn group(mark: &Mark, offset: Point) -> Description {
         Subject::Partition => ("partition", [None; 2]),
         Subject::Violation => ("violation", [None; 2]),
         Subject::Pointer => ("pointer", [None; 2]),
+        Subject::Fading => ("fading", [None; 2]),
         _ => ("figure", [None; 2]),
     };
     let [from, to] = nodes.map(|node| node.map(|node| node.to_string()).unwrap_or_default());
@@ -74,6 +75,11 @@ pub(super) fn describe(shape: &Shape, origin: Point) -> Description {
             ("g", attributes)
         }
     }
+}
+
+/// The attribute of a shape that has this opacity.
+pub(super) fn opacity(opacity: f32) -> (&'static str, String) {
+    ("opacity", if opacity < 1.0 { fill_in("#e-2", &[opacity * 100.0]) } else { String::new() })
 }
 
 /// The place and colour of a message that is only a dot.

@@ -1,5 +1,5 @@
 //! Handling the stage: what pointers, the wheel and keys do there, the menus, the answers,
-//! the inboxes, the tooltip, motion, and the picture as text.
+//! the inboxes, the tooltip, and the picture as text.
 //!
 //! The first picture needs none of it, so it is a chunk. That is loaded soon after the page is
 //! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
@@ -22,7 +22,7 @@ mod link_card;
 mod lit_names;
 pub(crate) mod mark_meanings;
 mod menu;
-mod motion;
+
 mod offers;
 mod picture_text;
 mod placement;
@@ -37,7 +37,7 @@ mod view_menu;
 mod zoom;
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{NodeId, Session};
+use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
@@ -48,11 +48,11 @@ use crate::diagram::svg_element::toggle;
 use crate::diagram::viewport::Viewport;
 use gestures::Press;
 use gloo::events::EventListener;
-use gloo::render::AnimationFrame;
+
 use inboxes::Inboxes;
 use items::Choice;
 use menu::Menu;
-use motion::Motion;
+
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Once;
@@ -139,8 +139,7 @@ struct Handling {
     arrangement: same_arrangement::SameArrangement,
     /// How many inboxes fit side by side.
     inbox_capacity: usize,
-    motion: Rc<RefCell<Motion>>,
-    frame: Option<AnimationFrame>,
+
     listeners: Vec<EventListener>,
 }
 
@@ -155,8 +154,6 @@ enum Msg {
     Rendered,
     /// The painter has drawn a picture.
     Drawn,
-    /// A glide needs its next picture.
-    Frame,
     /// The pointer has rested at this place.
     Rested(Point),
     /// A button zooms by this factor.
@@ -196,15 +193,6 @@ impl Component for Handling {
                 self.catch_awaited(ctx.props());
                 self.follow_picture(ctx)
             }
-            Msg::Frame => {
-                self.frame = None;
-                let lab = &ctx.props().stage.lab;
-                // After a jump, the page draws when the run has caught up.
-                if !lab.read(Session::is_catching_up) {
-                    lab.draw();
-                }
-                false
-            }
             Msg::Rested(_) if ctx.props().stage.menu.is_some() => false,
             Msg::Rested(place) => self.tooltip.show(ctx.props(), place),
             Msg::Zoom(factor) => ctx.props().zoom_by(factor),
@@ -231,7 +219,6 @@ impl Component for Handling {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
-            self.start_motion(ctx.props());
             self.listen(ctx);
             self.menu.facts.follow(ctx);
         }
@@ -302,7 +289,7 @@ impl Handling {
         self.arrangement.follow(props);
         self.set_pace(props);
         self.draw_rings(props);
-        self.continue_glide(ctx);
+
         let shown = |it: &Self| (it.zoom.to_bits(), it.inbox_capacity);
         let (before, viewport) = (shown(self), props.viewport());
         self.zoom = viewport.zoom;

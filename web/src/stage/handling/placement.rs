@@ -16,6 +16,10 @@ const INNER_SIDE_COST: f32 = 40.0;
 /// What it costs to reach beyond the picture, and to lose a pixel of height.
 const OUTSIDE_COST: f32 = 3_000.0;
 const SHRINKING_COST: f32 = 100.0;
+/// A card that is further from its subject no longer seems to belong to it. Each further pixel
+/// costs this much.
+const NEAR: f32 = 80.0;
+const DISTANCE_COST: f32 = 12.0;
 /// A card that has to shrink keeps this height, in pixels. Its facts then scroll.
 const HEIGHT_MIN: f32 = 132.0;
 
@@ -80,7 +84,9 @@ pub(super) fn beside(painter: &Painter, around: &Surroundings, size: Point) -> R
         let outside = if area.grown(1.0).encloses(place) { 0.0 } else { OUTSIDE_COST };
         let shrinking = (size.y - place.size().y) * SHRINKING_COST;
         let hiding = around.hidden_by(place) * 1e6 + cost(place, &obstacles) + outside;
-        hiding + shrinking + side + place.gap_to(subject) + offset.length() / 8.0
+        let gap = place.gap_to(subject);
+        let distance = gap + DISTANCE_COST * (gap - NEAR).max(0.0) + offset.length() / 8.0;
+        hiding + shrinking + side + distance
     })
 }
 

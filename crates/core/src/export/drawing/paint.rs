@@ -127,9 +127,15 @@ pub(super) fn paint_in_style(picture: &Picture, style: Style, title: &str) -> St
         if mark.is_dimmed {
             let _ = writeln!(svg, "<g opacity=\"{}\">", opacity_of(mark));
         }
-        for shape in &mark.shapes {
+        for (index, shape) in mark.shapes.iter().enumerate() {
             // Writing to a string cannot fail.
-            let _ = write_shape(&mut svg, shape, theme);
+            let _ = match mark.opacity(index) {
+                1.0 => write_shape(&mut svg, shape, theme),
+                0.0 => Ok(()),
+                opacity => writeln!(svg, "<g opacity=\"{opacity:.2}\">")
+                    .and_then(|()| write_shape(&mut svg, shape, theme))
+                    .and_then(|()| writeln!(svg, "</g>")),
+            };
         }
         svg.push_str(if mark.is_dimmed { "</g>\n" } else { "" });
     }

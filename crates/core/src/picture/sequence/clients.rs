@@ -2,7 +2,8 @@
 
 use super::Reading;
 use super::texts::say;
-use crate::catalogue::words::{self, truncate_middle};
+use super::texts::shortened;
+use crate::catalogue::words;
 use crate::picture::{Colour, Subject};
 use faultline_kernel::{NodeId, Value};
 use faultline_picture::sequence::{self, Bar, Lane, Sequence, Tag, TagLook};
@@ -38,7 +39,7 @@ impl Reading<'_> {
             };
             ends[lane] = end.map_or(u32::MAX, |end| end + 1);
             shown.extend([request].into_iter().chain(end));
-            let mut text = truncate_middle(self.request_words(request), LETTERS_MAX);
+            let mut text = shortened(self.request_words(request), LETTERS_MAX);
             if has_several {
                 let arguments = [("name", client.to_string().into()), ("value", text.into())];
                 text = words::say("picture-named-value", &arguments);
@@ -143,6 +144,6 @@ impl Reading<'_> {
         let short = source.say(&[protocol, "answer", answer.kind.id, "short"], &values);
         let text = short.unwrap_or_else(|| source.answer_in_full(event));
         let colour = if answer.is_wrong { Colour::Warning } else { Colour::Soft };
-        Tag::new(truncate_middle(text, LETTERS_MAX), colour, TagLook::Settled)
+        Tag::new(shortened(text, LETTERS_MAX), colour, TagLook::Settled)
     }
 }

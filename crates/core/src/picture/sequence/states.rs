@@ -3,12 +3,13 @@
 
 use super::Reading;
 use super::pseudocode::has;
-use crate::catalogue::words::{self, truncate_middle};
+use super::texts::shortened;
+use crate::catalogue::words;
 use crate::picture::{Colour, Subject};
 use crate::run::event_text;
 use faultline_kernel::{Field, NodeId, NodeView, RoleShape, Time, Value};
 use faultline_picture::internal::Hidden;
-use faultline_picture::sequence::{At, Bar, FaultKind, Sequence};
+use faultline_picture::sequence::{self, At, Bar, FaultKind, Sequence};
 use faultline_sim::EventKind;
 
 /// What stands for the role among the ids of fields.
@@ -73,7 +74,8 @@ impl Reading<'_> {
                 continue;
             };
             let hidden = self.direction.hidden_at(at.0.max(self.traffic.from));
-            let (text, is_worded) = view.map(|view| self.state(&view, hidden)).unwrap_or_default();
+            let (text, is_worded) =
+                view.as_ref().map(|it| self.state(it, hidden)).unwrap_or_default();
             let open = sequence.bars.iter_mut().rfind(|it| it.lane == lane && it.end.is_none());
             if open.as_ref().map_or("", |bar| &bar.text) == text {
                 continue;
@@ -90,7 +92,10 @@ impl Reading<'_> {
                 if is_worded && at.1 > 0 { COLOURS[count % COLOURS.len()] } else { Colour::Quiet };
             let colour = known.iter().find(|(own, _)| *own == text).map(|(_, colour)| *colour);
             known.extend(colour.is_none().then(|| (text.clone(), new)));
-            let (subject, colour) = (Subject::InFigure(node), colour.unwrap_or(new));
+            // A role that belongs to a term or a ballot has the colour of that, as its messages do.
+            let badge = view.and_then(|view| view.badge).filter(|_| is_worded && at.1 > 0);
+            let own = badge.and_then(|badge| sequence::round_colour(self.run, badge.number));
+            let (subject, colour) = (Subject::InFigure(node), own.or(colour).unwrap_or(new));
             sequence.bars.push(Bar {
                 lane,
                 subject,
@@ -125,7 +130,7 @@ impl Reading<'_> {
                 parts.extend(words);
             }
         }
-        (truncate_middle(parts.join(", "), LETTERS_MAX), is_worded)
+        (shortened(parts.join(", "), LETTERS_MAX), is_worded)
     }
 
     /// A value such as `x=1` needs no name, and one about another node has the name of that.

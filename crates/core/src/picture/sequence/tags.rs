@@ -5,8 +5,8 @@ use super::Reading;
 use super::past::Past;
 use super::pseudocode::has;
 use super::texts::say;
+use super::texts::shortened;
 use crate::base::panels_and_rows::drawn_as;
-use crate::catalogue::words::truncate_middle;
 use crate::picture::Colour;
 use crate::picture::message_words::colour_of_leader;
 use faultline_kernel::illustration::Tint;
@@ -23,7 +23,7 @@ const ENTRIES_MAX: usize = 3;
 const NOTES_MAX: usize = 3;
 
 pub(super) fn tag(text: String, colour: Colour, look: TagLook) -> Tag {
-    Tag::new(truncate_middle(text, TAG_LETTERS_MAX), colour, look)
+    Tag::new(shortened(text, TAG_LETTERS_MAX), colour, look)
 }
 
 impl Reading<'_> {

@@ -17,12 +17,23 @@ pub(crate) fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
     say_from(&TEXTS, id, arguments).unwrap_or_else(|| id.to_owned())
 }
 
+/// A text of at most `max` letters. A longer one loses whole words in its middle, if it has any.
+pub(super) fn shortened(text: String, max: usize) -> String {
+    let cut = words::truncate_middle(text.clone(), max);
+    let whole_words = || {
+        let (head, tail) = cut.split_once('…').filter(|_| cut != text)?;
+        let tail = tail.split_once(' ').map_or("", |(_, words)| words);
+        Some([head.rsplit_once(' ')?.0, " … ", tail].concat().trim_end().to_owned())
+    };
+    whole_words().unwrap_or(cut)
+}
+
 impl Past<'_> {
     /// An event in a few words if there are any, and otherwise its sentence.
     pub(crate) fn label(&self, event: u32, is_waiting: bool) -> String {
         let sentence = || self.formatter().row(event).map(|row| row.text);
         let label = self.short_label(event, is_waiting).or_else(sentence).unwrap_or_default();
-        words::truncate_middle(label, LABEL_LETTERS_MAX)
+        shortened(label, LABEL_LETTERS_MAX)
     }
 
     pub(crate) fn short_label(&self, event: u32, is_waiting: bool) -> Option<String> {

@@ -261,7 +261,7 @@ impl Session {
 
     /// Puts another session in the place of this one, which it returns.
     fn give_way_to(&mut self, mut other: Self) -> Self {
-        (other.revision, other.playback_clock) = (self.revision + 1, self.playback_clock);
+        (other.revision, other.playback_clock) = (self.revision + 1, self.playback_clock.clone());
         other.story.has_only_captions = self.story.has_only_captions;
         other.story.has_missed_task = self.story.has_missed_task;
         std::mem::replace(self, other)

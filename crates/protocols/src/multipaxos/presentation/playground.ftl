@@ -61,10 +61,8 @@ multipaxos-says-leads = { $node } is the leader, with ballot { $ballot }. It col
     } (phase 2).
     .concept = multi-paxos
 multipaxos-says-enough-left = The leader { $node } still reaches enough servers. It has lost contact with { $away }, but reaches { $count } of the { $all }, counting itself, and a command needs only { $enough }.
-    .short = { $count } of { $all } are enough
     .concept = quorum
 multipaxos-says-leader-cut-off = { $node } cannot get new commands chosen. It still thinks that it is the leader, but it reaches only { $count } of the { $all } servers, counting itself, and a command needs { $enough }.
-    .short = Reaches { $count }, needs { $enough }
     .concept = quorum
 multipaxos-says-leader-paused = The leader { $node } is paused. It sends no heartbeats, and the others cannot tell this from a crash, so they try to replace it when their timeouts run out.
     .short = Sends no heartbeats
@@ -75,13 +73,11 @@ multipaxos-says-leader-down = The last leader, { $node }, is down. No request ca
 multipaxos-says-no-leader = There is no leader. No request can be served until a server has collected enough promises to become the leader.
     .concept = leader-election
 multipaxos-says-no-quorum = There is no leader, and none can be elected. That takes promises from { $enough } servers, but no server reaches more than { $count } of the { $all }, counting itself.
-    .short = Reaches { $count }, needs { $enough }
     .concept = quorum
 multipaxos-says-prepares = { $node } is trying to become the leader. It asks the servers for promises to refuse lower ballots in all open slots of the log, and needs { $enough }, counting its own.
     .short = Collecting promises
     .concept = ballot
 multipaxos-says-prepares-in-vain = { $node } reaches too few servers to become the leader. It has timed out and needs { $enough } promises, but it reaches only { $count } of the { $all } servers, counting itself.
-    .short = Reaches { $count }, needs { $enough }
     .concept = quorum
 multipaxos-says-behind = { $behind } { $behind ->
         [one] has fallen behind. It does

@@ -5,10 +5,6 @@
 paxos-says-nothing-proposed = Nothing has been proposed yet. Propose a value, and watch the proposer try to win over the acceptors.
     .concept = consensus
 paxos-says-prepares = { $node } is collecting promises for ballot { $ballot }. It has { $count }, and needs { $enough } before it may propose a value.
-    .short = { $count ->
-        [one] has 1 promise
-       *[other] has { $count } promises
-    }, needs { $enough }
     .concept = ballot
 paxos-says-proposes = { $node } proposes { $value }. No promise reported an accepted value, so it is free to use its own.
     .short = free to choose
@@ -87,15 +83,12 @@ paxos-says-reports-are-ignored = A second value could be chosen. Proposers now i
 ## Faults
 
 paxos-says-blocked = { $node } cannot reach enough acceptors. It reaches { $count } of the { $all }, and each new ballot needs a quorum of { $enough }, so it has to wait.
-    .short = reaches { $count }, needs { $enough }
     .concept = quorum
 paxos-says-enough-left = { $node } can still finish a ballot. It has lost contact with { $away }, but { $count } of the { $all } acceptors are enough.
-    .short = { $count } of { $all } are enough
     .concept = quorum
 paxos-says-stays-chosen = The value { $value } stays chosen. Enough acceptors have accepted it, so it does no harm that { $node } has lost contact with { $away }.
     .concept = consensus
 paxos-says-too-few = { $node } would not be able to finish a new ballot. It reaches { $count } of the { $all } acceptors, and needs { $enough }.
-    .short = reaches { $count }, needs { $enough }
     .concept = quorum
 paxos-says-acceptor-restarted = { $node } has restarted. Its promise and the value it accepted are on disk, so they bind it as they did before the crash.
     .short = its disk survived

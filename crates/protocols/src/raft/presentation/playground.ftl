@@ -17,7 +17,6 @@ raft-says-candidate-is-behind = { $voter } refuses to vote for { $node }. Its ow
     .short = its log is behind
     .concept = leader-election
 raft-says-candidate-in-minority = { $node } cannot reach enough voters. It needs { $needed } votes, but reaches only { $reached } of the { $servers } servers.
-    .short = reaches { $reached }, needs { $needed }
     .concept = quorum
 raft-says-split-vote = The vote in term { $term } is split between { $nodes }. No candidate can get { $needed } votes, because a server votes only once per term, so it takes another election.
     .short = cannot get { $needed } votes
@@ -47,10 +46,8 @@ raft-says-lost-by-count = { $node } lost the election for term { $term } with on
 raft-says-no-majority = No leader can be elected. That takes { $needed } of { $servers } votes, but no server reaches more than { $reached }, counting itself.
     .concept = quorum
 raft-says-won-election = { $node } won the election for term { $term }. It had the votes of { $votes } of { $servers } servers, which is a majority.
-    .short = won with { $votes } of { $servers }
     .concept = leader-election
 raft-says-leads = { $node } is the leader of term { $term }. Every write goes through it, and its heartbeats keep the others from starting an election.
-    .short = won with { $votes } of { $voters } votes
     .concept = raft
 raft-says-leads-alone = { $node } leads alone. It is a majority by itself, but nobody can take over if it crashes.
     .concept = fault-tolerance
@@ -60,13 +57,10 @@ raft-says-heartbeats-are-rare = { $node } may be replaced although it is healthy
     .short = heartbeats are too rare
     .concept = heartbeat
 raft-says-leader-with-majority = { $node } can still commit writes. It has lost contact with { $missing }, but { $reached } of { $servers } servers are a majority.
-    .short = { $reached } of { $servers } are enough
     .concept = quorum
 raft-says-took-over = { $node } has taken over as leader. It has no contact with { $missing }, but { $reached } of { $servers } servers are enough to commit writes.
-    .short = won with { $votes } of { $voters } votes
     .concept = leader-election
 raft-says-leader-in-minority = { $node } cannot commit new writes. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } servers.
-    .short = reaches { $reached }, needs { $needed }
     .concept = quorum
 raft-says-leader-is-paused = The leader { $node } is paused. It sends no heartbeats, so to the others it looks as if it had crashed.
     .short = no more heartbeats
@@ -96,16 +90,8 @@ raft-says-not-the-leader = { $leader ->
     .short = refused the request
     .concept = raft
 raft-says-write-is-copied = { $node } is copying { $key } = { $value } to the others. It answers the client once { $needed } of { $servers } servers have stored the entry.
-    .short = { $copies ->
-        [one] 1 copy confirmed
-       *[other] { $copies } copies confirmed
-    }, needs { $needed }
     .concept = replicated-log
 raft-says-write-waits = { $node } cannot commit { $key } = { $value }. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } servers.
-    .short = { $copies ->
-        [one] 1 copy confirmed
-       *[other] { $copies } copies confirmed
-    }, needs { $needed }
     .concept = commit
 raft-says-write-is-committed = { $node } committed { $yours ->
         [1] your write

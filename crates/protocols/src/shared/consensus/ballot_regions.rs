@@ -26,15 +26,19 @@ impl QuorumRegions<'_> {
             .with("acceptors", self.phase_1.of)
     }
 
-    /// The acceptors that chose each value, and the promises that they are to be compared with.
-    pub(crate) fn regions<P: Protocol>(&self, moment: &Illustrated<'_, P>) -> Vec<Region> {
-        let choices = self.ballots.first_choices();
+    /// The acceptors that chose each value.
+    pub(crate) fn choices(&self) -> Vec<Region> {
         let chose = |choice: &&Choice| {
             let name = Phrase::new("chose").with("value", choice.value);
             let tint = (self.ballots.tint)(choice.value);
             Region::new(name.with("ballot", choice.ballot), choice.acceptors.clone(), tint).tight()
         };
-        let mut regions: Vec<Region> = choices.iter().map(chose).collect();
+        self.ballots.first_choices().iter().map(chose).collect()
+    }
+
+    /// The same, and the promises that they are to be compared with.
+    pub(crate) fn regions<P: Protocol>(&self, moment: &Illustrated<'_, P>) -> Vec<Region> {
+        let (choices, mut regions) = (self.ballots.first_choices(), self.choices());
         let mut promised = self.ballots.numbers();
         promised.retain(|ballot| self.ballots.in_ballot(*ballot).any(Deed::is_promise));
         // Quorums that need not overlap may be those of the last two ballots.

@@ -3,6 +3,7 @@
 pub(crate) mod message_rows;
 pub(crate) mod board;
 pub(crate) mod box_lines;
+pub(crate) mod chips;
 pub(crate) mod clock_picture;
 pub(crate) mod lane_bars;
 pub(crate) mod lane_marks;

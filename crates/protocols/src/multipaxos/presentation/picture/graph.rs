@@ -2,7 +2,7 @@
 //! views start from it.
 
 use super::super::show;
-use super::{Moment, cards, logs};
+use super::{Moment, cards, logs, traffic};
 use crate::multipaxos::Disk;
 use crate::multipaxos::node_state::{Node, Role};
 use crate::shared::consensus::ballot::Ballot;
@@ -18,7 +18,7 @@ use faultline_kernel::illustration::{
 /// How many of the last slots a strip or the table has.
 const SLOTS_MAX: u64 = 8;
 /// More servers have no space beside a table, so it is not built.
-const TABLE_SERVERS_MAX: usize = 7;
+const TABLE_SERVERS_MAX: usize = 12;
 /// The table's share of the stage, in percent.
 const TABLE_SHARE: u8 = 34;
 
@@ -41,8 +41,9 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     }
     if let Some(graph) = &mut picture.graph {
         graph.key = logs::key(moment, "is-chosen");
-        graph.figure_has_logs = has_table;
+        (graph.figure_has_logs, graph.has_indexed_logs) = (has_table, true);
     }
+    traffic::add_counts(moment, &mut picture);
     picture
 }
 
@@ -63,6 +64,7 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     graph.ring = Some(Phrase::new("election-timer"));
     graph.routine = Some(Phrase::new("heartbeat"));
     picture.graph = Some(graph);
+    traffic::add(moment, &mut picture);
     picture
 }
 
@@ -131,6 +133,7 @@ fn cell(node: Option<&Node>, disk: &Disk, slot: u64) -> Option<Cell> {
         cell.tint = Tint::Plain;
     } else if let Some(vote) = log.vote(slot) {
         cell.tint = Tint::Hue(vote.ballot.0);
+        cell.is_requested = !cell.is_narrow && node.and_then(Node::leading).is_some();
     }
     Some(cell)
 }

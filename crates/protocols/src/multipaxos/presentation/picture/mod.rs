@@ -10,6 +10,7 @@ mod logs;
 mod quorums;
 mod rivals;
 mod rounds;
+mod traffic;
 mod votes;
 
 use crate::multipaxos::MultiPaxos;

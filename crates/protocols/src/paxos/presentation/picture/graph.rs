@@ -3,17 +3,22 @@
 
 use super::super::show;
 use super::Moment;
+use super::quorums::highest_report;
 use crate::paxos::disk::Disk;
 use crate::paxos::node_state::{Node, Phase};
-use crate::shared::consensus::ballot::{Ballot, Vote};
+use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, Deed};
-use crate::shared::consensus::ballot_picture::{ballot_phrase, fill, name, side_count, value};
+use crate::shared::consensus::ballot_picture::{ballot_phrase, fill, name, side_count};
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Graph, Illustration, Phrase, Row, Sign, Tint,
 };
+use faultline_kernel::{NodeId, Value};
+
+/// The ids under which the chips of a client's wish and of a proposed value travel.
+const WISH: u64 = 0;
+const VALUE: u64 = 1;
 
 /// The nodes, and how many acceptors a side of a partition needs.
 pub(super) fn nodes(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
@@ -25,6 +30,33 @@ pub(super) fn nodes(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     let mut picture = Illustration::default();
     picture.cards = moment.members.iter().map(|member| card(moment, ballots, member.id)).collect();
     picture.graph = Some(graph);
+    picture
+}
+
+/// The same with a third line for each proposer, for the report that binds it.
+pub(super) fn with_reports(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
+    let mut picture = nodes(moment, ballots);
+    for (card, (member, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
+        card.box_lines = Some(if member.class == "proposer" { 3 } else { 2 });
+        let proposer = node.and_then(|node| node.proposer.as_ref());
+        let Some(proposer) = proposer.filter(|_| member.class == "proposer") else { continue };
+        let counted = ballots.phase_1(moment, proposer.tried).counted;
+        let position = match proposer.phase {
+            Phase::Preparing { .. } => 2,
+            Phase::Proposing { .. } | Phase::Idle if proposer.client_value.is_some() => 1,
+            Phase::Proposing { .. }
+            | Phase::Idle
+            | Phase::Preempted { .. }
+            | Phase::Deferring { .. } => continue,
+        };
+        if let Some(vote) = highest_report(ballots, proposer.tried, &counted) {
+            let chip = Some(vote_chip(vote.value, vote.ballot.into()));
+            card.rows
+                .insert(position.min(card.rows.len()), Row::memory("reports", Content::Slot(chip)));
+        }
+    }
+    let has_proposers = moment.members.iter().any(|member| member.class == "proposer");
+    picture.graph.iter_mut().for_each(|graph| graph.box_lines = Some(2 + u8::from(has_proposers)));
     picture
 }
 
@@ -79,10 +111,9 @@ fn acceptor_rows(ballots: &Ballots, id: NodeId, disk: &Disk) -> Vec<Row> {
         Some(lost) => {
             Content::Words(Phrase::new("lost-promise").with("ballot", lost.ballot), Tint::Warning)
         }
-        None if disk.promised == Ballot::NONE => nothing(),
-        None => Content::plain(ballot_phrase(disk.promised)),
+        None => Content::Slot((disk.promised != Ballot::NONE).then(|| ballot_chip(disk.promised))),
     };
-    let accepted = disk.accepted.map_or_else(nothing, |vote| {
+    let accepted = disk.accepted.map_or(Content::Slot(None), |vote| {
         let mut earlier = ballots.of_node(id).rev().filter_map(Deed::vote);
         let replaced = earlier.find(|value| *value != vote.value.into());
         let replaced = replaced.map(|value| {
@@ -90,7 +121,7 @@ fn acceptor_rows(ballots: &Ballots, id: NodeId, disk: &Disk) -> Vec<Row> {
             cell.is_struck = true;
             cell
         });
-        let last = Cell::new(value_in(vote), Tint::Of(vote.value.into()), true);
+        let last = vote_chip(vote.value.into(), vote.ballot.into());
         Content::Log(replaced.into_iter().chain([last]).collect(), 0)
     });
     vec![
@@ -111,14 +142,22 @@ pub(super) fn lost_promise(ballots: &Ballots, id: NodeId) -> Option<&Deed> {
 /// ballot is a warning if another proposer has used it too.
 fn proposer_rows(ballots: &Ballots, id: NodeId, node: &Node) -> Vec<Row> {
     let Some(proposer) = &node.proposer else { return Vec::new() };
-    let tint = if ballots.owners(proposer.tried).len() > 1 { Tint::Warning } else { Tint::Plain };
-    let ballot = || Content::Words(ballot_phrase(proposer.tried), tint);
+    let mut chip = ballot_chip(proposer.tried);
+    if ballots.owners(proposer.tried).len() > 1 {
+        chip.tint = Tint::Warning;
+    }
+    let ballot = || Content::Slot(Some(chip.clone()));
     let replies =
         |label| show::vote_count(node).map(|votes| Row::memory(label, Content::Votes(votes)));
     let mut rows = Vec::new();
     if proposer.client_value.is_some() || node.chosen.is_none() {
-        let wish = proposer.client_value.map_or_else(nothing, |wish| value(Some(wish)));
-        rows.push(Row::memory("wants", wish).showing(&["wish"]));
+        let adopted = node.proposal().or(node.chosen).map(|vote| vote.value);
+        let wish = proposer.client_value.map(|wish| {
+            let mut chip = Cell::new(Phrase::of(wish), Tint::Of(wish.into()), false).with_id(WISH);
+            (chip.is_requested, chip.is_struck) = (true, adopted.is_some_and(|it| it != wish));
+            chip
+        });
+        rows.push(Row::memory("wants", Content::Slot(wish)).showing(&["wish"]));
     }
     match proposer.phase {
         Phase::Preparing { .. } => {
@@ -126,8 +165,7 @@ fn proposer_rows(ballots: &Ballots, id: NodeId, node: &Node) -> Vec<Row> {
             rows.extend(replies("promises"));
         }
         Phase::Proposing { value, .. } => {
-            let words = value_in(Vote { ballot: proposer.tried, value });
-            let proposal = Content::Words(words, Tint::Of(value.into()));
+            let proposal = Content::Slot(Some(vote_chip(value.into(), proposer.tried.into())));
             rows.push(Row::memory("proposing", proposal).showing(&["proposal"]));
             rows.extend(replies("acceptances"));
         }
@@ -135,6 +173,7 @@ fn proposer_rows(ballots: &Ballots, id: NodeId, node: &Node) -> Vec<Row> {
         Phase::Deferring { .. } => rows.push(Row::memory("gives-way", Content::Blank)),
         Phase::Idle => rows.extend(node.chosen.map(|_| learned(node))),
     }
+
     // Released links point at this row.
     if ballots.starts().any(|start| start.node == id) {
         rows.push(Row::disk("uses", ballot()).detail());
@@ -143,14 +182,20 @@ fn proposer_rows(ballots: &Ballots, id: NodeId, node: &Node) -> Vec<Row> {
 }
 
 fn learned(node: &Node) -> Row {
-    let content = node.chosen.map_or_else(nothing, |vote| value(Some(vote.value)));
-    Row::memory("learned", content).showing(&["chosen"])
+    let chip = node.chosen.map(|vote| chosen_chip(vote.value.into()));
+    Row::memory("learned", Content::Slot(chip)).showing(&["chosen"])
 }
 
-fn value_in(vote: Vote) -> Phrase {
-    Phrase::new("value-in").with("value", vote.value).with("ballot", vote.ballot)
+pub(super) fn ballot_chip(ballot: Ballot) -> Cell {
+    Cell::new(ballot_phrase(ballot), Tint::Plain, true).with_id(Cell::ROUND)
 }
 
-fn nothing() -> Content {
-    Content::Words(Phrase::new("nothing"), Tint::Quiet)
+/// A value in a ballot. It is dashed, since no proposer or acceptor can tell whether it is final.
+pub(super) fn vote_chip(value: Value, ballot: Value) -> Cell {
+    let words = Phrase::new("value-in").with("value", value).with("ballot", ballot);
+    Cell::new(words, Tint::Of(value), false).with_id(VALUE)
+}
+
+pub(super) fn chosen_chip(value: Value) -> Cell {
+    Cell::new(Phrase::of(value), Tint::Of(value), true).with_id(VALUE)
 }

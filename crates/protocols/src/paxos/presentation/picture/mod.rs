@@ -8,6 +8,7 @@ mod quorums;
 mod roles;
 mod table;
 mod timeline;
+mod traffic;
 
 use crate::paxos::Paxos;
 use crate::paxos::protocol_info::note;
@@ -18,7 +19,7 @@ use crate::shared::consensus::ballot_deeds::{
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, Trace,
+    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, TokenReader, Trace,
 };
 use faultline_kernel::{Choice, NodeId};
 
@@ -50,6 +51,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Duel => duel::picture(moment, &ballots),
         View::Decision => decision::picture(moment, &ballots),
     };
+    picture.tokens = Some(TokenReader(traffic::token));
     picture.has_much_traffic = true;
     picture.has_quiet_clients = true;
     picture.groups_by_side = true;

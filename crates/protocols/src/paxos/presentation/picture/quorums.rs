@@ -1,6 +1,6 @@
 //! Areas around the quorums, and what follows from the acceptors that they have in common.
 
-use super::{Moment, graph, sources};
+use super::{Moment, graph, sources, traffic};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
@@ -19,10 +19,11 @@ const FEW_ACCEPTORS: u32 = 4;
 const ZIGZAG_TOP: u32 = 5;
 const ZIGZAG_DEPTH: u32 = 3;
 
-/// The graph with only the areas.
+/// The graph with the seats of the proposers, and an area around the acceptors that chose a value.
 pub(super) fn in_graph(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
-    let mut picture = graph::nodes(moment, ballots);
-    picture.regions = quorums(moment, ballots, Tint::Plain).regions(moment);
+    let mut picture = graph::with_reports(moment, ballots);
+    picture.regions = quorums(moment, ballots, Tint::Plain).choices();
+    traffic::add(moment, ballots, &mut picture);
     picture
 }
 
@@ -98,7 +99,11 @@ fn binding_report(moment: &Moment<'_>, ballots: &Ballots, proposer: NodeId) -> O
 }
 
 /// The vote from the highest ballot among those that these acceptors have reported.
-fn highest_report(ballots: &Ballots, ballot: Ballot, counted: &[NodeId]) -> Option<CastVote> {
+pub(super) fn highest_report(
+    ballots: &Ballots,
+    ballot: Ballot,
+    counted: &[NodeId],
+) -> Option<CastVote> {
     let report = |acceptor: &NodeId| ballots.promise(ballot, *acceptor)?.report();
     counted.iter().filter_map(report).max_by_key(|vote| vote.ballot)
 }

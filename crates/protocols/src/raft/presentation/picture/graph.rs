@@ -1,7 +1,7 @@
 //! The graph: each server with its role, its term and its election timer. All views start from it.
 
 use super::servers::{self, Server, running};
-use super::{Moment, cards, details, has_details, log_grid, recent_entries};
+use super::{Moment, cards, details, has_details, log_grid, recent_entries, seats, traffic};
 use crate::raft::presentation::{show, spare};
 use crate::raft::quorum::{ServerSet, majority};
 use crate::raft::{Configuration, Node, Role};
@@ -16,6 +16,8 @@ use faultline_kernel::illustration::{
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut picture = of_servers(moment, 1);
     recent_entries::add(moment, &mut picture);
+    seats::add(moment, &mut picture);
+    traffic::add_comparisons(moment, &mut picture);
     if has_details(moment) {
         details::add(moment, &mut picture);
     }
@@ -35,6 +37,7 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     picture.traces = Some(to_leader.collect());
     picture.hue_field = Some("term");
     picture.graph = Some(graph);
+    traffic::add(moment, &mut picture);
     picture
 }
 

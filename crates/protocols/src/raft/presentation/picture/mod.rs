@@ -9,8 +9,10 @@ mod logs;
 mod overview;
 mod past;
 mod recent_entries;
+mod seats;
 mod servers;
 mod timeline;
+mod traffic;
 mod votes;
 mod write_tints;
 

@@ -17,7 +17,7 @@ const DELETED_MAX: usize = 2;
 /// For how many election timeouts a deleted entry stays, unless a client asks for something new.
 const DELETED_TIMEOUTS: u64 = 10;
 /// More servers have no space beside a table, so it is not built.
-const TABLE_SERVERS_MAX: usize = 7;
+const TABLE_SERVERS_MAX: usize = 12;
 /// The table's share of the stage, in percent.
 const TABLE_SHARE: u8 = 34;
 
@@ -33,7 +33,7 @@ pub(super) fn add(moment: &Moment<'_>, picture: &mut Illustration) {
         picture.figure_place = FigurePlace::Right(TABLE_SHARE);
     }
     if let Some(graph) = &mut picture.graph {
-        graph.figure_has_logs = has_table;
+        (graph.figure_has_logs, graph.has_indexed_logs) = (has_table, true);
         if servers::logs(moment).any(|log| log.last_index() > 0) {
             graph.key = log_grid::key(moment);
         }
@@ -56,7 +56,9 @@ fn strip(moment: &Moment<'_>, me: NodeId, committed: u64, deleted: &[Deleted]) -
     let log = log_of(moment, me);
     let mut before = log.last_index().saturating_sub(ENTRIES_MAX).max(log.before().index);
     if before > 0 && before == log.last_index() {
-        return Row::disk("entries", Content::Log(vec![snapshot(before)], 0));
+        let mut cell = snapshot(before);
+        cell.covers_earlier = true;
+        return Row::disk("entries", Content::Log(vec![cell], before - 1));
     }
     let entries =
         (before + 1..=log.last_index()).filter_map(|index| cell(moment, me, index, committed));
@@ -123,6 +125,8 @@ fn cell(moment: &Moment<'_>, me: NodeId, index: u64, committed: u64) -> Option<C
     let text = if is_bare { Phrase::of(entry.term) } else { log_grid::text(log, index, entry) };
     let mut cell = Cell::new(text, Tint::Hue(entry.term.into()), index <= committed);
     cell.is_narrow = entry.command == Command::NoOp && !is_bare;
+    let leads = moment.memory(me).is_some_and(|node| node.leader_state().is_some());
+    cell.is_requested = leads && entry.command != Command::NoOp;
     Some(cell)
 }
 

@@ -8,8 +8,10 @@ use crate::rumour::protocol_info::note;
 use crate::rumour::{Disk, Node, State};
 use alloc::vec;
 use alloc::vec::Vec;
+use faultline_kernel::MessageView;
 use faultline_kernel::illustration::{
-    Bars, Card, Cell, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Trace,
+    Bars, Card, Cell, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Token,
+    TokenReader, Trace,
 };
 
 /// With more rounds than these, a column stands for several.
@@ -41,9 +43,16 @@ pub(super) fn nodes(moment: &Moment<'_>) -> Illustration {
     }
     let told = |noted: &Noted| Some(Trace::arrow(noted.node_id("from")?, noted.node, Tint::Quiet));
     picture.traces = Some(hearings(moment).iter().filter_map(told).collect());
+    picture.tokens = Some(TokenReader(token));
     picture.has_quiet_clients = true;
     picture.graph = Some(graph);
     picture
+}
+
+/// The rumour has the colour of the sites that spread it.
+fn token(kind: &str, _: &MessageView, _: &Card) -> Option<Token> {
+    let rumour = || Token::carrying([Cell::new(Phrase::default(), Tint::Good, true)]);
+    matches!(kind, "push" | "tell").then(rumour)
 }
 
 /// For each member, whether it takes part and knows the rumour.

@@ -1,6 +1,6 @@
 //! The graph, from which every view starts: whom each member lists as alive, suspected or faulty.
 
-use super::{CARDS_MAX, Moment, SUSPECTING, suspect};
+use super::{CARDS_MAX, Moment, SUSPECTING, suspect, traffic};
 use crate::shared::presentation::picture_parts::{disc, key_of_discs};
 use crate::shared::presentation::service_cards::cells;
 use crate::swim::protocol_info::note;
@@ -52,6 +52,7 @@ pub(super) fn nodes(moment: &Moment<'_>, about: NodeId) -> Illustration {
     graph.routine = Some(Phrase::new("routine"));
     picture.has_quiet_clients = true;
     picture.graph = Some(graph);
+    traffic::add(moment, &mut picture);
     picture
 }
 
@@ -88,8 +89,10 @@ fn look(node: &Node, about: NodeId) -> Card {
     disc(Phrase::new(id).with("member", about), tint, is_filled)
 }
 
-fn is_doubted(state: State) -> bool {
-    matches!(state, State::Suspect | State::Faulty)
+/// A member in a list or in an update. A suspicion is dashed, and the verdict is solid.
+pub(super) fn member_chip(member: NodeId, state: State) -> Cell {
+    let tint = PARTS.iter().find(|part| part.0 == state).map_or(Tint::Quiet, |part| part.2);
+    Cell::new(Phrase::of(member), tint, state == State::Faulty).with_id(member.0.into())
 }
 
 /// The member that has just joined or left, or else the one that is in doubt.
@@ -122,7 +125,11 @@ fn card(moment: &Moment<'_>, id: NodeId) -> Card {
             Some(_) => ("no-ack-from", Tint::Warning),
             None => ("pings", Tint::Plain),
         };
-        card.rows.push(Row::memory(label, Content::Words(Phrase::of(probe.target), tint)));
+        let row = Row::memory(label, Content::Words(Phrase::of(probe.target), tint));
+        // Once the ack is overdue, the rest of the period is all that the target has left.
+        let period = moment.config.period.0 * u64::from(node.health_multiplier + 1);
+        let left = period.saturating_sub(moment.clocks[id.index()].since(node.period_started_at).0);
+        card.rows.push(if probe.asked.is_some() { row.with_bar(left, period) } else { row });
     }
     card.rows.truncate(LINES.into());
     card
@@ -131,10 +138,10 @@ fn card(moment: &Moment<'_>, id: NodeId) -> Card {
 /// A row for each state that another member has. A narrow box shows only the first names, so those
 /// that matter to the reader come first.
 fn list(moment: &Moment<'_>, id: NodeId, node: &Node) -> Vec<Row> {
-    let row = |(state, label, tint)| {
+    let row = |(state, label, _)| {
         let mut names: Vec<NodeId> = node.members_with(state).filter(|it| *it != id).collect();
         names.sort_by_key(|name| !moment.subject.required.contains(name));
-        let cell = |name: &NodeId| Cell::new(Phrase::of(*name), tint, is_doubted(state));
+        let cell = |name: &NodeId| member_chip(*name, state);
         (!names.is_empty()).then(|| Row::memory(label, cells(names.iter().map(cell), names.len())))
     };
     PARTS.into_iter().filter_map(row).collect()

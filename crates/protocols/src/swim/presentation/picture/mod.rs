@@ -8,6 +8,7 @@ mod lists;
 mod probes;
 mod spreading;
 mod timeline;
+mod traffic;
 
 use crate::swim::protocol_info::note;
 use crate::swim::{Node, Suspicion, Swim};

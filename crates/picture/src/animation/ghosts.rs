@@ -1,0 +1,183 @@
+//! What a frame has that its picture has not: old looks and pieces that fade out, ripples, and the
+//! sparks by which a token shows what it has changed.
+
+use super::parts::Part;
+use super::sprite::{Sprite, shortened};
+use super::{FADE_SECONDS, WAIT_SECONDS_MAX, opacity, points};
+use crate::base::geometry::{Point, Rect};
+use crate::base::keys::{Key, Motion, Piece};
+use crate::base::shapes::{Mark, Paint, Picture, Shape, Subject};
+use faultline_kernel::NodeId;
+
+/// More than these at once could not be followed, and would slow the page down.
+const GHOSTS_MAX: usize = 200;
+/// How long a ripple lasts in seconds, and how far it spreads.
+const RIPPLE_SECONDS: f32 = 0.6;
+const RIPPLE_REACH: f32 = 15.0;
+const SPARK_RADIUS: f32 = 5.0;
+
+#[derive(Default)]
+pub(super) struct Ghosts {
+    all: Vec<Ghost>,
+    /// How many there have been, which gives each a key.
+    count: u64,
+}
+
+struct Ghost {
+    kind: Kind,
+    mark: Mark,
+    is_behind_nodes: bool,
+    /// The mark whose old ground it is. It lies right under that, or it would hide what is on it.
+    under: Option<Key>,
+    site: Option<NodeId>,
+    /// How much of its life is left, from 1 to 0.
+    share: f32,
+    /// For how many more seconds it waits for what is docking at its node.
+    patience: f32,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    Fades,
+    /// It is not seen while it waits.
+    Ripple {
+        has_begun: bool,
+    },
+    /// It has this far to go.
+    Spark(Point),
+}
+
+impl Ghosts {
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    pub(super) fn docking_at(&self) -> impl Iterator<Item = NodeId> {
+        self.all.iter().filter(|it| matches!(it.kind, Kind::Spark(_))).filter_map(|it| it.site)
+    }
+
+    /// Keeps the old look of a piece that gets a new one. A look that changes all the time, as a
+    /// count of milliseconds does, would only smear.
+    pub(super) fn add_changes(&mut self, sprite: &mut Sprite, next: &Part<'_>, only_fades: bool) {
+        if next.piece.is_lit && !sprite.piece.is_lit && !only_fades {
+            self.add_ripple(next.shapes, next.piece.site);
+        }
+        if sprite.travels() || points::look_alike(&sprite.shapes, next.shapes) {
+            return;
+        }
+        if sprite.age > FADE_SECONDS && sprite.share == 1.0 && self.all.len() < GHOSTS_MAX {
+            self.add_fading(sprite, sprite.piece.site);
+            let under = (next.piece.first == 0).then_some(next.piece.key);
+            self.all.last_mut().into_iter().for_each(|ghost| ghost.under = under);
+            sprite.share = 0.0;
+        }
+        sprite.age = 0.0;
+    }
+
+    /// Lets a piece fade out. If it is a token, what has just changed at its goal lights up.
+    pub(super) fn add_gone(&mut self, sprite: &Sprite, present: &[Sprite], only_fades: bool) {
+        self.add_fading(sprite, sprite.piece.site.filter(|_| !sprite.travels()));
+        let Some(goal) = sprite.piece.goal.filter(|_| !only_fades) else { return };
+        let is_changed = |it: &&Sprite| {
+            (it.piece.motion, it.piece.site, it.age) == (Motion::Holds, Some(goal), 0.0)
+        };
+        for changed in present.iter().filter(is_changed) {
+            let (start, colour) = (sprite.centre(), points::colour(&sprite.shapes));
+            let spark = Rect::of(start).grown(SPARK_RADIUS);
+            let shapes = vec![Shape::Box(spark, SPARK_RADIUS, Paint::area(colour))];
+            self.add(Kind::Spark(changed.centre() - start), shapes, Some(goal));
+            if !changed.piece.is_lit {
+                let outline = Shape::Box(points::bounds(&changed.shapes), 4.0, Paint::area(colour));
+                self.add_ripple(&[outline], Some(goal));
+            }
+        }
+    }
+
+    fn add_fading(&mut self, sprite: &Sprite, site: Option<NodeId>) {
+        if sprite.share > 0.0
+            && let Some(ghost) = self.add(Kind::Fades, sprite.drawn(), site)
+        {
+            (ghost.share, ghost.is_behind_nodes) = (sprite.share, sprite.is_behind_nodes);
+            (ghost.mark.is_dimmed, ghost.mark.opacities) = (sprite.is_dimmed, vec![sprite.opacity]);
+        }
+    }
+
+    fn add_ripple(&mut self, around: &[Shape], site: Option<NodeId>) {
+        let Some(&Shape::Box(outline, radius, _)) = around.first() else { return };
+        let shapes = vec![Shape::Box(outline, radius, Paint::line(points::colour(around), 2.2))];
+        self.add(Kind::Ripple { has_begun: false }, shapes, site);
+    }
+
+    fn add(&mut self, kind: Kind, shapes: Vec<Shape>, site: Option<NodeId>) -> Option<&mut Ghost> {
+        if self.all.len() >= GHOSTS_MAX {
+            return None;
+        }
+        self.count += 1;
+        let mut mark = Mark::new(Subject::Fading, shapes);
+        mark.pieces.push(Piece::new(Key::of("ghost").and(self.count)));
+        let patience = WAIT_SECONDS_MAX;
+        self.all.push(Ghost {
+            kind,
+            mark,
+            is_behind_nodes: false,
+            under: None,
+            site,
+            share: 1.0,
+            patience,
+        });
+        self.all.last_mut()
+    }
+
+    /// Lets time pass. Something is docking at the nodes that are `busy`.
+    pub(super) fn advance(&mut self, seconds: f32, busy: &[NodeId]) {
+        self.all.iter_mut().for_each(|ghost| ghost.advance(seconds, busy));
+        self.all.retain(|ghost| ghost.share > 0.0);
+    }
+
+    pub(super) fn paint(&self, picture: &mut Picture) {
+        let mut behind = 0;
+        for ghost in self.all.iter().filter(|it| it.kind != Kind::Ripple { has_begun: false }) {
+            let marks = &mut picture.marks;
+            let owner = ghost.under.and_then(|key| marks.iter().position(|mark| mark.key() == key));
+            let index = owner.unwrap_or(if ghost.is_behind_nodes { behind } else { marks.len() });
+            behind += usize::from(index <= behind);
+            marks.insert(index, ghost.painted());
+        }
+    }
+}
+
+impl Ghost {
+    fn advance(&mut self, seconds: f32, busy: &[NodeId]) {
+        let waits = self.patience > 0.0 && self.site.is_some_and(|site| busy.contains(&site));
+        self.patience = if waits { self.patience - seconds } else { 0.0 };
+        match &mut self.kind {
+            Kind::Spark(way) => {
+                let left = shortened(*way, seconds);
+                points::shift(&mut self.mark.shapes, &mut std::iter::repeat(*way - left));
+                *way = left;
+                if left == Point::default() {
+                    (self.kind, self.patience) = (Kind::Fades, 0.0);
+                }
+            }
+            _ if waits => {}
+            Kind::Fades => self.share -= seconds / FADE_SECONDS,
+            Kind::Ripple { has_begun } => {
+                let step = seconds / RIPPLE_SECONDS;
+                (*has_begun, self.share) = (true, self.share - step);
+                if let [Shape::Box(outline, radius, _)] = &mut self.mark.shapes[..] {
+                    // It sets out quickly, and slows down as it fades.
+                    let growth = 2.0 * RIPPLE_REACH * step * (self.share + step / 2.0).max(0.0);
+                    (*outline, *radius) = (outline.grown(growth), *radius + growth);
+                }
+            }
+        }
+    }
+
+    fn painted(&self) -> Mark {
+        let seen = if self.kind == Kind::Fades { opacity(self.share) } else { self.share };
+        Mark {
+            opacities: vec![seen * self.mark.opacity(0); self.mark.shapes.len()],
+            ..self.mark.clone()
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Turns a series of pictures into frames in which nothing jumps. It knows only keys and the time
+//! that has elapsed, and serves the page and films alike.
+//!
+//! A piece that stays glides to its place and fades to its new look. A new one leaves its origin or
+//! fades in, and one that is gone fades out. While something docks at a node, the other changes at
+//! that node wait, so a cause is seen before its effect.
+
+mod ghosts;
+mod parts;
+mod points;
+mod sprite;
+
+pub use crate::base::keys::Key;
+pub use parts::{Whereabouts, whereabouts};
+pub use sprite::SPEED_MAX;
+
+use crate::base::geometry::Point;
+use crate::base::keys::Motion;
+use crate::base::order::sorted;
+use crate::base::shapes::Picture;
+use faultline_kernel::NodeId;
+use ghosts::Ghosts;
+use parts::Part;
+use sprite::Sprite;
+
+/// How long a piece takes to fade in or out, in seconds.
+const FADE_SECONDS: f32 = 0.25;
+/// How long a change waits at most. Under load, something is always docking.
+const WAIT_SECONDS_MAX: f32 = 0.7;
+
+/// Hardly a mark has more shapes than these.
+const SHAPES_MAX: usize = 256;
+
+/// What is remembered from one frame to the next.
+#[derive(Default)]
+pub struct Animator {
+    /// The pieces of the last frame, in the order of their keys.
+    sprites: Vec<Sprite>,
+    ghosts: Ghosts,
+    has_shown_a_picture: bool,
+    only_fades: bool,
+}
+
+/// A piece of the next picture, and what it was in the last frame.
+type Matched<'a> = (Part<'a>, Option<Sprite>);
+
+impl Animator {
+    /// Sets whether pieces only fade, for a reader who wants no motion.
+    pub fn set_reduced_motion(&mut self, is_reduced: bool) {
+        self.only_fades = is_reduced;
+    }
+
+    /// Shows the next picture at once, as while the reader drags something.
+    pub fn cut(&mut self) {
+        *self = Self { only_fades: self.only_fades, ..Self::default() };
+    }
+
+    /// Starts from a picture that has been seen in the middle of a stage of this size, scaled to
+    /// fit it.
+    pub fn start_from(&mut self, mut picture: Picture, stage: Point) {
+        let scale = (stage.x / picture.size.x).min(stage.y / picture.size.y);
+        let corner = (stage - picture.size * scale) * 0.5;
+        for mark in &mut picture.marks {
+            let offset = |point: Point| corner + point * (scale - 1.0);
+            let mut offsets = points::of(&mark.shapes).into_iter().map(offset);
+            points::shift(&mut mark.shapes, &mut offsets);
+        }
+        self.cut();
+        drop(self.frame(picture, 0.0));
+    }
+
+    /// Whether the last frame differed from its picture, so that more frames are needed.
+    #[must_use]
+    pub fn is_moving(&self) -> bool {
+        !self.ghosts.is_empty() || self.sprites.iter().any(Sprite::is_moving)
+    }
+
+    /// The frame on the way to this picture, `seconds` after the last one.
+    #[must_use]
+    pub fn frame(&mut self, mut picture: Picture, seconds: f32) -> Picture {
+        let is_first = !std::mem::replace(&mut self.has_shown_a_picture, true);
+        let (matched, gone) = self.match_up(parts::of(&picture));
+        let sources = if self.only_fades { Vec::new() } else { sources(&matched, &gone) };
+        let mut used = Vec::new();
+        for (part, known) in matched {
+            let mut sprite = known.unwrap_or_else(|| Sprite::new(&part, is_first));
+            self.ghosts.add_changes(&mut sprite, &part, self.only_fades);
+            sprite.follow(&part, seconds, self.only_fades);
+            used.extend(sprite.find_origin(&sources));
+            self.sprites.push(sprite);
+        }
+        // They fade in the order in which they were painted.
+        let gone = Vec::from_iter(gone.iter().filter(|sprite| !used.contains(&sprite.key)));
+        for sprite in sorted(&gone, |sprite| sprite.mark * SHAPES_MAX + sprite.piece.first) {
+            self.ghosts.add_gone(sprite, &self.sprites, self.only_fades);
+        }
+        let docking = self.sprites.iter().filter_map(Sprite::docking_at);
+        let busy: Vec<NodeId> = docking.chain(self.ghosts.docking_at()).collect();
+        for sprite in &mut self.sprites {
+            sprite.advance(seconds, &busy);
+            sprite.paint(&mut picture);
+        }
+        self.ghosts.advance(seconds, &busy);
+        self.ghosts.paint(&mut picture);
+        picture
+    }
+
+    /// Finds the sprite of each part, and returns the sprites that are left over.
+    fn match_up<'a>(&mut self, parts: Vec<Part<'a>>) -> (Vec<Matched<'a>>, Vec<Sprite>) {
+        let (mut matched, mut gone) = (Vec::with_capacity(parts.len()), Vec::new());
+        let mut known = std::mem::take(&mut self.sprites).into_iter().peekable();
+        self.sprites.reserve(parts.len());
+        for part in parts {
+            gone.extend(std::iter::from_fn(|| known.next_if(|sprite| sprite.key < part.key)));
+            let sprite = known.next_if(|sprite| sprite.key == part.key);
+            matched.push((part, sprite));
+        }
+        gone.extend(known);
+        (matched, gone)
+    }
+}
+
+/// A place from which a new piece can come.
+struct Source {
+    /// The key under which it is looked for.
+    key: Key,
+    place: Point,
+    /// Whether what comes from it is docking.
+    is_cargo: bool,
+    /// The token that has arrived, and turns into the new piece.
+    token: Option<Key>,
+}
+
+/// The places of the origins that new pieces ask for. A token is one only once it has arrived.
+fn sources(matched: &[Matched<'_>], gone: &[Sprite]) -> Vec<Source> {
+    let unborn = matched.iter().filter(|(_, sprite)| sprite.as_ref().is_none_or(Sprite::is_unborn));
+    let wanted: Vec<Key> = unborn.flat_map(|(part, _)| &part.piece.origins).copied().collect();
+    let mut sources = Vec::new();
+    if wanted.is_empty() {
+        return sources;
+    }
+    for sprite in gone.iter().filter(|sprite| sprite.piece.goal.is_some()) {
+        let (place, token) = (sprite.centre(), Some(sprite.key));
+        let source = |key: &Key| Source { key: *key, place, is_cargo: true, token };
+        sources.extend(sprite.piece.cargo.iter().map(source));
+    }
+    for (part, sprite) in matched {
+        let is_resting = !matches!(part.piece.motion, Motion::Travels(_));
+        let keys = part.piece.cargo.iter().chain([&part.key]);
+        for &key in keys.filter(|key| is_resting && wanted.contains(key)) {
+            let place = sprite.as_ref().map_or_else(|| points::centre(part.shapes), Sprite::centre);
+            sources.push(Source { key, place, is_cargo: key != part.key, token: None });
+        }
+    }
+    sources
+}
+
+/// The opacity of what is this far into fading in. It rises faster than its opposite falls, so that
+/// a thing does not turn pale while it changes its look.
+fn opacity(share: f32) -> f32 {
+    (1.6 * share).min(1.0)
+}
+
+#[cfg(test)]
+mod tests;

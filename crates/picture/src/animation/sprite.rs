@@ -1,0 +1,176 @@
+//! A piece from frame to frame: how far it lags behind its place, and how much of it is seen.
+
+use super::parts::Part;
+use super::{FADE_SECONDS, Source, WAIT_SECONDS_MAX, opacity, points};
+use crate::base::geometry::Point;
+use crate::base::keys::{Key, Motion, Piece};
+use crate::base::shapes::{Picture, Shape};
+use faultline_kernel::NodeId;
+
+/// No piece moves faster than this, in pixels per second. Half of it is for what the clock moves,
+/// and half for gliding.
+pub const SPEED_MAX: f32 = 3_000.0;
+/// How hard a gliding piece brakes, in pixels per second squared. 100 pixels take 0.4 seconds.
+const DECELERATION: f32 = 1_250.0;
+
+pub(super) struct Sprite {
+    pub(super) key: Key,
+    pub(super) piece: Piece,
+    /// Its shapes as they were laid out, and the index of their mark.
+    pub(super) shapes: Vec<Shape>,
+    pub(super) mark: usize,
+    pub(super) is_behind_nodes: bool,
+    pub(super) is_dimmed: bool,
+    pub(super) opacity: f32,
+    /// For each of its points, how far from there it is drawn. It is empty at rest.
+    lag: Vec<Point>,
+    /// How far it has faded in, from 0 to 1.
+    pub(super) share: f32,
+    stage: Stage,
+    /// For how many seconds it has had its look, and has waited to be seen in it.
+    pub(super) age: f32,
+    waited: f32,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Stage {
+    /// It has not been seen yet. It will start at this point, if it has an origin.
+    Unborn(Option<Point>),
+    /// It comes from a token or a client, and has not reached its place.
+    Docking,
+    Present,
+}
+
+impl Sprite {
+    /// A piece that is new, unless it is to be there at once.
+    pub(super) fn new(part: &Part<'_>, is_there: bool) -> Self {
+        Self {
+            key: part.key,
+            piece: part.piece.clone().into_owned(),
+            shapes: part.shapes.to_vec(),
+            mark: part.mark,
+            is_behind_nodes: part.is_behind_nodes,
+            is_dimmed: part.is_dimmed,
+            opacity: part.opacity,
+            lag: Vec::new(),
+            share: if is_there { 1.0 } else { 0.0 },
+            stage: if is_there { Stage::Present } else { Stage::Unborn(None) },
+            age: if is_there { f32::MAX } else { 0.0 },
+            waited: 0.0,
+        }
+    }
+
+    pub(super) fn is_moving(&self) -> bool {
+        !self.lag.is_empty() || self.share < 1.0
+    }
+
+    pub(super) fn is_unborn(&self) -> bool {
+        matches!(self.stage, Stage::Unborn(_))
+    }
+
+    pub(super) fn travels(&self) -> bool {
+        matches!(self.piece.motion, Motion::Travels(_))
+    }
+
+    pub(super) fn docking_at(&self) -> Option<NodeId> {
+        self.piece.site.filter(|_| self.stage == Stage::Docking)
+    }
+
+    /// Its shapes where they are drawn.
+    pub(super) fn drawn(&self) -> Vec<Shape> {
+        let mut shapes = self.shapes.clone();
+        points::shift(&mut shapes, &mut self.lag.iter().copied());
+        shapes
+    }
+
+    pub(super) fn centre(&self) -> Point {
+        points::centre(&self.drawn())
+    }
+
+    /// Takes over the next layout of its piece, but stays where it is drawn.
+    pub(super) fn follow(&mut self, part: &Part<'_>, seconds: f32, only_fades: bool) {
+        if self.shapes != part.shapes {
+            if !(only_fades || self.is_unborn()) {
+                self.lag = self.lag_behind(part, seconds);
+            }
+            self.shapes = part.shapes.to_vec();
+        }
+        if self.piece != *part.piece {
+            self.piece.clone_from(&part.piece);
+        }
+        (self.mark, self.is_behind_nodes) = (part.mark, part.is_behind_nodes);
+        (self.is_dimmed, self.opacity) = (part.is_dimmed, part.opacity);
+    }
+
+    fn lag_behind(&self, part: &Part<'_>, seconds: f32) -> Vec<Point> {
+        let travelled = match (self.piece.motion, part.piece.motion) {
+            (Motion::Travels(before), Motion::Travels(now)) => (now - before).length(),
+            _ => 0.0,
+        };
+        let at_once = travelled.min(SPEED_MAX / 2.0 * seconds);
+        let (before, now) = (points::of(&self.shapes), points::of(part.shapes));
+        let lag = |index: usize| {
+            // Shapes of another form move as a whole.
+            let index = if before.len() == now.len() { index } else { 0 };
+            let step = before.get(index).map_or(Point::default(), |point| now[index] - *point);
+            self.lag.get(index).copied().unwrap_or_default() - step + points::limited(step, at_once)
+        };
+        (0..now.len()).map(lag).collect()
+    }
+
+    /// Finds out where a new piece starts. Returns the key of the token that has turned into it.
+    pub(super) fn find_origin(&mut self, sources: &[Source]) -> Option<Key> {
+        let origins = self.piece.origins.iter().filter(|_| self.is_unborn());
+        let source = origins.filter_map(|key| sources.iter().find(|it| it.key == *key)).next()?;
+        self.stage = Stage::Unborn(Some(source.place));
+        if source.is_cargo {
+            self.start_at(source.place);
+            self.stage = Stage::Docking;
+        }
+        source.token
+    }
+
+    fn start_at(&mut self, origin: Point) {
+        self.lag = vec![origin - points::centre(&self.shapes); points::of(&self.shapes).len()];
+        self.share = 1.0;
+    }
+
+    /// Lets time pass. Something is docking at the nodes that are `busy`.
+    pub(super) fn advance(&mut self, seconds: f32, busy: &[NodeId]) {
+        self.age += seconds;
+        let is_effect = self.share == 0.0 && self.piece.site.is_some_and(|it| busy.contains(&it));
+        if is_effect && self.waited < WAIT_SECONDS_MAX {
+            self.waited += seconds;
+            return;
+        }
+        if let Stage::Unborn(origin) = self.stage {
+            self.stage = Stage::Present;
+            origin.into_iter().for_each(|origin| self.start_at(origin));
+        }
+        (self.waited, self.share) = (0.0, (self.share + seconds / FADE_SECONDS).min(1.0));
+        self.lag.iter_mut().for_each(|lag| *lag = shortened(*lag, seconds));
+        if self.lag.iter().all(|lag| *lag == Point::default()) {
+            (self.lag, self.stage) = (Vec::new(), Stage::Present);
+        }
+    }
+
+    /// Moves and fades its shapes in the picture that they came from.
+    pub(super) fn paint(&self, picture: &mut Picture) {
+        let (mark, first) = (&mut picture.marks[self.mark], self.piece.first);
+        let own = first..first + self.shapes.len();
+        if !self.lag.is_empty() {
+            points::shift(&mut mark.shapes[own.clone()], &mut self.lag.iter().copied());
+        }
+        if opacity(self.share) < 1.0 {
+            mark.opacities.resize(mark.shapes.len(), 1.0);
+            mark.opacities[own].fill(self.opacity * opacity(self.share));
+        }
+    }
+}
+
+/// What is left of a distance after gliding for some time. The speed falls evenly towards the end,
+/// and follows from the distance alone, so a goal may change at any time.
+pub(super) fn shortened(distance: Point, seconds: f32) -> Point {
+    let speed = (2.0 * DECELERATION * distance.length()).sqrt().min(SPEED_MAX / 2.0);
+    distance - points::limited(distance, speed * seconds)
+}

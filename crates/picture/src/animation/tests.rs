@@ -1,0 +1,83 @@
+use super::*;
+use crate::base::canvas::Canvas;
+use crate::base::keys::Piece;
+use crate::base::shapes::{Colour, Paint, Subject};
+
+const FRAME: f32 = 1.0 / 60.0;
+const NODE: NodeId = NodeId(0);
+
+fn picture(discs: &[(Piece, f32, Colour)]) -> Picture {
+    let mut canvas = Canvas::default();
+    for (piece, x, colour) in discs {
+        canvas.begin(Subject::Node(NODE));
+        canvas.piece(piece.clone());
+        canvas.disc(Point::new(*x + 5.0, 5.0), 5.0, Paint::area(*colour));
+    }
+    canvas.picture
+}
+
+/// The frames from one picture until the animator rests at the next.
+fn frames(mut animator: Animator, [before, after]: [&Picture; 2]) -> Vec<Picture> {
+    assert_eq!(animator.frame(before.clone(), FRAME), *before, "the first picture is a still");
+    let mut frames = vec![animator.frame(after.clone(), FRAME)];
+    while animator.is_moving() {
+        frames.push(animator.frame(after.clone(), FRAME));
+    }
+    assert_eq!(frames.last(), Some(after));
+    frames
+}
+
+fn find(frame: &Picture, name: &str) -> Whereabouts {
+    whereabouts(frame).into_iter().find(|it| it.key == Key::of(name)).expect("it is drawn")
+}
+
+fn token(x: f32) -> (Piece, f32, Colour) {
+    let mut piece = Piece::new(Key::of("token"));
+    (piece.motion, piece.goal) = (Motion::Travels(Point::new(x, 0.0)), Some(NODE));
+    piece.cargo.push(Key::of("yes"));
+    (piece, x, Colour::Good)
+}
+
+#[test]
+fn a_piece_that_stays_glides_unless_motion_is_reduced() {
+    let [before, after] =
+        [0.0, 900.0].map(|x| picture(&[(Piece::new(Key::of("disc")), x, Colour::Ink)]));
+    let all = frames(Animator::default(), [&before, &after]);
+    let places = Vec::from_iter(all.iter().map(|frame| find(frame, "disc").place.x));
+    assert!(places.len() > 30);
+    assert!(places.windows(2).all(|two| (0.0..=SPEED_MAX * FRAME).contains(&(two[1] - two[0]))));
+
+    let mut calm = Animator::default();
+    calm.set_reduced_motion(true);
+    assert_eq!(frames(calm, [&before, &after]).len(), 1);
+}
+
+#[test]
+fn what_the_clock_moves_does_not_lag() {
+    let [before, after] = [0.0, 8.0].map(|x| picture(&[token(x)]));
+    assert_eq!(frames(Animator::default(), [&before, &after]).len(), 1);
+}
+
+#[test]
+fn a_seat_fills_from_its_token_before_the_entry_changes() {
+    let entry = |colour| (Piece::held_by(NODE, Key::of("entry")), 300.0, colour);
+    let seat = Piece::at(NODE, Key::of("seat")).coming_from(Key::of("yes"));
+    let before = picture(&[token(0.0), entry(Colour::Quiet)]);
+    let after = picture(&[(seat, 100.0, Colour::Good), entry(Colour::Good)]);
+    let all = frames(Animator::default(), [&before, &after]);
+    assert!(find(&all[0], "seat").place.x < 10.0 && find(&all[0], "seat").opacity == 1.0);
+    for frame in &all {
+        assert!(find(frame, "seat").place.x == 100.0 || find(frame, "entry").opacity == 0.0);
+    }
+}
+
+#[test]
+fn a_token_that_carries_no_chip_lights_up_what_it_has_changed() {
+    let row = |colour| (Piece::held_by(NODE, Key::of("row")), 100.0, colour);
+    let (before, after) = (picture(&[token(0.0), row(Colour::Ink)]), picture(&[row(Colour::Soft)]));
+    let all = frames(Animator::default(), [&before, &after]);
+    let is_halfway =
+        |it: &Whereabouts| it.subject == Subject::Fading && (30.0..70.0).contains(&it.place.x);
+    let halfway = all.iter().find(|frame| whereabouts(frame).iter().any(is_halfway));
+    assert_eq!(halfway.map(|frame| find(frame, "row").opacity), Some(0.0));
+}

@@ -1,0 +1,96 @@
+//! What lets a thing keep its identity from one picture to the next.
+//!
+//! A mark consists of pieces, such as the disc of a node, its status, and each entry of its log. A
+//! piece has a key that lasts as long as the thing that it shows.
+
+use super::geometry::Point;
+use faultline_kernel::NodeId;
+
+/// The name of a thing, as a hash of the words and numbers that describe it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Key(u64);
+
+impl Key {
+    /// The key of a kind of thing.
+    pub(crate) fn of(kind: &str) -> Self {
+        Self(0).and_text(kind)
+    }
+
+    /// The key of the thing of this kind at a node.
+    pub(crate) fn at(node: NodeId, kind: &str) -> Self {
+        Self::of(kind).and(node.0.into())
+    }
+
+    /// A narrower key.
+    pub(crate) fn and(self, number: u64) -> Self {
+        let mixed = (self.0.rotate_left(23) ^ number).wrapping_add(1);
+        Self(mixed.wrapping_mul(0x9e37_79b9_7f4a_7c15))
+    }
+
+    pub(crate) fn with(self, other: Self) -> Self {
+        self.and(other.0)
+    }
+
+    pub(crate) fn and_text(self, text: &str) -> Self {
+        text.bytes().fold(self, |key, byte| key.and(byte.into()))
+    }
+}
+
+/// How a piece moves.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) enum Motion {
+    /// It stays in its place, and glides if that changes.
+    Rests,
+    /// The same for what a node holds. It lights up when a token has changed it.
+    Holds,
+    /// The clock moves it along with this point, so that much of its motion is shown at once.
+    Travels(Point),
+    /// It is always drawn as it was laid out.
+    Exact,
+}
+
+/// Some shapes of a mark that move as one.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Piece {
+    /// The index of its first shape. It ends where the next piece begins.
+    pub(crate) first: usize,
+    pub(crate) key: Key,
+    pub(crate) motion: Motion,
+    /// The node to which it belongs. It does not change while something docks there.
+    pub(crate) site: Option<NodeId>,
+    /// For a token: the node at which it arrives.
+    pub(crate) goal: Option<NodeId>,
+    /// The keys of what it comes from when it appears, the best first.
+    pub(crate) origins: Vec<Key>,
+    /// More keys under which it is an origin. What comes from it under one of these is docking.
+    pub(crate) cargo: Vec<Key>,
+    /// Whether it is complete or final. It ripples when it becomes so.
+    pub(crate) is_lit: bool,
+}
+
+impl Piece {
+    pub(crate) fn new(key: Key) -> Self {
+        let (origins, cargo) = (Vec::new(), Vec::new());
+        let motion = Motion::Rests;
+        Self { first: 0, key, motion, site: None, goal: None, origins, cargo, is_lit: false }
+    }
+
+    /// A part of a node.
+    pub(crate) fn at(node: NodeId, key: Key) -> Self {
+        Self { site: Some(node), ..Self::new(key) }
+    }
+
+    /// Something that a node holds.
+    pub(crate) fn held_by(node: NodeId, key: Key) -> Self {
+        Self { motion: Motion::Holds, ..Self::at(node, key) }
+    }
+
+    pub(crate) fn lit_if(self, is_lit: bool) -> Self {
+        Self { is_lit, ..self }
+    }
+
+    pub(crate) fn coming_from(mut self, origin: Key) -> Self {
+        self.origins.push(origin);
+        self
+    }
+}

@@ -1,0 +1,126 @@
+//! Chips: values that look alike at a client, in a message and in a node.
+
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::keys::{Key, Piece};
+use crate::base::shapes::{Colour, Paint, Role, colour_or_soft};
+use crate::cells::strike;
+use crate::input::shown_run::ShownRun;
+use faultline_kernel::NodeId;
+use faultline_kernel::illustration::Cell;
+
+const RADIUS: f32 = 4.5;
+
+/// A cell in words and colours.
+#[derive(Clone)]
+pub(super) struct Chip {
+    /// What it is called, and what is written on it. A narrow one is blank unless a step names it.
+    pub(super) name: String,
+    pub(super) text: String,
+    pub(super) colour: Colour,
+    pub(super) is_final: bool,
+    pub(super) is_struck: bool,
+    pub(super) is_requested: bool,
+    pub(super) id: Option<u64>,
+}
+
+/// The key under which a token offers the chip with this id to a node.
+pub(super) fn cargo_key(node: NodeId, id: u64) -> Key {
+    Key::at(node, "cargo").and(id)
+}
+
+/// The same for what a client has asked of a node, for a yes, and for any message.
+pub(super) fn request_key(node: NodeId) -> Key {
+    Key::at(node, "request")
+}
+
+pub(super) fn yes_key(node: NodeId) -> Key {
+    Key::at(node, "yes")
+}
+
+pub(super) fn arrival_key(node: NodeId) -> Key {
+    Key::at(node, "arrival")
+}
+
+impl Default for Chip {
+    fn default() -> Self {
+        let (name, text, is_final, is_struck, is_requested, id) = Default::default();
+        Self { name, text, colour: Colour::Soft, is_final, is_struck, is_requested, id }
+    }
+}
+
+impl Chip {
+    pub(super) fn of(run: &ShownRun<'_>, cell: &Cell) -> Self {
+        let name = run.say(&cell.text);
+        let is_blank = cell.is_narrow && !run.names_anywhere(&name);
+        let colour = colour_or_soft(cell.tint);
+        Self {
+            text: if is_blank { String::new() } else { name.clone() },
+            name,
+            // Words on the quiet colour would be too faint.
+            colour: if colour == Colour::Quiet { Colour::Soft } else { colour },
+            is_final: cell.filled,
+            is_struck: cell.is_struck,
+            is_requested: cell.is_requested,
+            id: cell.id,
+        }
+    }
+
+    /// Its width in this font, if it is so high.
+    pub(super) fn width(&self, font: Font, height: f32) -> f32 {
+        font.width(&self.text) + height * if self.text.is_empty() { 0.7 } else { 0.45 }
+    }
+
+    /// Its key while a node holds it.
+    pub(super) fn key_at(&self, node: NodeId) -> Option<Key> {
+        Some(Key::at(node, "chip").and(self.id?).and_text(&self.name))
+    }
+
+    /// Its piece at a node, where it arrives in a token or from a client.
+    pub(super) fn piece_at(&self, node: NodeId) -> Option<Piece> {
+        let piece = Piece::held_by(node, self.key_at(node)?).lit_if(self.is_final);
+        let piece = piece.coming_from(cargo_key(node, self.id?));
+        Some(if self.is_requested { piece.coming_from(request_key(node)) } else { piece })
+    }
+
+    /// Draws it without its text, and returns the colour for that. It is dashed until it is final,
+    /// unless its colour says that all is well.
+    pub(super) fn draw_ground(&self, canvas: &mut Canvas, rect: Rect) -> Colour {
+        if self.is_final {
+            canvas.boxed(rect, RADIUS, Paint::area(self.colour));
+            return Colour::Paper;
+        }
+        let border = Paint::outline(self.colour, 1.3).dashed_if(self.colour != Colour::Good);
+        canvas.boxed(rect, RADIUS, border);
+        canvas.boxed(rect, RADIUS, Paint::faint(self.colour));
+        self.colour
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas, rect: Rect, font: Font) {
+        let ink = self.draw_ground(canvas, rect);
+        canvas.text(rect.centre(), Align::Middle, &self.text, font, ink);
+        if self.is_struck {
+            strike(canvas, rect);
+        }
+    }
+}
+
+/// Draws a place that has no value.
+pub(super) fn draw_slot(canvas: &mut Canvas, rect: Rect) {
+    canvas.boxed(rect, RADIUS, Paint::faint(Colour::Soft));
+}
+
+/// Draws a yes: a disc with a tick.
+pub(super) fn draw_tick(
+    canvas: &mut Canvas,
+    centre: Point,
+    radius: f32,
+    colour: Colour,
+    role: Role,
+) {
+    canvas.disc(centre, radius, Paint::area(colour).with_role(role));
+    let tick = [(-0.45, 0.05), (-0.12, 0.4), (0.45, -0.35)];
+    let tick = tick.map(|(x, y)| centre + Point::new(x, y) * radius);
+    canvas.path(tick, Paint::line(Colour::Paper, 1.8));
+}

@@ -1,0 +1,198 @@
+//! The token of a message rides right behind the head of its line: its chips, a tick, or else its
+//! words. A token with chips has its words beside it.
+//!
+//! One copy of a broadcast is named, for its whole flight. Nothing is covered: a token steps aside,
+//! and words that have no room are left out, so that they fade until they have.
+
+use super::message_labels::{FAN_MIN, says_same};
+use super::nearest_arrow::Arrow;
+use super::traffic::{CROSS_RADIUS, Fate, Flight};
+use super::{Drawing, chips, traces, trails};
+use crate::base::canvas::{Align, Canvas};
+use crate::base::font::Font;
+use crate::base::geometry::{Point, Rect};
+use crate::base::order::sorted;
+use crate::base::shapes::{Colour, Paint, Role, Subject};
+use crate::cells::strike;
+use faultline_kernel::ExchangeRole;
+
+const FONT: Font = Font::HEADING;
+const HEIGHT: f32 = 21.0;
+const TICK_RADIUS: f32 = 9.5;
+/// The space between two chips, and at each end of a token's words.
+const GAP: f32 = 2.0;
+const PADDING: f32 = 7.0;
+/// How far behind the tip of its line a token begins.
+const NOSE: f32 = 11.0;
+/// A token that would cover more of its route rides beside it.
+const COVERED_SHARE_MAX: f32 = 0.6;
+/// How many tokens have their words, apart from those that are explained.
+const NAMES_MAX: usize = 6;
+
+fn has_body(flight: &Flight) -> bool {
+    flight.is_yes || !flight.chips.is_empty()
+}
+
+/// The size of a token: of its tick and its chips, or else of its words.
+fn size(flight: &Flight) -> Point {
+    let tick = if flight.is_yes { 2.0 * TICK_RADIUS + GAP } else { 0.0 };
+    let width = match &flight.words {
+        Some(words) if !has_body(flight) => FONT.width(words) + 2.0 * PADDING,
+        _ => tick + flight.chips.iter().map(|it| it.width(FONT, HEIGHT) + GAP).sum::<f32>() - GAP,
+    };
+    Point::new(width, HEIGHT)
+}
+
+/// How much of its route a token takes, with its head.
+pub(super) fn length(flight: &Flight) -> f32 {
+    if flight.is_arrow { flight.route.covered_by(size(flight)) + NOSE + 6.0 } else { 0.0 }
+}
+
+/// Draws the tokens that are explained, or the others. The oldest have the first choice of places.
+pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained: bool) {
+    let is_own = |it: &&Flight| it.is_arrow && !it.is_past() && it.is_explained == are_explained;
+    let own = Vec::from_iter(flights.iter().filter(is_own));
+    // The slowest copy that gets through has the name, since it is there as long as the others.
+    let own = sorted(&own, |it| match it.fate {
+        _ if it.is_blocked || it.fate == Fate::Lost => usize::MAX,
+        _ => (it.progress * 1e6) as usize,
+    });
+    let now = drawing.run.scene.moment.time;
+    let own =
+        sorted(&own, |it| usize::MAX - now.since(sent_at(it)).0.min(u32::MAX.into()) as usize);
+    if own.is_empty() {
+        return;
+    }
+    let arrows = traces::arrows_with(drawing, drawing.standing(flights));
+    let crosses = flights.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.route.at(it.share));
+    drawing.canvas.taken.extend(crosses.map(|cross| Rect::of(cross).grown(CROSS_RADIUS)));
+    let bodies =
+        Vec::from_iter(own.iter().map(|it| has_body(it).then(|| draw_body(drawing, it, &arrows))));
+    let (mut names, has_labels) = (0, own.iter().any(|it| it.is_named.get()));
+    for (index, (flight, body)) in own.iter().zip(bodies).enumerate() {
+        let is_copy = |it: &&Flight| {
+            let is_together = it.way.0 == flight.way.0 && sent_at(it) == sent_at(flight);
+            let is_reply = are_explained && it.way.1 == flight.way.1 && flight.is_yes;
+            (is_together || is_reply) && it.fate != Fate::Held && says_same(drawing.run, it, flight)
+        };
+        // Many on one way are counted in a label that stands still.
+        if has_labels
+            || are_explained && own.iter().filter(|it| it.way == flight.way).count() >= FAN_MIN
+        {
+            continue;
+        }
+        let mut earlier = own[..index].iter().copied().filter(is_copy);
+        let is_in_fan = own.iter().copied().filter(is_copy).count() >= FAN_MIN;
+        let is_wanted = match are_explained || flight.fate == Fate::Held {
+            true => !(is_in_fan && earlier.any(|it| it.is_named.get())),
+            false => earlier.next().is_none() && flight.wants_name && names < NAMES_MAX,
+        };
+        let is_written = is_wanted && write_name(drawing, flight, body.flatten(), &arrows);
+        flight.is_named.set(is_written || !is_wanted);
+        names += usize::from(is_written);
+    }
+}
+
+fn sent_at(flight: &Flight) -> faultline_kernel::Time {
+    if let Subject::Message(name) = flight.subject { name.sent_us } else { Default::default() }
+}
+
+/// The point of its line on which a token of this size rides.
+fn seat(flight: &Flight, size: Point) -> Point {
+    let behind = NOSE + flight.route.covered_by(size) / 2.0;
+    flight.route.at(flight.share - behind / flight.route.length().max(1.0))
+}
+
+/// The places of this size beside something, first on the outer side of the route. That side stays
+/// the same for as long as the message lives.
+fn beside(flight: &Flight, thing: Rect, size: Point, area: Rect) -> [Rect; 2] {
+    let normal = flight.route.direction().turned();
+    let normal = normal * normal.dot(flight.route.at(0.5) - area.centre() + normal).signum();
+    let apart = (thing.size() + size) * 0.5 + Point::new(4.0, 3.0);
+    // Beside a flat line it is above or below, and beside a steep one at its side.
+    let offset = if normal.y.abs() > 0.5 {
+        Point::new(0.0, apart.y + 0.5 * size.x * normal.x.abs() * f32::from(thing.size().x == 0.0))
+            * normal.y.signum()
+    } else {
+        Point::new(apart.x * normal.x.signum(), 0.0)
+    };
+    [1.0, -1.0].map(|side| Rect::around(thing.centre() + offset * side, size))
+}
+
+fn has_room(canvas: &Canvas, rect: Rect, area: Rect) -> bool {
+    area.encloses(rect) && canvas.is_free(rect.grown(-1.0))
+}
+
+/// Draws the tick and the chips, unless there is no room near the line. Returns their place.
+fn draw_body(drawing: &mut Drawing<'_>, flight: &Flight, arrows: &[Arrow]) -> Option<Rect> {
+    let (size, area, (from, to)) = (size(flight), drawing.places.nodes.area, flight.way);
+    let (middle, along) = (seat(flight, size), flight.route.direction());
+    let aside = along.turned() * (size.x * along.y.abs() + size.y * along.x.abs());
+    let back = along * -flight.route.covered_by(size);
+    let offsets = [Point::default(), aside * 0.5, aside * -0.5, back, aside, aside * -1.0];
+    let (canvas, own) = (&mut drawing.canvas, flight.arrow());
+    let places = offsets.into_iter().map(|offset| Rect::around(middle + offset, size));
+    let mut places = places.filter(|rect| has_room(canvas, *rect, area));
+    let is_clear = |rect: &Rect| {
+        (rect.centre() - middle).length() < 0.1 || own.confusion(*rect, arrows).is_none()
+    };
+    let rect = places.find(is_clear)?;
+    let cargo = flight.chips.iter().filter_map(|chip| Some(chips::cargo_key(to, chip.id?)));
+    let cargo = cargo.chain(flight.is_yes.then(|| chips::yes_key(to)));
+    let mut piece = trails::arriving(flight, "token", cargo);
+    piece.origins.extend(flight.chips.iter().filter_map(|chip| chip.key_at(from)));
+    canvas.begin(flight.subject);
+    canvas.piece(piece.coming_from(Subject::Node(from).key()));
+    let mut left = rect.left;
+    if flight.is_yes {
+        let centre = Point::new(left + TICK_RADIUS, rect.centre().y);
+        chips::draw_tick(canvas, centre, TICK_RADIUS, flight.colour, Role::Plain);
+        left += 2.0 * TICK_RADIUS + GAP;
+    }
+    for chip in &flight.chips {
+        let right = left + chip.width(FONT, HEIGHT);
+        chip.draw(canvas, Rect { left, right, ..rect }, FONT);
+        left = right + GAP;
+    }
+    if flight.fate == Fate::Lost {
+        strike(canvas, rect.grown(3.0));
+    }
+    canvas.taken.push(rect);
+    Some(rect)
+}
+
+/// Writes the words of a message beside its `body`, or else as its token. Returns whether they had
+/// room where they cannot be taken for those of another message.
+fn write_name(
+    drawing: &mut Drawing<'_>,
+    flight: &Flight,
+    body: Option<Rect>,
+    arrows: &[Arrow],
+) -> bool {
+    let (Some(words), area) = (&flight.words, drawing.places.nodes.area) else { return false };
+    let font = if has_body(flight) { Font::SMALL_BOLD } else { FONT };
+    let padding =
+        if has_body(flight) { Point::new(6.0, 2.0) } else { Point::new(2.0 * PADDING, 6.0) };
+    let size = font.measure(words) + padding;
+    let fits_line = length(flight) <= COVERED_SHARE_MAX * flight.end * flight.route.length();
+    let on_line = (!has_body(flight) && fits_line).then(|| Rect::around(seat(flight, size), size));
+    let thing = body.unwrap_or_else(|| Rect::of(seat(flight, Point::new(HEIGHT, HEIGHT))));
+    let (canvas, own) = (&mut drawing.canvas, flight.arrow());
+    let is_clear = |rect: &Rect| own.confusion(*rect, arrows).is_none();
+    let aside = beside(flight, thing, size, area).into_iter().filter(is_clear);
+    let on_line = on_line.filter(|rect| is_clear(&Rect::of(rect.centre())) || is_clear(rect));
+    let mut places = on_line.into_iter().chain(aside);
+    let Some(rect) = places.find(|rect| has_room(canvas, *rect, area)) else { return false };
+    canvas.begin(flight.subject);
+    let colour = if flight.fate == Fate::Lost { Colour::Warning } else { flight.colour };
+    let (paint, ink) = match (flight.kind.exchange_role, flight.fate) {
+        _ if has_body(flight) => (Paint::area(Colour::Paper), colour),
+        (ExchangeRole::Request, Fate::Flying) => (Paint::area(colour), Colour::Paper),
+        (_, fate) => (Paint::outline(colour, 1.3).dashed_if(fate != Fate::Flying), colour),
+    };
+    canvas.piece(trails::piece(flight, "name"));
+    canvas.boxed(rect, size.y / 2.0, paint);
+    canvas.text(rect.centre(), Align::Middle, words, font, ink);
+    canvas.taken.push(rect);
+    true
+}

@@ -1,0 +1,75 @@
+//! The space of a figure beside or below the nodes.
+
+use crate::base::geometry::{Point, Rect};
+use crate::input::declaration::{Declaration, FigureNeeds};
+use faultline_kernel::illustration::{FigurePlace, Structure};
+
+/// The free space on each side of the line before a figure: beside the nodes, and below them.
+const GAP_BESIDE: f32 = 12.0;
+const GAP_BELOW: f32 = 6.0;
+/// The height that the nodes keep above a figure, and the least if the figure asks for more.
+const NODES_HEIGHT: f32 = 132.0;
+const NODES_HEIGHT_MIN: f32 = 84.0;
+/// So many nodes fit into that height.
+const FEW_NODES: usize = 12;
+
+/// A stage of this width has space for a figure beside the nodes.
+pub(super) const WIDE: f32 = 580.0;
+
+#[derive(Clone, Copy)]
+pub(crate) struct FigureSpace {
+    pub(crate) area: Rect,
+    /// The line between the figure and the nodes.
+    pub(crate) line: [Point; 2],
+    /// What is left to the nodes.
+    pub(super) rest: Rect,
+}
+
+impl FigureSpace {
+    /// Divides a stage, unless it is too low for the figure.
+    pub(super) fn within(declared: &Declaration, needs: FigureNeeds, stage: Rect) -> Option<Self> {
+        let (size, height) = (stage.size(), needs.height_min);
+        // Tiers need more width than a ring.
+        let has_tiers = match &declared.structure {
+            Structure::Groups => {
+                declared.members.windows(2).any(|two| two[0].group != two[1].group)
+            }
+            structure => *structure != Structure::Ring,
+        };
+        let is_chart_of_many = needs.is_chart && declared.members.len() > FEW_NODES;
+        let is_wide = size.x >= WIDE && size.x >= size.y;
+        let (is_wide, share) = match needs.place {
+            // In a low frame a narrow grid is better than nodes without their rows.
+            FigurePlace::Below(..=30) if needs.is_grid && size.y < 400.0 && size.x >= WIDE => {
+                (true, 0.3)
+            }
+            // In a very low one, many nodes above a chart would lie on one another.
+            FigurePlace::Below(_) if is_chart_of_many && size.y < 300.0 && is_wide => (true, 0.3),
+            FigurePlace::Below(percent) => (false, f32::from(percent) / 100.0),
+            FigurePlace::Right(percent) => (is_wide, f32::from(percent.min(60)) / 100.0),
+            _ => (is_wide, 0.3),
+        };
+        let edge =
+            stage.bottom - height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN)) - GAP_BELOW;
+        let above = Rect { bottom: edge - GAP_BELOW, ..stage };
+
+        if is_wide && height <= size.y {
+            let width = match needs.place {
+                FigurePlace::Right(percent) => {
+                    (size.x * f32::from(percent.min(70)) / 100.0).max(180.0)
+                }
+                _ => (size.x * if has_tiers { 0.29 } else { 0.4 }).clamp(230.0, 520.0),
+            };
+            let edge = stage.right - width - GAP_BESIDE;
+            let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
+            let rest = Rect { right: edge - GAP_BESIDE, ..stage };
+            Some(Self { area: Rect { left: edge + GAP_BESIDE, ..stage }, line, rest })
+        } else if height <= size.y - (size.y * (1.0 - share)).clamp(NODES_HEIGHT_MIN, NODES_HEIGHT)
+        {
+            let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];
+            Some(Self { area: Rect { top: edge + GAP_BELOW, ..stage }, line, rest: above })
+        } else {
+            None
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! What Raft's messages are seen to carry, which of the routine ones matter, and the terms that a
+//! server compares when one arrives.
+
+use super::Moment;
+use crate::raft::{Message, Node, Role, note};
+use crate::shared::presentation::chips::{
+    few, in_log, latest_notes, news, number, round, value, values,
+};
+use faultline_kernel::illustration::{
+    Card, Cell, Comparison, Illustration, Phrase, Tint, Token, TokenReader,
+};
+use faultline_kernel::{MessageView, NodeId, Value};
+
+pub(super) fn add(moment: &Moment<'_>, picture: &mut Illustration) {
+    picture.tokens = Some(TokenReader(token));
+    picture.news = news(moment, |from, to, message| {
+        moment.memory(to).is_some_and(|receiver| matters(from, receiver, message))
+    });
+}
+
+fn token(kind: &str, fields: &MessageView, sender: &Card) -> Option<Token> {
+    match kind {
+        "vote" | "pre-vote-yes" | "append-accepted" => Some(Token::yes()),
+        "heartbeat" => {
+            let index = number(value(fields, "leader-commit"));
+            let tint = Tint::Hue(number(value(fields, "term")));
+            let chip = Cell::new(Phrase::new("commit-index").with("index", index), tint, true);
+            (index > 0).then(|| Token::carrying([chip]))
+        }
+        "append-entries" => {
+            let indexes = number(value(fields, "prev-log-index")) + 1..;
+            let entries = indexes.zip(values(fields, "entry"));
+            let chips = entries.map(|(index, label)| entry(fields, sender, index, label));
+            Some(Token::carrying(few(chips.collect())))
+        }
+        _ => None,
+    }
+}
+
+/// An entry as its sender shows it. A server that has gone on to a later term may have another one
+/// there, and then the message alone says what it is.
+fn entry(fields: &MessageView, sender: &Card, index: u64, label: Value) -> Cell {
+    let term = number(value(fields, "term"));
+    let own = in_log(sender, index).filter(|_| sender.tint == Some(Tint::Hue(term)));
+    let is_of_term = number(value(fields, "prev-log-term")) == term;
+    let tint = if is_of_term { Tint::Hue(term) } else { Tint::Plain };
+    let own = own.filter(|cell| cell.tint != Tint::Plain).cloned();
+    let mut cell = own.unwrap_or_else(|| Cell::new(Phrase::of(label), tint, false));
+    cell.filled = index <= number(value(fields, "leader-commit"));
+    cell.with_id(index)
+}
+
+/// A heartbeat matters if it brings a term, a leader or a commit, and a reply if it is counted.
+fn matters(sender: NodeId, receiver: &Node, message: &Message) -> bool {
+    match *message {
+        Message::AppendEntries { term, prev_log_index, leader_commit, .. } => {
+            term != receiver.current_term
+                || receiver.leader != Some(sender)
+                || leader_commit.min(prev_log_index) > receiver.commit_index
+        }
+        Message::AppendAccepted { term, match_index, round } => match &receiver.role {
+            _ if term != receiver.current_term => term > receiver.current_term,
+            Role::Leader(leader) => {
+                let peer = &leader.peers[sender.index()];
+                let mut reads = leader.reads.waiting.iter();
+                match_index > peer.match_index
+                    || reads.any(|read| peer.round < read.round && read.round <= round)
+            }
+            Role::Follower | Role::Candidate(_) => false,
+        },
+        Message::RequestVote { .. }
+        | Message::Vote { .. }
+        | Message::AppendRefused { .. }
+        | Message::PreVote { .. }
+        | Message::PreVoteAnswer { .. }
+        | Message::InstallSnapshot { .. }
+        | Message::SnapshotStored { .. }
+        | Message::TimeoutNow { .. } => false,
+    }
+}
+
+/// Shows why a server has rejected a message, or has stopped leading.
+pub(super) fn add_comparisons(moment: &Moment<'_>, picture: &mut Illustration) {
+    let notes =
+        latest_notes(moment, &[note::REJECTS_OLD_TERM, note::STEPS_DOWN, note::BECOMES_LEADER]);
+    for (position, noted) in notes.iter().enumerate() {
+        let (name, term) = (Phrase::new("term-name"), round(noted.value("term")));
+        let mut led = notes[..position].iter().filter(|it| it.kind == note::BECOMES_LEADER);
+        picture.cards[noted.node.index()].comparison = match noted.kind {
+            note::REJECTS_OLD_TERM => {
+                Some(Comparison::refusal(noted.time, name, round(noted.value("old")), term))
+            }
+            note::STEPS_DOWN => led.rfind(|it| it.node == noted.node).map(|led| {
+                Comparison::change_of_mind(noted.time, name, round(led.value("term")), term)
+            }),
+            _ => None,
+        };
+    }
+}

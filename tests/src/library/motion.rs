@@ -1,0 +1,208 @@
+//! Stories, tours and playgrounds are watched frame by frame, while a reader interferes at random.
+
+use super::pictures::{STAGES, outlines};
+use super::tours::{scripts, tours};
+use crate::parallel::for_each_on_all_cores;
+use crate::support::iterations::all_iterations;
+use crate::support::library_scenarios::scenarios;
+use crate::support::random_commands::{apply, open, random_input, sandbox};
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
+use faultline_lab::picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
+use faultline_lab::picture::{Picture, Point, Subject, partition};
+use faultline_lab::playground::Follower;
+use faultline_lab::{Command, Input, Scenario, Session, protocols};
+
+const FRAME_SECONDS: f32 = 0.06;
+/// How many frames follow each action, and how many the animator may need to come to rest.
+const FRAMES: usize = 16;
+const RESTING_FRAMES_MAX: usize = 60;
+const INTERVENTIONS: u64 = 3;
+const WIDE_AND_NARROW: [Point; 2] = [STAGES[0], Point::new(390.0, 480.0)];
+
+/// A reader who looks at every frame.
+struct Viewer {
+    session: Session,
+    follower: Follower,
+    animator: Animator,
+    /// The last picture, and where the pieces were in its frame.
+    still: Picture,
+    seen: Vec<Whereabouts>,
+    /// How many votes it has seen arrive.
+    votes: usize,
+    problems: Vec<String>,
+}
+
+fn votes_at(picture: &Picture) -> Vec<NodeId> {
+    let votes = whereabouts(picture).into_iter().filter(|it| it.is_vote);
+    votes
+        .filter_map(|it| if let Subject::Node(node) = it.subject { Some(node) } else { None })
+        .collect()
+}
+
+impl Viewer {
+    fn new(session: Session, stage: Point) -> Self {
+        let mut viewer = Self {
+            still: session.picture(stage),
+            session,
+            follower: Follower::default(),
+            animator: Animator::default(),
+            seen: Vec::new(),
+            votes: 0,
+            problems: Vec::new(),
+        };
+        viewer.look();
+        viewer
+    }
+
+    /// Looks at the next frame, and returns the picture before it.
+    fn look(&mut self) -> Picture {
+        if !self.session.has_story() {
+            self.follower.follow(&mut self.session);
+        }
+        let picture = self.session.picture(self.still.size);
+        let before = std::mem::replace(&mut self.still, picture);
+        self.animate();
+        before
+    }
+
+    fn animate(&mut self) -> Picture {
+        let frame = self.animator.frame(self.still.clone(), FRAME_SECONDS);
+        let before = std::mem::replace(&mut self.seen, whereabouts(&frame));
+        for now in self.seen.iter().filter(|it| it.opacity > 0.0 && !frame.has_lanes) {
+            let then = before.binary_search_by_key(&now.key, |it| it.key).map(|it| before[it]);
+            let then = then.ok().filter(|it| it.opacity > 0.0);
+            let distance = then.map_or(0.0, |it| (now.place - it.place).length());
+            if distance > SPEED_MAX * FRAME_SECONDS + 0.1 {
+                self.problems.push(format!("{:?} jumps {distance} pixels", now.subject));
+            }
+        }
+        frame
+    }
+
+    fn check_nodes(&mut self, before: &Picture, cause: &Input) {
+        let [before, now] = [before, &self.still].map(outlines);
+        let has_same_members = before.iter().map(|it| it.0).eq(now.iter().map(|it| it.0));
+        let has_moved = before.iter().zip(&now).any(|(before, now)| before.1 != now.1);
+        if has_same_members && has_moved && !self.still.has_lanes {
+            self.problems.push(format!("a node moves after {cause:?}"));
+        }
+    }
+
+    /// Plays on. After an intervention, the nodes have to stay.
+    fn watch(&mut self, cause: Option<&Input>) {
+        let command = if self.session.has_story() { Command::Continue } else { Command::Play };
+        apply(&mut self.session, command);
+        self.look();
+        for _ in 0..FRAMES {
+            let first = self.session.moment().events;
+            self.session.tick(f64::from(FRAME_SECONDS) * 1e3);
+            let before = self.look();
+            // At a step, a story can reveal what it has hidden so far.
+            if !self.session.playing() {
+                return;
+            }
+            cause.inspect(|cause| self.check_nodes(&before, cause));
+            self.check_votes(&before, first);
+        }
+    }
+
+    fn interfere(&mut self, rng: &mut KeyedRng) {
+        let input = match random_input(&self.session, rng) {
+            // The reader draws a wall between the nodes where they are.
+            Input::Cut { .. } => {
+                let nodes = outlines(&self.still).into_iter().map(|it| it.0);
+                let (one, other): (Vec<_>, Vec<_>) = nodes.partition(|_| rng.chance(500_000));
+                Input::cut(&partition::in_place(&self.still, vec![one, other]))
+            }
+            input => input,
+        };
+        apply(&mut self.session, Command::Intervene(input.clone()));
+        let before = self.look();
+        self.check_nodes(&before, &input);
+        self.watch(Some(&input));
+    }
+
+    fn check_rest(&mut self) {
+        let resting = (0..RESTING_FRAMES_MAX).find_map(|_| {
+            let frame = self.animate();
+            (!self.animator.is_moving()).then_some(frame)
+        });
+        if resting.as_ref() != Some(&self.still) {
+            self.problems.push("the frame at rest is not the still picture".to_owned());
+        }
+    }
+
+    /// A seat fills only in a frame in which a message has reached its node.
+    fn check_votes(&mut self, before: &Picture, first_event: u32) {
+        let [before, now] = [before, &self.still].map(votes_at);
+        let count = |all: &[NodeId], node| all.iter().filter(|it| **it == node).count();
+        let events = self.session.moment().events;
+        for &node in now.iter().filter(|node| count(&now, **node) > count(&before, **node)) {
+            let rows = self.session.events(first_event..events);
+            if !rows.iter().any(|row| row.node == Some(node) && row.text.contains(" receives ")) {
+                self.problems.push(format!("a seat of {node} fills before event {events}"));
+            }
+            self.votes += 1;
+        }
+    }
+}
+
+/// What is wrong with the motion of a scenario, and how many votes were seen to arrive.
+fn watch(name: &str, scenario: &Scenario, stage: Point, seed: u64) -> (Vec<String>, usize) {
+    let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[name.len() as u64, stage.x as u64]);
+    let mut session = open(scenario);
+    session.tell_story();
+    if !scenario.steps.is_empty() {
+        apply(&mut session, Command::GoToStep(rng.below(scenario.steps.len() as u64) as usize));
+    }
+    let mut viewer = Viewer::new(session, stage);
+    viewer.watch(None);
+    let buttons = viewer.session.narration().filter(|_| !viewer.session.has_story());
+    if let Some(button) = buttons.and_then(|it| it.buttons.into_iter().next()) {
+        apply(&mut viewer.session, Command::Intervene(button.input.clone()));
+        (0..3).for_each(|_| viewer.watch(Some(&button.input)));
+    }
+    (0..INTERVENTIONS).for_each(|_| viewer.interfere(&mut rng));
+    viewer.check_rest();
+
+    let placed = |problem| format!("{name}, {} wide, seed {seed}: {problem}", stage.x);
+    (viewer.problems.first().map(placed).into_iter().collect(), viewer.votes)
+}
+
+/// Each seed takes the next scenario of every group, so `FAULTLINE_SEEDS=30` takes them all.
+fn check(groups: &[Vec<(String, Scenario)>]) {
+    let seeds = all_iterations("FAULTLINE_SEEDS", 1).min(30);
+    let results = for_each_on_all_cores(groups, |group| {
+        let cases =
+            (0..seeds).flat_map(|seed| (0..).zip(WIDE_AND_NARROW).map(move |it| (seed, it)));
+        Vec::from_iter(cases.map(|(seed, (turn, stage))| {
+            let (name, scenario) = &group[(seed as usize + turn * group.len() / 2) % group.len()];
+            watch(name, scenario, stage, seed)
+        }))
+    });
+    let (problems, votes): (Vec<_>, Vec<usize>) = results.into_iter().flatten().unzip();
+    assert!(problems.concat().is_empty(), "\n{}", problems.concat().join("\n"));
+    let has_raft =
+        groups.iter().flatten().any(|(_, it)| it.protocol == "raft" && it.steps.is_empty());
+    assert!(!has_raft || votes.iter().sum::<usize>() > 0, "no vote was seen");
+}
+
+#[test]
+fn nothing_jumps_in_a_playground() {
+    let start = |id: &str| vec![(id.to_owned(), sandbox(id))];
+    check(&Vec::from_iter(protocols().map(|(about, _)| start(about.id))));
+}
+
+#[test]
+fn nothing_jumps_in_a_story() {
+    let stories = Vec::from_iter(scenarios().into_iter().filter(|it| !it.1.steps.is_empty()));
+    let groups = stories.chunk_by(|one, next| one.1.protocol == next.1.protocol);
+    check(&Vec::from_iter(groups.map(<[_]>::to_vec)));
+}
+
+#[test]
+#[cfg(not(feature = "selection"))]
+fn nothing_jumps_in_a_tour() {
+    let named = |id| Vec::from_iter(scripts(id).into_iter().map(|it| (it.title.clone(), it)));
+    check(&Vec::from_iter(tours().iter().map(|tour| named(tour))));
+}
