@@ -68,7 +68,10 @@ fn travelled<'a>(picture: &'a Picture, rest: &Arrow<'a>) -> Option<Arrow<'a>> {
 
 fn label(mark: &Mark) -> Option<Label<'_>> {
     let is_joined = matches!(mark.shapes.first()?, Shape::Path(..));
-    match &mark.shapes[usize::from(is_joined)..] {
+    // A chip that is lost ends with the line that strikes it out.
+    let is_struck =
+        matches!(mark.shapes[..], [Shape::Box(..), .., Shape::Text(..), Shape::Path(..)]);
+    match &mark.shapes[usize::from(is_joined)..mark.shapes.len() - usize::from(is_struck)] {
         [Shape::Box(pill, radius, _), .., Shape::Text(_, text, ..)] => Some(Label {
             way: way_of(mark)?,
             text,
@@ -101,13 +104,20 @@ fn verdicts(picture: &Picture) -> Vec<Option<String>> {
         let to_own = own().map(|arrow| distance(label.pill, arrow)).reduce(f32::min)?;
         // Equal messages share a label, and a relation without words is only the background.
         let differs = |other: &&Arrow<'_>| {
-            let its_labels = || labels.iter().filter(|it| it.way == other.way);
+            let is_its = |it: &&Label<'_>| {
+                let is_lost = other.colour == Colour::Warning;
+                it.way == other.way && (is_lost || !it.text.starts_with("lost"))
+            };
+            let its_labels = || labels.iter().filter(is_its);
             let has_other_colour = own().all(|arrow| arrow.colour != other.colour);
             let mut of_same_sort = its_labels().filter(|it| it.is_chip == label.is_chip).peekable();
             match (of_same_sort.peek(), its_labels().next()) {
                 (Some(_), _) => of_same_sort.all(|it| it.text != label.text),
                 // Only one copy of a broadcast has the name, and a chip may have had no room.
-                (None, Some(_)) => other.way.0 != label.way.0 || has_other_colour,
+                (None, Some(its)) => {
+                    let is_part = label.text.contains(its.text) || its.text.contains(label.text);
+                    other.way.0 != label.way.0 || (has_other_colour && !is_part)
+                }
                 (None, None) => other.is_in_flight && has_other_colour,
             }
         };
@@ -189,7 +199,8 @@ fn each_message_that_a_task_offers_has_a_label_at_its_own_arrow() {
             size.x
         );
         for Label { way, pill, .. } in messages().filter_map(label) {
-            let arrows = messages().filter_map(arrow);
+            let own_track = messages().filter_map(track).filter(|it| it.way == way);
+            let arrows = messages().filter_map(arrow).chain(own_track);
             let nearest = arrows.min_by(|a, b| distance(pill, a).total_cmp(&distance(pill, b)));
             assert_eq!(nearest.map(|it| it.way), Some(way), "{} wide", size.x);
         }

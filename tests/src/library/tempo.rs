@@ -10,7 +10,7 @@ use faultline_lab::picture::{Picture, Subject};
 use faultline_lab::playground::Follower;
 use faultline_lab::{Command, Input, Session};
 
-const FRAME_SECONDS: f32 = 1.0 / 30.0;
+const FRAME_SECONDS: f32 = 1.0 / 60.0;
 /// A piece that has gone so many pixels has clearly moved.
 const CLEAR_MOTION: f32 = 8.0;
 
@@ -36,7 +36,7 @@ fn seconds_until(
     drop(animator.frame(session.picture(STAGES[0]), 0.0));
     apply(&mut session, Command::Intervene(action));
     apply(&mut session, Command::Play);
-    let frames = (1..=1_800_u16).find(|_| {
+    let frames = (1..=3_600_u16).find(|_| {
         follower.follow(&mut session);
         session.tick(f64::from(FRAME_SECONDS) * 1e3);
         is_shown(&session, &animator.frame(session.picture(STAGES[0]), FRAME_SECONDS))

@@ -39,7 +39,7 @@ impl Session {
         if !matches!(command, Command::Play | Command::Pause | Command::Tempo(_)) {
             self.playback_clock.begin_anew();
         }
-        if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
+        if matches!(command, Command::Intervene(faultline_sim::Input::Request { .. })) {
             self.playback_clock.wait_for_docking();
         }
         let outcome = self.execute(command);

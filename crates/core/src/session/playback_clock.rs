@@ -26,6 +26,8 @@ const WAITING_SPEEDUP: f64 = 2.5;
 
 /// How long a time without messages takes at most, in seconds.
 const QUIET_SECONDS_MAX: f64 = 0.45;
+/// The same between an action and the next message, unless a timer is seen to run out before that.
+const FIRST_QUIET_SECONDS: f64 = 0.03;
 
 /// How fast the speed approaches a new value, per second.
 const SPEED_SMOOTHING: f64 = 14.0;
@@ -81,6 +83,8 @@ pub(crate) struct PlaybackClock {
 struct SinceAction {
     /// Whether no message that matters has followed it yet.
     is_unanswered: bool,
+    /// Whether no message at all has.
+    is_silent: bool,
     /// The kinds of the decisions.
     decisions: Vec<(EventKind, u8)>,
     timeouts: u8,
@@ -100,7 +104,8 @@ impl PlaybackClock {
 
     /// Starts afresh, after an action or at a step: every kind of decision is new again.
     pub(crate) fn begin_anew(&mut self) {
-        self.since_action = SinceAction { is_unanswered: true, ..SinceAction::default() };
+        self.since_action =
+            SinceAction { is_unanswered: true, is_silent: true, ..SinceAction::default() };
         (self.rest, self.docking) = (0.0, 0.0);
     }
 
@@ -145,6 +150,7 @@ impl PlaybackClock {
         for left in [&mut self.rest, &mut self.docking, &mut self.reading] {
             *left -= seconds;
         }
+        self.since_action.is_silent &= around.traffic == TrafficLevel::Idle;
         if is_resting {
             return 0.0;
         }
@@ -183,9 +189,11 @@ impl PlaybackClock {
         // The speed follows from the whole length of the quiet time: with the time that is left it
         // would drop towards 0 at the end.
         let next = around.next.unwrap_or(slow);
-        self.quiet = self.quiet.max((next / QUIET_SECONDS_MAX).min(SPEED_MAX).max(slow));
-        let wanted = self.quiet * factor;
-        self.speed += (wanted - self.speed) * (SPEED_SMOOTHING * elapsed).min(1.0);
+        let is_first = self.since_action.is_silent && around.timeout.is_none_or(|it| next < it[0]);
+        let seconds = if is_first { FIRST_QUIET_SECONDS } else { QUIET_SECONDS_MAX };
+        self.quiet = self.quiet.max((next / seconds).min(SPEED_MAX).max(slow));
+        let share = if is_first { 1.0 } else { (SPEED_SMOOTHING * elapsed).min(1.0) };
+        self.speed += (self.quiet * factor - self.speed) * share;
         (elapsed * self.speed).min(around.next.unwrap_or(f64::MAX))
     }
 }

@@ -138,7 +138,10 @@ impl Sprite {
     /// Lets time pass. Something is docking at the nodes that are `busy`.
     pub(super) fn advance(&mut self, seconds: f32, busy: &[NodeId]) {
         self.age += seconds;
-        let is_effect = self.share == 0.0 && self.piece.site.is_some_and(|it| busy.contains(&it));
+        // What docks may have come from this very piece, as an entry does from a client's request.
+        let is_cause = self.is_unborn() && !self.travels() && !self.piece.cargo.is_empty();
+        let is_effect =
+            self.share == 0.0 && !is_cause && self.piece.site.is_some_and(|it| busy.contains(&it));
         if is_effect && self.waited < WAIT_SECONDS_MAX {
             self.waited += seconds;
             return;

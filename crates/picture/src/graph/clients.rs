@@ -150,7 +150,7 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) 
     let block = drawing.places.blocks.get(client.node.index()).copied().unwrap_or(outline);
     let (canvas, line) = (&mut drawing.canvas, Paint::line(colour, 1.5).dashed_if(true));
     canvas.begin(subject);
-    canvas.piece(Piece::at(client.node, key.and_text("line")));
+    canvas.piece(Piece::new(key.and_text("line")));
     labels::join_to_node(canvas, rect.grown(1.0), outline.grown(2.0), block, line);
     canvas.piece(Piece::new(key));
     canvas.boxed(rect.grown(2.0), 8.0, Paint::default());

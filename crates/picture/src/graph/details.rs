@@ -128,6 +128,9 @@ fn show_target(drawing: &mut Drawing<'_>, node: &SceneNode, target: &Target<'_>)
         }
         let has_it = |row: &Row| texts(run, node, row).iter().any(is_named);
         if let Some((index, row)) = card.rows.iter().enumerate().find(|(_, row)| has_it(row)) {
+            if quorums::has_row(run, row) && is_drawn(drawing, node.id, index) {
+                return;
+            }
             let (text, colour) = row_text(run, node, row);
             // The plate may have left out the very cell that is named.
             let named = texts(run, node, row).into_iter().find(is_named).unwrap_or_default();

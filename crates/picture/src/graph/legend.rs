@@ -89,9 +89,11 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         rings::draw(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
-    // Among many nodes any message is a dot.
+    // Among many nodes any message is a dot, and a step explains only the dots that it has.
+    let has_routine = !run.is_at_step() || run.scene.messages.iter().any(|it| it.kind.routine);
     if let Some(routine) = &graph.routine
         && run.present_count() < MANY
+        && has_routine
         && let Some(sample) = entry(canvas, &run.say(routine))
     {
         canvas.disc(sample.centre(), 4.0, Paint::area(Colour::Quiet));
@@ -113,6 +115,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     // Routine messages are lost so often that the entry would flicker.
     if (run.scene.sides.len() > 1 || !run.scene.cut_links.is_empty() || has_crash(run))
         && (has_loss || graph.routine.is_some())
+        && has_routine
         && let Some(sample) = entry(canvas, &run.plain("picture-lost-message"))
     {
         canvas.cross(sample.centre(), 6.0, true);

@@ -121,7 +121,9 @@ fn write<'a>(
     limit: f32,
     flights: &[Flight],
 ) -> Option<(&'a Flight, bool)> {
-    let still = drawing.standing(flights);
+    // The label of a past message must not jump when another passes.
+    let is_past = choices.iter().all(|label| label.flight.is_past());
+    let still = if is_past { drawing.standing(flights) } else { flights };
     let arrows = traces::arrows_with(drawing, still);
     let (canvas, area) = (&mut drawing.canvas, drawing.places.nodes.area);
     let mut best = Cheapest::below(limit);

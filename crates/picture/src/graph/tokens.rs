@@ -23,7 +23,7 @@ const TICK_RADIUS: f32 = 9.5;
 const GAP: f32 = 2.0;
 const PADDING: f32 = 7.0;
 /// How far behind the tip of its line a token begins.
-const NOSE: f32 = 11.0;
+const NOSE: f32 = 14.0;
 /// A token that would cover more of its route rides beside it.
 const COVERED_SHARE_MAX: f32 = 0.6;
 /// How many tokens have their words, apart from those that are explained.
@@ -90,6 +90,9 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
         let is_written = is_wanted && write_name(drawing, flight, body.flatten(), &arrows);
         flight.is_named.set(is_written || !is_wanted);
         names += usize::from(is_written);
+        if is_written && is_in_fan {
+            own.iter().copied().filter(is_copy).for_each(|it| it.is_named.set(true));
+        }
     }
 }
 

@@ -14,7 +14,7 @@ const DOT_RADIUS: f32 = 4.5;
 const SMALL_DOT_RADIUS: f32 = 2.5;
 const NEWS_RADIUS: f32 = 5.5;
 /// How far behind the tip of its line the dot of a message without chips is.
-const BEHIND_HEAD: f32 = 16.0;
+const BEHIND_HEAD: f32 = 20.0;
 /// The opacity of a past message's arrow.
 const PAST_OPACITY: f32 = 0.6;
 
