@@ -15,6 +15,8 @@ pub(super) struct Part<'a> {
     pub(super) mark: usize,
     pub(super) is_behind_nodes: bool,
     pub(super) is_dimmed: bool,
+    /// Whether it sums up what happens at the nodes, as a callout or an area does.
+    pub(super) is_summary: bool,
     /// Its opacity at rest.
     pub(super) opacity: f32,
 }
@@ -39,6 +41,7 @@ pub(super) fn of(picture: &Picture) -> Vec<Part<'_>> {
                     mark: index,
                     is_behind_nodes,
                     is_dimmed,
+                    is_summary: matches!(mark.subject, Subject::Pointer | Subject::Figure),
                     opacity,
                 }));
             }

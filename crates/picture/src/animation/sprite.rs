@@ -21,6 +21,7 @@ pub(super) struct Sprite {
     pub(super) mark: usize,
     pub(super) is_behind_nodes: bool,
     pub(super) is_dimmed: bool,
+    is_summary: bool,
     pub(super) opacity: f32,
     /// For each of its points, how far from there it is drawn. It is empty at rest.
     lag: Vec<Point>,
@@ -51,6 +52,7 @@ impl Sprite {
             mark: part.mark,
             is_behind_nodes: part.is_behind_nodes,
             is_dimmed: part.is_dimmed,
+            is_summary: part.is_summary,
             opacity: part.opacity,
             lag: Vec::new(),
             share: if is_there { 1.0 } else { 0.0 },
@@ -142,6 +144,7 @@ impl Sprite {
         let is_cause = self.is_unborn() && !self.travels() && !self.piece.cargo.is_empty();
         let is_effect =
             self.share == 0.0 && !is_cause && self.piece.site.is_some_and(|it| busy.contains(&it));
+        let is_effect = is_effect || (self.is_summary && self.is_unborn() && !busy.is_empty());
         if is_effect && self.waited < WAIT_SECONDS_MAX {
             self.waited += seconds;
             return;

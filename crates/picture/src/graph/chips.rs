@@ -25,6 +25,13 @@ pub(super) struct Chip {
     pub(super) id: Option<u64>,
 }
 
+/// Whether chips have places to travel between. In other views the values are in a figure, and a
+/// message has only its words.
+pub(super) fn have_places(run: &ShownRun<'_>) -> bool {
+    let has_table = run.illustration.graph.as_ref().is_some_and(|graph| graph.figure_has_logs);
+    run.direction.view.is_empty() && !has_table
+}
+
 /// The key under which a token offers the chip with this id to a node.
 pub(super) fn cargo_key(node: NodeId, id: u64) -> Key {
     Key::at(node, "cargo").and(id)
@@ -87,6 +94,11 @@ impl Chip {
     /// Draws it without its text, and returns the colour for that. It is dashed until it is final,
     /// unless its colour says that all is well.
     pub(super) fn draw_ground(&self, canvas: &mut Canvas, rect: Rect) -> Colour {
+        // A term or a ballot is no value, and must not outshine one.
+        if self.id == Some(Cell::ROUND) && self.colour == Colour::Soft {
+            canvas.boxed(rect, RADIUS, Paint::outline(self.colour, 1.1));
+            return Colour::Ink;
+        }
         if self.is_final {
             canvas.boxed(rect, RADIUS, Paint::area(self.colour));
             return Colour::Paper;

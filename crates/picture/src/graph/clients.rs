@@ -148,12 +148,12 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) 
     };
     let outline = drawing.outline(client.node);
     let block = drawing.places.blocks.get(client.node.index()).copied().unwrap_or(outline);
-    let (canvas, line) = (&mut drawing.canvas, Paint::line(colour, 1.5).dashed_if(true));
+    let (canvas, line) = (&mut drawing.canvas, Paint::line(colour, 1.5));
     canvas.begin(subject);
     canvas.piece(Piece::new(key.and_text("line")));
     labels::join_to_node(canvas, rect.grown(1.0), outline.grown(2.0), block, line);
     canvas.piece(Piece::new(key));
-    canvas.boxed(rect.grown(2.0), 8.0, Paint::default());
+    canvas.boxed(rect.grown(3.0), 8.0, Paint::default());
     labels::clear_ground(canvas, rect);
     let middle = Point::new(rect.centre().x + SIGN_WIDTH / 2.0, rect.top + chip.y / 2.0);
     let sign = middle - Point::new(f32::midpoint(chip.x, SIGN_WIDTH) + 1.0, 0.0);
@@ -165,7 +165,10 @@ fn draw_client(drawing: &mut Drawing<'_>, client: &SceneClient, waiting: usize) 
         .cargo
         .extend((client.state == RequestState::Waiting).then(|| chips::request_key(client.node)));
     canvas.piece(piece);
-    let ink = request_chip(run, client, colour).draw_ground(canvas, Rect::around(middle, chip));
+    let ink = match chips::have_places(run) {
+        true => request_chip(run, client, colour).draw_ground(canvas, Rect::around(middle, chip)),
+        false => Colour::Ink,
+    };
     canvas.paragraph(middle, Align::Middle, &asked, font, font.line_height(), ink);
     canvas.piece(Piece::at(client.node, key.and_text("outcome")));
     let below = Point::new(rect.centre().x, rect.bottom - told.y / 2.0);
@@ -195,13 +198,16 @@ fn is_aside(run: &ShownRun<'_>, client: &SceneClient) -> bool {
 /// The place that the plan keeps for the client of a node, or else the nearest free one.
 fn place(drawing: &Drawing<'_>, client: &SceneClient, size: Point) -> Option<Rect> {
     let (outline, canvas) = (drawing.outline(client.node), &drawing.canvas);
-    labels::reserved(drawing, drawing.places.aside(client.node).client, outline, size).or_else(
-        || {
-            let search =
-                if is_aside(drawing.run, client) { labels::around } else { labels::anywhere };
-            search(canvas, outline.grown(8.0), size, drawing.places.nodes.area.grown(-2.0)).found
-        },
+    labels::reserved(
+        drawing,
+        drawing.places.aside(client.node).client.filter(|_| chips::have_places(drawing.run)),
+        outline,
+        size,
     )
+    .or_else(|| {
+        let search = if is_aside(drawing.run, client) { labels::around } else { labels::anywhere };
+        search(canvas, outline.grown(8.0), size, drawing.places.nodes.area.grown(-2.0)).found
+    })
 }
 
 /// The request of a client. A view may have several, so it calls them by their names.

@@ -89,8 +89,8 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         rings::draw(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
-    // Among many nodes any message is a dot, and a step explains only the dots that it has.
-    let has_routine = !run.is_at_step() || run.scene.messages.iter().any(|it| it.kind.routine);
+    // Among many nodes any message is a dot, and a step shows no routine.
+    let has_routine = !run.is_at_step();
     if let Some(routine) = &graph.routine
         && run.present_count() < MANY
         && has_routine

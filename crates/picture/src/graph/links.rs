@@ -64,7 +64,14 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
             drawing.canvas.keep_clear(&route.0);
         }
     }
-    scene.cut_links.iter().filter_map(|link| draw_cut(drawing, link)).collect()
+    // The cross of a past message says that its link is cut.
+    let is_said = |link: &&CutLink| {
+        flights.iter().any(|it| {
+            it.joins((link.from, link.to)) && it.is_blocked && (it.is_past() || it.is_explained)
+        })
+    };
+    let cuts = scene.cut_links.iter().filter(|link| !(run.is_at_step() && is_said(link)));
+    cuts.filter_map(|link| draw_cut(drawing, link)).collect()
 }
 
 /// Says what the scissors mean. A story leaves that to its captions.

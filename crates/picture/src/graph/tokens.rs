@@ -23,7 +23,7 @@ const TICK_RADIUS: f32 = 9.5;
 const GAP: f32 = 2.0;
 const PADDING: f32 = 7.0;
 /// How far behind the tip of its line a token begins.
-const NOSE: f32 = 14.0;
+const NOSE: f32 = 17.0;
 /// A token that would cover more of its route rides beside it.
 const COVERED_SHARE_MAX: f32 = 0.6;
 /// How many tokens have their words, apart from those that are explained.
@@ -66,8 +66,13 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
     let arrows = traces::arrows_with(drawing, drawing.standing(flights));
     let crosses = flights.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.route.at(it.share));
     drawing.canvas.taken.extend(crosses.map(|cross| Rect::of(cross).grown(CROSS_RADIUS)));
-    let bodies =
-        Vec::from_iter(own.iter().map(|it| has_body(it).then(|| draw_body(drawing, it, &arrows))));
+    // The words of an explained message stand for its chips, which would only repeat them.
+    let waits_for_name = |it: &Flight| are_explained && !it.is_yes;
+    let body = |it: &&Flight| {
+        (has_body(it) && !waits_for_name(it)).then(|| draw_body(drawing, it, &arrows))
+    };
+    let bodies = Vec::from_iter(own.iter().map(body));
+    let mut named = Vec::new();
     let (mut names, has_labels) = (0, own.iter().any(|it| it.is_named.get()));
     for (index, (flight, body)) in own.iter().zip(bodies).enumerate() {
         let is_copy = |it: &&Flight| {
@@ -82,7 +87,8 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
             continue;
         }
         let mut earlier = own[..index].iter().copied().filter(is_copy);
-        let is_in_fan = own.iter().copied().filter(is_copy).count() >= FAN_MIN;
+        let is_in_fan = own.iter().copied().filter(is_copy).count()
+            >= if has_body(flight) { 2 } else { FAN_MIN };
         let is_wanted = match are_explained || flight.fate == Fate::Held {
             true => !(is_in_fan && earlier.any(|it| it.is_named.get())),
             false => earlier.next().is_none() && flight.wants_name && names < NAMES_MAX,
@@ -90,8 +96,14 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
         let is_written = is_wanted && write_name(drawing, flight, body.flatten(), &arrows);
         flight.is_named.set(is_written || !is_wanted);
         names += usize::from(is_written);
+        named.extend(is_written.then_some(index));
         if is_written && is_in_fan {
             own.iter().copied().filter(is_copy).for_each(|it| it.is_named.set(true));
+        }
+    }
+    for (_, flight) in own.iter().enumerate().filter(|(index, _)| !named.contains(index)) {
+        if has_body(flight) && waits_for_name(flight) {
+            draw_body(drawing, flight, &arrows);
         }
     }
 }
@@ -102,7 +114,8 @@ fn sent_at(flight: &Flight) -> faultline_kernel::Time {
 
 /// The point of its line on which a token of this size rides.
 fn seat(flight: &Flight, size: Point) -> Point {
-    let behind = NOSE + flight.route.covered_by(size) / 2.0;
+    // The wings of the head need some space above and below a wide token.
+    let behind = NOSE + flight.route.covered_by(size + Point::new(0.0, 6.0)) / 2.0;
     flight.route.at(flight.share - behind / flight.route.length().max(1.0))
 }
 
@@ -173,27 +186,37 @@ fn write_name(
     arrows: &[Arrow],
 ) -> bool {
     let (Some(words), area) = (&flight.words, drawing.places.nodes.area) else { return false };
-    let font = if has_body(flight) { Font::SMALL_BOLD } else { FONT };
-    let padding =
-        if has_body(flight) { Point::new(6.0, 2.0) } else { Point::new(2.0 * PADDING, 6.0) };
+    let is_token = !has_body(flight) || (flight.is_explained && !flight.is_yes);
+    let is_pill = is_token || flight.is_explained;
+    let font = if is_pill { FONT } else { Font::SMALL_BOLD };
+    let padding = if is_pill { Point::new(2.0 * PADDING, 6.0) } else { Point::new(6.0, 2.0) };
     let size = font.measure(words) + padding;
-    let fits_line = length(flight) <= COVERED_SHARE_MAX * flight.end * flight.route.length();
-    let on_line = (!has_body(flight) && fits_line).then(|| Rect::around(seat(flight, size), size));
+    let fits_line = flight.route.covered_by(size) + NOSE + 6.0
+        <= COVERED_SHARE_MAX * flight.end * flight.route.length();
+    let on_line = (is_token && fits_line).then(|| Rect::around(seat(flight, size), size));
     let thing = body.unwrap_or_else(|| Rect::of(seat(flight, Point::new(HEIGHT, HEIGHT))));
     let (canvas, own) = (&mut drawing.canvas, flight.arrow());
     let is_clear = |rect: &Rect| own.confusion(*rect, arrows).is_none();
+    let head = flight.route.at(flight.share - 6.0 / flight.route.length().max(1.0));
     let aside = beside(flight, thing, size, area).into_iter().filter(is_clear);
+    let aside = aside.filter(|rect| !(flight.is_explained && rect.grown(4.0).contains(head)));
     let on_line = on_line.filter(|rect| is_clear(&Rect::of(rect.centre())) || is_clear(rect));
     let mut places = on_line.into_iter().chain(aside);
     let Some(rect) = places.find(|rect| has_room(canvas, *rect, area)) else { return false };
     canvas.begin(flight.subject);
     let colour = if flight.fate == Fate::Lost { Colour::Warning } else { flight.colour };
     let (paint, ink) = match (flight.kind.exchange_role, flight.fate) {
-        _ if has_body(flight) => (Paint::area(Colour::Paper), colour),
+        _ if !is_pill => (Paint::area(Colour::Paper), colour),
         (ExchangeRole::Request, Fate::Flying) => (Paint::area(colour), Colour::Paper),
         (_, fate) => (Paint::outline(colour, 1.3).dashed_if(fate != Fate::Flying), colour),
     };
-    canvas.piece(trails::piece(flight, "name"));
+    // Words that stand for chips turn into them when they arrive.
+    let cargo =
+        flight.chips.iter().filter_map(|chip| Some(chips::cargo_key(flight.way.1, chip.id?)));
+    canvas.piece(match is_token && has_body(flight) {
+        true => trails::arriving(flight, "name", cargo),
+        false => trails::piece(flight, "name"),
+    });
     canvas.boxed(rect, size.y / 2.0, paint);
     canvas.text(rect.centre(), Align::Middle, words, font, ink);
     canvas.taken.push(rect);

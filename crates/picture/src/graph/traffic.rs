@@ -1,8 +1,8 @@
 //! Which messages are drawn, as what, and where on their routes they are. A pause, a step and a
 //! playing run have the same places, so nothing slides backwards when the run goes on.
 
-use super::chips::Chip;
-use super::message_labels::FAN_MIN;
+use super::chips::{self, Chip};
+
 use super::message_words::{described, name_of_lost};
 use super::nearest_arrow::Arrow;
 use super::network::{is_cut, obstacle};
@@ -24,10 +24,8 @@ const ARROWS_MAX: usize = 40;
 /// amid much traffic shows only those that it points at.
 const FEW_MAX: usize = 8;
 /// The least and the greatest share of its route that a token has behind it from the start, so
-/// that it is clear of its sender.
-const HEAD_START: [f32; 2] = [0.3, 0.6];
-/// The least for the chips of a broadcast, which need more to be clear of each other.
-const BROADCAST_HEAD_START: f32 = 0.48;
+/// that it is clear of its sender and of the other copies of a broadcast.
+const HEAD_START: [f32; 2] = [0.48, 0.66];
 /// Where the first message that waits is on its route, and how far behind it the next one is.
 const WAITING_AT: f32 = 0.9;
 const QUEUE_STEP: f32 = 0.12;
@@ -79,8 +77,6 @@ pub(crate) struct Flight {
     /// What it is seen to carry, and whether it has a tick.
     pub(super) chips: Vec<Chip>,
     pub(super) is_yes: bool,
-    /// Whether several others have left its sender with the same chips.
-    pub(super) is_broadcast: bool,
     /// Whether its words ride along, unless another copy of its broadcast has them.
     pub(super) wants_name: bool,
     /// Whether its words have been written, or those of a copy that stands for it.
@@ -115,7 +111,7 @@ impl Flight {
             is_arrow: false,
             chips: Vec::new(),
             is_yes: false,
-            is_broadcast: false,
+
             wants_name: false,
             is_named: Cell::new(false),
         }
@@ -170,8 +166,7 @@ impl Flight {
             self.end = self.end.min(before_receiver);
         }
         let start = tokens::length(self) / (self.end * self.route.length()).max(1.0);
-        let least = if self.is_broadcast { BROADCAST_HEAD_START } else { HEAD_START[0] };
-        let start = if start > HEAD_START[1] { least } else { start.max(least) };
+        let start = if start > HEAD_START[1] { HEAD_START[0] } else { start.max(HEAD_START[0]) };
         self.share = self.end
             * match self.fate {
                 // On an ordered channel, a message waits behind those that are under way.
@@ -287,7 +282,8 @@ fn carried_chips(
     message: &SceneMessage,
     carried: &Carried,
 ) -> (Vec<Chip>, bool) {
-    let read = run.illustration.tokens.zip(carried.fields.as_ref());
+    let read =
+        run.illustration.tokens.filter(|_| chips::have_places(run)).zip(carried.fields.as_ref());
     let sender = run.card(message.name.from);
     let token = read.and_then(|(read, fields)| read.0(message.kind.id, fields, sender));
     let token = token.unwrap_or_default();
@@ -367,20 +363,23 @@ fn read(drawing: &Drawing<'_>, message: &SceneMessage, flight: &mut Flight) {
         Fate::Held if !run.scene.holding => run.shared("picture-held", &[("words", words.into())]),
         _ => words,
     });
-    if is_swarming {
+    // What a lost message was matters more at a step than what it carried.
+    if is_swarming || (flight.fate == Fate::Lost && run.is_at_step()) {
         (flight.chips, flight.is_yes) = (Vec::new(), false);
+    }
+    if is_swarming {
         return;
     }
     // A name must not pass from one message to another. So of a wave of ticks only the first has
     // one, and a lost copy has one only if all copies were lost.
     let relatives = sent.map(|event| run.source.relatives(event)).unwrap_or_default();
-    flight.is_broadcast = relatives.copies >= FAN_MIN && !flight.chips.is_empty();
     let is_lost_copy = |it: &&SceneMessage| {
         (it.name.from, it.name.sent_us, it.kind.id)
             == (message.name.from, message.name.sent_us, kind.id)
             && matches!(it.fate, MessageState::Lost { .. })
     };
     flight.wants_name = match flight.fate {
+        Fate::Lost if run.is_at_step() => true,
         Fate::Lost => run.scene.messages.iter().filter(is_lost_copy).count() >= relatives.copies,
         _ => !(flight.is_yes && relatives.has_forerunner),
     };

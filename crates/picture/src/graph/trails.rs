@@ -12,11 +12,14 @@ use crate::base::shapes::{Colour, Paint, Subject};
 /// The radius of a dot: among few nodes, among many, and there for one with news.
 const DOT_RADIUS: f32 = 4.5;
 const SMALL_DOT_RADIUS: f32 = 2.5;
-const NEWS_RADIUS: f32 = 5.5;
+const NEWS_RADIUS: f32 = 5.0;
 /// How far behind the tip of its line the dot of a message without chips is.
-const BEHIND_HEAD: f32 = 20.0;
-/// The opacity of a past message's arrow.
-const PAST_OPACITY: f32 = 0.6;
+const BEHIND_HEAD: f32 = 24.0;
+/// The width of the line of a message in flight and of a past one, and the opacity of the latter.
+/// Each is given for a usual message and for one that is explained.
+const WIDTHS: [f32; 2] = [1.8, 2.6];
+const PAST_WIDTHS: [f32; 2] = [1.4, 2.0];
+const PAST_OPACITIES: [f32; 2] = [0.65, 0.85];
 
 /// A piece of a message, which the clock moves. It leaves once what has caused it has docked.
 pub(super) fn piece(flight: &Flight, name: &str) -> Piece {
@@ -86,7 +89,7 @@ fn has_link(drawing: &Drawing<'_>, Flight { way: (from, to), .. }: &Flight) -> b
 fn draw_line(drawing: &mut Drawing<'_>, flight: &Flight) {
     let (is_swarming, is_still) = (drawing.places.count() >= MANY, drawing.is_still());
     let (canvas, come) = (&mut drawing.canvas, flight.route.until(flight.share));
-    let place = flight.route.at(flight.share);
+    let (place, stress) = (flight.route.at(flight.share), usize::from(flight.is_explained));
     canvas.piece(if flight.is_past() {
         Piece::new(flight.key("line"))
     } else {
@@ -94,22 +97,27 @@ fn draw_line(drawing: &mut Drawing<'_>, flight: &Flight) {
     });
     match flight.fate {
         Fate::Lost => {
-            let (colour, width) =
-                if flight.is_arrow { (Colour::Warning, 1.2) } else { (Colour::Quiet, 0.8) };
+            let (colour, width) = if flight.is_arrow {
+                (Colour::Warning, PAST_WIDTHS[stress])
+            } else {
+                (Colour::Quiet, 0.8)
+            };
             canvas.path(come, Paint::line(colour, width).dashed_if(true));
             canvas.piece(piece(flight, "cross"));
             canvas.cross(place, if flight.is_arrow { CROSS_RADIUS } else { 6.0 }, true);
         }
         Fate::Arrived(_) => {
-            canvas.arrow(&come, Paint::line(flight.colour, 1.1));
-            fade_latest_mark(canvas);
+            canvas.arrow(&come, Paint::line(flight.colour, PAST_WIDTHS[stress]));
+            fade_latest_mark(canvas, PAST_OPACITIES[stress]);
         }
         Fate::Flying if is_swarming && !flight.is_explained => {
-            canvas.path(come, Paint::line(flight.colour, 1.0));
+            canvas.path(come, Paint::line(flight.colour, 1.3));
         }
         Fate::Flying | Fate::Held => {
-            canvas
-                .arrow(&come, Paint::line(flight.colour, 1.6).dashed_if(flight.fate == Fate::Held));
+            canvas.arrow(
+                &come,
+                Paint::line(flight.colour, WIDTHS[stress]).dashed_if(flight.fate == Fate::Held),
+            );
             // Words come and go with the room that they have, so a dot is what arrives.
             if !(flight.is_past() || flight.is_yes) && flight.chips.is_empty() {
                 let behind = flight.share - BEHIND_HEAD / flight.route.length().max(1.0);
@@ -142,9 +150,9 @@ fn draw_line(drawing: &mut Drawing<'_>, flight: &Flight) {
     }
 }
 
-fn fade_latest_mark(canvas: &mut Canvas) {
+fn fade_latest_mark(canvas: &mut Canvas, opacity: f32) {
     if let Some(mark) = canvas.picture.marks.last_mut() {
-        mark.opacities = vec![PAST_OPACITY; mark.shapes.len()];
+        mark.opacities = vec![opacity; mark.shapes.len()];
     }
 }
 

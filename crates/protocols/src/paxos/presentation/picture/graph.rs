@@ -190,7 +190,17 @@ pub(super) fn ballot_chip(ballot: Ballot) -> Cell {
     Cell::new(ballot_phrase(ballot), Tint::Plain, true).with_id(Cell::ROUND)
 }
 
-/// A value in a ballot. It is dashed, since no proposer or acceptor can tell whether it is final.
+/// Turns the chips of a row into words, for a view in which nothing travels to them.
+pub(super) fn put_in_words(row: &mut Row) {
+    match &mut row.content {
+        Content::Slot(None) => row.content = Content::Words(Phrase::new("nothing"), Tint::Quiet),
+        Content::Slot(Some(chip)) => row.content = Content::Words(chip.text.clone(), chip.tint),
+        Content::Log(chips, _) => chips.iter_mut().for_each(|chip| chip.filled = !chip.is_struck),
+        _ => {}
+    }
+}
+
+/// A value in a ballot. It is dashed until it is chosen.
 pub(super) fn vote_chip(value: Value, ballot: Value) -> Cell {
     let words = Phrase::new("value-in").with("value", value).with("ballot", ballot);
     Cell::new(words, Tint::Of(value), false).with_id(VALUE)

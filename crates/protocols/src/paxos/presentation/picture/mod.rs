@@ -51,7 +51,11 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         View::Duel => duel::picture(moment, &ballots),
         View::Decision => decision::picture(moment, &ballots),
     };
-    picture.tokens = Some(TokenReader(traffic::token));
+    if matches!(moment.view(), View::Graph) {
+        picture.tokens = Some(TokenReader(traffic::token));
+    } else {
+        picture.cards.iter_mut().flat_map(|card| &mut card.rows).for_each(graph::put_in_words);
+    }
     picture.has_much_traffic = true;
     picture.has_quiet_clients = true;
     picture.groups_by_side = true;

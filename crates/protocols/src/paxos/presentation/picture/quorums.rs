@@ -6,6 +6,7 @@ use crate::shared::consensus::ballot_deeds::{Act, Ballots, CastVote, Deed};
 use crate::shared::consensus::ballot_picture::ballot_phrase;
 use crate::shared::consensus::ballot_regions::QuorumRegions;
 use crate::shared::presentation::picture_parts::fix_places;
+use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Content, Density, Illustration, Phrase, Region, Row, SideCount, Tint,
 };
@@ -19,11 +20,23 @@ const FEW_ACCEPTORS: u32 = 4;
 const ZIGZAG_TOP: u32 = 5;
 const ZIGZAG_DEPTH: u32 = 3;
 
-/// The graph with the seats of the proposers, and an area around the acceptors that chose a value.
+/// The graph with the seats of the proposers, and the areas.
 pub(super) fn in_graph(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     let mut picture = graph::with_reports(moment, ballots);
-    picture.regions = quorums(moment, ballots, Tint::Plain).choices();
-    traffic::add(moment, ballots, &mut picture);
+    let quorums = quorums(moment, ballots, Tint::Plain);
+    let choices = quorums.choices();
+    picture.regions = quorums.regions(moment);
+    // The seats say which promises were counted, so the area has all whose boxes show the ballot.
+    for region in picture.regions.iter_mut().filter(|region| !choices.contains(region)) {
+        let promises = || moment.nodes().map(|(member, _, disk)| (member.id, disk.promised));
+        let own = promises().filter(|(id, _)| region.nodes.contains(id)).map(|it| it.1).max();
+        let ballot = own.filter(|ballot| ballots.starts().all(|it| it.ballot <= *ballot));
+        let others = promises().filter(|it| Some(it.1) == ballot && !region.nodes.contains(&it.0));
+        let others = Vec::from_iter(others.map(|(id, _)| id));
+        region.nodes.extend(others);
+    }
+    let choosers = Vec::from_iter(choices.into_iter().flat_map(|region| region.nodes));
+    traffic::add(moment, ballots, &choosers, &mut picture);
     picture
 }
 

@@ -3,6 +3,7 @@
 
 use super::Moment;
 use super::graph::{ballot_chip, vote_chip};
+use crate::paxos::node_state::Phase;
 use crate::paxos::protocol_info::{INFO, note};
 use crate::shared::consensus::ballot::Ballot;
 use crate::shared::consensus::ballot_deeds::{Ballots, Deed, distinct};
@@ -29,7 +30,12 @@ pub(super) fn token(kind: &str, fields: &MessageView, _: &Card) -> Option<Token>
 }
 
 /// Gives each proposer the seats of its last ballot, and shows why an acceptor has refused.
-pub(super) fn add(moment: &Moment<'_>, ballots: &Ballots, picture: &mut Illustration) {
+pub(super) fn add(
+    moment: &Moment<'_>,
+    ballots: &Ballots,
+    choosers: &[NodeId],
+    picture: &mut Illustration,
+) {
     for (member, node, _) in moment.nodes() {
         let Some(proposer) = node.and_then(|node| node.proposer.as_ref()) else { continue };
         let rows = &mut picture.cards[member.id.index()].rows;
@@ -57,6 +63,14 @@ pub(super) fn add(moment: &Moment<'_>, ballots: &Ballots, picture: &mut Illustra
         let comparison = Comparison::refusal(noted.time, Phrase::new("ballot-name"), brought, own);
         picture.cards[noted.node.index()].comparison = Some(comparison);
     }
+    // The votes that have chosen a value are final, although no acceptor can tell.
+    for node in choosers {
+        for row in &mut picture.cards[node.index()].rows {
+            if let Content::Log(chips, _) = &mut row.content {
+                chips.iter_mut().for_each(|chip| chip.filled = !chip.is_struck);
+            }
+        }
+    }
     picture.graph.iter_mut().for_each(|graph| graph.has_quorums = true);
 }
 
@@ -67,7 +81,24 @@ fn seats(moment: &Moment<'_>, ballots: &Ballots, start: &Deed) -> Vec<Row> {
         Row::memory(label, Content::Votes(count)).in_round(start.ballot.0)
     };
     let (config, phase_1) = (moment.config, ballots.phase_1(moment, start.ballot));
-    let mut rows = Vec::from([row("promises", phase_1.counted, config.phase1_quorum)]);
+    // A refusal ends the ballot, and replies that come after it are not counted.
+    let since_start = |kinds: [&str; 2]| {
+        let all = kinds.into_iter().flat_map(|kind| arrived(moment.past, &INFO, start.node, kind));
+        Vec::from_iter(all.filter(|reply| reply.asked >= Some(start.time)))
+    };
+    let refusals = since_start(["prepare-refused", "accept-refused"]);
+    let has_given_up = moment
+        .memory(start.node)
+        .and_then(|node| node.proposer.as_ref())
+        .is_some_and(|it| matches!(it.phase, Phase::Preempted { .. }));
+    let refusal = refusals.iter().min_by_key(|it| it.time).filter(|_| has_given_up);
+    let is_late = |time| refusal.is_some_and(|refusal| time > refusal.time);
+    let late = Vec::from_iter(
+        since_start(["promise", "report"]).into_iter().filter(|it| is_late(it.time)),
+    );
+    let mut promises = phase_1.counted;
+    promises.retain(|node| late.iter().all(|reply| reply.from != *node));
+    let mut rows = Vec::from([row("promises", promises, config.phase1_quorum)]);
     if let Some(proposal) =
         ballots.in_ballot(start.ballot).find(|it| it.begins_phase_2() && it.node == start.node)
     {
@@ -77,8 +108,12 @@ fn seats(moment: &Moment<'_>, ballots: &Ballots, start: &Deed) -> Vec<Row> {
         let replies = arrived(moment.past, &INFO, start.node, "accepted").into_iter();
         let replies = replies
             .filter(|it| it.time >= proposal.time && it.asked.is_none_or(|it| it >= proposal.time));
+        let replies = replies.filter(|it| !is_late(it.time));
         let voters = distinct(replies.map(|reply| reply.from).filter(has_voted));
         rows.push(row("acceptances", voters, config.phase2_quorum));
+    }
+    if let Some(Content::Votes(votes)) = rows.last_mut().map(|row| &mut row.content) {
+        votes.no.extend(refusal.map(|refusal| refusal.from));
     }
     rows
 }
