@@ -14,6 +14,7 @@ const open = async (t, options) =>
 /** The centre and the width of a node as it is drawn, which its button shares. */
 async function drawn(user, id) {
   await user.waitForRedraw();
+  await user.scope.locator(".picture.moving").waitFor({ state: "detached" });
   const boxes = [user.scope.locator(`.picture .node[data-of=${id}] > rect`).first(), user.node(id)];
   const [card, button] = await Promise.all(boxes.map(async (it) => {
     const { x, y, width, height } = await it.boundingBox();

@@ -36,17 +36,17 @@ test("the nodes follow the toolbar, and get the focus when a key chooses a tool"
   await user.button("You crashed n1.").waitFor();
 });
 
-test("the winning vote is drawn only at its time, and a click explains it", async (t) => {
+test("the winning vote is drawn only while it travels, and a click explains it", async (t) => {
   const user = await open(t);
   await user.page.locator(".explanation").waitFor();
   await user.waitUntilStill();
   const vote = user.page.locator(".picture").getByText(/^Yes/);
   assert.equal(await vote.count(), 0);
   await user.press(/n1 won the election/);
-  // A little later, no other vote is in flight.
-  for (let step = 0; step < 5; step += 1) await user.page.locator(".timeline").press("ArrowRight");
+  await user.page.locator(".timeline").press("ArrowLeft");
   await user.waitUntilStill();
-  await vote.first().click({ force: true });
+  await user.page.locator(".picture .message:has(> rect + polyline) > rect").first()
+    .click({ force: true });
   await user.page.locator(".card-verdict", { hasText: /leader/ }).waitFor();
   await user.act("Why?");
   await user.page.getByRole("region", { name: "Why?" }).waitFor();

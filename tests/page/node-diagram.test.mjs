@@ -43,6 +43,7 @@ function readDiagram(user) {
     const messages = all(".message").map((message) => ({
       text: message.textContent,
       to: message.dataset.to,
+      hasLine: message.firstElementChild.matches("polyline[stroke]"),
       at: centre(message.querySelector("rect, polyline[fill]") ?? message),
       isLost: message.querySelector("rect[fill='var(--warn)']") !== null,
     }));
@@ -78,7 +79,7 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
 
   await user.stepUntil(EVENTS.becameCandidate("n4"));
   assert.equal((await statuses())[3], "candidate, term 1");
-  await picture.locator(".node", { hasText: /votes: 1\s?\(3\sneeded\)/ }).waitFor();
+  await picture.locator(".node", { hasText: /votes, 3\sneeded/ }).waitFor();
   const rings = await lengths(".node:not([data-of=n4]) > polyline");
   assert.deepEqual(rings.map((ring) => ring < 0.6 * fullRing), Array(4).fill(true));
   const requests = ".message[data-of=n4]:not(:has(text)) > polyline[stroke]";
@@ -91,7 +92,7 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
   await user.stepUntil(EVENTS.becameLeader);
   const leader = picture.locator(".node:has(> g)");
   assert.match(await leader.textContent(), /n4leader, term 1$/);
-  const dashed = picture.locator(".in-figure[data-of=n4] rect[stroke-dasharray]");
+  const dashed = picture.locator(".node[data-of=n4] rect[stroke-dasharray]");
   assert.equal(await dashed.count(), 1, "its entry is not committed yet");
   await user.stepUntil(EVENTS.committed);
   assert.equal(await dashed.count(), 0);
@@ -193,9 +194,9 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
       await user.node(candidate).click();
       await user.button(new RegExp(`^${VOTE_REQUEST}, `)).nth(index).click();
     };
-    // A label is a mark of its own, beside the arrow of its message.
+    // A label or a token is a mark of its own, beside the arrow of its message.
     const inFlight = async () =>
-      (await readDiagram(user)).messages.filter(({ isLost, text }) => !isLost && !text).length;
+      (await readDiagram(user)).messages.filter(({ isLost, hasLine }) => !isLost && hasLine).length;
     const count = await inFlight();
     await select(0);
     assert.match(await actOnMessage(ACTIONS.duplicate), EVENTS.duplicatedByUser);

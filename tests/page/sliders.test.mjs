@@ -69,7 +69,7 @@ test("a new rumour is compared with the one before the slider was moved", async 
   await slide("Loss", "20 %");
   await user.press("Tell n1 a new rumour");
   await page.locator(".picture").getByText("1 of 30 know").waitFor();
-  await page.locator(".picture").getByText(/^Before: Loss 0/).waitFor();
+  await page.locator(".picture").getByText(/^Before: Loss 0/).first().waitFor();
   await explanation.getByText("has started to spread").waitFor();
   assert.deepEqual(user.pageErrors, []);
 });

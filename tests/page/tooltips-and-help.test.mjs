@@ -40,7 +40,7 @@ test("a pointer that rests on a mark of the graph is told what it means", async 
     [picture.locator(".message text"), /^RequestVote\s+A candidate asks for a vote/],
     [picture.locator(".node[data-of=n4] > rect").first(), /^election timer, .* left/, 0.5, 0.05],
     [status, /^term 1\s/, 0.9],
-    [picture.getByText("votes: 1 of 5"), /^1 of 3 votes that it needs/],
+    [picture.getByText(/^votes/), /^1 of 3 votes that it needs/],
   ]);
   assert.deepEqual(user.pageErrors, []);
 });
@@ -55,7 +55,7 @@ slowTest("a pointer that rests on a row of a node is told what it means", async 
     [node.getByText("candidate, term 1"), /^candidate\s+It asks the other servers/, 0.2],
     [user.page.locator(".picture .message text").first(), /^RequestVote\s+A candidate asks/],
     [node.getByText("candidate, term 1"), /^term 1\s/, 0.9],
-    [node.getByText(/^\d( of 5)? \(3\sneeded\)|^\d of 5/), /^\d of 3 votes that it needs/],
+    [node.getByText(/^votes|^\d( of 5)? \(3\sneeded\)|^\d of 5/), /^\d of 3 votes that it needs/],
     [node.locator("> rect").first(), /^election timer, .* left/, 0.5, 0.05],
   ]);
   await user.node("n4").click();

@@ -113,7 +113,7 @@ fn verdicts(picture: &Picture) -> Vec<Option<String>> {
             let mut of_same_sort = its_labels().filter(|it| it.is_chip == label.is_chip).peekable();
             match (of_same_sort.peek(), its_labels().next()) {
                 (Some(_), _) => of_same_sort.all(|it| it.text != label.text),
-                // Only one copy of a broadcast has the name, and a chip may have had no room.
+                // Only one copy of a broadcast has the name, and a chip may have had no space.
                 (None, Some(its)) => {
                     let is_part = label.text.contains(its.text) || its.text.contains(label.text);
                     other.way.0 != label.way.0 || (has_other_colour && !is_part)

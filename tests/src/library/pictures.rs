@@ -37,12 +37,12 @@ pub(super) fn outlines(picture: &Picture) -> Vec<(NodeId, Rect, f32)> {
 /// Texts that are cut off, too small, unwritten, or under a later text or box.
 pub(super) fn text_flaws(picture: &Picture) -> Vec<String> {
     let stage = Rect::at(Point::default(), picture.size);
-    // In a crowd, the dot of a message passes over the nodes in its way.
+    // In a swarm, the dot of a message passes over the nodes in its way.
     let is_dot = |mark: &&Mark| {
         matches!((mark.subject, &mark.shapes[..]), (Subject::Message(_), [Shape::Box(..)]))
     };
-    let is_crowd = outlines(picture).len() >= MANY_NODES;
-    let marks = picture.marks.iter().filter(|mark| !(is_crowd && is_dot(mark)));
+    let is_swarm = outlines(picture).len() >= MANY_NODES;
+    let marks = picture.marks.iter().filter(|mark| !(is_swarm && is_dot(mark)));
     let shapes: Vec<&Shape> = marks.flat_map(|mark| &mark.shapes).collect();
     let mut flaws = Vec::new();
     for (place, shape) in shapes.iter().enumerate() {

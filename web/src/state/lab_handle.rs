@@ -11,7 +11,6 @@ use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
 use faultline_lab::playground::{Follower, Narration};
 use faultline_wasm::view_options::ViewOptions;
-use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -55,8 +54,8 @@ struct LabState {
     /// Whether the reader waits to catch a message, which no picture may then skip.
     is_catching: Cell<bool>,
     painter: RefCell<Option<Painter>>,
-    /// The frame that finishes a motion while the run stands still.
-    next_frame: RefCell<Option<AnimationFrame>>,
+    /// Whether it has asked for a frame in which the picture moves on.
+    awaits_frame: Cell<bool>,
     after_drawing: RefCell<Option<Callback<()>>>,
 }
 
@@ -100,7 +99,7 @@ impl LabHandle {
             pace: Cell::new(1.0),
             is_catching: Cell::new(false),
             painter: RefCell::new(None),
-            next_frame: RefCell::new(None),
+            awaits_frame: Cell::new(false),
             after_drawing: RefCell::new(None),
         }))
     }
@@ -360,12 +359,17 @@ impl LabHandle {
         });
         // A run that plays or catches up is drawn again anyway.
         let needs_frame = is_moving == Some(true) && !self.read(Session::playing);
-        let lab = Rc::downgrade(&self.0);
-        let draw = move |_| {
-            let lab = lab.upgrade().map(Self);
-            lab.filter(|lab| !lab.read(Session::is_catching_up)).inspect(Self::draw);
-        };
-        self.0.next_frame.replace(needs_frame.then(|| request_animation_frame(draw)));
+        if needs_frame && !self.0.awaits_frame.replace(true) {
+            let lab = Rc::downgrade(&self.0);
+            wasm_bindgen_futures::spawn_local(async move {
+                clock::next_frame().await;
+                let Some(lab) = lab.upgrade().map(Self) else { return };
+                lab.0.awaits_frame.set(false);
+                if !lab.read(|session| session.playing() || session.is_catching_up()) {
+                    lab.draw();
+                }
+            });
+        }
         let callback = self.0.after_drawing.borrow().clone();
         callback.inspect(|callback| callback.emit(()));
     }

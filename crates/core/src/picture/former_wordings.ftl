@@ -248,4 +248,5 @@ bittorrent-picture-average = the others
 balancer-picture-mean-wait = Average wait
 rumour-picture-counted = { $count } of { $whole } know
 multipaxos-message-chosen-short = Chosen, from slot { $slot } on
+multipaxos-message-chosen-short-batch = Chosen, from slot { $slot } on
 dns-picture-server-known-short = server known

@@ -15,9 +15,9 @@ use faultline_sim::{EventKind, FlightStatus, FlightView};
 const AWAITED_MAX: Span = Span::seconds(1);
 
 /// Among so many nodes, messages are dots: none docks, and only requests are followed.
-const CROWD: usize = 20;
+const SWARM: usize = 20;
 /// A dot has nothing to read, so time passes that much faster.
-const CROWD_SPEEDUP: f64 = 2.0;
+const SWARM_SPEEDUP: f64 = 2.0;
 /// Of more events in a frame than these, none can be seen.
 const SEEN_EVENTS_MAX: u32 = 512;
 
@@ -41,12 +41,12 @@ impl Session {
         // A reader who has asked for a slower run is that much more patient.
         let share = if let Tempo::Scaled(factor) = self.tempo() { factor.min(1.0) } else { 1.0 };
         let hurry = if hurries { self.story.hurry(elapsed_ms * share) } else { 1.0 };
-        let crowd = if self.nodes() >= CROWD && !matches!(self.tempo(), Tempo::Fixed(_)) {
-            CROWD_SPEEDUP
+        let swarm = if self.nodes() >= SWARM && !matches!(self.tempo(), Tempo::Fixed(_)) {
+            SWARM_SPEEDUP
         } else {
             1.0
         };
-        self.carry += self.playback_clock.advance(elapsed * hurry * crowd, around) * 1e6;
+        self.carry += self.playback_clock.advance(elapsed * hurry * swarm, around) * 1e6;
         let whole = self.carry.floor();
         self.carry -= whole;
         #[expect(
@@ -104,7 +104,7 @@ impl Session {
         let records = Vec::from_iter(log.iter_from(first).take(count as usize).copied());
         for record in records {
             match record.kind() {
-                EventKind::Deliver | EventKind::Request if self.nodes() >= CROWD => {}
+                EventKind::Deliver | EventKind::Request if self.nodes() >= SWARM => {}
                 EventKind::Deliver if followed.iter().all(|it| it.sent_by != record.cause) => {}
                 EventKind::Deliver | EventKind::Request => self.playback_clock.wait_for_docking(),
                 kind @ (EventKind::Note | EventKind::Broken) if record.mark().is_some() => {
@@ -141,7 +141,7 @@ impl Session {
         self.playback_clock.tempo = clamp_tempo(tempo);
     }
 
-    /// The messages in flight that the reader wants to follow; `None` if there are no others either.
+    /// The messages in flight that the reader wants to follow; `None` if there are none at all.
     fn followed_messages(&self) -> Option<Vec<FlightView>> {
         let play = &self.branch_run().play;
         play.run.view().flights().next()?;
@@ -153,14 +153,14 @@ impl Session {
         if messages.is_empty() {
             return None;
         }
-        let (direction, is_crowd) = (self.direction(), self.nodes() >= CROWD);
+        let (direction, is_swarm) = (self.direction(), self.nodes() >= SWARM);
         let (hidden, news) = (direction.hidden(), direction.shown_news(play));
         messages.retain(|message| {
             let mut kind = self.protocol.about.messages[usize::from(message.kind)];
             kind.routine &= !news.contains(&message.name);
             message.transit != FlightStatus::Held
                 && !(kind.routine || hidden.has_message(&kind))
-                && (!is_crowd || kind.exchange_role == ExchangeRole::Request)
+                && (!is_swarm || kind.exchange_role == ExchangeRole::Request)
         });
         Some(messages)
     }
@@ -168,7 +168,7 @@ impl Session {
     /// The last stretch of the timer that runs out next, if the reader can see its ring.
     fn watched_timeout(&self) -> Option<Timeout> {
         let (play, direction) = (&self.branch_run().play, self.direction());
-        if self.nodes() >= CROWD
+        if self.nodes() >= SWARM
             || !self.playback_clock.watches_timers()
             || direction.hidden().has("timers")
         {

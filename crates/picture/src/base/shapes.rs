@@ -53,7 +53,8 @@ pub struct Mark {
     pub(crate) rows: Vec<Rect>,
     /// Its pieces, in order. Shapes before the first one are a piece with the key of its subject.
     pub(crate) pieces: Vec<Piece>,
-    /// The opacity of each shape, which is less than 1 while it fades or is past; empty if all are opaque.
+    /// The opacity of each shape, which is less than 1 while it fades or is past. It is empty if
+    /// all are opaque.
     pub(crate) opacities: Vec<f32>,
 }
 

@@ -89,6 +89,16 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, graph: &Graph, area:
     {
         rings::draw(canvas, sample.grown(-0.5), 0.7, Colour::Soft);
     }
+    explain_messages(canvas, run, graph, &mut entry);
+}
+
+/// Adds the entries for dots, lines and crosses. `entry` writes a text, and places its sample.
+fn explain_messages(
+    canvas: &mut Canvas,
+    run: &ShownRun<'_>,
+    graph: &Graph,
+    entry: &mut dyn FnMut(&mut Canvas, &str) -> Option<Rect>,
+) {
     // Among many nodes any message is a dot, and a step shows no routine.
     let has_routine = !run.is_at_step();
     if let Some(routine) = &graph.routine

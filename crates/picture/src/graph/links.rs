@@ -39,8 +39,10 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
     };
     let usual = Paint { stroke: Some((colour, 1.0)), ..Paint::rule(1.0) };
     for way @ (one, other) in quiet_links(drawing) {
-        // The arrow of a past message stands for its link, and so does one that ends at a wall.
-        let stands_for_it = |it: &Flight| it.joins(way) && (it.is_past() || it.is_blocked);
+        // The arrow of a past message stands for its link, and so does one that is explained or
+        // ends at a wall.
+        let stands_for_it =
+            |it: &Flight| it.joins(way) && (it.is_past() || it.is_explained || it.is_blocked);
         if !(is_traced(way) || flights.iter().any(stands_for_it)) {
             let paint = match scene.link_kind(one, other) {
                 LinkKind::Strong => Paint::line(Colour::Quiet, 1.8),

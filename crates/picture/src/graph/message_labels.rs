@@ -1,5 +1,5 @@
 //! Finds places for the words that do not ride on a token: those of past messages, and those that
-//! are needed although their token has no room for them.
+//! are needed although their token has no space for them.
 //!
 //! A label is on its arrow, or beside one that is short or has an oncoming one. Three or more equal
 //! messages from or to one node share a label, unless a step names or offers each. A label that

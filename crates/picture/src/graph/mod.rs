@@ -135,9 +135,10 @@ pub(crate) fn paint_nodes(drawing: &mut Drawing<'_>) {
     drawing.canvas.areas = occupied;
 }
 
-/// Draws the dots that pass over a crowd and the quorums, and writes the names of sides and regions, and the gauges of links.
+/// Draws the quorums and the dots that pass over a swarm, and names the sides, the regions
+/// and the gauges of links.
 pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[Flight]) {
-    trails::draw_over_crowd(drawing, flights);
+    trails::draw_over_swarm(drawing, flights);
     quorums::draw_all(drawing);
     heal_buttons::reserve_all(drawing);
     sides::name(drawing);

@@ -2,7 +2,7 @@
 //! words. A token with chips has its words beside it.
 //!
 //! One copy of a broadcast is named, for its whole flight. Nothing is covered: a token steps aside,
-//! and words that have no room are left out, so that they fade until they have.
+//! and words that have no space are left out, so that they fade until they have.
 
 use super::message_labels::{FAN_MIN, says_same};
 use super::nearest_arrow::Arrow;
@@ -11,6 +11,7 @@ use super::{Drawing, chips, traces, trails};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
+use crate::base::keys::Key;
 use crate::base::order::sorted;
 use crate::base::shapes::{Colour, Paint, Role, Subject};
 use crate::cells::strike;
@@ -66,18 +67,20 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
     let arrows = traces::arrows_with(drawing, drawing.standing(flights));
     let crosses = flights.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.route.at(it.share));
     drawing.canvas.taken.extend(crosses.map(|cross| Rect::of(cross).grown(CROSS_RADIUS)));
-    // The words of an explained message stand for its chips, which would only repeat them.
-    let waits_for_name = |it: &Flight| are_explained && !it.is_yes;
-    let body = |it: &&Flight| {
-        (has_body(it) && !waits_for_name(it)).then(|| draw_body(drawing, it, &arrows))
+    // The words of an explained message stand for its body, which would only repeat them.
+    let body = |(index, it): (usize, &&Flight)| {
+        let is_drawn = has_body(it) && !are_explained && !repeats_remark(it, &own[..index]);
+        is_drawn.then(|| draw_body(drawing, it, &arrows))
     };
-    let bodies = Vec::from_iter(own.iter().map(body));
+    let bodies = Vec::from_iter(own.iter().enumerate().map(body));
     let mut named = Vec::new();
     let (mut names, has_labels) = (0, own.iter().any(|it| it.is_named.get()));
     for (index, (flight, body)) in own.iter().zip(bodies).enumerate() {
         let is_copy = |it: &&Flight| {
             let is_together = it.way.0 == flight.way.0 && sent_at(it) == sent_at(flight);
-            let is_reply = are_explained && it.way.1 == flight.way.1 && flight.is_yes;
+            let is_reply = are_explained
+                && it.way.1 == flight.way.1
+                && flight.kind.exchange_role != ExchangeRole::Request;
             (is_together || is_reply) && it.fate != Fate::Held && says_same(drawing.run, it, flight)
         };
         // Many on one way are counted in a label that stands still.
@@ -102,10 +105,28 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
         }
     }
     for (_, flight) in own.iter().enumerate().filter(|(index, _)| !named.contains(index)) {
-        if has_body(flight) && waits_for_name(flight) {
+        if are_explained && has_body(flight) && !is_remark(flight) {
             draw_body(drawing, flight, &arrows);
         }
     }
+}
+
+/// Whether it has only chips that dock nowhere, such as the index up to which a log is committed.
+fn is_remark(flight: &Flight) -> bool {
+    !flight.is_yes && flight.chips.iter().all(|chip| chip.id.is_none())
+}
+
+/// One copy of a broadcast is enough for such chips.
+fn repeats_remark(flight: &Flight, earlier: &[&Flight]) -> bool {
+    let is_copy = |it: &&Flight| it.way.0 == flight.way.0 && sent_at(it) == sent_at(flight);
+    is_remark(flight) && earlier.iter().filter(|it| has_body(it)).any(is_copy)
+}
+
+/// What it offers to its receiver.
+fn cargo(flight: &Flight) -> impl Iterator<Item = Key> {
+    let to = flight.way.1;
+    let chips = flight.chips.iter().filter_map(move |chip| Some(chips::cargo_key(to, chip.id?)));
+    chips.chain(flight.is_yes.then(|| chips::yes_key(to)))
 }
 
 fn sent_at(flight: &Flight) -> faultline_kernel::Time {
@@ -115,7 +136,7 @@ fn sent_at(flight: &Flight) -> faultline_kernel::Time {
 /// The point of its line on which a token of this size rides.
 fn seat(flight: &Flight, size: Point) -> Point {
     // The wings of the head need some space above and below a wide token.
-    let behind = NOSE + flight.route.covered_by(size + Point::new(0.0, 6.0)) / 2.0;
+    let behind = NOSE + flight.route.covered_by(size + Point::new(0.0, 10.0)) / 2.0;
     flight.route.at(flight.share - behind / flight.route.length().max(1.0))
 }
 
@@ -135,27 +156,25 @@ fn beside(flight: &Flight, thing: Rect, size: Point, area: Rect) -> [Rect; 2] {
     [1.0, -1.0].map(|side| Rect::around(thing.centre() + offset * side, size))
 }
 
-fn has_room(canvas: &Canvas, rect: Rect, area: Rect) -> bool {
+fn has_space(canvas: &Canvas, rect: Rect, area: Rect) -> bool {
     area.encloses(rect) && canvas.is_free(rect.grown(-1.0))
 }
 
-/// Draws the tick and the chips, unless there is no room near the line. Returns their place.
+/// Draws the tick and the chips, unless there is no space near the line. Returns their place.
 fn draw_body(drawing: &mut Drawing<'_>, flight: &Flight, arrows: &[Arrow]) -> Option<Rect> {
-    let (size, area, (from, to)) = (size(flight), drawing.places.nodes.area, flight.way);
+    let (size, area, from) = (size(flight), drawing.places.nodes.area, flight.way.0);
     let (middle, along) = (seat(flight, size), flight.route.direction());
     let aside = along.turned() * (size.x * along.y.abs() + size.y * along.x.abs());
     let back = along * -flight.route.covered_by(size);
     let offsets = [Point::default(), aside * 0.5, aside * -0.5, back, aside, aside * -1.0];
     let (canvas, own) = (&mut drawing.canvas, flight.arrow());
     let places = offsets.into_iter().map(|offset| Rect::around(middle + offset, size));
-    let mut places = places.filter(|rect| has_room(canvas, *rect, area));
+    let mut places = places.filter(|rect| has_space(canvas, *rect, area));
     let is_clear = |rect: &Rect| {
         (rect.centre() - middle).length() < 0.1 || own.confusion(*rect, arrows).is_none()
     };
     let rect = places.find(is_clear)?;
-    let cargo = flight.chips.iter().filter_map(|chip| Some(chips::cargo_key(to, chip.id?)));
-    let cargo = cargo.chain(flight.is_yes.then(|| chips::yes_key(to)));
-    let mut piece = trails::arriving(flight, "token", cargo);
+    let mut piece = trails::arriving(flight, "token", cargo(flight));
     piece.origins.extend(flight.chips.iter().filter_map(|chip| chip.key_at(from)));
     canvas.begin(flight.subject);
     canvas.piece(piece.coming_from(Subject::Node(from).key()));
@@ -178,7 +197,7 @@ fn draw_body(drawing: &mut Drawing<'_>, flight: &Flight, arrows: &[Arrow]) -> Op
 }
 
 /// Writes the words of a message beside its `body`, or else as its token. Returns whether they had
-/// room where they cannot be taken for those of another message.
+/// space where they cannot be taken for those of another message.
 fn write_name(
     drawing: &mut Drawing<'_>,
     flight: &Flight,
@@ -186,10 +205,9 @@ fn write_name(
     arrows: &[Arrow],
 ) -> bool {
     let (Some(words), area) = (&flight.words, drawing.places.nodes.area) else { return false };
-    let is_token = !has_body(flight) || (flight.is_explained && !flight.is_yes);
-    let is_pill = is_token || flight.is_explained;
-    let font = if is_pill { FONT } else { Font::SMALL_BOLD };
-    let padding = if is_pill { Point::new(2.0 * PADDING, 6.0) } else { Point::new(6.0, 2.0) };
+    let is_token = !has_body(flight) || flight.is_explained;
+    let font = if is_token { FONT } else { Font::SMALL_BOLD };
+    let padding = if is_token { Point::new(2.0 * PADDING, 6.0) } else { Point::new(6.0, 2.0) };
     let size = font.measure(words) + padding;
     let fits_line = flight.route.covered_by(size) + NOSE + 6.0
         <= COVERED_SHARE_MAX * flight.end * flight.route.length();
@@ -202,19 +220,17 @@ fn write_name(
     let aside = aside.filter(|rect| !(flight.is_explained && rect.grown(4.0).contains(head)));
     let on_line = on_line.filter(|rect| is_clear(&Rect::of(rect.centre())) || is_clear(rect));
     let mut places = on_line.into_iter().chain(aside);
-    let Some(rect) = places.find(|rect| has_room(canvas, *rect, area)) else { return false };
+    let Some(rect) = places.find(|rect| has_space(canvas, *rect, area)) else { return false };
     canvas.begin(flight.subject);
     let colour = if flight.fate == Fate::Lost { Colour::Warning } else { flight.colour };
     let (paint, ink) = match (flight.kind.exchange_role, flight.fate) {
-        _ if !is_pill => (Paint::area(Colour::Paper), colour),
+        _ if !is_token => (Paint::area(Colour::Paper), colour),
         (ExchangeRole::Request, Fate::Flying) => (Paint::area(colour), Colour::Paper),
         (_, fate) => (Paint::outline(colour, 1.3).dashed_if(fate != Fate::Flying), colour),
     };
-    // Words that stand for chips turn into them when they arrive.
-    let cargo =
-        flight.chips.iter().filter_map(|chip| Some(chips::cargo_key(flight.way.1, chip.id?)));
+    // Words that stand for a body turn into it when they arrive.
     canvas.piece(match is_token && has_body(flight) {
-        true => trails::arriving(flight, "name", cargo),
+        true => trails::arriving(flight, "name", cargo(flight)),
         false => trails::piece(flight, "name"),
     });
     canvas.boxed(rect, size.y / 2.0, paint);

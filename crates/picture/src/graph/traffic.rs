@@ -349,7 +349,7 @@ fn read(drawing: &Drawing<'_>, message: &SceneMessage, flight: &mut Flight) {
     let (run, is_swarming) = (drawing.run, drawing.places.count() >= MANY);
     let sent = run.source.sending_of(message);
     let carried = match flight.fate {
-        // It takes a replay to read a lost message, which is not worth it in a crowd.
+        // It takes a replay to read a lost message, which is not worth it in a swarm.
         Fate::Lost if is_swarming => Carried::default(),
         Fate::Lost => sent.and_then(|it| run.source.sent_in(it)).map(|it| it.1).unwrap_or_default(),
         _ => run.source.carried_by(&message.name),

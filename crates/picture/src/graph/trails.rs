@@ -14,7 +14,7 @@ const DOT_RADIUS: f32 = 4.5;
 const SMALL_DOT_RADIUS: f32 = 2.5;
 const NEWS_RADIUS: f32 = 5.0;
 /// How far behind the tip of its line the dot of a message without chips is.
-const BEHIND_HEAD: f32 = 24.0;
+const BEHIND_HEAD: f32 = 22.0;
 /// The width of the line of a message in flight and of a past one, and the opacity of the latter.
 /// Each is given for a usual message and for one that is explained.
 const WIDTHS: [f32; 2] = [1.8, 2.6];
@@ -118,13 +118,16 @@ fn draw_line(drawing: &mut Drawing<'_>, flight: &Flight) {
                 &come,
                 Paint::line(flight.colour, WIDTHS[stress]).dashed_if(flight.fate == Fate::Held),
             );
-            // Words come and go with the room that they have, so a dot is what arrives.
+            // Words come and go with the space that they have, so a dot is what arrives.
             if !(flight.is_past() || flight.is_yes) && flight.chips.is_empty() {
-                let behind = flight.share - BEHIND_HEAD / flight.route.length().max(1.0);
+                // The large head of an explained message covers it.
+                let (behind, radius) =
+                    if flight.is_explained { (9.0, 2.5) } else { (BEHIND_HEAD, NEWS_RADIUS) };
+                let behind = flight.share - behind / flight.route.length().max(1.0);
                 canvas.piece(arriving(flight, "dot", std::iter::empty()));
                 canvas.disc(
                     drawing.places.nodes.area.nearest_to(flight.route.at(behind)),
-                    NEWS_RADIUS,
+                    radius,
                     Paint::area(flight.colour),
                 );
             }
@@ -157,7 +160,7 @@ fn fade_latest_mark(canvas: &mut Canvas, opacity: f32) {
 }
 
 /// Among many nodes a token is a coloured dot, which passes over the nodes in its way.
-pub(super) fn draw_over_crowd(drawing: &mut Drawing<'_>, flights: &[Flight]) {
+pub(super) fn draw_over_swarm(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     let is_token = |it: &&Flight| it.is_arrow && it.fate == Fate::Flying && !it.is_explained;
     for flight in flights.iter().filter(is_token).filter(|_| drawing.places.count() >= MANY) {
         let paint = Paint { stroke: Some((Colour::Paper, 1.2)), ..Paint::area(flight.colour) };

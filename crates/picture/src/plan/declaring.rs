@@ -86,7 +86,8 @@ fn node_needs(run: &ShownRun<'_>, graph: &Graph) -> NodeNeeds {
         has_wide_boxes: graph.has_wide_boxes,
         disc_lines: graph.disc_lines,
         has_logs,
-        has_indexes: has_logs && graph.has_indexed_logs,
+        // A picture that does without a legend is meant to have few words.
+        has_indexes: has_logs && graph.has_indexed_logs && !run.direction.hidden.has("key"),
         has_quorums: graph.has_quorums,
         keeps_places: graph.keeps_places,
     }

@@ -112,7 +112,7 @@ pub(super) fn draw_walls<'a>(canvas: &mut Canvas, band: &Band<'a>) -> Vec<(&'a F
                 walls.extend(partition.walls().first().map(|wall| (fault, *wall)));
             }
             &FaultKind::Cut([from, to]) => {
-                // A lane between the two is not cut off, so each of them then has a line of its own.
+                // A lane between the two is not cut off, so each of them then has its own line.
                 let is_apart = from.abs_diff(to) > 1;
                 let gap = band.pitch * if is_apart { 0.3 } else { 0.5 };
                 let beside = |lane: usize, other: usize| {

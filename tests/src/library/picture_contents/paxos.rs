@@ -315,10 +315,10 @@ fn quorums_overlap_unless_they_are_too_small() {
         let picture = picture_at(protocol, story, time_us);
         assert_eq!(areas(&picture), quorums, "{protocol}/{story}");
         if protocol == "paxos" {
-            // In the graph, the seats of a proposer stand for those who have promised.
+            // The graph's second area has all who have promised, also if they were not counted.
             let graph = focused_at(protocol, story, "", time_us);
             assert_eq!(areas(&graph)[0], quorums[0], "{story}");
-            assert!(!texts(&graph, |it| it == Subject::Figure).join(" ").contains("promised"));
+            assert!(quorums[1].iter().all(|node| areas(&graph)[1].contains(node)), "{story}");
         }
     }
 }

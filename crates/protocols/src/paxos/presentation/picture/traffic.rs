@@ -1,5 +1,5 @@
-//! What the messages of Paxos are seen to carry, the replies that a proposer counts, and the ballots
-//! that an acceptor compares.
+//! What the messages of Paxos are seen to carry, the replies that a proposer counts, and the
+//! ballots that an acceptor compares.
 
 use super::Moment;
 use super::graph::{ballot_chip, vote_chip};
