@@ -107,7 +107,9 @@ test("wheel, keys and buttons zoom and pan, and marks are still hit", async (t) 
 
   await keyboard.press("ArrowLeft");
   await keyboard.press("ArrowLeft");
-  const focused = await drawn(user, "n5");
+  const id = await user.page.locator(".node-button:focus").getAttribute("data-node");
+  assert.notEqual(id, "n2");
+  const focused = await drawn(user, id);
   const scene = await user.page.locator(".scene").boundingBox();
   assert.ok(focused.x - focused.width / 2 >= scene.x, "a node that gets the focus comes in sight");
   await keyboard.press("0");

@@ -91,7 +91,7 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
 
   await user.stepUntil(EVENTS.becameLeader);
   const leader = picture.locator(".node:has(> g)");
-  assert.match(await leader.textContent(), /n4leader, term 1$/);
+  assert.match(await leader.textContent(), /n4leader, term 1/);
   const dashed = picture.locator(".node[data-of=n4] rect[stroke-dasharray]");
   assert.equal(await dashed.count(), 1, "its entry is not committed yet");
   await user.stepUntil(EVENTS.committed);

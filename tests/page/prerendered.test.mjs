@@ -96,18 +96,21 @@ test("in a window of another size, the nodes glide from the opening to their pla
   await opening.waitFor();
   await page.evaluate(() => {
     const frames = globalThis.framesOfNode = [];
-    const look = (time) => {
+    const look = () => {
       const nodes = document.querySelector(".prerendered") ? ".prerendered .node" : ".node";
-      const { x, y } = document.querySelector(`${nodes} rect`).getBoundingClientRect();
-      frames.push({ time, x, y });
+      const boxes = [...document.querySelectorAll(`${nodes} > rect:first-child`)]
+        .map((it) => it.getBoundingClientRect());
+      if (boxes.length > 0) frames.push(boxes.map(({ x, y }) => ({ x, y })));
       requestAnimationFrame(look);
     };
     requestAnimationFrame(look);
   });
   await goLive();
+  await page.evaluate(() => new Promise((done) => { requestAnimationFrame(done); }));
   await page.locator(".picture.moving").waitFor({ state: "detached" });
   const frames = await page.evaluate(() => globalThis.framesOfNode);
-  const between = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
+  const between = (one, other) =>
+    Math.max(...one.map(({ x, y }, node) => Math.hypot(x - other[node].x, y - other[node].y)));
   const steps = frames.slice(1).map((frame, index) => between(frame, frames[index]));
   const whole = between(frames[0], frames.at(-1));
   assert.ok(whole > 20 && Math.max(...steps) < 0.8 * whole, `${whole}: ${steps.filter(Boolean)}`);

@@ -184,8 +184,10 @@ impl Film {
         let duration_ms = duration_ms.min(FILM_MS_MAX - self.length_ms);
         self.length_ms += duration_ms;
         let story = self.player.story().filter(|_| self.follows_story);
-        self.caption.is_dimmed =
-            story.is_some() && self.player.telling().is_some_and(|telling| !telling.is_current);
+        // While the picture comes to rest at a stop, the caption is still that of the one before.
+        let is_settling = duration_ms <= FRAME_MS && !self.player.playing();
+        let has_moved_on = self.player.telling().is_some_and(|telling| !telling.is_current);
+        self.caption.is_dimmed = story.is_some() && (is_settling || has_moved_on);
         let step = story.map(|it| {
             let numbers = [("step", it.steps.len().into()), ("steps", it.moments.len().into())];
             say("export-step-of", &numbers) + " · "

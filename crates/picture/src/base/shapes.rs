@@ -68,6 +68,8 @@ pub enum CardPart {
     Votes,
     /// The row with the time that is left of a timer.
     Timer,
+    /// The number beside a place of a log.
+    Index,
 }
 
 impl Mark {

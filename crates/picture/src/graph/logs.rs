@@ -7,7 +7,7 @@ use crate::base::canvas::Align;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::keys::{Key, Piece};
-use crate::base::shapes::Colour;
+use crate::base::shapes::{CardPart, Colour};
 use faultline_kernel::illustration::{Cell, Content};
 use std::ops::Range;
 
@@ -204,6 +204,7 @@ impl Strip<'_, '_> {
         match deleted {
             Some(entry) => self.chip(&entry, rect, Font::SMALL_BOLD),
             None => {
+                self.drawing.canvas.part(CardPart::Index, rect);
                 self.drawing.canvas.piece(Piece::new(key));
                 self.drawing.canvas.text(middle, Align::Middle, &text, Font::SMALL, Colour::Soft);
             }

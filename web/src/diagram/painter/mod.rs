@@ -24,9 +24,10 @@ const SINGLE_DOTS_MAX: usize = 40;
 /// With more nodes than these a picture is dense. The browser keeps them in a layer, and
 /// does not paint them again when a message passes. For fewer nodes, that costs more than it saves.
 const FEW_NODES_MAX: usize = 40;
-/// How long the first frame after a rest counts, and any other at most, in milliseconds.
+/// How long the first frame after a rest counts, and any other at most, in milliseconds. A glide
+/// thus waits while the page is busy, instead of skipping ahead.
 const FRAME_MS: f64 = 16.0;
-const FRAME_MS_MAX: f64 = 100.0;
+const FRAME_MS_MAX: f64 = 40.0;
 
 /// The elements of the diagram, and the picture that they show.
 pub(crate) struct Painter {

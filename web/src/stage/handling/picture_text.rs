@@ -3,7 +3,7 @@
 use crate::base::lab::{RequestRow, RequestState, Session};
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_lab::picture::{Mark, Point, Shape, Subject};
+use faultline_lab::picture::{CardPart, Mark, Point, Shape, Subject};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -74,6 +74,8 @@ fn line(mark: &Mark) -> Option<String> {
         _ => return None,
     };
     let texts = mark.shapes.iter().filter_map(|shape| match shape {
+        // The indexes of a log say nothing when they are read aloud.
+        Shape::Text(rect, ..) if mark.part_at(rect.centre()) == Some(CardPart::Index) => None,
         Shape::Text(_, text, font, _) => Some((text.as_str(), font.size)),
         _ => None,
     });

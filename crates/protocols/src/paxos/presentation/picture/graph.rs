@@ -192,11 +192,18 @@ pub(super) fn ballot_chip(ballot: Ballot) -> Cell {
 
 /// Turns the chips of a row into words, for a view in which nothing travels to them.
 pub(super) fn put_in_words(row: &mut Row) {
-    match &mut row.content {
-        Content::Slot(None) => row.content = Content::Words(Phrase::new("nothing"), Tint::Quiet),
-        Content::Slot(Some(chip)) => row.content = Content::Words(chip.text.clone(), chip.tint),
-        Content::Log(chips, _) => chips.iter_mut().for_each(|chip| chip.filled = !chip.is_struck),
-        _ => {}
+    if let Content::Slot(slot) = &row.content {
+        let chip = slot.as_ref().map(|chip| (chip.text.clone(), chip.tint));
+        let (words, tint) = chip.unwrap_or((Phrase::new("nothing"), Tint::Quiet));
+        row.content = Content::Words(words, tint);
+    }
+    make_final(row);
+}
+
+/// Makes the vote in a row solid.
+pub(super) fn make_final(row: &mut Row) {
+    if let Content::Log(chips, _) = &mut row.content {
+        chips.iter_mut().for_each(|chip| chip.filled = !chip.is_struck);
     }
 }
 

@@ -65,11 +65,7 @@ pub(super) fn add(
     }
     // The votes that have chosen a value are final, although no acceptor can tell.
     for node in choosers {
-        for row in &mut picture.cards[node.index()].rows {
-            if let Content::Log(chips, _) = &mut row.content {
-                chips.iter_mut().for_each(|chip| chip.filled = !chip.is_struck);
-            }
-        }
+        picture.cards[node.index()].rows.iter_mut().for_each(super::graph::make_final);
     }
     picture.graph.iter_mut().for_each(|graph| graph.has_quorums = true);
 }

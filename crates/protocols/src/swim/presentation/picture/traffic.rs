@@ -26,13 +26,11 @@ pub(super) fn add(moment: &Moment<'_>, picture: &mut Illustration) {
 
 /// The updates that ride on a ping or an ack.
 fn token(kind: &str, fields: &MessageView, _: &Card) -> Option<Token> {
-    let chip = |(about, word)| {
-        let state = match word {
-            Value::Word("alive") => State::Alive,
-            Value::Word("suspect") => State::Suspect,
-            Value::Word("dead") => State::Faulty,
-            _ => State::Left,
-        };
+    let chip = |(about, word): (Value, Value)| {
+        let states =
+            [("alive", State::Alive), ("suspect", State::Suspect), ("dead", State::Faulty)];
+        let state = states.into_iter().find(|(id, _)| word == Value::Word(id));
+        let state = state.map_or(State::Left, |(_, state)| state);
         if let Value::Node(about) = about { Some(member_chip(about, state)) } else { None }
     };
     let updates = values(fields, "rumour-about").zip(values(fields, "rumour")).filter_map(chip);
