@@ -10,10 +10,25 @@ use yew::{AppHandle, BaseComponent};
 thread_local! {
     /// Removes the page that is shown.
     static REMOVE: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
+    static OPENING_SIZE: Cell<Option<[f32; 2]>> = const { Cell::new(None) };
+}
+
+/// The size for which the prerendered picture was drawn, once after a page has replaced it.
+pub(crate) fn take_opening_size() -> Option<[f32; 2]> {
+    OPENING_SIZE.take()
+}
+
+fn opening_size() -> Option<[f32; 2]> {
+    let opening =
+        gloo::utils::document().query_selector(".prerendered .scene > .picture").ok()??;
+    let view_box = opening.get_attribute("viewBox").filter(|_| opening.client_width() > 0)?;
+    let mut numbers = view_box.split(' ').skip(2).filter_map(|number| number.parse().ok());
+    Some([numbers.next()?, numbers.next()?])
 }
 
 /// Renders a page in the place of the one that is shown.
 pub(crate) fn replace<P: BaseComponent>(props: P::Properties) {
+    OPENING_SIZE.set(opening_size());
     if let Some(remove) = REMOVE.take() {
         remove();
     }

@@ -9,7 +9,6 @@
 use crate::base::lab::Session;
 use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::mount_page;
-use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::set;
 use crate::figure::figure_view;
@@ -18,7 +17,6 @@ use crate::pages::page::{page_class, playground_class};
 use crate::pages::run_page::RunPage;
 use crate::playground::{self, Extent};
 use crate::state::column::Column;
-use crate::state::lab_handle::LabHandle;
 use crate::widgets::frame_loop;
 
 /// How many frames are drawn before the page is built: enough to show that the run is moving.
@@ -48,23 +46,8 @@ pub(crate) async fn render(start: RunPageProps) {
         }
         // The last of these frames is painted before the page is built.
         end_of_task().await;
-        glide_from_opening(&start.lab);
     }
     mount_page::replace::<RunPage>(start);
-}
-
-/// The prerendered opening, which has covered the shell so far, was drawn for a stage of another
-/// size. The live picture starts where that has its nodes.
-fn glide_from_opening(lab: &LabHandle) -> Option<()> {
-    let opening =
-        gloo::utils::document().query_selector(".prerendered .scene > .picture").ok()??;
-    let view_box = opening.get_attribute("viewBox").filter(|_| opening.client_width() > 0)?;
-    let mut numbers = view_box.split(' ').skip(2).filter_map(|number| number.parse().ok());
-    let size = Point::new(numbers.next()?, numbers.next()?);
-    let seen = lab.read(|session| session.picture(size));
-    lab.with_painter(|painter| painter.animator.start_from(seen, painter.viewport.size))?;
-    lab.draw();
-    Some(())
 }
 
 /// Shows a sentence in the shell, below the empty diagram.

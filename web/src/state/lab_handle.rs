@@ -5,7 +5,9 @@ mod story;
 
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::node_names::NodeNames;
+use crate::browser::mount_page;
 use crate::browser::{clock, page_url};
+use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
@@ -353,6 +355,11 @@ impl LabHandle {
     /// Draws the current moment.
     pub(crate) fn draw(&self) {
         let is_moving = self.with_painter(|painter| {
+            // The prerendered opening was drawn for a stage of another size.
+            if let Some([width, height]) = mount_page::take_opening_size() {
+                let seen = self.read(|session| session.picture(Point::new(width, height)));
+                painter.animator.start_from(seen, painter.viewport.size);
+            }
             let picture = self.read(|session| session.picture(painter.viewport.picture_size()));
             painter.draw(picture, clock::now_ms());
             painter.is_moving
