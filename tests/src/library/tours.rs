@@ -298,7 +298,7 @@ fn a_log_begins_with_its_snapshot() {
                 n1 times out\n\
                 write x=1 at n1\nwrite x=2 at n1\nwrite x=3 at n1\nn1 sends heartbeats\n> Done.";
     let texts = last_texts(text, STAGE).join(" ");
-    assert!(texts.contains("snapshot 2 x=3 3") && !texts.contains('…'), "{texts}");
+    assert!(texts.contains("snapshot x=3") && !texts.contains('…'), "{texts}");
 }
 
 #[test]
