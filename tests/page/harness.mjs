@@ -168,8 +168,22 @@ export async function openMonitoredPage(t, browser, allowed, options = {}) {
     const permitted = own || allowed.some((start) => url.startsWith(start));
     if (!permitted) pageErrors.push(`requested: ${url}`);
   });
+  // A benchmark has no context of a test, and must not pay for the observer.
+  if ("diagnostic" in t) await page.addInitScript(emptyFadingTexts);
   await prepare?.(page);
   return { page, pageErrors, close };
+}
+
+/**
+ * Runs in the page. A text that has left the picture fades for a quarter of a second, and a test
+ * that looks for texts must not depend on whether it comes before or after that.
+ */
+function emptyFadingTexts() {
+  new MutationObserver((changes) => {
+    for (const added of changes.flatMap((change) => [...change.addedNodes])) {
+      if (added.localName === "text" && added.closest(".picture .fading")) added.textContent = "";
+    }
+  }).observe(document, { childList: true, subtree: true });
 }
 
 /** The violations that axe finds, one line each. The debugger adds axe to the page, which the
