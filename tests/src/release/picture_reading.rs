@@ -319,9 +319,15 @@ fn words_of(session: &Session, message: &Sent) -> String {
         }
     };
     let fields = message.fields.iter().map(|(name, value)| (name.as_str(), argument(value)));
+    let mut fields = Vec::from_iter(fields);
     let id = [protocol, "message", &message.kind, "short"];
-    match words::id(&id) {
-        Some(id) => words::say(id, &fields.collect::<Vec<_>>()),
+    // A batch repeats its fields, and may be named by the range of the first one.
+    let last = fields.iter().skip(1).rfind(|it| it.0 == fields[0].0).map(|it| it.1.clone());
+    let batch = words::id(&[protocol, "message", &message.kind, "short-batch"]);
+    let batch = batch.filter(|_| last.is_some());
+    fields.extend(last.map(|last| ("last", last)));
+    match batch.or(words::id(&id)) {
+        Some(id) => words::say(id, &fields),
         None => words::word(&id[..3]),
     }
 }
