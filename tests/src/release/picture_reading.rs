@@ -321,8 +321,9 @@ fn words_of(session: &Session, message: &Sent) -> String {
     let fields = message.fields.iter().map(|(name, value)| (name.as_str(), argument(value)));
     let mut fields = Vec::from_iter(fields);
     let id = [protocol, "message", &message.kind, "short"];
-    // A batch repeats its fields, and may be named by the range of the first one.
-    let last = fields.iter().skip(1).rfind(|it| it.0 == fields[0].0).map(|it| it.1.clone());
+    // A batch has several slots, and may be named by their range.
+    let slots = message.fields.iter().find(|(name, _)| *name == "slot");
+    let last = slots.and_then(|(_, slots)| slots.as_array()?.last()).map(argument);
     let batch = words::id(&[protocol, "message", &message.kind, "short-batch"]);
     let batch = batch.filter(|_| last.is_some());
     fields.extend(last.map(|last| ("last", last)));
