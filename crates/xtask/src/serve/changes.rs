@@ -140,7 +140,7 @@ fn with_date_and_length(file: PathBuf) -> Option<(PathBuf, (SystemTime, u64))> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{build_fingerprint, page_files};
+    use crate::{build, build_fingerprint, page_files, wasm_opt};
 
     fn steps(path: &str) -> Vec<Step> {
         steps_after(&[paths::in_repo(path)]).into_iter().collect()
@@ -163,6 +163,19 @@ mod tests {
         for (path, _) in STEPS_BY_PATH {
             assert!(paths::in_repo(path).exists(), "{path}");
         }
+    }
+
+    #[test]
+    fn trunk_watches_every_source_of_the_page() {
+        let config = fs::read_to_string(paths::in_repo("Trunk.toml")).expect("it is there");
+        let (_, list) = config.split_once("watch = [").expect("it has a list");
+        let (list, _) = list.split_once(']').expect("the list ends");
+        let watched: Vec<PathBuf> =
+            list.split('"').skip(1).step_by(2).map(paths::in_repo).collect();
+        let mut missed = build::sources().expect("they are there");
+        missed.retain(|file| !watched.iter().any(|path| file.starts_with(path)));
+        // Trunk reads its own settings only at its start, and does not run Binaryen.
+        assert_eq!(missed, [paths::in_repo("Trunk.toml"), wasm_opt::script()]);
     }
 
     #[test]
