@@ -110,6 +110,15 @@ fn a_blocked_write_is_explained_before_a_later_one_that_succeeded() {
 }
 
 #[test]
+fn a_read_that_goes_through_the_log_is_not_called_a_write() {
+    let mut reader = Reader::of("raft");
+    reader.wait(100).press("write").press("read").wait(200).press("read").wait(200);
+    let mut commits = reader.texts();
+    commits.retain(|text| text.contains("commits your"));
+    assert_eq!(commits, ["n1 commits your write x = 1."]);
+}
+
+#[test]
 fn a_lost_write_is_named_a_minute_later_and_leads_back_to_its_rule() {
     let mut reader = two_leaders();
     reader.act(Input::Heal).wait(500).press("write").wait(60_000);

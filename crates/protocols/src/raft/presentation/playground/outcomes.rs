@@ -51,7 +51,7 @@ fn commit(now: &Now<'_>, commit: Noted, earlier: &[Noted]) -> Option<Sentence> {
     let mut writes: Vec<Noted> = own.filter(is_covered).copied().collect();
     writes.reverse();
     let sentence = Sentence::normal("write-is-committed").reporting(commit);
-    with_writes(now, sentence.claim(Claim::Entry(commit.node, last)), &writes)
+    with_writes(now, sentence.claim(Claim::Entry(commit.node, last)), writes)
 }
 
 /// The writes among the entries that a server has deleted at once, if none was committed.
@@ -63,15 +63,22 @@ fn deletion(now: &Now<'_>, entries: &[Deleted], notes: &[Noted]) -> Option<Sente
     }
     let origins = entries.iter().filter_map(|entry| entry.origin);
     let writes: Vec<Noted> = origins.filter(|origin| origin.kind == note::APPENDS_ENTRY).collect();
-    with_writes(now, Sentence::trouble("write-is-deleted").reporting(*noted), &writes)
+    with_writes(now, Sentence::trouble("write-is-deleted").reporting(*noted), writes)
 }
 
 /// Adds the `$writes` that these notes have appended, and whether they are `$yours`.
-fn with_writes(now: &Now<'_>, sentence: Sentence, writes: &[Noted]) -> Option<Sentence> {
+fn with_writes(now: &Now<'_>, sentence: Sentence, mut writes: Vec<Noted>) -> Option<Sentence> {
+    writes.retain(is_write);
     let are_readers = writes.iter().all(|write| is_readers(now, write.time, write.node));
     let commands = Phrase::list(writes.iter().filter_map(command));
     (!writes.is_empty())
         .then(|| sentence.with_phrase("writes", commands).with("yours", u32::from(are_readers)))
+}
+
+/// Reads and new sessions have entries too, but their commands assign no value.
+fn is_write(appended: &Noted) -> bool {
+    let Value::Label(command) = appended.value("command") else { return false };
+    command.as_str().contains(['=', ':'])
 }
 
 fn is_readers(now: &Now<'_>, time: Time, node: NodeId) -> bool {
