@@ -73,6 +73,16 @@ test("a tool that a finger has put down does not look active", async (t) => {
   assert.equal(await border(), before);
 });
 
+test("on a phone the details make way for the inboxes of step by step", async (t) => {
+  const user = await open(t, { ...PHONE, fragment: "p=raft&scene=first-leader&t=300000" });
+  await user.press("Details");
+  const details = user.page.locator(".panel-body");
+  await details.waitFor();
+  await user.press("Step by step");
+  await user.page.locator(".inboxes").waitFor();
+  assert.equal(await details.isVisible(), false);
+});
+
 test("hurried clicks on Continue stop at the end of the story", async (t) => {
   const user = await open(t, { fragment: "p=raft&scene=first-leader&t=439800" });
   await user.press("Back");

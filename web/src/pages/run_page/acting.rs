@@ -99,7 +99,11 @@ impl RunPage {
             // A reader who has chosen the moment, or opened the details, wants to look closely.
             _ => telling.is_current && !self.shows_panel(),
         });
+        let had_inboxes = self.lab.read(Session::is_step_by_step);
         self.command(command);
+        if !had_inboxes && self.lab.read(Session::is_step_by_step) {
+            self.common.column.fold();
+        }
         if self.screen == Screen::First && view_options.reduced_motion {
             self.skip_to_result();
         } else if self.plays_after_action && !self.lab.has_story() {
