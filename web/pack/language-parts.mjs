@@ -2,13 +2,12 @@
 // contains its English text, so no list says which chunk needs which texts.
 // `web/loading/translations.js` fetches the parts.
 
-import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { protocolNames } from "./link-names.mjs";
 import { gzip, nameHash, replaced, source } from "./tools.mjs";
 
 /** @typedef {import("./plain-page.mjs").PlainPage} PlainPage */
-/** @typedef {import("./tools.mjs").Bytes} Bytes */
 /** @typedef {{ part: string, context: string, needles: string[] }} Origin */
 
 /** The chunks with a whole language, which only the single file keeps. */
@@ -106,9 +105,9 @@ function mayBeQuoted(origin, firstProtocol) {
 function outputFolder({ packed, read }, builds) {
   const chunks = [...packed.keys()].filter(isWholeLanguage).map(read);
   const isInPage = (/** @type {string} */ pack) =>
-    chunks.some((chunk) => chunk.includes(/** @type {Bytes} */ (readFileSync(pack))));
-  const found = readdirSync(builds).map((name) => join(builds, name, "out"))
-    .filter((out) => existsSync(join(out, "origins.json")))
+    chunks.some((chunk) => chunk.includes(readFileSync(pack)));
+  const found = globSync("**/origins.json", { cwd: builds })
+    .map((origins) => join(builds, dirname(origins)))
     .find((out) => Object.keys(WHOLE_LANGUAGES).every((tag) => isInPage(join(out, `${tag}.pack`))));
   if (!found) throw new Error(`the languages of the page are not in ${builds}`);
   return found;
@@ -139,7 +138,7 @@ function keysOfParts({ packed, read }, origins) {
 
 /**
  * Makes a function that finds the keys of all texts in a file, in one pass.
- * @type {(origins: Record<string, Origin>) => (file: Bytes) => Set<string>}
+ * @type {(origins: Record<string, Origin>) => (file: Buffer) => Set<string>}
  */
 function finder(origins) {
   /** @type {Map<number, { key: string, needle: string }[]>} */

@@ -4,15 +4,13 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gzip, minifiedHtml, minifiedStyles, replaced } from "./tools.mjs";
 
-/** @typedef {import("./tools.mjs").Bytes} Bytes */
-
 /**
  * @typedef {object} PlainPage
  * @property {string} html without the elements that name scripts, program and styles
  * @property {Record<"boot" | "script" | "program" | "styles" | "icon", string>} names
  * @property {string} styles
- * @property {(name: string) => Bytes} read
- * @property {Map<string, Bytes>} packed the program, its chunks and the concepts, in gzip
+ * @property {(name: string) => Buffer} read
+ * @property {Map<string, Buffer>} packed the program, its chunks and the concepts, in gzip
  */
 
 const ELEMENTS = {
@@ -25,7 +23,7 @@ const ELEMENTS = {
 /** @type {(folder: string) => Promise<PlainPage>} */
 export async function readPlainPage(folder) {
   /** @type {PlainPage["read"]} */
-  const read = (name) => /** @type {Bytes} */ (readFileSync(join(folder, name)));
+  const read = (name) => readFileSync(join(folder, name));
   const whole = minifiedHtml(String(read("index.html")));
   const nameIn = (/** @type {RegExp} */ element) => element.exec(whole)?.[1] ?? "";
   const html = Object.values(ELEMENTS).reduce((rest, it) => replaced(rest, it, ""), whole);

@@ -12,7 +12,6 @@ import {
 } from "./tools.mjs";
 
 /** @typedef {import("./plain-page.mjs").PlainPage} PlainPage */
-/** @typedef {import("./tools.mjs").Bytes} Bytes */
 
 const END_OF_SHELL = /(?=<aside class="starting")/;
 const START_SCRIPTS = ["web/loading/site.js", "web/boot.js", "web/loading/prerendered.js"];
@@ -24,7 +23,7 @@ const START_SCRIPTS = ["web/loading/site.js", "web/boot.js", "web/loading/preren
  */
 export async function writeSite(folder, page, chunks, builds) {
   const { names, styles } = page;
-  /** @type {(name: string, content: string | Bytes) => void} */
+  /** @type {(name: string, content: string | Buffer) => void} */
   const write = (name, content) => writeFileSync(join(folder, name), content);
   /** @type {(stem: string, ending: string, content: string) => string} */
   const add = (stem, ending, content) => {
@@ -82,7 +81,7 @@ async function writeOpenings(folder, openings) {
   const hash = nameHash(JSON.stringify(openings));
   for (const [name, opening] of Object.entries(openings)) {
     const path = join(folder, `opening-${name}-${hash}.json`);
-    const content = /** @type {Bytes} */ (Buffer.from(JSON.stringify(opening)));
+    const content = Buffer.from(JSON.stringify(opening));
     writeFileSync(path, content);
     writeFileSync(`${path}.gz`, await gzip(content));
   }

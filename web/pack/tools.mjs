@@ -6,18 +6,16 @@ import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import zlib from "node:zlib";
 
-/** @typedef {Buffer & Uint8Array} Bytes the types of Node 20 do not know that one is the other */
-
 /** Loads one of the packages of Node, which are installed beside the browser tests. */
 export const requirePackage = createRequire(new URL("../../tests/page/", import.meta.url));
 
 /** A file of the repository. @param {string} path */
 export const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-/** @type {(content: Bytes) => Promise<any>} */
+/** @type {(content: Buffer) => Promise<any>} */
 export const gzip = (content) => promisify(zlib.gzip)(content, { level: 9 });
 
-/** The part of a name that changes with the content. @param {string | Bytes} content */
+/** The part of a name that changes with the content. @param {string | Buffer} content */
 export const nameHash = (content) =>
   createHash("sha256").update(content).digest("hex").slice(0, 16);
 

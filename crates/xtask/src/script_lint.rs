@@ -32,7 +32,7 @@ const TSC_OPTIONS: &[&str] = &[
     "--pretty",
     "false",
     "--target",
-    "es2023",
+    "es2025",
     "--module",
     "preserve",
     "--moduleDetection",

@@ -138,7 +138,7 @@ fn start_error(error: std::io::Error, program: &str) -> anyhow::Error {
     }
     let cure = match program {
         "rustup" | "cargo" | "rustc" => "install Rust with rustup from https://rustup.rs",
-        "node" | "npm" => "install Node 20.11 or newer, with npm, from https://nodejs.org",
+        "node" | "npm" => "install Node 26 or newer, with npm, from https://nodejs.org",
         _ => "install it and try again",
     };
     anyhow::anyhow!("{program} is missing: {cure}")

@@ -7,7 +7,6 @@ import { writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import WebSocket from "ws";
 import { START_MS, startProgram, temporaryFolder } from "./programs.mjs";
 
 /** Firefox switches off updates and telemetry by itself when it is driven; these do the rest. */
@@ -65,14 +64,16 @@ async function start(cleanUps, proxy) {
 async function connect(cleanUps, address, onEvent) {
   const socket = new WebSocket(`${address}/session`);
   await once(socket, "open");
-  cleanUps.push(() => socket.terminate());
+  cleanUps.push(() => socket.close());
   const waiting = [];
-  socket.on("message", (text) => {
-    const message = JSON.parse(text);
+  socket.addEventListener("message", ({ data }) => {
+    const message = JSON.parse(data);
     if (message.type === "event") onEvent(message.params);
     else waiting[message.id](message);
   });
-  socket.on("close", () => waiting.forEach((answer) => answer({ error: "Firefox has ended" })));
+  socket.addEventListener("close", () => {
+    for (const answer of waiting) answer({ error: "Firefox has ended" });
+  });
   return async (method, params) => {
     const { result, error, message } = await new Promise((resolve) => {
       socket.send(JSON.stringify({ id: waiting.push(resolve) - 1, method, params }));

@@ -129,7 +129,7 @@ test("in Marp a clicker goes through figures and slides", async (t) => {
   const folder = emptyFolder(t);
   const slides = LECTURE.map((script) => `---\n\n# A run\n\n${fence(script)}`);
   writeFileSync(join(folder, "talk.md"), `# A talk\n\n${slides.join("")}`);
-  run(folder, "sh", ["-ec", `npm install --prefix . --ignore-scripts @marp-team/marp-cli@4.1.2
+  run(folder, "sh", ["-ec", `npm install --prefix . --ignore-scripts @marp-team/marp-cli@4.5.1
     npx marp --no-stdin talk.md -o notes/index.html && faultline figures notes`], venv);
   const { page } = await openNotes(t, folder);
   await assertPrintsLecture(t, page);
