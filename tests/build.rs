@@ -4,6 +4,8 @@
 use faultline_catalogue::{Catalogue, Entry};
 use std::path::PathBuf;
 use std::{env, fs};
+// They are dependencies only for their features, which cargo would report as unused.
+use {serde as _, syn as _};
 
 fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));

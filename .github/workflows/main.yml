@@ -20,7 +20,7 @@ defaults:
 env:
   CARGO_INCREMENTAL: "0"
   # As `rust-version` in Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 
 jobs:
   # The stages of `.ci/run`, side by side. Stages that share a build share a job.
@@ -41,6 +41,9 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ strategy.job-index }}
@@ -61,6 +64,9 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: cargo xtask check-packages site html npm
       - uses: actions/upload-artifact@v7
         with:

@@ -15,7 +15,7 @@ defaults:
 
 env:
   # As `rust-version` in Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 
 jobs:
   nightly:
@@ -35,6 +35,9 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - name: Install WebKit, whose tests would be skipped
         if: matrix.part == 'tests'
         run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb

@@ -19,7 +19,7 @@ defaults:
 env:
   CARGO_INCREMENTAL: "0"
   # As `rust-version` in Cargo.toml.
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 
 jobs:
   # A deployment replaces all pages, so that of a release needs the site of main too.
@@ -34,6 +34,9 @@ jobs:
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: cargo xtask package site
       - uses: actions/upload-artifact@v7
         with:

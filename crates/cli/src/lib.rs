@@ -141,7 +141,6 @@ const COMMANDS: [&str; 23] = [
 ];
 
 /// Runs the command that the arguments of the program name.
-#[must_use]
 pub fn main() -> ExitCode {
     faultline_lab::code::set_host(faultline_engine::host);
     let mut out = Out::new();

@@ -138,7 +138,7 @@ mod tests {
     /// What is shown of work that ends after so many reports.
     fn shown(first: Duration, reports: usize) -> Vec<Option<String>> {
         let (sender, end) = mpsc::channel();
-        let mut sender = Some(sender).filter(|_| reports > 0);
+        let mut sender = (reports > 0).then_some(sender);
         let mut shown = Vec::new();
         let show = |text: Option<&str>| {
             shown.push(text.map(str::to_owned));

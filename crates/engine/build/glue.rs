@@ -3,7 +3,7 @@
 use crate::Result;
 use crate::abi::{CALLBACKS, Entry, MEMORY_BYTES_MAX, PAGE_BYTES, cause};
 use crate::rewrite::Original;
-use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, ValType};
+use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, MemArgTarget, ValType};
 
 /// The indices of the module's variables. The first is QuickJS's own.
 pub(crate) mod global {
@@ -25,7 +25,8 @@ const EPOCH_US: i64 = 1_000_000_000_000_000;
 /// WASI's error for a file that does not exist.
 const BAD_FILE: i32 = 8;
 
-const WORD: MemArg = MemArg { offset: 0, align: 2, memory_index: 0 };
+const WORD: MemArg =
+    MemArg { offset: 0, align: 2, target: MemArgTarget::Memory(0), ordering: None };
 
 const EXPORTS: [(Entry, &str); 22] = [
     (Entry::Initialize, "_initialize"),

@@ -118,5 +118,5 @@ fn words_of(text: &str) -> Vec<&str> {
 }
 
 fn digest(words: &[&str]) -> u64 {
-    key::digest(words.iter().flat_map(|word| word.bytes().chain([b' '])))
+    key::digest(words.iter().flat_map(|word| word.bytes().chain(*b" ")))
 }

@@ -10,9 +10,12 @@ use pdf_writer::{Content, Filter, Name, Pdf, Ref, Str};
 use resvg::usvg::Node;
 use resvg::usvg::fontdb::ID;
 use resvg::usvg::layout::PositionedGlyph;
+use skrifa::attribute::Weight;
+use skrifa::instance::{LocationRef, Size};
+use skrifa::raw::TableProvider;
+use skrifa::{FontRef, MetadataProvider, Tag};
 use std::collections::BTreeMap;
 use subsetter::GlyphRemapper;
-use ttf_parser::{Face, GlyphId};
 
 /// Glyphs are addressed by their numbers in the subset.
 const IDENTITY: SystemInfo<'_> =
@@ -44,7 +47,9 @@ impl<'a> EmbeddedFonts<'a> {
     /// The index of the subset of a face.
     fn subset_of(&mut self, face: ID) -> Option<usize> {
         self.subsets.iter().position(|subset| subset.face == face).or_else(|| {
-            let units = |data: &[u8], index| Some(Face::parse(data, index).ok()?.units_per_em());
+            let units = |data: &[u8], index| {
+                Some(FontRef::from_index(data, index).ok()?.head().ok()?.units_per_em())
+            };
             let units_per_em = self.fonts.database.with_face_data(face, units)??.into();
             let (numbers, texts) = (GlyphRemapper::new(), BTreeMap::new());
             self.subsets.push(Subset { face, units_per_em, numbers, texts });
@@ -53,12 +58,13 @@ impl<'a> EmbeddedFonts<'a> {
     }
 
     fn draw_glyphs(&mut self, content: &mut Content, glyphs: &[PositionedGlyph]) {
-        let Some(index) = self.subset_of(glyphs[0].font) else { return };
+        let Some(index) = self.subset_of(self.fonts.face(glyphs[0].font)) else { return };
         let (subset, size) = (&mut self.subsets[index], glyphs[0].font_size());
         content.set_font(Name(name(index).as_bytes()), size);
         let round = |value: f32| (value * 1_000.0).round() / 1_000.0;
         for glyph in glyphs {
-            let number = subset.numbers.remap(glyph.id.0);
+            // A PDF has 16 bits for a glyph. Number 0 is the font's box for a missing one.
+            let number = subset.numbers.remap(u16::try_from(glyph.id.0).unwrap_or(0));
             if !glyph.text.chars().all(is_invisible) {
                 subset.texts.entry(number).or_insert_with(|| glyph.text.clone());
             }
@@ -128,12 +134,11 @@ impl Subset {
         data: &[u8],
         at: u32,
     ) -> Option<Ref> {
-        let face = Face::parse(data, at).ok()?;
+        let face = FontRef::from_index(data, at).ok()?;
         let file = subsetter::subset(data, at, &self.numbers).ok()?;
-        let is_cff = face.tables().glyf.is_none();
-        let cff =
-            ttf_parser::RawFace::parse(&file, 0).ok()?.table(ttf_parser::Tag::from_bytes(b"CFF "));
-        let program = if is_cff { cff? } else { &file };
+        let is_cff = face.glyf().is_err();
+        let cff = FontRef::new(&file).ok()?.table_data(Tag::new(b"CFF "));
+        let program = if is_cff { cff?.as_bytes() } else { &file };
         let [font, glyphs, descriptor, stream, texts] = [(); 5].map(|()| next.bump());
         let (name, scale) = (Name(name.as_bytes()), UNITS / self.units_per_em);
         pdf.type0_font(font)
@@ -147,11 +152,13 @@ impl Subset {
         if !is_cff {
             cid_font.cid_to_gid_map_predefined(Name(b"Identity"));
         }
-        let width = |glyph| f32::from(face.glyph_hor_advance(GlyphId(glyph)).unwrap_or(0)) * scale;
+        let advances = face.glyph_metrics(Size::unscaled(), LocationRef::default());
+        let width = |glyph: u16| advances.advance_width(glyph.into()).unwrap_or(0.0) * scale;
         cid_font.widths().consecutive(0, self.numbers.remapped_gids().map(width));
         drop(cid_font);
 
-        let (bounds, scaled) = (face.global_bounding_box(), |units: i16| f32::from(units) * scale);
+        let metrics = face.metrics(Size::unscaled(), LocationRef::default());
+        let (bounds, scaled) = (metrics.bounds.unwrap_or_default(), |units: f32| units * scale);
         let [left, bottom, right, top] =
             [bounds.x_min, bounds.y_min, bounds.x_max, bounds.y_max].map(scaled);
         pdf.font_descriptor(descriptor)
@@ -159,10 +166,10 @@ impl Subset {
             .flags(FontFlags::SYMBOLIC)
             .bbox(pdf_writer::Rect::new(left, bottom, right, top))
             .italic_angle(0.0)
-            .ascent(scaled(face.ascender()))
-            .descent(scaled(face.descender()))
-            .cap_height(scaled(face.capital_height().unwrap_or(face.ascender())))
-            .stem_v(if face.is_bold() { 160.0 } else { 90.0 })
+            .ascent(scaled(metrics.ascent))
+            .descent(scaled(metrics.descent))
+            .cap_height(scaled(metrics.cap_height.unwrap_or(metrics.ascent)))
+            .stem_v(if face.attributes().weight >= Weight::BOLD { 160.0 } else { 90.0 })
             .pair(Name(if is_cff { b"FontFile3" } else { b"FontFile2" }), stream);
         let compressed = miniz_oxide::deflate::compress_to_vec_zlib(program, 6);
         let mut embedded = pdf.stream(stream, &compressed);

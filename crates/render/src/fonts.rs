@@ -2,9 +2,11 @@
 
 use crate::text_runs;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Style};
-use resvg::usvg::{FontFamily, FontResolver, Options, Tree};
+use resvg::usvg::{Font, FontData, FontFamily, FontKey, FontResolver, Options, Resolvers, Tree};
+use skrifa::raw::TableProvider;
+use skrifa::{FontRef, MetadataProvider};
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::OnceLock;
 
 /// The families that are tried first. The first four have the widths that the layout assumes.
 const PREFERRED: [&str; 11] = [
@@ -26,11 +28,13 @@ const KEPT_LINES_MAX: usize = 1_000;
 
 /// The fonts of the system.
 pub struct Fonts {
-    pub(crate) database: Arc<Database>,
+    pub(crate) database: Database,
     /// All faces, the best first: for regular text, and for bold text.
     ranked: [Vec<ID>; 2],
     /// For each character that has been drawn, its best regular and its best bold face.
     chosen: BTreeMap<char, [Option<ID>; 2]>,
+    /// Each face at the index of its key, with its file once a text has needed that.
+    files: Vec<(ID, OnceLock<Option<FontData>>)>,
     /// Lines of SVG, and the runs that replace them if they need any.
     runs: BTreeMap<String, Option<String>>,
 }
@@ -47,7 +51,8 @@ impl Fonts {
             faces.into_iter().map(|face| face.id).collect()
         });
         let mut fonts = Self {
-            database: Arc::new(database),
+            files: database.faces().map(|face| (face.id, OnceLock::new())).collect(),
+            database,
             ranked,
             chosen: BTreeMap::new(),
             runs: BTreeMap::new(),
@@ -85,51 +90,64 @@ impl Fonts {
         if self.runs.len() > KEPT_LINES_MAX {
             self.runs.clear();
         }
-        self.parse(&in_runs)
-    }
-
-    /// Lays an SVG out. The family `U` and a number stands for the best face of that character.
-    fn parse(&self, svg: &str) -> Result<Tree, String> {
-        let best = |letter: char, weight: u16| self.best(letter, weight > 500);
-        let letter_of = |family: &FontFamily| {
-            let FontFamily::Named(name) = family else { return None };
-            char::from_u32(name.strip_prefix('U')?.parse().ok()?)
-        };
-        let font_resolver = FontResolver {
-            select_font: Box::new(|font, _| {
-                best(font.families().iter().find_map(letter_of).unwrap_or('?'), font.weight())
-            }),
-            select_fallback: Box::new(|letter, tried, database| {
-                let weight = database.face(*tried.first()?)?.weight.0;
-                best(letter, weight).filter(|face| !tried.contains(face))
-            }),
-        };
-        let fontdb = Arc::clone(&self.database);
-        let options = Options { fontdb, font_resolver, ..Options::default() };
-        Tree::from_str(svg, &options).map_err(|error| error.to_string())
+        let resolvers = Resolvers { font: &Resolver(self), ..Resolvers::default() };
+        Tree::from_str(&in_runs, &Options::default(), &resolvers).map_err(|error| error.to_string())
     }
 
     /// The face that has been chosen for a character, or else the usual one.
-    pub(crate) fn best(&self, letter: char, is_bold: bool) -> Option<ID> {
-        self.chosen.get(&letter).unwrap_or(&self.chosen[&'?'])[usize::from(is_bold)]
+    pub(crate) fn best(&self, letter: char, is_bold: bool) -> Option<FontKey> {
+        let best = self.chosen.get(&letter).unwrap_or(&self.chosen[&'?'])[usize::from(is_bold)]?;
+        self.files.iter().position(|(face, _)| *face == best).map(|index| FontKey(index as u64))
+    }
+
+    /// The face that a key stands for.
+    pub(crate) fn face(&self, key: FontKey) -> ID {
+        self.files[key.0 as usize].0
+    }
+
+    /// The file of a face. It is read once, and not again for each frame of a film.
+    pub(crate) fn file(&self, key: FontKey) -> Option<FontData> {
+        let (face, file) = &self.files[key.0 as usize];
+        let copy = |data: &[u8], index| FontData::new(data.to_vec(), index);
+        file.get_or_init(|| self.database.with_face_data(*face, copy)).clone()
     }
 
     /// Chooses the faces of a character, and returns the regular one.
     pub(crate) fn choose(&mut self, letter: char) -> Option<ID> {
         let draws = |data: &[u8], index: u32| {
             // Bitmaps and the outlines of CFF 2 cannot be embedded.
-            ttf_parser::Face::parse(data, index).is_ok_and(|face| {
-                let tables = face.tables();
-                (tables.glyf.is_some() || tables.cff.is_some())
-                    && tables.sbix.is_none()
-                    && tables.colr.is_none()
-                    && face.glyph_index(letter).is_some()
+            FontRef::from_index(data, index).is_ok_and(|face| {
+                (face.glyf().is_ok() || face.cff().is_ok())
+                    && face.sbix().is_err()
+                    && face.colr().is_err()
+                    && face.charmap().map(letter).is_some()
             })
         };
         let first = |faces: &Vec<ID>| {
             faces.iter().copied().find(|id| self.database.with_face_data(*id, draws) == Some(true))
         };
         self.chosen.entry(letter).or_insert_with(|| self.ranked.each_ref().map(first))[0]
+    }
+}
+
+/// Gives resvg our faces. The family `U` and a number stands for the best face of that character.
+struct Resolver<'a>(&'a Fonts);
+
+impl FontResolver for Resolver<'_> {
+    fn select_font(&self, font: &Font) -> Option<FontKey> {
+        let letter_of = |family: &FontFamily| {
+            let FontFamily::Named(name) = family else { return None };
+            char::from_u32(name.strip_prefix('U')?.parse().ok()?)
+        };
+        self.select_fallback(font.families().iter().find_map(letter_of).unwrap_or('?'), font, &[])
+    }
+
+    fn select_fallback(&self, letter: char, font: &Font, tried: &[FontKey]) -> Option<FontKey> {
+        self.0.best(letter, font.weight() > 500).filter(|face| !tried.contains(face))
+    }
+
+    fn load(&self, key: FontKey) -> Option<FontData> {
+        self.0.file(key)
     }
 }
 

@@ -6,9 +6,9 @@
 use crate::Fonts;
 use crate::fonts::is_invisible;
 use faultline_core::export_text::xml_text;
+use harfrust::Direction::{LeftToRight, RightToLeft};
+use harfrust::{Buffer, ShapeOptions, ShaperFont};
 use resvg::usvg::fontdb::ID;
-use rustybuzz::Direction::{LeftToRight, RightToLeft};
-use rustybuzz::{Face, UnicodeBuffer};
 use unicode_bidi::{Level, ParagraphBidiInfo};
 use unicode_script::{Script, UnicodeScript};
 
@@ -109,21 +109,19 @@ struct Spacing {
 
 impl Spacing {
     fn of(run: &Run, is_bold: bool, fonts: &Fonts) -> Option<Self> {
-        let shape = |data: &[u8], index| Some(Self::in_face(run, &Face::from_slice(data, index)?));
-        fonts.database.with_face_data(fonts.best(run.first, is_bold)?, shape)?
-    }
-
-    fn in_face(run: &Run, face: &Face<'_>) -> Self {
-        let mut buffer = UnicodeBuffer::new();
+        let file = fonts.file(fonts.best(run.first, is_bold)?)?;
+        let face = harfrust::Font::new(file.data, file.index)?;
+        let mut buffer = Buffer::new();
         // The override of the direction comes before the first character.
         for (index, letter) in (u32::from(run.is_right_to_left)..).zip(run.text.chars()) {
-            buffer.add(letter, index);
+            buffer.push(letter.into(), index);
         }
         buffer.set_direction(if run.is_right_to_left { RightToLeft } else { LeftToRight });
         let mut spacing = Self { width: 0.0, shifts: vec![0.0; buffer.len() + 1] };
-        let shaped = rustybuzz::shape(face, &[], buffer);
-        let glyphs: Vec<_> = shaped.glyph_infos().iter().zip(shaped.glyph_positions()).collect();
-        let (units, mut lacking) = (face.units_per_em() as f32, 0.0);
+        buffer.guess_segment_properties();
+        harfrust::shape(&ShaperFont::new(&face), &mut buffer, ShapeOptions::new()).ok()?;
+        let glyphs: Vec<_> = buffer.glyph_infos().iter().zip(buffer.glyph_positions()).collect();
+        let (units, mut lacking) = (f32::from(face.units_per_em()), 0.0);
         for syllable in glyphs.chunk_by(|(one, _), (next, _)| one.cluster == next.cluster) {
             let advances = syllable.iter().map(|(_, position)| position.x_advance as f32 / units);
             let width: f32 = advances.clone().sum();
@@ -131,7 +129,7 @@ impl Spacing {
             spacing.width += width;
             lacking = width - advances.fold(0.0, f32::max);
         }
-        spacing
+        Some(spacing)
     }
 }
 

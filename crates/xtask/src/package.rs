@@ -105,7 +105,8 @@ fn make(chosen: &[&str], profile: &str) -> Result<()> {
     }
     let mut sums = String::new();
     for Entry { name, contents, .. } in entries_in(&folder())? {
-        sums.push_str(&format!("{:x}  {name}\n", Sha256::digest(&contents)));
+        sums.extend(Sha256::digest(&contents).iter().map(|byte| format!("{byte:02x}")));
+        sums.push_str(&format!("  {name}\n"));
         println!("{:6.1} MB  {name}", contents.len() as f64 / 1e6);
     }
     fs::write(folder().join(SUMS), sums)?;

@@ -7,19 +7,19 @@ use std::path::Path;
 
 const CARGO_FUZZ_VERSION: &str = "0.13.2";
 /// It must be able to read the JSON of the rustdoc that `rust-version` names.
-const SEMVER_CHECKS_VERSION: &str = "0.51.0";
+const SEMVER_CHECKS_VERSION: &str = "0.52.0";
 /// As in `Trunk.toml`.
-const TRUNK_VERSION: &str = "0.21.14";
+const TRUNK_VERSION: &str = "0.22.1";
 /// As in `Cargo.toml`.
-const WASM_BINDGEN_VERSION: &str = "0.2.130";
-/// Older test runners of Node do not know `--test-concurrency` and `--test-timeout`.
-const NODE_VERSION_MIN: &str = "20.11";
+const WASM_BINDGEN_VERSION: &str = "0.2.132";
+/// As in `tests/page/package.json`.
+const NODE_VERSION_MIN: &str = "26";
 /// The rustup components that the tests need.
 const RUSTUP_COMPONENTS: [&str; 2] = ["rustfmt", "clippy"];
 /// The target of the page.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// A target without an operating system: code that compiles for it uses no clock, file or thread.
-pub(crate) const NO_STD_TARGET: &str = "thumbv7em-none-eabi";
+pub(crate) const NO_STD_TARGET: &str = "x86_64-unknown-none";
 /// Tools need no optimisation: these settings halve their compile time.
 const FAST_BUILD_ENV: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -40,7 +40,6 @@ pub(crate) fn install_all() -> Result<()> {
 
 /// Installs what building the page needs.
 pub(crate) fn install_for_page() -> Result<()> {
-    check_compiler()?;
     // Asked for first, so that a missing Node is reported before minutes of compiling.
     check_node()?;
     install_target(WASM_TARGET)?;
@@ -75,7 +74,6 @@ pub(crate) fn install_for_trunk() -> Result<()> {
 
 /// Installs what the tests need.
 pub(crate) fn install_for_tests() -> Result<()> {
-    check_compiler()?;
     check_node()?;
     // The page is linted for its own target.
     install_target(WASM_TARGET)?;
@@ -90,16 +88,6 @@ pub(crate) fn install_for_tests() -> Result<()> {
         }
     }
     install_node_packages()
-}
-
-/// Checks that the compiler is new enough. No file pins a toolchain: where that version is
-/// missing and cannot be downloaded, cargo would stop before xtask could explain it.
-fn check_compiler() -> Result<()> {
-    let (found, wanted) = compiler_versions()?;
-    if major_minor(&found) < major_minor(&wanted) {
-        bail!("rustc {found} is too old, this needs {wanted} or newer: run `rustup update stable`");
-    }
-    Ok(())
 }
 
 /// Whether the compiler is newer than the one that the workflow uses.
@@ -119,14 +107,14 @@ pub(crate) fn compiler_versions() -> Result<(String, String)> {
     Ok((found.to_owned(), wanted.to_owned()))
 }
 
-/// Checks that Node and npm are installed, and that Node's test runner has the flags we use.
+/// Checks that Node and npm are installed, and that Node is new enough.
 fn check_node() -> Result<()> {
     let told = shell::stdout_of(shell::command("node").arg("--version"))?;
     check_node_version(&told)?;
     shell::stdout_of(shell::command("npm").arg("--version")).map(drop)
 }
 
-/// `told` is the output of `node --version`, such as `v20.11.0`.
+/// `told` is the output of `node --version`, such as `v26.1.0`.
 fn check_node_version(told: &str) -> Result<()> {
     let found = told.trim_start_matches('v');
     if major_minor(found) < major_minor(NODE_VERSION_MIN) {
@@ -137,7 +125,7 @@ fn check_node_version(told: &str) -> Result<()> {
     Ok(())
 }
 
-/// Turns `1.95.0-nightly` into two numbers that can be compared.
+/// Turns `1.100.0-nightly` into two numbers that can be compared.
 fn major_minor(version: &str) -> (u32, u32) {
     let mut numbers = version.split(['.', '-']).map_while(|number| number.parse().ok());
     (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0))
@@ -221,19 +209,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_older_compiler_is_known_by_its_number() {
-        assert!(
-            major_minor("1.94.1") < major_minor("1.95")
-                && major_minor("1.9.0") < major_minor("1.95")
-        );
-        assert!(
-            major_minor("1.95.0") >= major_minor("1.95")
-                && major_minor("1.100.0") > major_minor("1.95")
-        );
-        assert!(
-            major_minor("1.97.0-nightly") > major_minor("1.95")
-                && major_minor("2.0.0") > major_minor("1.95")
-        );
+    fn versions_are_compared_by_their_numbers() {
+        let rising = ["1.9.0", "1.99.1", "1.100", "1.101.0-nightly", "2.0.0"];
+        assert!(rising.map(major_minor).is_sorted_by(|older, newer| older < newer));
+        assert_eq!(major_minor("1.100.1"), major_minor("1.100"));
     }
 
     #[test]
@@ -255,12 +234,12 @@ mod tests {
 
     #[test]
     fn an_older_node_is_told_in_one_line() {
-        for good in ["v20.11.0", "v22.4.1", "v100.0.0"] {
+        for good in ["v26.0.0", "v26.15.1", "v100.0.0"] {
             check_node_version(good).expect("it is new enough");
         }
-        for old in ["v18.19.0", "v20.10.0", "v8.0.0", "nonsense"] {
+        for old in ["v20.11.0", "v25.9.0", "v8.0.0", "nonsense"] {
             let error = check_node_version(old).expect_err("it is too old").to_string();
-            assert!(error.contains("20.11 or newer") && error.lines().count() == 1, "{error}");
+            assert!(error.contains("26 or newer") && error.lines().count() == 1, "{error}");
         }
     }
 }

@@ -229,7 +229,7 @@ impl Shelf {
             Self::Own => save_work(&key, text).is_some(),
             Self::Opened => local_storage().is_some_and(|it| it.set_item(&key, text).is_ok()),
         };
-        set_unsaved(key, Some(text).filter(|_| !is_saved && self == Self::Own));
+        set_unsaved(key, (!is_saved && self == Self::Own).then_some(text));
     }
 
     /// Whether an entry is only in this tab.

@@ -192,12 +192,19 @@ fn an_expectation_of_a_missing_node_is_refused() {
 
 #[test]
 fn a_key_with_too_many_parts_is_refused_with_its_line() {
-    let deep = "a.".repeat(200);
     let more = "steps = [\n  { at_us = 1, text = \"\"\"\nx\"\"\" },\n]\n".repeat(100);
-    for (number, key) in [format!("{deep}b = 1"), format!("[{deep}b]")].iter().enumerate() {
+    // The parser has two limits, and gives a position only with the higher one.
+    let (deep, deeper) = ("a.".repeat(80), "a.".repeat(200));
+    let keys = [
+        (format!("{deep}b = 1"), "line 7"),
+        (format!("[{deep}b]"), "line 7"),
+        (format!("{deeper}b = 1"), "line 7, column 163"),
+        (format!("[{deeper}b]"), "line 7, column 164"),
+    ];
+    for (number, (key, place)) in keys.iter().enumerate() {
         let text = TOML.replace("[[inputs]]", &format!("{key}\n[[inputs]]")) + &more;
         let file = Temporary::new(&format!("parts-{number}.toml"), text.as_bytes());
-        refused(&["run", file.name()], "toml: line 7: a key has too many parts");
+        refused(&["run", file.name()], &format!("toml: {place}: a key has too many parts"));
     }
 }
 

@@ -176,7 +176,7 @@ impl Node {
                 Deed::Log(_) => note::LOGS,
                 Deed::Call(_) | Deed::End(_) => note::OPERATES,
             };
-            self.last_note = Some(step.deed).filter(|_| kind != note::FINDING).or(self.last_note);
+            self.last_note = (kind != note::FINDING).then_some(step.deed).or(self.last_note);
             cx.note_with(Note::new(kind, &[]), Rc::new(entry));
         }
         cx.cancel_timer(Due);

@@ -243,7 +243,7 @@ fn any_sound_recording_plays_to_its_end_and_back() {
                 it @ 2..7 => {
                     act(at_us, ["log", "crash", "restart", "pause", "resume"][it - 2], ends[0])
                 }
-                _ => send(at_us, ends, "", Some(at_us + after).filter(|_| after > 0)),
+                _ => send(at_us, ends, "", (after > 0).then_some(at_us + after)),
             }
         };
         let events = (0..40).map(&mut event).collect();

@@ -185,7 +185,7 @@ fn write_row(drawing: &mut Drawing<'_>, node: &SceneNode, index: usize) {
     if let Some(drawn) = drawing.canvas.node_mut(node.id) {
         drawn.rows.push(index);
     }
-    claim(drawing, node.id, Some(plate).filter(|_| rows::is_claimed(run, node.id, row)));
+    claim(drawing, node.id, rows::is_claimed(run, node.id, row).then_some(plate));
 }
 
 fn claim(drawing: &mut Drawing<'_>, node: NodeId, plate: Option<Rect>) {

@@ -21,7 +21,10 @@ impl<'a> Selector<'a> {
     /// Reads one from the beginning of `rest`.
     fn read(rest: &mut &'a str, depth: u8) -> Option<Self> {
         let id = match skip(rest, QUOTE) {
-            true => Some(until(rest, &[QUOTE])).filter(|_| skip(rest, QUOTE))?,
+            true => {
+                let quoted = until(rest, &[QUOTE]);
+                skip(rest, QUOTE).then_some(quoted)?
+            }
             false => until(rest, &['(', ')', ',', QUOTE]).trim(),
         };
         let mut arguments = Vec::new();

@@ -32,7 +32,7 @@ pub(super) fn on_prepare(node: &mut Node, transaction: u32, cx: &mut impl Cx<Com
 fn vote_yes(node: &mut Node, transaction: u32, cx: &mut impl Cx<Commit>) {
     let vote = Message { transaction, content: Content::Vote { yes: true } };
     let acceptors = cx.config().acceptors();
-    let coordinator = Some(COORDINATOR).filter(|_| cx.config().acceptors == 0);
+    let coordinator = (cx.config().acceptors == 0).then_some(COORDINATOR);
     let receivers = acceptors.chain(coordinator);
     if cx.config().vote_unsaved {
         cx.note(|| Note::new(note::VOTES_TOO_EARLY, &[transaction.into()]));

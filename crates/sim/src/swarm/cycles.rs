@@ -251,7 +251,7 @@ impl<P: Protocol> Cycles<P> {
     fn visit_one_by_one(&mut self, word: usize, mut armed: u64) {
         let first = u32::try_from(word * 64).expect("there are at most a million nodes");
         while armed != 0 {
-            let bit = armed & armed.wrapping_neg();
+            let bit = armed.isolate_lowest_one();
             armed ^= bit;
             self.fire_other_timers(NodeId(first + bit.trailing_zeros()));
             let Self { nodes, config, state, schedule, .. } = self;

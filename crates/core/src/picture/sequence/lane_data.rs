@@ -57,7 +57,7 @@ impl Reading<'_> {
     fn event_at(&self, sequence: &mut Sequence, node: NodeId, time: Time) -> Option<At> {
         let (lane, past) = (sequence.lane_of(node)?, &self.past);
         if time < self.traffic.from || time == Time::ZERO {
-            return Some((Time::ZERO, 0)).filter(|_| time <= self.run.scene.moment.time);
+            return (time <= self.run.scene.moment.time).then_some((Time::ZERO, 0));
         }
         let last = past.log.get(past.end).map_or(Time(u64::MAX), |next| next.time);
         if time > self.run.scene.moment.time || time > last {

@@ -32,6 +32,7 @@ pub(super) const TOML: &[(&str, &str)] = &[
     ("missing comma", "a comma is missing"),
     ("duplicate key", "this key is there twice"),
     ("recursion limit", "a key has too many parts"),
+    ("cannot recurse further", "a key has too many parts, or brackets are nested too deeply"),
 ];
 
 /// Our words for a parser's message. A rare one that is not in the table stays as it is.
