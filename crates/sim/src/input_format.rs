@@ -3,11 +3,12 @@
 //! It is read by hand. The code that serde derives for a tagged enum with as many variants takes
 //! four times the space, and cannot name the line of an error.
 
+mod writing;
+
 use crate::bandwidth::Bandwidth;
-use crate::client_state::{ClientId, Party, names_clients, node_groups, party_groups};
+use crate::client_state::{ClientId, Party, names_clients, node_groups};
 use crate::extra_input::ExtraInput;
 use crate::input::{Input, MessageId, ScheduledInput};
-use crate::intervention::{Choice, Intervention, MessageAction, Setting};
 use crate::network_overrides::{MessageScope, Override};
 use faultline_kernel::{Damage, NodeId, Span, SpanRange, Time};
 use serde::{Deserialize, Serialize};
@@ -110,64 +111,6 @@ pub(crate) struct Flat<R> {
 }
 
 impl<R> Flat<R> {
-    #[inline(never)]
-    fn bare(at: Time, after: Option<u32>, act: InputKind) -> Self {
-        Self {
-            at,
-            after,
-            act,
-            node: None,
-            rate_ppm: None,
-            timer: None,
-            field: None,
-            value: None,
-            about: None,
-            request: None,
-            client: None,
-            timeout_us: None,
-            groups: None,
-            from: None,
-            to: None,
-            both: None,
-            ppm: None,
-            min_us: None,
-            max_us: None,
-            message: None,
-            by_us: None,
-            kbps: None,
-            queue: None,
-            steps: None,
-            every_us: None,
-            on: None,
-        }
-    }
-
-    fn of_setting(at: Time, after: Option<u32>, setting: Setting<'_>) -> Self {
-        let bare = |act| Self::bare(at, after, act);
-        match setting {
-            Setting::Loss { ppm } => bare(InputKind::Loss).with_ppm(Some(ppm)),
-            Setting::Duplication { ppm } => bare(InputKind::Duplication).with_ppm(Some(ppm)),
-            Setting::Latency(range) => bare(InputKind::Latency).with_range(Some(range)),
-            Setting::Disk(range) => bare(InputKind::Disk).with_range(Some(range)),
-            Setting::Load { every, node } => {
-                let on = every.is_none().then_some(false);
-                Self { every_us: every, node, on, ..bare(InputKind::Load) }
-            }
-            Setting::Override(part) => match part.clone() {
-                Override::Latency(scope, range) => {
-                    bare(InputKind::Latency).with_scope(scope).with_range(range)
-                }
-                Override::Loss(scope, ppm) => bare(InputKind::Loss).with_scope(scope).with_ppm(ppm),
-                Override::Duplication(scope, ppm) => {
-                    bare(InputKind::Duplication).with_scope(scope).with_ppm(ppm)
-                }
-                Override::Disk(node, range) => {
-                    Self { node: Some(node), ..bare(InputKind::Disk) }.with_range(range)
-                }
-            },
-        }
-    }
-
     /// The intervention that these keys describe.
     fn input(&self) -> Result<Input<R>, &'static str>
     where
@@ -295,37 +238,6 @@ impl<R> Flat<R> {
         MessageScope::from_keys(self.node, groups.as_ref(), (self.from, self.to, self.both))
     }
 
-    fn with_scope(self, scope: MessageScope) -> Self {
-        match scope {
-            MessageScope::Groups(groups) => Self { groups: Some(party_groups(&groups)), ..self },
-            MessageScope::Node(node) => Self { node: Some(node), ..self },
-            MessageScope::Link { from, to, both } => {
-                Self { from: Some(from), to: Some(to), both: Some(both), ..self }
-            }
-        }
-    }
-
-    /// With the value of a setting, or saying that it is removed.
-    fn with_range(self, range: Option<SpanRange>) -> Self {
-        match range {
-            Some(SpanRange { min, max }) => {
-                Self { min_us: Some(min.0), max_us: Some(max.0), ..self }
-            }
-            None => Self { on: Some(false), ..self },
-        }
-    }
-
-    fn with_choice(self, choice: Choice) -> Self {
-        match choice {
-            Choice::Partner(node) => Self { act: InputKind::Partner, about: Some(node), ..self },
-            Choice::Ballot(number) => Self { act: InputKind::Ballot, value: Some(number), ..self },
-        }
-    }
-
-    fn with_ppm(self, ppm: Option<u32>) -> Self {
-        Self { ppm, on: ppm.is_none().then_some(false), ..self }
-    }
-
     /// The keys that only some inputs have, and whether they are given here.
     fn keys(&self) -> [(&'static str, bool); 22] {
         [
@@ -382,77 +294,5 @@ impl<R: Clone + PartialEq> TryFrom<Flat<R>> for ScheduledInput<R> {
         exact.both = exact.both.and(flat.both);
         exact.queue = exact.queue.and(flat.queue);
         if exact == flat { Ok(read) } else { Err(flat.unknown_key(&exact)) }
-    }
-}
-
-impl<R: Clone> From<ScheduledInput<R>> for Flat<R> {
-    fn from(positioned: ScheduledInput<R>) -> Self {
-        let bare = |act| Self::bare(positioned.at, positioned.after, act);
-        let at = |act, node| Self { node: Some(node), ..bare(act) };
-        let link = |act, from, to, both| Self {
-            from: Some(from),
-            to: Some(to),
-            both: Some(both),
-            ..bare(act)
-        };
-        let on_message = |act, message| Self { message: Some(message), ..bare(act) };
-        match positioned.input.decode() {
-            Intervention::Crash { node } => at(InputKind::Crash, node),
-            Intervention::CrashSome { ppm } => {
-                Self { ppm: Some(ppm), ..bare(InputKind::CrashSome) }
-            }
-            Intervention::Restart { node } => at(InputKind::Restart, node),
-            Intervention::Pause { node } => at(InputKind::Pause, node),
-            Intervention::Resume { node } => at(InputKind::Resume, node),
-            Intervention::LoseDisk { node } => at(InputKind::LoseDisk, node),
-            Intervention::Damage { node, damage: Damage { field, about, value, .. } } => Self {
-                field: Some(field),
-                about,
-                value: Some(value),
-                ..at(InputKind::Damage, node)
-            },
-            Intervention::Clock { node, rate_ppm } => {
-                Self { rate_ppm: Some(rate_ppm), ..at(InputKind::Clock, node) }
-            }
-            Intervention::Fire { node, timer, about, skips_wait } => {
-                let kind = if skips_wait { InputKind::TimeOut } else { InputKind::Fire };
-                Self { timer: Some(timer.to_owned()), about, ..at(kind, node) }
-            }
-            Intervention::Request { node, request, client, timeout } => {
-                let asks = at(InputKind::Request, node);
-                Self { request: request.cloned(), client, timeout_us: timeout, ..asks }
-            }
-            Intervention::Members { last } => at(InputKind::Members, last),
-            Intervention::Cut { groups } => {
-                Self { groups: Some(groups.to_vec()), ..bare(InputKind::Cut) }
-            }
-            Intervention::Heal => bare(InputKind::Heal),
-            Intervention::CutLink { from, to, both } => link(InputKind::CutLink, from, to, both),
-            Intervention::HealLink { from, to, both } => link(InputKind::HealLink, from, to, both),
-            Intervention::Setting(setting) => {
-                Self::of_setting(positioned.at, positioned.after, setting)
-            }
-            Intervention::Bandwidth { scope, limit } => {
-                let (kbps, queue) = limit.map(|limit| (limit.kbps, limit.queue)).unzip();
-                let on = limit.is_none().then_some(false);
-                let whole = Self { kbps, queue, on, ..bare(InputKind::Bandwidth) };
-                scope.into_iter().fold(whole, Self::with_scope)
-            }
-            Intervention::Message(message, action) => match action {
-                MessageAction::Drop => on_message(InputKind::Drop, message),
-                MessageAction::Duplicate => on_message(InputKind::Duplicate, message),
-                MessageAction::Deliver => on_message(InputKind::Deliver, message),
-                MessageAction::Delay(by) => {
-                    Self { by_us: Some(by.0), ..on_message(InputKind::Delay, message) }
-                }
-            },
-            Intervention::Hold { on } => Self { on: Some(on), ..bare(InputKind::Hold) },
-            Intervention::StepByStep => bare(InputKind::StepByStep),
-            Intervention::Timers { on } => Self { on: Some(on), ..bare(InputKind::Timers) },
-            Intervention::Yield { steps } => Self { steps: Some(steps), ..bare(InputKind::Yield) },
-            Intervention::Choice { node, choice } => {
-                at(InputKind::Partner, node).with_choice(choice)
-            }
-        }
     }
 }
