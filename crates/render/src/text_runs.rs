@@ -35,25 +35,23 @@ pub(crate) fn split(line: &str, fonts: &mut Fonts) -> Option<String> {
     }
     let (size, baseline, fill) = (number("font-size")?, number("y")?, attribute("fill")?);
     let weight = attribute("font-weight").unwrap_or("normal");
-    let spacing = |run: &Run| Spacing::of(run, weight == "bold", fonts).unwrap_or_default();
-    let spacings: Vec<Spacing> = runs.iter().map(spacing).collect();
-    let whole: f32 = spacings.iter().map(|spacing| spacing.width).sum();
+    let measure = |run: &Run| width_of(run, weight == "bold", fonts).unwrap_or_default();
+    let widths: Vec<f32> = runs.iter().map(measure).collect();
+    let whole: f32 = widths.iter().sum();
     let size = size.min(number("textLength").or(number("data-width"))? / whole);
     let mut left = number("x")?;
     if attribute("text-anchor") == Some("end") {
         left -= whole * size;
     }
     let mut elements = String::new();
-    for (run, Spacing { width, shifts }) in runs.iter().zip(spacings) {
+    for (run, width) in runs.iter().zip(widths) {
         // Without the mark at its end, a final space would move to the right.
         let (start, end) = if run.is_right_to_left { ("\u{202e}", "\u{200f}") } else { ("", "") };
-        let shifts: Vec<String> = shifts.iter().map(|shift| (shift * size).to_string()).collect();
         elements += &format!(
             "<text x=\"{left}\" y=\"{baseline}\" font-size=\"{size}\" font-weight=\"{weight}\" \
-             font-family=\"U{}\" dx=\"{}\" fill=\"{fill}\" xml:space=\"preserve\">\
+             font-family=\"U{}\" fill=\"{fill}\" xml:space=\"preserve\">\
              {start}{}{end}</text>\n",
             u32::from(run.first),
-            shifts.join(" "),
             xml_text(&run.text),
         );
         left += width * size;
@@ -98,39 +96,17 @@ fn runs(text: &str, fonts: &mut Fonts) -> Vec<Run> {
     all
 }
 
-/// The measures of a run, as shares of the font's size.
-#[derive(Default)]
-struct Spacing {
-    width: f32,
-    /// The space to add before each character. resvg takes a syllable of several glyphs, as in
-    /// Hindi, to be only as wide as the widest of them.
-    shifts: Vec<f32>,
-}
-
-impl Spacing {
-    fn of(run: &Run, is_bold: bool, fonts: &Fonts) -> Option<Self> {
-        let file = fonts.file(fonts.best(run.first, is_bold)?)?;
-        let face = harfrust::Font::new(file.data, file.index)?;
-        let mut buffer = Buffer::new();
-        // The override of the direction comes before the first character.
-        for (index, letter) in (u32::from(run.is_right_to_left)..).zip(run.text.chars()) {
-            buffer.push(letter.into(), index);
-        }
-        buffer.set_direction(if run.is_right_to_left { RightToLeft } else { LeftToRight });
-        let mut spacing = Self { width: 0.0, shifts: vec![0.0; buffer.len() + 1] };
-        buffer.guess_segment_properties();
-        harfrust::shape(&ShaperFont::new(&face), &mut buffer, ShapeOptions::new()).ok()?;
-        let glyphs: Vec<_> = buffer.glyph_infos().iter().zip(buffer.glyph_positions()).collect();
-        let (units, mut lacking) = (f32::from(face.units_per_em()), 0.0);
-        for syllable in glyphs.chunk_by(|(one, _), (next, _)| one.cluster == next.cluster) {
-            let advances = syllable.iter().map(|(_, position)| position.x_advance as f32 / units);
-            let width: f32 = advances.clone().sum();
-            spacing.shifts[syllable[0].0.cluster as usize] = lacking;
-            spacing.width += width;
-            lacking = width - advances.fold(0.0, f32::max);
-        }
-        Some(spacing)
-    }
+/// The width of a run, as a multiple of the font's size.
+fn width_of(run: &Run, is_bold: bool, fonts: &Fonts) -> Option<f32> {
+    let file = fonts.file(fonts.best(run.first, is_bold)?)?;
+    let face = harfrust::Font::new(file.data, file.index)?;
+    let mut buffer = Buffer::new();
+    buffer.push_str(&run.text);
+    buffer.set_direction(if run.is_right_to_left { RightToLeft } else { LeftToRight });
+    buffer.guess_segment_properties();
+    harfrust::shape(&ShaperFont::new(&face), &mut buffer, ShapeOptions::new()).ok()?;
+    let units: f32 = buffer.glyph_positions().iter().map(|glyph| glyph.x_advance as f32).sum();
+    Some(units / f32::from(face.units_per_em()))
 }
 
 /// The reverse of [`xml_text`].
