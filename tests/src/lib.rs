@@ -38,4 +38,7 @@ mod manual;
 #[cfg(not(feature = "selection"))]
 pub use nightly::second_checker;
 pub use nightly::{extreme_runs, nightly_runs};
+
+// The program `nightly` needs it. `cargo test` does not build that, and would report it as unused.
+use lexopt as _;
 pub use support::{chaos_scenarios, folders, run_outcome};
