@@ -28,6 +28,11 @@ async function address(user, site, { query, fragment, playing }) {
     events: page.getByRole("region", { name: "Events" }),
     properties: page.getByRole("region", { name: "Properties" }),
     story: page.locator("[aria-current=step]"),
+    inspector: page.getByRole("region", { name: "Nothing selected" }),
+    sentence: page.getByRole("region", { name: "Latest event" }),
+    playground: page.getByRole("region", { name: "What is going on" }),
+    logs: page.getByRole("region", { name: "Logs" }),
+    spaceTime: page.getByRole("region", { name: "Space-time diagram" }),
     // The records have the former name of this tool.
     Cut: user.button("Partition"),
     // The records have the former name of the button that opens the library.

@@ -26,7 +26,7 @@ test("the page is recorded", async (t) => {
     readdirSync(RELEASES).flatMap((name) => linesOf(new URL(`${name}/page.jsonl`, RELEASES)));
   const [browser, site] = [await launch(), await servePage(t)];
   t.after(() => browser.close());
-  for (const [name, given] of await inputs(t, browser, site)) {
+  for (const [name, given] of inputs()) {
     if (known.includes(name)) continue;
     await t.test(name, async (t) => {
       const read = await (await observer(t, browser, site)).open({ name, given });

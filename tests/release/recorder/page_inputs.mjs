@@ -1,97 +1,41 @@
-// The inputs for what the latest release added to the page: tours, their courses, and comparisons.
+// The inputs for what the latest release added to the page: titles and short links to what-ifs.
+// Also each documented value of `panels` and `view`.
 
 import { readFileSync } from "node:fs";
-import { answerInTour, courseFragment, readTourUntil, visit } from "../../page/course-user.mjs";
 
 /** @typedef {[name: string, given: object]} Input */
-/** @typedef {import("playwright-core").Page} Page */
 
-const LIST = readFileSync(new URL("../../../examples/tours/tours.toml", import.meta.url), "utf8");
-const TOURS = [...LIST.matchAll(/^id = "(.*)"/gm)].map(([, id]) => id);
-const CURRENT_STEP = ".tour .current[aria-current]";
+const PANELS =
+  ["none", "library", "inspector", "properties", "events", "captions", "sentence", "playground"];
 
-/**
- * What the browser has stored under these keys.
- * @param {Page} page
- * @param {RegExp} keys
- */
-async function stored(page, keys) {
-  const entries = await page.evaluate(() => Object.entries(localStorage));
-  return Object.fromEntries(entries.filter(([key]) => keys.test(key)));
+/** The links of `edited-runs.jsonl`, which is recorded first, by their names. */
+function editedRuns() {
+  const path = new URL(`../${process.argv[2]}/edited-runs.jsonl`, import.meta.url);
+  const records = readFileSync(path, "utf8").trimEnd().split("\n").map((line) => JSON.parse(line));
+  return Object.fromEntries(records.map(({ name, given }) => [name, given.link]));
 }
 
 /**
- * Reads a tour from a chapter on, until its record matches. Returns what is stored of it.
- * @param {Page} page
- * @param {string} site
- * @param {[tour: string, chapter: number, record: RegExp]} reading
+ * The two panels that depend on the run get both a story and a playground.
+ * @param {string} panels
+ * @returns {Input[]}
  */
-async function progress(page, site, [tour, chapter, record]) {
-  const [key, fragment] = [`faultline-tour-${tour}`, `tour=${tour}`];
-  await page.goto(`${site}#${fragment}&chapter=${chapter}`);
-  for (;;) {
-    await page.locator(CURRENT_STEP).waitFor();
-    await page.waitForTimeout(500);
-    const local = await stored(page, RegExp(`^${key}(\\.place)?$`));
-    if (record.test(local[`${key}.place`])) return { fragment, local };
-    if (local[`${key}.place`]) await page.keyboard.press("PageDown");
-  }
+function withPanels(panels) {
+  const query = `${panels === "library" ? "" : "embed=1&"}autoplay=0&t=300&panels=${panels}`;
+  const scenes = ["captions", "playground"].includes(panels) ? ["playground"] : [];
+  return ["first-leader", ...scenes].map((scene) =>
+    [`address/panels=${panels}/${scene}`, { query, fragment: `p=raft&scene=${scene}` }]);
 }
 
-/**
- * Answers a question in the fourth chapter of Raft's tour, in the ready course.
- * @param {Page} page
- * @param {string} site
- * @returns {Promise<Input[]>}
- */
-async function homework(page, site) {
-  const fragment = "course=tours&item=10";
-  await page.goto("about:blank");
-  await page.goto(`${site}#${fragment}`);
-  await page.locator(".tour-chapters button").nth(3).click();
-  await page.locator(".tour-chapters li:nth-child(4) [aria-current]").waitFor();
-  await answerInTour(page);
-  await readTourUntil(page, page.locator(".tour :is(.decided, .question .verdict)"));
-  await page.waitForTimeout(2_000);
-  const local = await stored(page, /^faultline-progress/);
+/** @returns {Input[]} */
+export function inputs() {
+  const links = editedRuns();
+  /** @type {(name: string) => Input} */
+  const address = (name) => [`address/${name}`, { query: "autoplay=0", fragment: links[name] }];
   return [
-    ["tour/in-course", { fragment, local }],
-    ["screen/tour-receipt", {
-      fragment: courseFragment({ title: "Week 3", items: [{ tour: "raft", chapter: 4 }] }),
-      local: { ...local, "faultline-student-name": "Ada" },
-      texts: ["Ada"],
-      hasReceipt: true,
-    }],
+    ...PANELS.flatMap(withPanels),
+    ...["raft/view-logs", "raft/view-space-time", "raft/heartbeat_ms"].map(address),
+    ["screen/title", { fragment: links["paxos/title-short"], texts: ["¿Y si cae <n2>? 如果"] }],
+    ["screen/what-if", { fragment: links["paxos/what-if-in-paxos"] }],
   ];
-}
-
-/**
- * Each tour in its last chapter. The first is read to its end instead.
- * @param {Page} page
- * @param {string} site
- */
-async function tours(page, site) {
-  /** @type {Input[]} */
-  const inputs = [[`tour/${TOURS[0]}/finished`, await progress(page, site, [TOURS[0], 1, /^0 /])]];
-  for (const tour of TOURS.slice(1)) {
-    inputs.push([`tour/${tour}/progress`, await progress(page, site, [tour, 4, /^5 .* [1-9]$/])]);
-  }
-  inputs.push(["tour/by-system", { fragment: "tour=services&system=queue" }]);
-  return inputs;
-}
-
-/**
- * @param {import("node:test").TestContext} t
- * @param {import("playwright-core").Browser} browser
- * @param {string} site
- * @returns {Promise<Input[]>}
- */
-export async function inputs(t, browser, site) {
-  const { page } = await visit(t, browser, site, "map", { reducedMotion: "reduce" });
-  page.setDefaultTimeout(120_000);
-  const kept = [...await homework(page, site), ...await tours(page, site)];
-  await page.goto("about:blank");
-  const choices = ["pre_vote", "ballots", "200"];
-  const comparison = { fragment: `p=raft&ask=compare.${choices.join(".")}`, choices };
-  return [...kept, ["screen/comparison", comparison]];
 }

@@ -13,6 +13,7 @@ mod courses;
 mod diagrams;
 mod differences;
 mod earlier_commit;
+mod edited_runs;
 mod event_digests;
 mod homework;
 mod picture_reading;
@@ -24,7 +25,6 @@ mod programs;
 mod python;
 mod recordings;
 mod records;
-mod rust_programs;
 mod scenarios;
 mod scripts;
 mod searches;
@@ -39,7 +39,7 @@ use faultline_tests::{folders, parallel};
 use records::Topic;
 
 /// Each has a file of records in the folder of each release.
-const TOPICS: [&Topic; 28] = [
+const TOPICS: [&Topic; 29] = [
     &scenarios::WHOLE_LINKS,
     &sessions::LIBRARY_LINKS,
     &shared_runs::SHARED_RUNS,
@@ -68,6 +68,7 @@ const TOPICS: [&Topic; 28] = [
     &tour_work::TOUR_WORK,
     &what_ifs::WHAT_IFS,
     &comparisons::COMPARISONS,
+    &edited_runs::EDITED_RUNS,
 ];
 
 #[test]
@@ -208,4 +209,9 @@ fn links_to_what_ifs_open_as_they_were_shared() {
 #[test]
 fn links_to_comparisons_compare_the_same_runs() {
     comparisons::COMPARISONS.hold();
+}
+
+#[test]
+fn edited_runs_keep_their_titles_settings_and_branches() {
+    edited_runs::EDITED_RUNS.hold();
 }

@@ -151,7 +151,25 @@ fn view_inputs(_: &Path) -> Vec<(String, Value)> {
     for protocol in ["raft", "echo"] {
         inputs.push((format!("{protocol}/places"), dragged(protocol).expect("it is sound")));
     }
+    inputs.extend(documented_views().expect("the library is sound"));
     inputs
+}
+
+/// Every value of `focus` that the manual gives: each protocol's own, and the two that all have.
+fn documented_views() -> Result<Vec<(String, Value)>, Error> {
+    let mut inputs = Vec::new();
+    for (about, _) in protocols() {
+        let own = opened(Scenario::plain(about.id, 1)?)?.focuses();
+        let own = own.into_iter().map(|(id, _)| id).filter(|id| !id.is_empty());
+        for focus in BTreeSet::from_iter(own.chain(["graph", "sequence"])) {
+            let written = json!({
+                "format": 1, "protocol": about.id, "version": about.version, "seed": 1,
+                "focus": focus,
+            });
+            inputs.push((format!("{}/view-{focus}", about.id), json!({ "with_view": written })));
+        }
+    }
+    Ok(inputs)
 }
 
 /// Each focus of each protocol, with the knobs of a story that has it. The last node is the
@@ -202,6 +220,10 @@ fn view(_: &Path, given: &Value) -> Observed {
         let names = session.node_names();
         let orders = picture_reading::orders_of_nodes(&session);
         return Ok(json!({ "places": places, "orders": orders, "names": [names[0], names[2]] }));
+    }
+    if let Some(written) = given.get("with_view") {
+        let session = opened(link::decode(&link::encode_json(&written.to_string()))?)?;
+        return Ok(json!({ "view": session.focus(), "warns": session.view_warning().is_some() }));
     }
     let scenario = link::decode(&link::encode_json(&given["scenario"].to_string()))?;
     let is_corrected = scenario.runs_by().is_some();

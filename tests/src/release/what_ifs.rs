@@ -53,7 +53,7 @@ fn links() -> Result<Vec<(String, String)>, Box<dyn Error>> {
     Ok(links)
 }
 
-fn at_first_step(story: Scenario) -> Result<Session, Box<dyn Error>> {
+pub(crate) fn at_first_step(story: Scenario) -> Result<Session, Box<dyn Error>> {
     let time = story.steps.first().ok_or("it has no step")?.at_us;
     let mut session = opened(story)?;
     session.tell_story();
