@@ -23,15 +23,13 @@ jobs:
       fail-fast: false
       matrix:
         part:
-          [protocols, consensus, checker, interface, tests, generators, guides, serve, trunk, fuzz]
+          [protocols, consensus, checker, tests, generators, guides, serve, trunk, fuzz]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # The part `interface` builds the latest release from the history.
-          fetch-depth: 0
       - run: |
           rustup toolchain install "$RUST_VERSION" --no-self-update
           rustup default "$RUST_VERSION"

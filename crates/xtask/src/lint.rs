@@ -18,7 +18,7 @@ pub(crate) fn check() -> Result<TestCounts> {
 
 fn check_rust() -> Result<TestCounts> {
     let mut workspace = test::cargo_as_for_tests("clippy");
-    workspace.args(["--all-targets", "--exclude", "faultline-released-programs"]);
+    workspace.arg("--all-targets");
     // That leaves out a test which runs only when it is named.
     let mut records = test::cargo_as_for_tests("clippy");
     records.args(["--test", "release"]);

@@ -14,7 +14,6 @@ mod build;
 mod chunk_loader;
 mod development_check;
 mod fuzz;
-mod interface;
 mod lint;
 mod manual;
 mod refused_env_vars;
@@ -76,7 +75,6 @@ cargo xtask <command>
   nightly serve          try the page of `serve` in a browser, while files change
   nightly trunk          the same for `trunk serve`
   nightly guides         check the steps of the guides
-  nightly interface      compare the Rust interface of every library with the latest release
   nightly generators     build the example sites with the wheel and the real generators
   nightly fuzz           fuzz each parser for a minute
   nightly packages       the same as `check-packages`. `nightly` alone runs all of its parts

@@ -1,6 +1,6 @@
 //! `cargo xtask nightly`: the checks that take too long for every change.
 
-use crate::{development_check, fuzz, interface, manual, package, shell, test};
+use crate::{development_check, fuzz, manual, package, shell, test};
 use anyhow::Result;
 use std::env;
 use std::process::{Command, ExitCode};
@@ -12,8 +12,7 @@ const VARIABLE: &str = "FAULTLINE_NIGHTLY";
 type Part = (&'static str, fn() -> Result<bool>);
 
 /// All parts but the random runs, which take arguments.
-const PARTS: [Part; 7] = [
-    ("interface", interface::is_kept),
+const PARTS: [Part; 6] = [
     ("tests", tests_at_full_length),
     ("packages", || Ok(package::check::run(&[])?.failed == 0)),
     ("guides", || manual::follow_guides(false)),

@@ -6,8 +6,6 @@ use std::fs;
 use std::path::Path;
 
 const CARGO_FUZZ_VERSION: &str = "0.13.2";
-/// It must be able to read the JSON of the rustdoc that `rust-version` names.
-const SEMVER_CHECKS_VERSION: &str = "0.52.0";
 /// As in `Trunk.toml`.
 const TRUNK_VERSION: &str = "0.22.1";
 /// As in `Cargo.toml`.
@@ -49,12 +47,6 @@ pub(crate) fn install_for_page() -> Result<()> {
 /// Installs what fuzzing needs.
 pub(crate) fn install_for_fuzz() -> Result<()> {
     install_cargo_tool("cargo-fuzz", "cargo-fuzz", CARGO_FUZZ_VERSION, &["--locked"])
-}
-
-/// Installs what the check of the Rust interface needs.
-pub(crate) fn install_for_interface() -> Result<()> {
-    let name = "cargo-semver-checks";
-    install_cargo_tool(name, name, SEMVER_CHECKS_VERSION, &["--locked"])
 }
 
 /// Installs Trunk and wasm-bindgen, unless they are on the path. Without the second, Trunk would

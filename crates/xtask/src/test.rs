@@ -201,9 +201,9 @@ fn full(filters: &[String]) -> Result<TestCounts> {
     Ok(counts)
 }
 
-/// The records of the releases, and the programs that were written against them.
+/// The records of the releases.
 fn release(filters: &[String]) -> Result<TestCounts> {
-    cargo_tests(cargo_as_for_tests("test").args(["--test", "release*"]), filters)
+    cargo_tests(cargo_as_for_tests("test").args(["--test", "release"]), filters)
 }
 
 /// Each crate is checked alone: the features of another could enable the standard library.

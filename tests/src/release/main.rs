@@ -25,6 +25,7 @@ mod programs;
 mod python;
 mod recordings;
 mod records;
+mod rust_functions;
 mod scenarios;
 mod scripts;
 mod searches;

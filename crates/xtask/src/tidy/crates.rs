@@ -10,7 +10,7 @@ const DEPENDENCIES_DOC: &str = "docs/dependencies.md";
 /// The arrow from a crate to its dependencies.
 const ARROW: &str = "──►";
 /// Test packages, which may depend on everything.
-const TEST_PACKAGES: [&str; 3] = ["tests", "bench", "released-programs"];
+const TEST_PACKAGES: [&str; 2] = ["tests", "bench"];
 
 /// The allowed dependencies, as drawn in architecture.md.
 struct AllowedDependencies<'a>(BTreeMap<&'a str, BTreeSet<&'a str>>);
