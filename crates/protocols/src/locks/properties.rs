@@ -49,6 +49,9 @@ impl PropertyChecker<Locks> for CheckerState {
 }
 
 /// No write has a lower token than one before it, and each addition has counted.
+///
+/// The disk shows every write: the reply to one is queued before the next, so no two of them
+/// become durable together.
 fn check_store(
     state: &mut CheckerState,
     cluster: &ClusterState<'_, Locks>,
