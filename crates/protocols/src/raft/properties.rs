@@ -4,6 +4,7 @@
 //! before. Most events change none of them, so the work is in proportion to what has changed. While
 //! no property is violated it relies on log matching: index and term identify an entry and all
 //! before it. Afterwards it takes no such shortcut, so that each further violation is found too.
+//! Nor does it if followers skip the consistency check, on which log matching rests.
 //!
 //! Three properties are about disks. They look at writes that are durable. Memory may be ahead of
 //! the disk, and a crash may take that back, because no other server has learned of it.
@@ -146,9 +147,8 @@ fn check_changes(
     let before = checker_state.observed[changed.index()];
     let node = cluster.node(changed);
     let after = ObservedNode::at(node, cluster.disk(changed), before);
-    // Without log matching a log can change although it ends as before.
     let broken = checker_state.broken;
-    if before == after && broken & 1 << property::LOG_MATCHING == 0 {
+    if before == after && !logs_may_change_unseen(broken, cluster) {
         return;
     }
     checker_state.observed[changed.index()] = after;
@@ -162,6 +162,11 @@ fn check_changes(
         None => checker_state.servers[changed.index()].crash(),
     }
     checker_state.broken = node_check.broken;
+}
+
+/// Whether a log can change although it still has the entry with which it ended.
+fn logs_may_change_unseen(broken: u16, cluster: &ClusterState<'_, Raft>) -> bool {
+    broken & 1 << property::LOG_MATCHING != 0 || cluster.config.sabotage.skip_consistency
 }
 
 impl ServerRecord {
@@ -217,6 +222,10 @@ impl NodeCheck<'_> {
         self.broken & 1 << property != 0
     }
 
+    fn log_may_change_unseen(&self) -> bool {
+        logs_may_change_unseen(self.broken, self.cluster)
+    }
+
     /// Checks that a crash has taken nothing back.
     fn check_disk(&mut self, checker_state: &mut CheckerState) {
         let (before, after) = (self.before, self.after);
@@ -229,7 +238,7 @@ impl NodeCheck<'_> {
         if before.disk_snapshot_index != after.disk_snapshot_index && checker_state.branches.exist()
         {
             self.check_durable(1, checker_state);
-        } else if !grew || self.is_broken(property::LOG_MATCHING) {
+        } else if !grew || self.log_may_change_unseen() {
             self.check_durable(first_changed(before.disk_end, after.disk_end), checker_state);
         }
     }
@@ -247,7 +256,7 @@ impl NodeCheck<'_> {
             self.broken(property::COMMIT_MONOTONE, before.commit_index);
         }
         self.note_unsaved_vote(checker_state);
-        let may_be_new = before.log_end != after.log_end || self.is_broken(property::LOG_MATCHING);
+        let may_be_new = before.log_end != after.log_end || self.log_may_change_unseen();
         let first_new = may_be_new.then(|| self.check_log(node, checker_state));
         let still_leads = before.leads && before.term == after.term;
         if after.leads && !still_leads {

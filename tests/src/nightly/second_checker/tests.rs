@@ -30,6 +30,15 @@ fn the_properties_of_raft_agree_with_the_second_checker() {
 }
 
 #[test]
+fn a_log_that_is_rewritten_before_its_last_entry_is_noticed_at_once() {
+    let mut rows = rows_of::<Raft>().into_iter();
+    let row = rows.find(|row| row.rule == "skip_consistency" && row.loses_disks);
+    let comparison = row.expect("the rule is unsafe").compare(6012, 1);
+    assert!(comparison.properties.contains("log-matching"));
+    assert_eq!(comparison.failures(), [""; 0]);
+}
+
+#[test]
 fn the_properties_of_paxos_agree_with_the_second_checker() {
     let (runs, violated, unbroken) = compare::<Paxos>(6);
     assert!(3 * violated > runs, "{violated} of {runs}");

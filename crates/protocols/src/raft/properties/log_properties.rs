@@ -24,7 +24,7 @@ impl NodeCheck<'_> {
         if before.leads && after.leads && before.term == after.term && !grew {
             self.broken(property::LEADER_APPEND_ONLY, before.log_end.index);
         }
-        let has_only_grown = grew && !self.is_broken(property::LOG_MATCHING);
+        let has_only_grown = grew && !self.log_may_change_unseen();
         let first = match has_only_grown {
             true => before.log_end.index + 1,
             false => first_changed(before.log_end, after.log_end),

@@ -37,6 +37,16 @@ fn different_entries_with_the_same_index_and_term_violate_log_matching() {
 }
 
 #[test]
+fn an_unchecked_append_that_leaves_the_end_of_the_log_as_it_was_violates_log_matching() {
+    for (before, after) in [(&[1, 2, 3], &[1, 1, 3][..]), (&[2, 3, 3], &[1, 3, 3, 3])] {
+        let mut cluster = TestCluster::new();
+        cluster.config.sabotage.skip_consistency = true;
+        assert_eq!(cluster.log(0, &log_of(before)), []);
+        assert_eq!(cluster.log(0, &log_of(after)), [property::LOG_MATCHING]);
+    }
+}
+
+#[test]
 fn a_new_leader_that_is_missing_a_committed_entry_violates_leader_completeness() {
     let mut cluster = TestCluster::new();
     cluster.log(0, &log_of(&[1]));
