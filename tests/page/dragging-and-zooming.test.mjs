@@ -174,7 +174,7 @@ slowTest("a stroke that is drawn while its part of the program loads is carried 
   assert.deepEqual(pageErrors, []);
 });
 
-slowTest("links that are not drawn are cut by a stroke, and offered by their node", async (t) => {
+slowTest("a node offers its links that are not drawn, and a loop cuts it off", async (t) => {
   const user = await open(t, { fragment: "p=raft&n=9&t=1000" });
   assert.equal(await user.page.locator(".picture .link").count(), 0);
   const { n1, n5 } = await user.nodePositions();

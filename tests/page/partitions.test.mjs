@@ -228,3 +228,11 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
     }
   });
 }
+
+test("a stroke that makes no partition cuts only links that are drawn", async (t) => {
+  const user = await open(t, { fragment: "p=rumour&scene=spreads" });
+  const { n5 } = await user.nodePositions();
+  await user.stroke({ x: n5.x - 60, y: n5.y - 30 }, { x: n5.x - 60, y: n5.y + 30 });
+  await user.page.locator(".stage-answer").getByText(/separate any nodes/).waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -19,7 +19,7 @@ const FAR_PX: f32 = 10_000.0;
 /// What a stroke does when the pointer is released.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum StrokeEffect {
-    /// It crosses no link.
+    /// It separates no nodes, and crosses no link that is drawn.
     Nothing,
     /// It cuts these links, and all nodes can still reach each other.
     CutLinks(Vec<(usize, usize)>),
@@ -27,10 +27,11 @@ pub(crate) enum StrokeEffect {
     Partition(Vec<Vec<usize>>),
 }
 
-/// Finds out what a stroke does to the nodes at `places`. A link runs straight unless it is among
-/// the `ways`. `open` returns whether a link is not cut yet.
+/// Finds out what a stroke does to the nodes at `places`. `ways` are the links that are drawn, and
+/// `open` returns whether a link is not cut yet.
 ///
-/// It divides those of `sides` in which it crosses most links between the two parts.
+/// It divides those of `sides` in which it crosses most links between the two parts. For that, a
+/// link that is not drawn runs straight. If it divides none, it cuts only links that are drawn.
 pub(crate) fn interpret(
     stroke: &[Point],
     places: &[Point],
@@ -39,15 +40,18 @@ pub(crate) fn interpret(
     open: impl Fn(usize, usize) -> bool,
 ) -> StrokeEffect {
     let count = places.len();
-    let bent: Vec<_> = ways.iter().filter(|(.., points)| points.len() > 2).collect();
+    let ways_between = |a: usize, b: usize| {
+        ways.iter()
+            .filter(move |(from, to, _)| [(a, b), (b, a)].contains(&(from.index(), to.index())))
+    };
+    let crosses = |way: &[Point]| way.windows(2).any(|it| crossings(stroke, it[0], it[1]) > 0);
+    let crosses_drawn = |a, b| ways_between(a, b).any(|(.., points)| crosses(points));
     let is_crossed = |a: usize, b: usize| {
-        let joins =
-            |from: NodeId, to: NodeId| [(a, b), (b, a)].contains(&(from.index(), to.index()));
-        let Some((from, to, points)) = bent.iter().find(|(from, to, _)| joins(*from, *to)) else {
-            return crossings(stroke, places[a], places[b]) > 0;
+        let Some((from, to, points)) = ways_between(a, b).find(|(.., points)| points.len() > 2)
+        else {
+            return crosses(&[places[a], places[b]]) || crosses_drawn(a, b);
         };
-        let way = [&[places[from.index()]], *points, &[places[to.index()]]].concat();
-        way.windows(2).any(|part| crossings(stroke, part[0], part[1]) > 0)
+        crosses(&[&[places[from.index()]], *points, &[places[to.index()]]].concat())
     };
     let mut crossed = vec![];
     let mut kept = vec![];
@@ -78,10 +82,10 @@ pub(crate) fn interpret(
     let before: Vec<(usize, usize)> = kept.iter().chain(&crossed).copied().collect();
     let sides = components(count, &kept);
     if sides.len() > components(count, &before).len() {
-        StrokeEffect::Partition(sides)
-    } else {
-        StrokeEffect::CutLinks(crossed)
+        return StrokeEffect::Partition(sides);
     }
+    crossed.retain(|(a, b)| crosses_drawn(*a, *b));
+    if crossed.is_empty() { StrokeEffect::Nothing } else { StrokeEffect::CutLinks(crossed) }
 }
 
 /// What a stroke does to a network with too many links to aim at one. It divides those of `sides`
@@ -204,12 +208,31 @@ mod tests {
     }
 
     #[test]
-    fn a_shorter_stroke_cuts_the_links_it_crosses() {
-        let stroke = [Point::new(50.0, -20.0), Point::new(50.0, 20.0)];
-        assert_eq!(
-            interpret(&stroke, &SQUARE, &whole(), &[], |_, _| true),
-            StrokeEffect::CutLinks(vec![(0, 1)])
-        );
+    fn a_shorter_stroke_cuts_only_the_links_that_are_drawn() {
+        // It crosses the top edge and one diagonal.
+        let stroke = [Point::new(20.0, -5.0), Point::new(20.0, 30.0)];
+        let (top, diagonal, left) =
+            ([SQUARE[0], SQUARE[1]], [SQUARE[2], SQUARE[0]], [SQUARE[0], SQUARE[3]]);
+        let ways = [
+            (NodeId(0), NodeId(3), left.as_slice()),
+            (NodeId(0), NodeId(1), top.as_slice()),
+            (NodeId(2), NodeId(0), diagonal.as_slice()),
+        ];
+        let effect = |drawn| interpret(&stroke, &SQUARE, &whole(), &ways[..drawn], |_, _| true);
+        assert_eq!(effect(3), StrokeEffect::CutLinks(vec![(0, 1), (0, 2)]));
+        assert_eq!(effect(2), StrokeEffect::CutLinks(vec![(0, 1)]));
+        assert_eq!(effect(1), StrokeEffect::Nothing);
+    }
+
+    #[test]
+    fn a_short_stroke_inside_a_ring_without_drawn_links_cuts_none() {
+        let angle = |node: u8| f32::from(node) * std::f32::consts::TAU / 16.0;
+        let place = |node: u8| Point::new(angle(node).cos(), angle(node).sin()) * 300.0;
+        let (places, all): (Vec<Point>, _) = ((0..16).map(place).collect(), [(0..16).collect()]);
+        for x in [-200.0, -70.0, 10.0, 180.0] {
+            let stroke = [Point::new(x, -25.0), Point::new(x, 35.0)];
+            assert_eq!(interpret(&stroke, &places, &all, &[], |_, _| true), StrokeEffect::Nothing);
+        }
     }
 
     #[test]

@@ -19,8 +19,7 @@ const LINKED_NODES_MAX: usize = 24;
 /// The nodes of a larger side are counted instead of named.
 const NAMED_NODES_MAX: usize = 6;
 
-/// What a stroke through these points of the picture would do. It cuts links that are not drawn as
-/// well.
+/// What a stroke through these points of the picture would do.
 pub(super) fn interpret(lab: &LabHandle, stroke: &[Point]) -> StrokeEffect {
     let scene = lab.read(Session::scene);
     let state = link_states(&scene);
