@@ -253,3 +253,20 @@ fn a_read_that_waits_is_not_said_to_wait_for_a_missing_no_op_entry() {
     let told = texts.collect::<Vec<_>>().join("\n");
     assert!(told.contains("has to wait") && !told.contains("its no-op entry"), "{told}");
 }
+
+#[test]
+fn quorums_that_need_not_overlap_are_refused_in_plain_words() {
+    let head = "format = 1\nprotocol = \"paxos\"\nversion = 2\nseed = 1\n[config]";
+    let run = |config| parse(&format!("{head}\nquorums_may_miss = 1\n{config}")).expect(config);
+    let text = "A1: promised 1\nA2: promised 1\nA3: promised 1\nA4: promised 1\nquorums 2 2";
+    for (situation, sizes) in [
+        (moment(&run("acceptors = 3\nphase1_quorum = 1"), 100), [3, 1, 2]),
+        (Situation::from_scenario(&run("acceptors = 5\nphase2_quorum = 2")), [5, 3, 2]),
+        (Situation::from_text("paxos", text), [4, 2, 2]),
+    ] {
+        let (reason, [all, first, second]) = (situation.expect_err("they miss").to_string(), sizes);
+        let start = format!("Of {all} acceptors, {first} must promise and {second} must accept");
+        assert!(reason.starts_with(&start), "{reason}");
+    }
+    assert!(moment(&run("acceptors = 3\nphase1_quorum = 1\nphase2_quorum = 3"), 100).is_ok());
+}

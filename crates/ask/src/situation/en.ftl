@@ -39,6 +39,7 @@ ask-example-parliament = Figure 1 of “The Part-Time Parliament”
 
 ask-read-protocol = Questions about a situation exist for raft and paxos, but not for { $protocol }.
 ask-read-acceptors = A situation needs 1 to { $max } acceptors, and 1 to { $max } proposers.
+ask-read-quorums = Of { $count } acceptors, { $first } must promise and { $second } must accept, so the two quorums need not share an acceptor. These questions assume quorums that overlap.
 ask-read-snapshot = A snapshot has replaced part of a log. These questions need the whole logs.
 ask-read-membership = The members of this cluster change. These questions assume a fixed membership.
 

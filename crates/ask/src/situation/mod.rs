@@ -157,6 +157,12 @@ impl Situation {
                 if !counts.iter().all(|count| (1..=NODES_MAX).contains(count)) {
                     return Err(Error::new(text!("ask-read-acceptors", max = NODES_MAX)));
                 }
+                let ([first, second], count) = (ballots.quorum_sizes(), ballots.acceptors.len());
+                if first + second <= count {
+                    let reason =
+                        text!("ask-read-quorums", first = first, second = second, count = count);
+                    return Err(Error::new(reason));
+                }
                 ballots.blank_scenario()?;
             }
         }
