@@ -103,6 +103,13 @@ function reloadWithoutScenario() {
   location.reload();
 }
 
+/** Reloads without what the browser has stored, in case that is the cause. Nothing is deleted. */
+function reloadWithoutStorage() {
+  const options = new URLSearchParams(location.search);
+  options.set("storage", "0");
+  location.search = options;
+}
+
 /** Replaces the page by a message. Only the first one is shown. */
 async function stop(title, text, ...details) {
   if (hasStopped) return;
@@ -122,12 +129,15 @@ async function stop(title, text, ...details) {
 
 /** Replaces the page by an error report. The panic hook of the program calls it. */
 function showPanic(message) {
+  // `src/browser/crash_guard.rs` notes which stored work was in use.
+  dispatchEvent(new Event("faultline-panic"));
   const report = element("textarea", "", { width: "100%", height: "12rem" });
   report.readOnly = true;
   report.value = `Faultline ${meta("version")}\n${location.href}\n\n${message}`;
   report.setAttribute("aria-label", "Error report");
   const text = "This is a bug in Faultline. If you report it, please include the text below.";
-  stop("Faultline has stopped", text, report);
+  stop("Faultline has stopped", text, report,
+    button("Open without your saved work", reloadWithoutStorage));
 }
 
 function showTooOld() {

@@ -210,3 +210,31 @@ slowTest("a run warns about an impossible start, and blames it for a violation",
   assert.ok(await user.page.locator(".banner").isHidden());
   assert.deepEqual(user.pageErrors, []);
 });
+
+test("a run that is no situation gets its reason, and no answer about an example", async (t) => {
+  const link = (run) => `s1=${deflateRawSync(JSON.stringify({ format: 1, seed: 1, ...run }))
+    .toString("base64url")}&p=${run.protocol}`;
+  const config = { phase1_quorum: 1, quorums_may_miss: 1 };
+  const user = await Asker.open(t, link({ protocol: "paxos", version: 2, config }));
+  const isRefused = async (reason) => {
+    await user.answer(reason);
+    await user.answer("These questions cannot be asked about this run.");
+    assert.equal(await user.page.locator(".ask-tables").count(), 0);
+  };
+  await user.press("Ask");
+  await isRefused("1 must promise and 2 must accept");
+  await user.page.reload();
+  await isRefused("1 must promise and 2 must accept");
+  await user.example("Start from nothing");
+  await user.press("Take the current run");
+  await isRefused("1 must promise and 2 must accept");
+  await user.press("Undo");
+  await user.page.locator(".ask-tables").waitFor();
+
+  await user.follow("p=raft&scene=sandbox&t=300000");
+  await user.page.getByRole("slider", { name: /^Servers/ }).press("ArrowRight");
+  await user.node("n6").waitFor();
+  await user.press("Ask");
+  await isRefused("The members of this cluster change.");
+  assert.deepEqual(user.pageErrors, []);
+});

@@ -10,6 +10,9 @@ use std::rc::Rc;
 /// The fragment that opens the editor of scripts.
 pub(crate) const WRITE_LINK: &str = "write";
 
+/// What comes before the packed text of a situation, in the link to a question.
+pub(crate) const SITUATION_PREFIX: &str = "&a1=";
+
 /// A scenario that is asked for.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct ScenarioRequest {

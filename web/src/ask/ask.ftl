@@ -18,6 +18,7 @@ page-ask-append-hint = Add an entry. To remove one, delete its number.
 page-ask-take = Take the current run
 page-ask-examples = Examples
 page-ask-empty = Start from nothing
+page-ask-draft = Yours: { $text }
 page-ask-read = Use this text
 page-ask-cancel = Cancel
 page-ask-mistake = { $cell }: { $reason }
@@ -25,6 +26,9 @@ page-ask-mistake = { $cell }: { $reason }
 page-ask-answer = Answer
 page-ask-searching = Searching…
 page-ask-objection = This situation cannot occur in a correct run. { $reason }
+page-ask-refused-run = These questions cannot be asked about this run.
+page-ask-refused-run-advice = To ask about another situation, choose an example or paste one.
+page-ask-held = Faultline crashed while this situation was open, so the question has not been answered.
 page-ask-play = Play this run
 page-ask-find = Let me find it myself
 

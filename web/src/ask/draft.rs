@@ -1,10 +1,8 @@
 //! The situation that the reader edits, with what is typed but not accepted, and its history.
 
+use crate::state::undo_history::{Step, UndoHistory};
 use faultline_lab::ask::{Column, Edit, Place, Situation};
 use std::mem::replace;
-
-/// How many changes can be undone.
-const UNDO_MAX: usize = 200;
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Draft {
@@ -17,8 +15,10 @@ pub(super) struct Draft {
     pub(super) typed: Vec<Typed>,
     /// Why the last change was not made.
     pub(super) refusal: Option<String>,
-    undo: Vec<Situation>,
-    redo: Vec<Situation>,
+    /// Why the run that the reader has asked about is no situation. Meanwhile this one is hidden,
+    /// because its answers would be taken for answers about that run.
+    pub(super) refused_run: Option<String>,
+    history: UndoHistory<Situation>,
 }
 
 /// The text of a cell as it was typed.
@@ -37,29 +37,33 @@ pub(super) enum Change {
     /// Leaves a cell.
     Finish(Place),
     Edit(Edit),
+    /// Takes an example or the state of the run, or says why the run is no situation.
     Replace(Result<Situation, String>),
+    /// Takes a text that the reader has typed or pasted.
+    Paste(Situation),
     Undo,
     Redo,
 }
 
 impl Draft {
     pub(super) fn new(situation: Situation) -> Self {
-        let (focus, typed, refusal, undo, redo) = Default::default();
+        let (focus, typed, refusal, refused_run, history) = Default::default();
         let reading = situation.reading().sentences.join(" ");
-        Self { situation, reading, focus, typed, refusal, undo, redo }
+        Self { situation, reading, focus, typed, refusal, refused_run, history }
     }
 
-    /// Shows the situation of a link. *Undo* brings the earlier one back if the reader made it.
-    pub(super) fn open(&mut self, situation: Situation) {
-        if self.can_undo() {
-            self.apply(Change::Replace(Ok(situation)));
-        } else {
-            *self = Self::new(situation);
+    /// Shows the situation of a link or a run, or why the run is none. *Undo* brings the earlier
+    /// one back if the reader made it.
+    pub(super) fn open(&mut self, situation: Result<Situation, String>) {
+        match situation {
+            _ if self.can_undo() => _ = self.apply(Change::Replace(situation)),
+            Ok(situation) => *self = Self::new(situation),
+            Err(reason) => self.refused_run = Some(reason),
         }
     }
 
     pub(super) fn can_undo(&self) -> bool {
-        !self.undo.is_empty()
+        self.history.can_undo()
     }
 
     pub(super) fn typed_at(&self, place: Place) -> Option<&Typed> {
@@ -70,29 +74,40 @@ impl Draft {
         self.typed.iter().any(|typed| typed.mistake.is_some())
     }
 
-    pub(super) fn apply(&mut self, change: Change) {
+    /// Returns the step that has led to another situation, if one has.
+    pub(super) fn apply(&mut self, change: Change) -> Option<Step> {
+        let (before, was_hidden) = (self.situation.clone(), self.refused_run.take().is_some());
+        let mut step = Some(Step::Edit);
         self.refusal = None;
         match change {
             Change::Focus(place) => self.focus = Some(place),
             Change::Type(place, text) => self.type_in(place, text),
             Change::Finish(place) => self.finish(place),
             Change::Edit(edit) => self.refusal = self.edit(edit).err(),
-            Change::Replace(Ok(situation)) => {
-                self.set(situation);
+            Change::Replace(Ok(situation)) | Change::Paste(situation) => {
+                step = Some(Step::Replacement);
+                self.set(situation, Step::Replacement);
                 self.forget_cells();
             }
-            Change::Replace(Err(reason)) => self.refusal = Some(reason),
+            Change::Replace(Err(reason)) => {
+                if !was_hidden {
+                    self.history.push(before.clone(), Step::Replacement);
+                }
+                self.forget_cells();
+                self.refused_run = Some(reason);
+            }
             Change::Undo if self.has_mistake() => self.typed.clear(),
             Change::Undo => {
-                self.redo.extend(self.undo.pop().map(|it| replace(&mut self.situation, it)));
+                step = self.history.undo(&mut self.situation);
                 self.typed.clear();
             }
             Change::Redo => {
-                self.undo.extend(self.redo.pop().map(|it| replace(&mut self.situation, it)));
+                step = self.history.redo(&mut self.situation);
                 self.typed.clear();
             }
         }
         self.reading = self.situation.reading().sentences.join(" ");
+        step.filter(|_| self.situation != before)
     }
 
     fn type_in(&mut self, place: Place, text: String) {
@@ -116,7 +131,7 @@ impl Draft {
     fn edit(&mut self, edit: Edit) -> Result<(), String> {
         let mut situation = self.situation.clone();
         situation.edit(edit.clone()).map_err(|error| error.to_string())?;
-        self.set(situation);
+        self.set(situation, Step::Edit);
         // After these, a place may name another cell than before.
         match edit {
             Edit::AddNode(_) | Edit::RemoveNode(_) => self.forget_cells(),
@@ -128,12 +143,10 @@ impl Draft {
         Ok(())
     }
 
-    fn set(&mut self, situation: Situation) {
+    fn set(&mut self, situation: Situation, step: Step) {
         let earlier = replace(&mut self.situation, situation);
         if earlier != self.situation {
-            self.undo.push(earlier);
-            self.undo.drain(..self.undo.len().saturating_sub(UNDO_MAX));
-            self.redo.clear();
+            self.history.push(earlier, step);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::answering::Search;
 use super::draft::{Change, Draft};
+use super::kept;
 use super::question_link::cell_name;
 use super::table::{TableView, cells};
 use super::tools::Tools;
@@ -11,6 +12,7 @@ use crate::answer::{AnswerCard, play_button};
 use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::clock::now_ms;
+use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::ask::{Answer, Column, Edit, Place, Question, Table};
 use gloo::timers::callback::Timeout;
@@ -38,12 +40,16 @@ pub(super) struct Editor {
     /// The search and its next slice. Dropping them cancels it.
     search: Option<(Search, Timeout)>,
     began_ms: f64,
+    /// Watches the situation that is asked about; `None` if it has crashed the page, and waits
+    /// until the reader tries again.
+    guard: Option<CrashGuard>,
     /// The last edit in the table, until the focus has followed it.
     last_edit: Option<Edit>,
 }
 
 pub(super) enum Msg {
     Continue,
+    TryAgain,
     Change(Change),
 }
 
@@ -63,6 +69,7 @@ impl Component for Editor {
         if *question != old.question
             || draft.situation != old.draft.situation
             || draft.reading != old.draft.reading
+            || draft.refused_run != old.draft.refused_run
             || is_about_cell && draft.focus != old.draft.focus
         {
             self.start(ctx);
@@ -73,6 +80,10 @@ impl Component for Editor {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Continue => self.work_for_a_slice(ctx),
+            Msg::TryAgain => {
+                self.search(ctx);
+                true
+            }
             Msg::Change(change) => {
                 if let Change::Edit(edit) = &change {
                     self.last_edit = Some(edit.clone());
@@ -95,18 +106,25 @@ impl Component for Editor {
             editable: *editable,
             change: ctx.link().callback(Msg::Change),
         };
+        let is_shown = draft.refused_run.is_none();
         html! {
             <>
                 if *editable {
-                    <Tools lab={lab.clone()} situation={draft.situation.clone()}
+                    <Tools lab={lab.clone()} situation={draft.situation.clone()} {is_shown}
                         can_undo={draft.can_undo()} change={change.clone()} />
                 }
                 <div class="ask-situation">
-                    <p id="ask-keys" hidden=true>{ words::plain("page-ask-keys") }</p>
-                    { table_view.view() }
-                    { view_mistakes(draft, table) }
-                    if !draft.has_mistake() {
-                        { self.view_card(ctx.props(), table_view.answer) }
+                    if let Some(reason) = &draft.refused_run {
+                        { view_refused_run(reason, *editable) }
+                    } else {
+                        <p id="ask-keys" hidden=true>{ words::plain("page-ask-keys") }</p>
+                        { table_view.view() }
+                        { view_mistakes(draft, table) }
+                        if self.guard.is_none() {
+                            { view_held(ctx.link().callback(|_| Msg::TryAgain)) }
+                        } else if !draft.has_mistake() {
+                            { self.view_card(ctx.props(), table_view.answer) }
+                        }
                     }
                 </div>
             </>
@@ -134,7 +152,17 @@ impl Component for Editor {
 
 impl Editor {
     fn start(&mut self, ctx: &Context<Self>) {
+        let draft = &ctx.props().draft;
+        if draft.refused_run.is_some() || has_crashed(&kept::text(&draft.situation)) {
+            (self.answer, self.search, self.guard) = (None, None, None);
+        } else {
+            self.search(ctx);
+        }
+    }
+
+    fn search(&mut self, ctx: &Context<Self>) {
         let Props { draft, question, .. } = ctx.props();
+        self.guard = Some(CrashGuard::new(&kept::text(&draft.situation)));
         self.began_ms = now_ms();
         self.continue_later(ctx, Search::new(&draft.situation, *question, draft.focus));
     }
@@ -198,6 +226,21 @@ impl Editor {
             </AnswerCard>
         }
     }
+}
+
+fn view_refused_run(reason: &str, editable: bool) -> Html {
+    html! {
+        <AnswerCard headline={words::plain("page-ask-refused-run")}>
+            <p>{ reason }</p>
+            <p hidden={!editable}>{ words::plain("page-ask-refused-run-advice") }</p>
+        </AnswerCard>
+    }
+}
+
+fn view_held(onclick: Callback<MouseEvent>) -> Html {
+    let label = words::plain("page-try-again");
+    let buttons = html! { <button type="button" {onclick}>{ label }</button> };
+    html! { <AnswerCard headline={words::plain("page-ask-held")} {buttons} /> }
 }
 
 fn view_mistakes(draft: &Draft, table: &Table) -> Html {

@@ -6,6 +6,7 @@
 mod answering;
 mod draft;
 mod editor;
+mod kept;
 mod keys;
 mod question_link;
 mod share;

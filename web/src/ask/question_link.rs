@@ -3,6 +3,7 @@
 //! The detail is the cell in question or the choices of a pane. The situation is its text, packed
 //! like a record, and the 1 is the version of that format. Both may be missing.
 
+use crate::actions::scenario_request::SITUATION_PREFIX;
 use crate::base::lab::link;
 use crate::base::words;
 use faultline_lab::ask::{Column, Place};
@@ -14,7 +15,7 @@ const NAME_CHARS_MAX: usize = 440;
 pub(super) fn write(id: &str, detail: &str, situation: Option<&str>) -> String {
     let mut text = if detail.is_empty() { id.to_owned() } else { [id, ".", detail].concat() };
     if let Some(situation) = situation {
-        text += &link::pack("&a1=", situation);
+        text += &link::pack(SITUATION_PREFIX, situation);
     }
     text
 }

@@ -3,7 +3,7 @@
 use super::draft::{Change, Draft};
 use super::editor::Editor;
 use super::start::has_own_start;
-use super::{Props, keys, question_link, share, table};
+use super::{Props, kept, keys, question_link, share, table};
 use crate::actions::focus_keeper;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
@@ -11,8 +11,9 @@ use crate::actions::user_actions::UserAction;
 use crate::answer::{Pane, PaneProps};
 use crate::base::lab::{Scenario, Session, Time};
 use crate::base::words;
-use crate::browser::tab_title;
+use crate::browser::{page_url, tab_title};
 use crate::search::PANES;
+use crate::state::undo_history::Step;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_lab::ask::{Question, Situation};
@@ -91,7 +92,9 @@ impl Component for AskTab {
         let Some(Topic { title, subject, .. }) = topics.get_mut(*chosen) else { return false };
         match (msg, subject, draft) {
             (Msg::Choose(index), ..) => *chosen = index,
-            (Msg::Change(change), Subject::Situation(_), Some(draft)) => draft.apply(change),
+            (Msg::Change(change), Subject::Situation(_), Some(draft)) => {
+                change_and_keep(draft, change)
+            }
             (Msg::Detail(new), Subject::Algorithm(_, detail), _) => *detail = new,
             (Msg::Change(_) | Msg::Detail(_), ..) => return false,
             (Msg::Play(scenario), ..) => {
@@ -161,7 +164,7 @@ impl AskTab {
 
     /// The address has both the run and the situation, but each question needs only one of them.
     fn shared_fragment(&self, props: &Props, topic: &Topic) -> String {
-        let run = if topic.is_about_situation() {
+        let run = if topic.is_about_situation() && !self.work.refuses_run() {
             ["p=", self.work.protocol].concat()
         } else {
             props.lab.read(Session::fragment)
@@ -230,7 +233,7 @@ impl AskTab {
 
 impl Work {
     /// What was kept about the run's protocol. The run brings its state at this moment, or else
-    /// its own start.
+    /// its own start, or the reason why no question can be asked about it.
     fn about(session: &Session, is_about_moment: bool) -> Self {
         let kept = KEPT.with_borrow_mut(|kept| {
             let index = kept.iter().position(|work| work.protocol == session.protocol())?;
@@ -238,19 +241,24 @@ impl Work {
         });
         let mut work = kept.unwrap_or_else(|| Self::new(session));
         let Some(draft) = &mut work.draft else { return work };
+        draft.refused_run = None;
         let situation = if is_about_moment && session.moment().time > Time::ZERO {
             Situation::from_moment(session)
         } else if has_own_start(session)
             || is_about_moment && !session.opened_scenario().disks.is_empty()
         {
             Situation::from_scenario(session.opened_scenario())
+        } else if is_about_moment
+            && let Err(error) = Situation::from_scenario(session.opened_scenario())
+        {
+            Err(error)
         } else {
             return work;
         };
         match situation {
             Ok(situation) if work.brought.as_ref() == Some(&situation) => {}
-            Ok(situation) => draft.open(work.brought.insert(situation).clone()),
-            Err(error) => draft.apply(Change::Replace(Err(error.to_string()))),
+            Ok(situation) => draft.open(Ok(work.brought.insert(situation).clone())),
+            Err(error) => draft.open(Err(error.to_string())),
         }
         work
     }
@@ -282,7 +290,7 @@ impl Work {
         let (id, detail) = question_link::question(link);
         if let Some((draft, text)) = self.draft.as_mut().zip(question_link::situation(link)) {
             let situation = Situation::from_link_text(self.protocol, &text?);
-            draft.open(situation.map_err(|error| error.to_string())?);
+            draft.open(Ok(situation.map_err(|error| error.to_string())?));
         }
         if id.is_empty() {
             return Ok(());
@@ -301,15 +309,34 @@ impl Work {
         Ok(())
     }
 
+    fn refuses_run(&self) -> bool {
+        self.draft.as_ref().is_some_and(|draft| draft.refused_run.is_some())
+    }
+
     fn link(&self, with_situation: bool) -> String {
         let Some(topic) = self.topics.get(self.chosen) else { return String::new() };
-        let draft = if with_situation { self.draft.as_ref() } else { None };
+        // A link without a question asks about its run again, and so is refused again.
+        if self.refuses_run() && topic.is_about_situation() {
+            return String::new();
+        }
+        let draft = self.draft.as_ref().filter(|_| with_situation && !self.refuses_run());
         let detail = match &topic.subject {
             Subject::Situation(_) => draft.and_then(|it| it.focus).map(question_link::cell_name),
             Subject::Algorithm(_, detail) => Some(detail.clone()),
         };
         let situation = draft.map(|draft| draft.situation.to_text());
         question_link::write(topic.id, &detail.unwrap_or_default(), situation.as_deref())
+    }
+}
+
+/// Changes the situation. What the reader enters becomes a draft, except in someone's figure.
+fn change_and_keep(draft: &mut Draft, change: Change) {
+    let (before, is_pasted) = (draft.situation.clone(), matches!(change, Change::Paste(_)));
+    match draft.apply(change) {
+        _ if page_url::view_options().embed => {}
+        Some(Step::Edit) => kept::change(&before, &draft.situation),
+        Some(Step::Replacement) if is_pasted => kept::add(&draft.situation),
+        Some(Step::Replacement) | None => {}
     }
 }
 

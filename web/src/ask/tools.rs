@@ -1,6 +1,7 @@
 //! The buttons above the table, which replace the whole situation, and the form for pasted text.
 
 use super::draft::Change;
+use super::kept;
 use crate::actions::keyboard_shortcuts::{close_drop_down, focus};
 use crate::base::lab::Session;
 use crate::base::words;
@@ -12,16 +13,21 @@ use faultline_lab::ask::Situation;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+/// How many characters of its text name one of the reader's situations.
+const NAME_CHARS_MAX: usize = 60;
+
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) lab: LabHandle,
     pub(super) situation: Situation,
     pub(super) can_undo: bool,
+    /// Whether the table shows that situation.
+    pub(super) is_shown: bool,
     pub(super) change: Callback<Change>,
 }
 
 #[component]
-pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html {
+pub(super) fn Tools(Props { lab, situation, can_undo, is_shown, change }: &Props) -> Html {
     let (is_pasting, paste_button) = (use_state(|| false), use_node_ref());
     let examples = use_memo(situation.protocol(), |protocol| examples(protocol));
     let example = |(title, example): &(String, Change)| {
@@ -31,6 +37,11 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
             example.clone()
         });
         html! { <button type="button" {onclick}>{ title }</button> }
+    };
+    let own = use_state(Vec::new);
+    let read_own = {
+        let (own, protocol) = (own.setter(), situation.protocol());
+        move |_: MouseEvent| own.set(own_situations(protocol))
     };
     let of_run = use_memo((), |()| lab.read(situations_of_run));
     let source = source(situation, &*of_run, &examples);
@@ -51,8 +62,10 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
         <>
             <div class="ask-tools">
                 <p>
-                    <b>{ source }</b>{ " " }
-                    <span class="secondary-text">{ words::plain("page-ask-hint") }</span>
+                    if *is_shown {
+                        <b>{ source }</b>{ " " }
+                        <span class="secondary-text">{ words::plain("page-ask-hint") }</span>
+                    }
                 </p>
                 <button type="button" class="quiet-button ask-undo" disabled={!can_undo}
                     onclick={change.reform(|_| Change::Undo)}>
@@ -61,8 +74,11 @@ pub(super) fn Tools(Props { lab, situation, can_undo, change }: &Props) -> Html 
                 <button type="button" ref={paste_button} aria-expanded={is_pasting.to_string()}
                     onclick={toggle}>{ situation.table().paste_label }</button>
                 <button type="button" onclick={take_run}>{ words::plain("page-ask-take") }</button>
-                { drop_down("ask-examples", None, words::plain("page-ask-examples").into(),
-                    examples.iter().map(example).collect()) }
+                // The drafts are read whenever the menu opens.
+                <div onclick={read_own}>
+                    { drop_down("ask-examples", None, words::plain("page-ask-examples").into(),
+                        examples.iter().chain(&*own).map(example).collect()) }
+                </div>
             </div>
             if *is_pasting {
                 <PasteForm situation={situation.clone()} change={change.clone()} {close} />
@@ -99,6 +115,15 @@ fn examples(protocol: &str) -> Vec<(String, Change)> {
     examples.chain([empty]).collect()
 }
 
+fn own_situations(protocol: &str) -> Vec<(String, Change)> {
+    let item = |situation: Situation| {
+        let lines = situation.to_text().trim().replace('\n', " · ");
+        let text: String = lines.chars().take(NAME_CHARS_MAX).collect();
+        (words::say("page-ask-draft", &[("text", text.into())]), replace(Ok(situation)))
+    };
+    kept::all(protocol).into_iter().map(item).collect()
+}
+
 fn replace(situation: Result<Situation, Error>) -> Change {
     Change::Replace(situation.map_err(|error| error.to_string()))
 }
@@ -130,7 +155,7 @@ fn PasteForm(PasteProps { situation, change, close }: &PasteProps) -> Html {
         let (change, close) = (change.clone(), close.clone());
         move |_: MouseEvent| match Situation::from_text(protocol, &text) {
             Ok(situation) => {
-                change.emit(Change::Replace(Ok(situation)));
+                change.emit(Change::Paste(situation));
                 close.emit(());
             }
             Err(error) => mistake.set(Some(error.to_string())),

@@ -90,7 +90,6 @@ pub(crate) struct StoredDrafts(&'static str);
 impl StoredDrafts {
     pub(crate) const STORIES: Self = Self("faultline-draft-");
     pub(crate) const PROGRAMS: Self = Self("faultline-program-");
-    pub(crate) const SCRIPTS: Self = Self("faultline-script-");
 }
 
 impl DraftStorage for StoredDrafts {

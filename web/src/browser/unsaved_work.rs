@@ -8,10 +8,8 @@ use std::cell::Cell;
 /// Work that is only in memory.
 #[derive(Clone, Copy)]
 pub(crate) enum Unsaved {
-    /// A script that the storage has refused.
-    Script = 1,
-    /// A course that the storage has refused.
-    Course = 2,
+    /// A script, diagram, situation, exam or course that the storage has refused.
+    Draft = 1,
     /// The changes to the open run, whose link cannot be written yet.
     Run = 4,
     /// A run that the reader has left, and that the tab's storage does not have.
@@ -21,7 +19,7 @@ pub(crate) enum Unsaved {
 }
 
 /// A frame keeps its host from being left only for these, which an author has typed.
-const ASKED_IN_FRAME: u8 = Unsaved::Script as u8 | Unsaved::Course as u8;
+const ASKED_IN_FRAME: u8 = Unsaved::Draft as u8;
 
 thread_local! {
     /// A bit for each kind of which the page has some.

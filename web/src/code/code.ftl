@@ -26,6 +26,7 @@ page-code-checking = Checking the whole run …
 page-code-valid = Correct while nothing fails
 page-code-valid-with-faults = Correct in this run, with its faults
 page-code-invalid = Wrong in this run
+page-code-held = Faultline crashed while this program was running, so it has not been run again. You can edit it first.
 page-code-failed = The program has stopped with an error
 page-code-unknown = No verdict on this run
 page-code-holds-echo = Every echo came back as it was sent.

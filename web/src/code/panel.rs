@@ -11,6 +11,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
 use crate::base::lab::{Command, NodeId, Scenario, Session, Time};
 use crate::base::words;
+use crate::browser::crash_guard::CrashGuard;
 use crate::opening::local_files;
 use faultline_lab::code::{self, Finding, WorkloadKind};
 use faultline_lab::{Error, Moment};
@@ -59,6 +60,8 @@ pub(super) struct CodePanel {
     pub(super) deleting: Option<String>,
     /// Why the last thing that the user asked for was not done.
     pub(super) problem: Option<String>,
+    /// Watches the program that this panel has run last.
+    guard: Option<CrashGuard>,
     next_slice: Option<Timeout>,
     drops: Option<EventListener>,
 }
@@ -292,6 +295,7 @@ impl CodePanel {
         self.checking = Checking::Idle;
         match from_start {
             Ok(scenario) => {
+                self.guard = Some(CrashGuard::new(&self.text));
                 ctx.props().send.emit(UserAction::PlayInstead(Box::new(scenario)));
                 ctx.props().send.emit(UserAction::Do(Command::Play));
             }

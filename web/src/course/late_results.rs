@@ -24,7 +24,7 @@ enum Failure {
 /// Notes them in their order, because the first answer counts: those of earlier visits and of other
 /// tabs, then those of this visit, and then the run that is shown.
 pub(super) async fn catch_up() {
-    for line in WaitingWork::RESULTS.lines() {
+    for (line, _guard) in WaitingWork::RESULTS.lines() {
         if !waiting_results::has(&line)
             && !matches!(note_line(&line).await, Err(Failure::Unavailable))
         {

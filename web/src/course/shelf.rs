@@ -3,8 +3,8 @@
 
 use crate::actions::course_place::COURSES_LINK;
 use crate::base::lab::{link, read_json};
-use crate::browser::browser_storage::{local_storage, save_work};
-use crate::browser::unsaved_work::{self, Unsaved};
+use crate::browser::browser_storage::local_storage;
+use crate::browser::kept_work;
 use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -20,8 +20,6 @@ const OPENED_MAX: usize = 30;
 const SUFFIX_CHARS_MAX: usize = 20;
 
 thread_local! {
-    /// The entries that the storage has refused, by their keys.
-    static UNSAVED: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
     /// The courses that this tab has opened. The latest is the last.
     static IN_TAB: RefCell<Vec<OpenCourse>> = const { RefCell::new(Vec::new()) };
 }
@@ -189,28 +187,18 @@ impl Shelf {
 
     /// An id that no tab has used.
     pub(super) fn new_id() -> String {
-        format!("{}-{}", js_sys::Date::now() as u64, (js_sys::Math::random() * 1e9) as u64)
+        kept_work::new_id()
     }
 
     /// The text of an entry.
     pub(super) fn text(self, id: &str) -> Option<String> {
-        let key = self.key(id);
-        let unsaved = UNSAVED.with_borrow(|all| all.iter().find(|it| it.0 == key).cloned());
-        unsaved.map(|(_, text)| text).or_else(|| local_storage()?.get_item(&key).ok()?)
+        kept_work::read(&self.key(id))
     }
 
     /// The ids with their entries, the latest first. One that cannot be read is `None`.
     pub(super) fn entries(self) -> Vec<(String, Option<Entry>)> {
-        let mut keys: Vec<String> =
-            UNSAVED.with_borrow(|all| all.iter().map(|it| it.0.clone()).collect());
-        if let Some(storage) = local_storage() {
-            let stored =
-                (0..storage.length().unwrap_or(0)).filter_map(|it| storage.key(it).ok()?);
-            keys.extend(stored.filter(|key| !keys.contains(key)).collect::<Vec<_>>());
-        }
-        let prefix = self.key("");
-        let ids = keys.iter().filter_map(|key| key.strip_prefix(&prefix));
-        let entries = ids.map(|id| (id.to_owned(), self.text(id).and_then(|it| Entry::read(&it))));
+        let ids = kept_work::ids(&self.key("")).into_iter();
+        let entries = ids.map(|id| (id.clone(), self.text(&id).and_then(|it| Entry::read(&it))));
         let mut entries: Vec<_> = entries.collect();
         entries.sort_by_key(|(_, entry)| Reverse(entry.as_ref().map_or(0, |it| it.changed_ms)));
         entries
@@ -225,32 +213,20 @@ impl Shelf {
     /// Writes an entry. If the storage refuses it, this tab keeps a course of the user's own.
     pub(super) fn write(self, id: &str, text: &str) {
         let key = self.key(id);
-        let is_saved = match self {
-            Self::Own => save_work(&key, text).is_some(),
-            Self::Opened => local_storage().is_some_and(|it| it.set_item(&key, text).is_ok()),
-        };
-        set_unsaved(key, (!is_saved && self == Self::Own).then_some(text));
+        match self {
+            Self::Own => kept_work::write(&key, text),
+            Self::Opened => drop(local_storage().map(|storage| storage.set_item(&key, text))),
+        }
     }
 
     /// Whether an entry is only in this tab.
     pub(super) fn is_unsaved(self, id: &str) -> bool {
-        UNSAVED.with_borrow(|all| all.iter().any(|(key, _)| *key == self.key(id)))
+        kept_work::is_unsaved(&self.key(id))
     }
 
     pub(super) fn remove(self, id: &str) {
-        let key = self.key(id);
-        // If this fails, the course stays in the list.
-        let _ = local_storage().map(|storage| storage.remove_item(&key));
-        set_unsaved(key, None);
+        kept_work::remove(&self.key(id));
     }
-}
-
-fn set_unsaved(key: String, text: Option<&str>) {
-    UNSAVED.with_borrow_mut(|all| {
-        all.retain(|(known, _)| *known != key);
-        all.extend(text.map(|text| (key, text.to_owned())));
-        unsaved_work::set(Unsaved::Course, !all.is_empty());
-    });
 }
 
 /// Remembers a course, for the list of courses and for its receipts.

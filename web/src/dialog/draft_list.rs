@@ -70,7 +70,7 @@ impl Component for DraftList {
                 send.emit(UserAction::Request(ScenarioRequest::write(Some(text))));
             }
             Msg::Open(draft) => ctx.link().send_future(async move {
-                match draft.as_story().await {
+                match draft.request().await {
                     Ok(request) => Msg::Request(Box::new(request)),
                     Err(reason) => Msg::Failed(draft.id, reason),
                 }
@@ -140,7 +140,7 @@ impl DraftList {
                     <button type="button" class="draft" onclick={onclick(Msg::Open(row.clone()))}>
                         <b>{ &title }</b>
                         <small>{ date(row.changed_at_ms) }</small>
-                        if row.id.is_empty() {
+                        if row.is_unsaved() {
                             <small class="warning">{ words::plain("page-drafts-unsaved") }</small>
                         }
                     </button>

@@ -1,14 +1,17 @@
-//! The user's drafts as one list: scripts, and the stories that releases up to 0.6 have stored.
-//! Such a story is opened or deleted, but never changed.
+//! The user's drafts as one list: scripts, diagrams, situations, and the stories that releases up
+//! to 0.6 have stored. Such a story is opened or deleted, but never changed.
 
 use super::scenario_loading::LoadOutcome;
-use crate::actions::scenario_request::ScenarioRequest;
-use crate::base::lab::{library, link};
+use crate::actions::scenario_request::{SITUATION_PREFIX, ScenarioRequest};
+use crate::base::lab::{library, link, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, StoredDrafts, load_setting, remove_setting};
-use crate::state::script_drafts;
+use crate::browser::crash_guard::has_crashed;
+use crate::state::diagram_drafts::{self, DiagramText};
+use crate::state::drafts::{self, DraftKind};
+use faultline_lab::ask::Question;
 use faultline_lab::authoring::{OpenedDraft, open_draft};
-use faultline_lab::{DraftStorage, DraftStore, StoryDraft, script};
+use faultline_lab::{DraftStorage, DraftStore, StoryDraft, diagram, script};
 use std::rc::Rc;
 
 /// How many characters of a title are shown.
@@ -28,13 +31,16 @@ pub(crate) struct Draft {
 #[derive(Clone)]
 pub(crate) enum Content {
     Script(Rc<str>),
+    Diagram(Rc<DiagramText>),
+    /// The id of a protocol, and the text of a situation.
+    Situation(Rc<str>, Rc<str>),
     /// A story, and the JSON of its run, which release 0.1 has not kept.
     Story(Rc<StoryDraft>, Option<Rc<str>>),
     /// The text of an entry that is damaged, or that of a later release.
     Unreadable(Rc<str>),
 }
 
-/// The scripts and then the stories, each with the latest first.
+/// The scripts, the diagrams, the situations and the stories, each with the latest first.
 pub(crate) fn all() -> Vec<Draft> {
     let mut store = DraftStore::new(StoredDrafts::STORIES);
     let of_tab =
@@ -50,18 +56,34 @@ pub(crate) fn all() -> Vec<Draft> {
         let id = if row.is_saved { row.id } else { String::new() };
         Draft { id, changed_at_ms: row.changed_ms, content }
     });
-    let scripts = script_drafts::all().into_iter().map(|it| Draft {
-        id: it.id,
-        changed_at_ms: it.changed_at_ms,
-        content: Content::Script(it.text.into()),
+    let scripts = DraftKind::Script.all().into_iter();
+    let scripts = scripts.map(|it| Draft::new(&it, Content::Script(it.text.as_str().into())));
+    let diagrams = diagram_drafts::all().into_iter();
+    let diagrams = diagrams.map(|(it, text)| Draft::new(&it, Content::Diagram(text.into())));
+    let situations = DraftKind::Situation.all().into_iter().filter_map(|it| {
+        let (protocol, text) = it.text.split_once('\n')?;
+        Some(Draft::new(&it, Content::Situation(protocol.into(), text.into())))
     });
-    scripts.chain(stories).collect()
+    scripts.chain(diagrams).chain(situations).chain(stories).collect()
 }
 
 impl Draft {
+    fn new(stored: &drafts::Draft, content: Content) -> Self {
+        Self { id: stored.id.clone(), changed_at_ms: stored.changed_at_ms, content }
+    }
+
+    /// Whether only this tab has it, because the shared storage has refused it.
+    pub(crate) fn is_unsaved(&self) -> bool {
+        self.id.is_empty() || self.kind().is_some_and(|kind| kind.is_unsaved(&self.id))
+    }
+
     pub(crate) fn title(&self) -> String {
         let title = match &self.content {
             Content::Script(text) => script::title(text).or_else(|| script::first_line(text)),
+            Content::Diagram(text) => Some(text.name()),
+            Content::Situation(protocol, text) => {
+                Some(format!("{} · {}", protocol_title(protocol), text.trim().replace('\n', " · ")))
+            }
             Content::Story(story, _) => Some(story.title.clone()),
             Content::Unreadable(_) => Some(words::plain("page-drafts-damaged")),
         };
@@ -77,10 +99,17 @@ impl Draft {
         run.contains("\"branches\":").then(|| ScenarioRequest::file(run.as_bytes()))
     }
 
-    /// The request that opens it as a story, or why there is none.
-    pub(crate) async fn as_story(&self) -> Result<ScenarioRequest, String> {
+    /// The request that opens it, a script as its story, or why there is none.
+    pub(crate) async fn request(&self) -> Result<ScenarioRequest, String> {
         let (story, run) = match &self.content {
             Content::Script(text) => return Ok(ScenarioRequest::file(text.as_bytes())),
+            Content::Diagram(text) => return request_for_diagram(&text.drawn),
+            Content::Situation(protocol, text) => {
+                let situation = link::pack(SITUATION_PREFIX, text);
+                let question = Question::of(protocol).first().map_or("", |first| first.id());
+                let link = format!("p={protocol}&ask={question}{situation}");
+                return Ok(ScenarioRequest::link(link));
+            }
             Content::Story(story, Some(run)) => (story, ScenarioRequest::file(run.as_bytes())),
             Content::Story(story, None) => (story, run_in_library(story)),
             Content::Unreadable(_) => return Err(words::plain("page-drafts-damaged-about")),
@@ -100,7 +129,10 @@ impl Draft {
     /// Its text as the browser has it.
     pub(crate) fn stored_text(&self) -> String {
         match &self.content {
-            Content::Script(text) | Content::Unreadable(text) => text.to_string(),
+            Content::Script(text) | Content::Situation(_, text) | Content::Unreadable(text) => {
+                text.to_string()
+            }
+            Content::Diagram(text) => text.typed.clone(),
             Content::Story(story, _) => {
                 StoredDrafts::STORIES.read(&self.id).unwrap_or_else(|| story.to_json())
             }
@@ -108,16 +140,31 @@ impl Draft {
     }
 
     pub(crate) fn delete(&self) {
-        let mut storage = match self.content {
-            Content::Script(_) => StoredDrafts::SCRIPTS,
-            _ if self.id.is_empty() => {
-                remove_setting(StorageKey::StoryDraft);
-                return;
-            }
-            _ => StoredDrafts::STORIES,
-        };
-        storage.remove(&self.id);
+        let mut stories = StoredDrafts::STORIES;
+        match self.kind() {
+            Some(kind) => kind.remove(&self.id),
+            None if self.id.is_empty() => _ = remove_setting(StorageKey::StoryDraft),
+            None => stories.remove(&self.id),
+        }
     }
+
+    /// A story has none.
+    fn kind(&self) -> Option<DraftKind> {
+        match self.content {
+            Content::Script(_) => Some(DraftKind::Script),
+            Content::Diagram(_) => Some(DraftKind::Diagram),
+            Content::Situation(..) => Some(DraftKind::Situation),
+            Content::Story(..) | Content::Unreadable(_) => None,
+        }
+    }
+}
+
+/// The editor finds the draft by the text that is drawn.
+fn request_for_diagram(text: &str) -> Result<ScenarioRequest, String> {
+    if has_crashed(text) {
+        return Err(words::plain("page-drafts-crashed"));
+    }
+    Ok(ScenarioRequest::file(diagram::file(text)))
 }
 
 /// The run for a story that has only the title of its run.

@@ -6,23 +6,22 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::link;
 use crate::base::words;
-use crate::browser::browser_storage::{local_storage, save_work};
 use crate::browser::clock::now_ms;
+use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::dialog::picture_export::{save_as_png, theme};
 use crate::opening::local_files;
+use crate::state::diagram_drafts::{self, DiagramText};
+use crate::state::drafts::{DraftKind, OpenDraft};
+use crate::state::undo_history::{Step, UndoHistory};
 use faultline_lab::diagram::{self, Ask, Diagram, Edit};
 use gloo::events::{EventListener, EventListenerOptions};
-use std::mem::replace;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The browser keeps the last text that could be drawn, and what was typed after it.
-const DRAWN_KEY: &str = "faultline-diagram";
-const TYPED_KEY: &str = "faultline-diagram-typed";
-/// How many changes can be undone.
-const UNDO_MAX: usize = 200;
+/// What *Clear* begins a new diagram with.
+const BLANK: &str = "p1:\np2:\np3:\n";
 /// Typing without a longer pause than this is undone in one step.
 const PAUSE_MS: f64 = 800.0;
 /// How many pixels a PNG has for each pixel of the figure, and at most in its width.
@@ -30,23 +29,21 @@ const SHARPNESS: f64 = 2.0;
 const PNG_WIDTH_MAX: f64 = 8_000.0;
 
 /// The editor. Every scenario that is opened gets a new one.
-#[derive(Default)]
 pub(super) struct Editor {
-    pub(super) text: String,
-    /// The last text without a mistake, and its diagram.
-    drawn: String,
+    pub(super) text: DiagramText,
     pub(super) diagram: Rc<Diagram>,
     /// What is wrong with the text.
     pub(super) mistake: Option<String>,
     /// Why the last thing that the user asked for was not done.
     refusal: Option<String>,
-    pub(super) undo: Vec<String>,
-    pub(super) redo: Vec<String>,
+    pub(super) history: UndoHistory<DiagramText>,
     typed_at_ms: Option<f64>,
-    /// The text of another diagram, on which the user worked before this one was opened.
-    pub(super) earlier: Option<String>,
-    /// Whether the user has drawn or typed. Only then does this diagram replace the stored one.
-    is_own: bool,
+    pub(super) draft: OpenDraft,
+    /// The user's other diagrams, as they were when this one was opened.
+    pub(super) others: Vec<DiagramText>,
+    /// Whether the text is not drawn until the user asks for that, because it has crashed the page.
+    pub(super) is_held: bool,
+    guard: Option<CrashGuard>,
     _keys: Option<EventListener>,
 }
 
@@ -57,7 +54,10 @@ pub(super) enum Msg {
     Undo,
     Redo,
     Clear,
-    Restore,
+    /// Opens one of the user's diagrams.
+    Open(DiagramText),
+    /// Draws a text that has crashed the page.
+    DrawHeld,
     Ask(Ask),
     /// Saves the figure in a file with this ending.
     Save(&'static str),
@@ -68,61 +68,38 @@ impl Component for Editor {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let text = ctx.props().lab.read(|session| diagram::text_of(session).to_owned());
-        let mut editor = Self { text, ..Self::default() };
-        editor.read();
-        if ctx.props().editable {
-            editor._keys = Some(listen_for_undo(ctx.link().callback(|msg: Msg| msg)));
-            let stored = |key| local_storage()?.get_item(key).ok()?;
-            editor.earlier = stored(TYPED_KEY).filter(|typed| *typed != editor.text);
-            // After a reload the address has the diagram, but not a line that was half typed.
-            editor.is_own = stored(DRAWN_KEY).as_ref() == Some(&editor.text);
-            if let Some(typed) = editor.earlier.take_if(|_| editor.is_own) {
-                editor.change(typed);
-                editor.read();
-            }
+        let Props { lab, editable, .. } = ctx.props();
+        let text = lab.read(|session| DiagramText::new(diagram::text_of(session)));
+        let mut editor = Self {
+            draft: OpenDraft::new(DraftKind::Diagram, text.to_draft()),
+            diagram: Rc::new(Diagram::read(&text.drawn).unwrap_or_default()),
+            text,
+            mistake: None,
+            refusal: None,
+            history: UndoHistory::default(),
+            typed_at_ms: None,
+            others: Vec::new(),
+            is_held: false,
+            guard: None,
+            _keys: editable.then(|| listen_for_undo(ctx.link().callback(|msg: Msg| msg))),
+        };
+        if *editable {
+            editor.open_draft();
         }
         editor
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let (before, typed_at_ms) = (self.text.clone(), self.typed_at_ms.take());
         let Props { send, editable, .. } = ctx.props();
         self.refusal = None;
-        self.is_own |=
-            !matches!(msg, Msg::Edit(Edit::Select(_) | Edit::Show(_)) | Msg::Ask(_) | Msg::Save(_));
-        match msg {
-            Msg::Typed(text) => {
-                match typed_at_ms.is_some_and(|time| now_ms() - time < PAUSE_MS) {
-                    true => self.text = text,
-                    false => self.change(text),
-                }
-                self.typed_at_ms = Some(now_ms());
+        let is_typed = matches!(msg, Msg::Typed(_));
+        if let Some(step) = self.apply(msg, send) {
+            self.follow(step, *editable);
+            if is_typed && step == Step::Replacement {
+                self.draft.keep();
             }
-            Msg::Edit(_) if self.mistake.is_some() => {
-                self.refusal = Some(words::plain("diagram-editor-fix-first"));
-            }
-            Msg::Edit(edit) => match self.diagram.edited(edit) {
-                Ok(changed) if changed == *self.diagram => {}
-                Ok(changed) => self.change(changed.text()),
-                Err(reason) => self.refusal = Some(reason),
-            },
-            Msg::Undo => self.redo.extend(self.undo.pop().map(|it| replace(&mut self.text, it))),
-            Msg::Redo => self.undo.extend(self.redo.pop().map(|it| replace(&mut self.text, it))),
-            Msg::Clear => self.change("p1:\np2:\np3:\n".to_owned()),
-            Msg::Restore => self.earlier.take().into_iter().for_each(|text| self.change(text)),
-            Msg::Ask(ask) => match self.diagram.question(&ask) {
-                Ok(story) => {
-                    send.emit(UserAction::Request(ScenarioRequest::link(link::encode(&story))));
-                }
-                Err(error) => self.refusal = Some(error.to_string()),
-            },
-            Msg::Save(ending) => self.save(ending, send.clone()),
-        }
-        if self.text != before {
-            self.read();
-            if *editable {
-                self.keep(send);
+            if *editable && !self.is_held {
+                self.give_to_page(ctx);
             }
         }
         true
@@ -150,29 +127,121 @@ impl Component for Editor {
 }
 
 impl Editor {
-    fn change(&mut self, text: String) {
-        self.undo.push(replace(&mut self.text, text));
-        self.undo.drain(..self.undo.len().saturating_sub(UNDO_MAX));
-        self.redo.clear();
+    /// Goes on with the draft of the diagram that the page has opened, if there is one. The address
+    /// has that diagram, but not a line that was half typed.
+    fn open_draft(&mut self) {
+        let drafts: Vec<DiagramText> =
+            diagram_drafts::all().into_iter().map(|(_, text)| text).collect();
+        if !drafts.contains(&self.text)
+            && let Some(draft) = drafts.into_iter().find(|draft| draft.drawn == self.text.drawn)
+        {
+            self.set(draft, Step::Edit);
+        } else {
+            // The page has read this text without a crash.
+            self.guard = Some(CrashGuard::new(&self.text.drawn));
+        }
+        self.follow(Step::Replacement, true);
     }
 
-    /// Draws the text. If it has a mistake, the figure stays as it was.
-    fn read(&mut self) {
-        let read = Diagram::read(&self.text);
+    /// Returns the step if the text has to be read again.
+    fn apply(&mut self, msg: Msg, send: &Callback<UserAction>) -> Option<Step> {
+        let typed_at_ms = self.typed_at_ms.take();
+        let refusal = match msg {
+            Msg::Typed(typed) => {
+                self.typed_at_ms = Some(now_ms());
+                if replaces_all(&self.text.typed, &typed) {
+                    return self.set(DiagramText { typed, ..self.text.clone() }, Step::Replacement);
+                } else if typed_at_ms.is_some_and(|time| now_ms() - time < PAUSE_MS) {
+                    self.text.typed = typed;
+                    return Some(Step::Edit);
+                }
+                return self.set(DiagramText { typed, ..self.text.clone() }, Step::Edit);
+            }
+            Msg::Edit(_) if self.mistake.is_some() => words::plain("diagram-editor-fix-first"),
+            Msg::Edit(edit) => {
+                // Looking around in an example, or in someone else's diagram, makes no draft of it.
+                let only_looks =
+                    matches!(edit, Edit::Select(_) | Edit::Show(_)) && self.draft.id().is_none();
+                let step = if only_looks { Step::Replacement } else { Step::Edit };
+                match self.diagram.edited(edit) {
+                    Ok(changed) if changed == *self.diagram => return None,
+                    Ok(changed) => return self.set(DiagramText::new(&changed.text()), step),
+                    Err(reason) => reason,
+                }
+            }
+            Msg::Undo => return self.history.undo(&mut self.text),
+            Msg::Redo => return self.history.redo(&mut self.text),
+            Msg::Clear => return self.set(DiagramText::new(BLANK), Step::Replacement),
+            Msg::Open(text) => return self.set(text, Step::Replacement),
+            Msg::DrawHeld => {
+                self.is_held = false;
+                return Some(Step::Edit);
+            }
+            Msg::Ask(ask) => match self.diagram.question(&ask) {
+                Ok(story) => {
+                    send.emit(UserAction::Request(ScenarioRequest::link(link::encode(&story))));
+                    return None;
+                }
+                Err(error) => error.to_string(),
+            },
+            Msg::Save(ending) => {
+                self.save(ending, send.clone());
+                return None;
+            }
+        };
+        self.refusal = Some(refusal);
+        None
+    }
+
+    /// Returns the step, unless the text is the same.
+    fn set(&mut self, text: DiagramText, step: Step) -> Option<Step> {
+        if text == self.text {
+            return None;
+        }
+        self.history.push(std::mem::replace(&mut self.text, text), step);
+        Some(step)
+    }
+
+    /// Draws the text to which a step has led, and keeps it if it is the user's.
+    fn follow(&mut self, step: Step, editable: bool) {
+        if !editable {
+            return self.draw();
+        }
+        if step == Step::Replacement {
+            self.is_held = has_crashed(&self.text.drawn);
+        }
+        self.guard = None;
+        if self.is_held {
+            self.mistake = Some(words::plain("diagram-editor-held"));
+        } else {
+            CrashGuard::new(&self.text.drawn).run(|| self.draw());
+            self.guard = Some(CrashGuard::new(&self.text.drawn));
+        }
+        self.draft.follow(step, self.text.to_draft());
+        if step == Step::Replacement {
+            let drafts = diagram_drafts::all().into_iter().map(|(_, text)| text);
+            self.others = drafts.filter(|text| *text != self.text).collect();
+        }
+    }
+
+    /// If the typed text has a mistake, the figure shows the last one that had none.
+    fn draw(&mut self) {
+        let read = Diagram::read(&self.text.typed);
         self.mistake = read.as_ref().err().map(ToString::to_string);
-        if let Ok(diagram) = read {
-            (self.diagram, self.drawn) = (Rc::new(diagram), self.text.clone());
+        if read.is_ok() {
+            self.text.drawn.clone_from(&self.text.typed);
+        }
+        if let Ok(diagram) = read.or_else(|_| Diagram::read(&self.text.drawn)) {
+            self.diagram = Rc::new(diagram);
         }
     }
 
-    /// Stores the text, and gives the diagram to the page for its address and for sharing.
-    fn keep(&self, send: &Callback<UserAction>) {
-        if self.is_own {
-            // Without storage, the address still has the diagram.
-            let _ =
-                save_work(DRAWN_KEY, &self.drawn).and_then(|()| save_work(TYPED_KEY, &self.text));
-        }
-        if let Ok(scenario) = diagram::scenario(&self.text) {
+    /// Gives the diagram to the page, for its address and for sharing.
+    fn give_to_page(&self, ctx: &Context<Self>) {
+        let Props { lab, send, .. } = ctx.props();
+        if lab.read(|session| diagram::text_of(session) != self.text.drawn)
+            && let Ok(scenario) = diagram::scenario(&self.text.drawn)
+        {
             send.emit(UserAction::PlayInstead(Box::new(scenario)));
         }
     }
@@ -192,6 +261,12 @@ impl Editor {
             }
         });
     }
+}
+
+/// Whether none of several lines is left, as when another diagram is pasted over them.
+fn replaces_all(before: &str, after: &str) -> bool {
+    let lines = || before.lines().filter(|line| !line.trim().is_empty());
+    lines().count() > 1 && !lines().any(|line| after.contains(line))
 }
 
 /// Takes the keys for undo and redo, and keeps the shortcuts of a run from reaching the page.

@@ -2,6 +2,7 @@
 
 use super::editor::{Editor, Msg};
 use crate::base::words::{self, TextArgument};
+use crate::state::diagram_drafts::DiagramText;
 use faultline_lab::diagram::{Clock, Edit, Event as DiagramEvent, Relation, Spot};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::html::Scope;
@@ -68,8 +69,6 @@ impl Editor {
             SYNTAX.map(|(line, id)| html! { <><dt>{ line }</dt><dd>{ plain(id) }</dd></> });
         let questions = diagram.possible_questions().into_iter();
         let questions = questions.map(|ask| button(link, ask.text(), Msg::Ask(ask), is_sound));
-        let restore =
-            self.earlier.as_ref().map(|_| button(link, plain("restore"), Msg::Restore, true));
         // After a mistake, the figure is that of another text.
         let remarks = if is_sound { diagram.remarks() } else { Vec::new() };
         let selected = diagram.selected.first().map(|it| self.view_event(link, diagram.event(it)));
@@ -79,18 +78,24 @@ impl Editor {
                 <p>{ plain("hint") }</p>
                 <textarea rows="7" spellcheck="false" autocapitalize="off" autocomplete="off"
                     aria-label={plain("text")} aria-invalid={(!is_sound).to_string()}
-                    aria-describedby="diagram-mistake" value={self.text.clone()} {oninput} />
+                    aria-describedby="diagram-mistake" value={self.text.typed.clone()} {oninput} />
                 <p id="diagram-mistake" class="diagram-mistake" aria-live="polite">
                     { self.mistake.clone().unwrap_or_default() }
                 </p>
+                if self.is_held {
+                    { button(link, plain("draw-held"), Msg::DrawHeld, true) }
+                }
+                if self.draft.is_unsaved() {
+                    <p class="diagram-mistake">{ plain("unsaved") }</p>
+                }
                 <div class="diagram-remarks" aria-live="polite" hidden={remarks.is_empty()}>
                     { for remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
                 </div>
                 <details><summary>{ plain("syntax") }</summary><dl>{ for syntax }</dl></details>
-                { restore.unwrap_or_default() }
+                { self.view_drafts(link) }
                 <div class="diagram-row">
-                    { button(link, plain("undo"), Msg::Undo, !self.undo.is_empty()) }
-                    { button(link, plain("redo"), Msg::Redo, !self.redo.is_empty()) }
+                    { button(link, plain("undo"), Msg::Undo, self.history.can_undo()) }
+                    { button(link, plain("redo"), Msg::Redo, self.history.can_redo()) }
                     { button(link, plain("clear"), Msg::Clear, true) }
                 </div>
                 <div class="diagram-row">
@@ -108,6 +113,16 @@ impl Editor {
                     { button(link, plain("png"), Msg::Save(".png"), is_sound) }
                 </div>
             </section>
+        }
+    }
+
+    fn view_drafts(&self, link: &Scope<Self>) -> Html {
+        let open = |text: &DiagramText| button(link, text.name(), Msg::Open(text.clone()), true);
+        html! {
+            <details class="diagram-drafts" open=true hidden={self.others.is_empty()}>
+                <summary>{ plain("drafts") }</summary>
+                <div>{ for self.others.iter().map(open) }</div>
+            </details>
         }
     }
 

@@ -29,7 +29,7 @@ pub(crate) async fn load_keeper() -> bool {
     if !goal_keeper::load().await {
         return false;
     }
-    for line in WaitingWork::GOALS.lines() {
+    for (line, _guard) in WaitingWork::GOALS.lines() {
         if keep_line(&line).await {
             WaitingWork::GOALS.remove(&line);
         }

@@ -3,11 +3,9 @@
 
 use super::examples;
 use crate::actions::scenario_request::WRITE_LINK;
-use crate::browser::browser_storage::{StoredDrafts, tab_storage};
-use crate::browser::unsaved_work::{self, Unsaved};
-pub(super) use crate::state::script_drafts::all;
-use crate::state::script_drafts::read;
-use faultline_lab::{DraftStorage, script};
+use crate::browser::browser_storage::tab_storage;
+use crate::state::drafts::{Draft, DraftKind, OpenDraft};
+use faultline_lab::script;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -22,14 +20,18 @@ thread_local! {
     static OPEN: RefCell<Option<(Rc<str>, bool)>> = const { RefCell::new(None) };
 }
 
-/// The text in the editor, and the draft that it belongs to.
-pub(super) struct OpenDraft {
+/// The script in the editor.
+pub(super) struct OpenScript {
     /// The text that the editor was opened with. It becomes a draft only when it is changed.
     given: Rc<str>,
-    pub(super) text: Rc<str>,
-    id: Option<String>,
-    /// Whether the last change could not be stored.
+    draft: OpenDraft,
+    /// Whether no storage has the text.
     pub(super) is_unsaved: bool,
+}
+
+/// The user's scripts, the latest first.
+pub(super) fn all() -> Vec<Draft> {
+    DraftKind::Script.all()
 }
 
 /// The text with which *Write a script* opens. For a user who comes from a protocol, that is their
@@ -93,72 +95,66 @@ pub(super) fn fragment() -> Option<String> {
     }
 }
 
-impl OpenDraft {
+impl OpenScript {
     pub(super) fn new(text: Rc<str>) -> Self {
         // A change that could not be stored is still the user's work, so storing is tried again.
         let was_unsaved = tab_entry(UNSAVED_KEY).is_some() && latest() == *text;
         let given = if was_unsaved { "".into() } else { text.clone() };
-        let mut open = Self { given, text: text.clone(), id: None, is_unsaved: false };
-        open.replace(text);
+        let draft = OpenDraft::new(DraftKind::Script, text);
+        let mut open = Self { given, draft, is_unsaved: false };
+        open.keep_if_own();
         open
     }
 
+    pub(super) fn text(&self) -> &Rc<str> {
+        &self.draft.text
+    }
+
     /// Whether the text is one of the drafts.
-    pub(super) fn is_stored(&self) -> bool {
-        self.id.is_some()
+    pub(super) fn is_draft(&self) -> bool {
+        self.draft.id().is_some()
     }
 
-    /// Takes a changed text. If another tab has changed the draft meanwhile, both versions stay.
+    /// See [`OpenDraft::change`].
     pub(super) fn change(&mut self, text: Rc<str>) {
-        let own = self.id.take().and_then(read).filter(|draft| *draft.text == *self.text);
-        self.store(own.map(|draft| draft.id), text);
+        self.draft.change(text);
+        self.remember();
     }
 
-    /// Makes the text a draft of its own, even if another one reads the same.
+    /// See [`OpenDraft::store_as_new`].
     pub(super) fn store_as_new(&mut self) {
-        self.store(None, self.text.clone());
+        self.draft.store_as_new();
+        self.remember();
     }
 
     /// Takes another script. The draft of the one before stays as it is.
     pub(super) fn replace(&mut self, text: Rc<str>) {
-        self.id = all().into_iter().find(|draft| *draft.text == *text).map(|draft| draft.id);
-        if self.id.is_none() && text != self.given && !examples::has(&text) {
-            return self.store(None, text);
-        }
-        self.is_unsaved = false;
-        self.remember(text);
+        self.draft = OpenDraft::new(DraftKind::Script, text);
+        self.keep_if_own();
     }
 
     /// Removes the draft. The text stays in the editor.
     pub(super) fn remove(&mut self) {
-        let mut storage = StoredDrafts::SCRIPTS;
-        if let Some(own) = self.id.take().and_then(read).filter(|it| *it.text == *self.text) {
-            storage.remove(&own.id);
-        }
+        self.draft.remove();
         // So that undo stores it again.
         self.given = "".into();
     }
 
-    fn store(&mut self, id: Option<String>, text: Rc<str>) {
-        let mut storage = StoredDrafts::SCRIPTS;
-        let id = id.unwrap_or_else(|| storage.new_id());
-        if text.trim().is_empty() {
-            storage.remove(&id);
-            self.is_unsaved = false;
-        } else {
-            let entry = [&storage.now_ms().to_string(), " ", &text].concat();
-            self.is_unsaved = !storage.write(&id, &entry);
-            self.id = (!self.is_unsaved).then_some(id);
+    /// Stores a text that the user has written, and that the storage does not have.
+    fn keep_if_own(&mut self) {
+        let is_new = !self.is_draft() && *self.text() != self.given && !examples::has(self.text());
+        if is_new || self.draft.is_unsaved() {
+            self.draft.keep();
         }
-        unsaved_work::set(Unsaved::Script, self.is_unsaved);
-        self.remember(text);
+        self.remember();
     }
 
-    fn remember(&mut self, text: Rc<str>) {
-        let is_kept = keep_in_tab(&text, self.is_unsaved).is_some();
+    fn remember(&mut self) {
+        let text = self.text().clone();
+        let is_kept = keep_in_tab(&text, self.draft.is_unsaved()).is_some();
         // Without the tab's storage, a text from the address may be the only copy of a change.
-        self.is_unsaved |= !is_kept && !self.is_stored() && !examples::has(&text);
-        OPEN.set(Some((text.clone(), is_kept)));
-        self.text = text;
+        let is_only_copy = !is_kept && !self.is_draft() && !examples::has(&text);
+        self.is_unsaved = self.draft.is_unsaved() || is_only_copy;
+        OPEN.set(Some((text, is_kept)));
     }
 }

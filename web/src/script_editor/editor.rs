@@ -1,7 +1,7 @@
 //! The state of the editor. The text is the only source: each change plays it again, and an action
 //! in the picture changes the text.
 
-use super::drafts::{self, OpenDraft};
+use super::drafts::{self, OpenScript};
 use super::field::{Change, Field, Report};
 use super::moments::Moments;
 use super::replay::Replay;
@@ -9,6 +9,7 @@ use super::{Props, examples, opening, picture_actions, written_down};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Input, NodeId, Session, Time};
 use crate::base::words;
+use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
 use crate::dialog::script_link::UNPLAYABLE;
 use crate::opening::local_files;
@@ -32,7 +33,11 @@ thread_local! {
 pub(super) struct Editor {
     pub(super) host: NodeRef,
     field: Option<Field>,
-    pub(super) draft: OpenDraft,
+    pub(super) draft: OpenScript,
+    /// Whether the script is not played until the user asks for that, because it has crashed the
+    /// page. That lasts while they edit it, or else each key could crash the page again.
+    pub(super) is_held: bool,
+    pub(super) guard: Option<CrashGuard>,
     /// The cursor's line. It is 0 until a new script has been played.
     pub(super) line: usize,
     /// The line at which the cursor was before a reload.
@@ -82,6 +87,8 @@ pub(super) enum Msg {
     /// Plays the text, once its protocol is there.
     Read,
     NotLoaded(&'static str),
+    /// Plays a script that has crashed the page.
+    PlayHeld,
     Paused,
     /// Brings the run up to date with the text, and the text with the nodes that were moved.
     Settle,
@@ -140,7 +147,7 @@ impl Component for Editor {
         let Props { text, lab, .. } = ctx.props();
         let is_reloaded = drafts::open_text().is_none();
         let kept_line = drafts::kept_line(text).filter(|_| is_reloaded);
-        let (mut draft, written) = (OpenDraft::new(text.clone()), written_down::take(text));
+        let (mut draft, written) = (OpenScript::new(text.clone()), written_down::take(text));
         if written.is_some() {
             draft.store_as_new();
         }
@@ -149,6 +156,8 @@ impl Component for Editor {
             host: NodeRef::default(),
             field: None,
             draft,
+            is_held: has_crashed(text),
+            guard: None,
             line: 0,
             kept_line,
             moments: Moments::default(),
@@ -172,7 +181,7 @@ impl Component for Editor {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let (lab, text) = (&ctx.props().lab, self.draft.text.clone());
+        let (lab, text) = (&ctx.props().lab, self.draft.text().clone());
         match msg {
             Msg::Reported((line, Some((text, change)))) => self.change(ctx, line, &text, change),
             Msg::Reported((line, None)) => return self.move_cursor(ctx, line),
@@ -181,6 +190,10 @@ impl Component for Editor {
                 self.notice = Some(Notice::NotLoaded(protocol));
             }
             Msg::NotLoaded(_) => {}
+            Msg::PlayHeld => {
+                self.is_held = false;
+                self.read(ctx);
+            }
             Msg::Paused => self.show_remarks(),
             Msg::Settle => return self.settle(ctx),
             Msg::AddCaption => self.add_caption(ctx),
@@ -237,7 +250,7 @@ impl Component for Editor {
             drafts::keep_line(self.line);
         }
         if let Some(host) = self.host.cast().filter(|_| first) {
-            self.field = Field::open(&host, &self.draft.text, ctx.link().callback(Msg::Reported));
+            self.field = Field::open(&host, self.draft.text(), ctx.link().callback(Msg::Reported));
             self.with_field(|field| field.focus());
             ctx.link().send_message(Msg::Read);
         }
@@ -273,7 +286,10 @@ impl Editor {
             self.line = line;
         }
         match change {
-            Change::Replaced => self.draft.replace(text.into()),
+            Change::Replaced => {
+                self.draft.replace(text.into());
+                self.is_held = has_crashed(text);
+            }
             Change::Typed | Change::Inserted => self.draft.change(text.into()),
         }
         self.typed_line = (change == Change::Typed).then_some(line);

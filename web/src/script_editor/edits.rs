@@ -19,7 +19,7 @@ pub(super) fn places(session: &Session) -> Vec<Option<[u16; 2]>> {
 impl Editor {
     /// Writes the line that shows the picture at the cursor in a view.
     pub(super) fn write_view(&mut self, view: &str) {
-        let Some(edit) = script::view_line(&self.draft.text, self.line, view) else { return };
+        let Some(edit) = script::view_line(self.draft.text(), self.line, view) else { return };
         self.with_field(|field| match edit.is_replacement {
             true => field.set_line(edit.line, &edit.text),
             false => field.add_below(edit.line, &edit.text),
@@ -30,7 +30,7 @@ impl Editor {
     /// Adds the lines of an action where the picture is, or says why that is impossible.
     pub(super) fn add_actions(&mut self, ctx: &Context<Self>, inputs: &[Input]) {
         let Some(now) = self.moment_to_edit(ctx) else { return };
-        let (lab, text) = (&ctx.props().lab, &self.draft.text);
+        let (lab, text) = (&ctx.props().lab, self.draft.text());
         let is_timed = self.moments.is_timed(now) || inputs.iter().any(needs_time);
         let line = |input| lab.read(|session| line_of_input(session, text, input, is_timed));
         let lines: Option<Vec<String>> = inputs.iter().map(line).collect();
@@ -61,7 +61,7 @@ impl Editor {
     }
 
     fn add_at(&mut self, time: Time, new: &str, selected: &str) {
-        if let Some(edit) = script::lines_at(&self.draft.text, self.replay.lines(), time, new) {
+        if let Some(edit) = script::lines_at(self.draft.text(), self.replay.lines(), time, new) {
             self.stays_at = selected.is_empty().then_some(time);
             self.with_field(|field| field.insert(edit.line, &edit.text, selected));
             self.announce(edit.text);
@@ -92,7 +92,7 @@ impl Editor {
 
     pub(super) fn rename(&mut self, ctx: &Context<Self>, node: NodeId, name: &str) {
         self.renaming = None;
-        match script::name_node(&self.draft.text, node, name.trim()) {
+        match script::name_node(self.draft.text(), node, name.trim()) {
             Ok(text) => self.rewrite(ctx, &text),
             Err(reason) => self.renaming = Some((node, reason)),
         }
@@ -122,7 +122,7 @@ impl Editor {
         }
         self.replay.places = ctx.props().lab.read(places);
         let write = |text: String, (node, place)| script::place_node(&text, node, place);
-        match moved.into_iter().try_fold(self.draft.text.to_string(), write) {
+        match moved.into_iter().try_fold(self.draft.text().to_string(), write) {
             Ok(text) => self.rewrite(ctx, &text),
             Err(reason) => self.notice = Some(Notice::Refusal(reason)),
         }

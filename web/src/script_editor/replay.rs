@@ -8,6 +8,7 @@ use super::moments::Moments;
 use super::{Props, edits, examples, opening, remarks};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, Time};
+use crate::browser::crash_guard::CrashGuard;
 use crate::dialog::script_link::UNPLAYABLE;
 use faultline_lab::script::{self, Line, OutlineLine, Played, Remark};
 use gloo::timers::callback::Timeout;
@@ -71,17 +72,27 @@ impl Replay {
 impl Editor {
     /// Shows the run of the text. If it cannot even start, the picture stays as it was.
     pub(super) fn read(&mut self, ctx: &Context<Self>) {
-        let text = self.draft.text.clone();
+        let text = self.draft.text().clone();
         UNPLAYABLE.set(Some(text.clone()));
         // Pausing is always possible.
         let _ = ctx.props().lab.apply(Command::Pause);
-        let outline = script::outline(&text);
+        self.guard = None;
+        if self.is_held {
+            return self.forget_run(ctx);
+        }
+        let guard = CrashGuard::new(&text);
+        guard.run(|| self.play_text(ctx, &text));
+        self.guard = Some(guard);
+    }
+
+    fn play_text(&mut self, ctx: &Context<Self>, text: &str) {
+        let outline = script::outline(text);
         self.with_field(|field| field.show_outline(&outline));
         if self.typed_line.is_none() || self.replay.preview(ctx, &outline).is_none() {
-            if let Some(protocol) = opening::missing_protocol(&text) {
+            if let Some(protocol) = opening::missing_protocol(text) {
                 return self.load(ctx, protocol);
             }
-            self.replay.play(&text);
+            self.replay.play(text);
         }
         self.replay.outline = outline;
         self.notice.take_if(|it| matches!(it, Notice::Loading(_) | Notice::NotLoaded(_)));
@@ -90,7 +101,7 @@ impl Editor {
         if self.line == 0 {
             let error = self.replay.played.as_ref().and_then(Played::error).map(|it| it.line);
             let shown = stays_at.or(self.moments.span.map(|(start, _)| start));
-            let is_new = *text == *examples::blank();
+            let is_new = text == examples::blank();
             let kept = self.kept_line.take().filter(|_| stays_at.is_none());
             let line = kept.or(error).or(is_new.then_some(2));
             let line = line.or_else(|| self.moments.line_at(shown?));
@@ -115,7 +126,7 @@ impl Editor {
         let was_at_line = self.shown == self.moments.time_of(self.line);
         let (Props { lab, send, .. }, before) = (ctx.props(), self.shown);
         let is_resting = lab.read(|it| !it.playing() && Some(it.moment().time) == before);
-        self.replay.play(&self.draft.text);
+        self.replay.play(self.draft.text());
         if self.show_run(ctx) || was_at_line && is_resting {
             self.seek(ctx, self.moments.time_of(self.line));
         }
@@ -140,15 +151,20 @@ impl Editor {
             lab.replace(session);
             send.emit(UserAction::RunReplaced);
         }
-        UNPLAYABLE.set(played.error().map(|_| self.draft.text.clone()));
+        UNPLAYABLE.set(played.error().map(|_| self.draft.text().clone()));
         self.replay.places = lab.read(edits::places);
         is_another
     }
 
-    fn load(&mut self, ctx: &Context<Self>, protocol: &'static str) {
+    /// The picture stays, but no line leads to a moment of it any more.
+    fn forget_run(&mut self, ctx: &Context<Self>) {
         self.moments.forget_lines(ctx.props().lab.read(Session::moment).time);
         self.replay = Replay::default();
         self.show_remarks();
+    }
+
+    fn load(&mut self, ctx: &Context<Self>, protocol: &'static str) {
+        self.forget_run(ctx);
         self.notice.take_if(|notice| !matches!(notice, Notice::Replaced));
         self.notice.get_or_insert(Notice::Loading(protocol));
         let link = ctx.link().clone();

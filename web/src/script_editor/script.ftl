@@ -7,6 +7,8 @@ page-script-manual = How to write a script
 page-script-save = Save as text
 page-script-own = Back to “{ $title }”
 page-script-unsaved = The browser does not keep this script. Save it as text before you leave.
+page-script-held = Faultline crashed while this script was open, so it has not been played. You can edit it first.
+page-script-play-held = Play it
 
 page-script-examples = Examples
 page-script-new = New script

@@ -19,7 +19,7 @@ use yew::prelude::*;
 impl Editor {
     pub(super) fn view_text(&self, ctx: &Context<Self>) -> Html {
         let title = words::plain("page-script-title");
-        let delete = self.draft.is_stored().then(|| self.delete.clone());
+        let delete = self.draft.is_draft().then(|| self.delete.clone());
         html! {
             <section class="script" aria-label={title.clone()}>
                 <div class="script-head">
@@ -46,7 +46,7 @@ impl Editor {
 
     /// Leads from an example, or from someone else's script, to the user's own.
     fn view_way_back(&self, ctx: &Context<Self>) -> Html {
-        let is_own = self.draft.is_stored() || self.draft.is_unsaved;
+        let is_own = self.draft.is_draft() || self.draft.is_unsaved;
         let latest = if is_own { None } else { drafts::all().into_iter().next() };
         let Some(draft) = latest else { return Html::default() };
         let label = words::say("page-script-own", &[("title", examples::name(&draft.text).into())]);
@@ -80,6 +80,9 @@ impl Editor {
             let go_there = Msg::GoToLine(remark.line);
             with_button(remarks::summary(remark), "page-script-show-line", go_there)
         });
+        let held = self.is_held.then(|| {
+            with_button(words::plain("page-script-held"), "page-script-play-held", Msg::PlayHeld)
+        });
         let spoken = match &self.notice {
             Some(Notice::Spoken(text)) => text.clone(),
             _ => String::new(),
@@ -87,7 +90,7 @@ impl Editor {
         html! {
             <>
                 <p class="visually-hidden">{ spoken }</p>
-                if let Some(said) = notice.or(problem) {
+                if let Some(said) = held.or(notice).or(problem) {
                     { said }
                 } else {
                     <p class="script-hint" aria-live="off">{ words::plain("page-script-hint") }</p>

@@ -2,6 +2,7 @@
 //! browser's storage has it as lines of text, until this visit or a later one has noted them.
 
 use crate::browser::browser_storage::local_storage;
+use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
 use web_sys::Storage;
 
@@ -16,9 +17,14 @@ impl WaitingWork {
     pub(crate) const RESULTS: Self = Self("faultline-waiting-results");
     pub(crate) const GOALS: Self = Self("faultline-waiting-goals");
 
-    /// The lines, the oldest first.
-    pub(crate) fn lines(self) -> Vec<String> {
-        self.text().split_terminator('\n').map(str::to_owned).collect()
+    /// The lines, the oldest first, each with the guard to hold while it is noted. One that has
+    /// crashed the page is left out, and waits for the next release.
+    pub(crate) fn lines(self) -> impl Iterator<Item = (String, CrashGuard)> {
+        let lines: Vec<String> = self.text().split_terminator('\n').map(str::to_owned).collect();
+        lines.into_iter().filter(|line| !has_crashed(line)).map(|line| {
+            let guard = CrashGuard::new(&line);
+            (line, guard)
+        })
     }
 
     /// Adds a line. Returns `false` if the page has a storage, and that has no space for it.
@@ -31,8 +37,9 @@ impl WaitingWork {
 
     /// Removes a line that has been noted.
     pub(crate) fn remove(self, line: &str) {
-        let others = self.lines().into_iter().filter(|known| known != line);
-        let text: String = others.map(|line| line + "\n").collect();
+        let all = self.text();
+        let others = all.split_terminator('\n').filter(|known| *known != line);
+        let text: String = others.flat_map(|line| [line, "\n"]).collect();
         // If it stays, it is noted again.
         let _ = storage().map(|storage| match text.as_str() {
             "" => storage.remove_item(self.0),

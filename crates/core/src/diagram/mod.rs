@@ -41,6 +41,12 @@ pub fn scenario(text: &str) -> Result<Scenario, Error> {
     Ok(Scenario { title, program: text.to_owned(), ..plain })
 }
 
+/// The JSON of a scenario file with this diagram. The protocol need not be loaded.
+#[must_use]
+pub fn file(text: &str) -> String {
+    crate::sources::scenario_file::diagrams::value_of(text).to_string()
+}
+
 /// The text of the diagram that a session shows.
 #[must_use]
 pub fn text_of(session: &Session) -> &str {

@@ -4,7 +4,7 @@
 //! [`Scenario::from_json`] reads what programs write. This reader also takes what people write,
 //! where it has only one meaning; the page loads it with the first file.
 
-pub(super) mod diagrams;
+pub(crate) mod diagrams;
 mod dotted_ballots;
 mod error_position;
 mod punctuation;

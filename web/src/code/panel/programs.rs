@@ -1,6 +1,8 @@
 //! Which program the editor gets: the user's latest, one that was kept, or that of a file.
 
 use super::CodePanel;
+use crate::base::words;
+use crate::browser::crash_guard::has_crashed;
 use crate::code::open_exercise::OpenExercise;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
@@ -78,17 +80,24 @@ impl CodePanel {
         }
     }
 
-    /// Puts another program into the editor, and runs it.
+    /// Puts another program into the editor, and runs it. One that has crashed the page waits for
+    /// *Run*, and the starting code runs in its place.
     pub(super) fn replace_text(
         &mut self,
         ctx: &Context<Self>,
         text: String,
         workload: Option<WorkloadKind>,
     ) {
-        (self.text, self.shows_files, self.is_foreign) = (text.into(), false, false);
+        (self.shows_files, self.is_foreign) = (false, false);
         self.edition += 1;
-        let was_expanded = self.is_expanded;
+        let (was_expanded, is_held) = (self.is_expanded, has_crashed(&text));
+        let start =
+            || choice::start_of(self.exercise.as_ref(), workload.unwrap_or(self.workload()));
+        self.text = if is_held { start().into() } else { text.as_str().into() };
         self.run(ctx, workload);
         self.is_expanded = was_expanded;
+        if is_held {
+            (self.text, self.problem) = (text.into(), Some(words::plain("page-code-held")));
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! The form that prints or saves exam sheets and their key.
 
+use super::order::Order;
+use super::past_exams::{self, Action};
 use crate::actions::user_actions::UserAction;
 use crate::base::lab::{load_protocol, protocol_title};
 use crate::base::words;
@@ -9,43 +11,16 @@ use crate::browser::page_url;
 use crate::browser::printing::print;
 use crate::course::parts::{button, card, save, typed};
 use crate::opening::local_files::file_name;
-use crate::state::typed_texts::TypedTexts;
+use crate::state::drafts::DraftKind;
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::problem::{Exam, Kind, Paper, kinds};
 use std::sync::Once;
 use yew::prelude::*;
 
-/// The name under which the form is kept. A teacher who leaves or reloads it after printing the
-/// sheets must still get the matching key.
-const FORM: &str = "exam";
-
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) kinds: Vec<&'static Kind>,
     pub(super) send: Callback<UserAction>,
-}
-
-/// What is in the form.
-#[derive(Clone, Default)]
-pub(super) struct Order {
-    kinds: Vec<&'static Kind>,
-    title: String,
-    versions: String,
-    code: String,
-}
-
-impl Order {
-    fn kept() -> Option<Self> {
-        let [kinds, title, versions, code]: [String; 4] =
-            TypedTexts::InTab.load(FORM).try_into().ok()?;
-        Some(Self { kinds: Kind::list(&kinds).ok()?, title, versions, code })
-    }
-
-    fn keep(&self) {
-        let Self { kinds, title, versions, code } = self.clone();
-        let names: Vec<String> = kinds.into_iter().map(Kind::name).collect();
-        TypedTexts::InTab.keep(FORM, &[names.join(","), title, versions, code]);
-    }
 }
 
 /// Stores the text of a field.
@@ -55,6 +30,8 @@ pub(super) struct ExamForm {
     order: Order,
     is_busy: bool,
     error: String,
+    /// The id of the past exam of which the teacher is asked whether to delete it.
+    deleting: Option<String>,
 }
 
 pub(super) enum Msg {
@@ -63,6 +40,7 @@ pub(super) enum Msg {
     Type(Setter, String),
     Make(Output),
     Made(Result<(), String>),
+    Past(Action),
 }
 
 #[derive(Clone, Copy)]
@@ -76,33 +54,33 @@ impl Component for ExamForm {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut order = Order::kept().unwrap_or_else(|| {
+        let mut order = Order::of_tab().unwrap_or_else(|| {
             let code = Exam::code_from((js_sys::Math::random() * 1e12) as u64);
             Order { code, versions: "2".to_owned(), ..Order::default() }
         });
         if !ctx.props().kinds.is_empty() {
             order.kinds.clone_from(&ctx.props().kinds);
         }
-        Self { order, is_busy: false, error: String::new() }
+        Self { order, is_busy: false, error: String::new(), deleting: None }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         self.error.clear();
+        self.deleting = None;
         match msg {
             Msg::Add(kind) => self.order.kinds.push(kind),
             Msg::Remove(index) => {
                 self.order.kinds.remove(index);
             }
             Msg::Type(set, text) => set(&mut self.order, text),
-            Msg::Make(_) if self.is_busy => {}
-            Msg::Make(output) => {
-                self.is_busy = true;
-                let making = make(self.order.clone(), output, ctx.props().send.clone());
-                ctx.link().send_future(async { Msg::Made(making.await) });
-            }
+            Msg::Make(output) => self.begin(ctx, self.order.clone(), output),
+            Msg::Past(Action::PrintKey(order)) => self.begin(ctx, order, Output::Print(Paper::Key)),
+            Msg::Past(Action::SaveKey(order)) => self.begin(ctx, order, Output::Save(Paper::Key)),
+            Msg::Past(Action::AskToDelete(id)) => self.deleting = id,
+            Msg::Past(Action::Delete(id)) => DraftKind::Exam.remove(&id),
             Msg::Made(made) => (self.is_busy, self.error) = (false, made.err().unwrap_or_default()),
         }
-        self.order.keep();
+        self.order.keep_in_tab();
         true
     }
 
@@ -112,6 +90,7 @@ impl Component for ExamForm {
             let onclick = ctx.link().callback(move |_| Msg::Add(kind));
             html! { <li><button type="button" {class} {onclick}>{ kind.title() }</button></li> }
         };
+        let act = ctx.link().callback(Msg::Past);
         let choices = html! { <ul class="course-choices">{ for kinds().map(choice) }</ul> };
         html! {
             <>
@@ -124,7 +103,10 @@ impl Component for ExamForm {
                         { card("page-exam-add", choices) }
                         { card("page-exam-problems", self.view_problems(ctx)) }
                     </div>
-                    { card("page-exam-output", self.view_output(ctx)) }
+                    <div class="course-cards">
+                        { card("page-exam-output", self.view_output(ctx)) }
+                        { past_exams::view(self.deleting.as_deref(), &act) }
+                    </div>
                 </div>
             </>
         }
@@ -132,6 +114,14 @@ impl Component for ExamForm {
 }
 
 impl ExamForm {
+    fn begin(&mut self, ctx: &Context<Self>, order: Order, output: Output) {
+        if !self.is_busy {
+            self.is_busy = true;
+            let making = make(order, output, ctx.props().send.clone());
+            ctx.link().send_future(async { Msg::Made(making.await) });
+        }
+    }
+
     fn view_problems(&self, ctx: &Context<Self>) -> Html {
         if self.order.kinds.is_empty() {
             return html! { <p class="course-empty">{ words::plain("page-exam-empty") }</p> };
@@ -192,7 +182,7 @@ async fn make(order: Order, output: Output, send: Callback<UserAction>) -> Resul
     let versions = order.versions.trim().parse().unwrap_or(0);
     let mut exam = Exam::new(&order.title, order.kinds.clone(), versions, &order.code)
         .map_err(|error| error.to_string())?;
-    for kind in order.kinds {
+    for kind in &order.kinds {
         if !load_protocol(kind.protocol).await {
             let protocol = protocol_title(kind.protocol);
             return Err(words::say("page-not-loaded", &[("protocol", protocol.into())]));
@@ -200,6 +190,9 @@ async fn make(order: Order, output: Output, send: Callback<UserAction>) -> Resul
     }
     while exam.work().map_err(|error| error.to_string())? {
         end_of_task().await;
+    }
+    if matches!(output, Output::Print(Paper::Sheets) | Output::Save(Paper::Sheets)) {
+        past_exams::keep(&order);
     }
     match output {
         Output::Save(paper) => {

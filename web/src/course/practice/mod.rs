@@ -3,6 +3,8 @@
 
 mod exam;
 mod list;
+mod order;
+mod past_exams;
 mod variant;
 
 use super::loading::{Problem as LoadError, load_protocols};

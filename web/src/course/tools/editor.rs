@@ -31,8 +31,8 @@ pub(super) struct Props {
 
 pub(super) struct Editor {
     draft: Draft,
-    /// The item that was removed last, with its place.
-    removed: Option<(usize, Item, StoredItem)>,
+    /// The items that were removed, each with its place. The latest is the last.
+    removed: Vec<(usize, Item, StoredItem)>,
     /// What the last change has done, also for screen readers.
     status: String,
     /// Why the course does not open, once the user has asked for that.
@@ -69,7 +69,7 @@ impl Component for Editor {
     fn create(ctx: &Context<Self>) -> Self {
         Self {
             draft: (*ctx.props().opened.0).clone(),
-            removed: None,
+            removed: Vec::new(),
             status: String::new(),
             problem: None,
             is_copy: false,
@@ -99,7 +99,7 @@ impl Component for Editor {
             Msg::Move(place, up) => self.move_item(place, up),
             Msg::Remove(place) => self.remove(place),
             Msg::Restore => {
-                let Some((place, item, stored)) = self.removed.take() else { return false };
+                let Some((place, item, stored)) = self.removed.pop() else { return false };
                 self.insert(place, stored, item);
                 self.focus = Some("course-items-title".to_owned());
             }
@@ -256,7 +256,7 @@ impl Editor {
         if place < items.len() {
             let (item, stored) = (items.remove(place), entry.items.remove(place));
             self.say("page-course-removed", &item, place);
-            self.removed = Some((place, item, stored));
+            self.removed.push((place, item, stored));
             self.focus = Some("course-restore".to_owned());
         }
     }
@@ -286,7 +286,7 @@ impl Editor {
 
     fn view_items(&self, ctx: &Context<Self>) -> Html {
         let (title, items) = (words::plain("page-course-items"), &self.draft.items);
-        let restore = self.removed.as_ref().map(|(_, item, _)| {
+        let restore = self.removed.last().map(|(_, item, _)| {
             html! {
                 <button type="button" id="course-restore" class="text-button"
                     onclick={ctx.link().callback(|_| Msg::Restore)}>

@@ -88,8 +88,8 @@ pub(super) fn OwnStories(Props { add }: &Props) -> Html {
 
 /// The drafts, and the run that was open, each with a title and details.
 fn choices() -> Vec<(String, String, Origin)> {
-    let drafts =
-        drafts::all().into_iter().filter(|it| !matches!(it.content, Content::Unreadable(_)));
+    let is_story = |it: &Draft| matches!(it.content, Content::Script(_) | Content::Story(..));
+    let drafts = drafts::all().into_iter().filter(is_story);
     let drafts =
         drafts.map(|it| (it.title(), words::plain("page-course-draft"), Origin::Draft(it)));
     let run = OPEN_RUN.with_borrow(Clone::clone).map(|run| {
@@ -117,7 +117,7 @@ impl Origin {
                 read(&request).await?
             }
             Self::Draft(draft) => {
-                let request = draft.as_story().await?;
+                let request = draft.request().await?;
                 if let Some(reason) = request.warning {
                     return Err(words::say(
                         "page-course-check-draft",
