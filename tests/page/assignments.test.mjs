@@ -97,9 +97,16 @@ slowTest("an assignment earns points by run, and only the teacher has its secret
   const warning = other.page.getByText("This is the students’ copy");
   await warning.waitFor();
   await drop(other.page, { "ann.txt": receipt }, ".course-grades");
-  await other.page.getByRole("cell", { name: "1 of 3" }).first().waitFor();
+  await other.page.getByRole("cell", { name: "1 of 7" }).first().waitFor();
+  const student = await other.page.getByRole("rowheader").evaluate((it) => it.firstChild.data);
+  const worksheet = `Identifier,Name,ID,Grade,Maximum Grade\nParticipant 1,${student},701,,100.00`;
+  await drop(other.page, { "worksheet.csv": worksheet }, ".course-grades");
+  await other.page.getByText("cannot be saved for your platform").waitFor();
+  assert.equal(await button(other.page, "Save for your platform").count(), 0);
   await drop(other.page, { "week.toml": teachers }, ".course-grades");
   await other.page.getByRole("cell", { name: "5 of 7" }).first().waitFor();
+  const scores = (await download(other.page, "Save for your platform")).buffer.toString();
+  assert.match(scores, /,701,71\.43\r\n$/);
   assert.equal(await warning.count(), 0);
   const forged = teachers.replace("points = 4", "points = 40");
   assert.notEqual(forged, teachers);

@@ -136,6 +136,13 @@ test("graded homework hides its key until the second link, and a copy is caught"
   assert.match(eve, /^Eve Miller\s*ID 703[^]*1 of 4[^]*belongs to Ann Østby/);
   const scores = (await download(teacher.page, "Save for your platform")).buffer.toString();
   assert.match(scores, /^Name,ID,Week 5\r\nAnn Østby,701,\d\r\nEve Miller,703,1\r\n$/);
+  await teacher.page.getByLabel("Choose a folder…").setInputFiles(folder);
+  await drop(teacher.page, { "receipt (1).txt": receipt }, ".course-grades");
+  await grades.getByText("The same receipt is in receipt (1).txt").waitFor();
+  assert.equal(await grades.locator("tbody tr").count(), 2);
+  await button(teacher.page, /^Remove the row of Ann Østby/).dblclick();
+  await teacher.page.getByText("1 receipt was graded").waitFor();
+  assert.match(await grades.locator("tbody tr").innerText(), /^Eve Miller/);
 
   await page.goto(solutions);
   await page.getByText(`2 of 3 done · ${/\d of 4/.exec(ann)} points`).waitFor();

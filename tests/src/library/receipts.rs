@@ -123,7 +123,8 @@ fn flaws(scenario: &Scenario, solution: &[Value], near_miss: &[Value]) -> Vec<St
     receipts.iter().for_each(|(name, _, text)| book.add(name, text.as_bytes()));
     let grades = book.grades();
     let flaw = |(name, should_pass, _): &(&str, bool, String)| {
-        let grade = grades.iter().find(|grade| grade.file == *name).expect("it is a receipt");
+        let has_file = |it: &&Grade| it.file == *name || it.copies().any(|copy| copy == *name);
+        let grade = grades.iter().find(has_file).expect("it is a receipt");
         // An honest run that is refused as impossible would hide why it fails.
         let is_misread = grade.notes.iter().any(|note| note.contains("does not have"));
         let is_right = grade.items[0].tasks == [Some(*should_pass)] && !is_misread;

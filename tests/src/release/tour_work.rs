@@ -39,6 +39,8 @@ fn observe(folder: &Path, given: &Value) -> Observed {
         gradebook.add(file, &receipt);
         let grade = gradebook.grades().into_iter().find(|grade| grade.file == file);
         let grade = grade.ok_or_else(|| format!("{file} is not graded"))?;
+        // The next file may give the same receipt, which would count as a copy.
+        gradebook.remove(grade.sources());
         all_work.insert(file.to_owned(), outcome(&course, &progress, &grade)?);
     }
     Ok(json!({

@@ -190,6 +190,7 @@ page-grades-choose = Choose receipts…
 page-grades-paste = Or paste a receipt here
 page-grades-pasted = Pasted text { $number }
 page-grades-clear = Clear the table
+page-grades-remove = Remove the row of { $name } ({ $file })
 page-grades-save = Save as CSV
 page-grades-count = { $count ->
     [0] No receipt has been graded yet.

@@ -62,6 +62,7 @@ page-roster-import = Save for your platform
 page-roster-left-out =
     The file for your platform leaves out these receipts. Enter their scores yourself.
 page-roster-mismatch = This roster cannot be used: { $reason }.
+page-roster-no-import = The scores cannot be saved for your platform: { $reason }.
 page-grades-other-course =
     This course file was not used, because a student may have handed it in. If it is yours, drop it on
     the course’s overview, and then add the receipts.

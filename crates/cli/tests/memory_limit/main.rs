@@ -15,13 +15,11 @@ fn limited(limit: &str, arguments: &str) -> Output {
 
 #[test]
 fn a_class_is_graded_on_one_core_if_two_need_too_much_memory() {
-    let output = limited("-v 1200000", "grade course.toml receipt.txt receipt.txt --threads 2");
+    let output = limited("-v 1200000", "grade course.toml receipt.txt ./receipt.txt --threads 2");
     let table = String::from_utf8_lossy(&output.stdout);
-    assert_eq!(
-        (output.status.code(), table.matches("\",5,5,").count()),
-        (Some(0), 2),
-        "{output:?}"
-    );
+    // The note names the copy only if both files were graded.
+    let has_both = table.contains("\",5,5,") && table.contains("same receipt is in ./receipt.txt");
+    assert!(output.status.success() && has_both, "{output:?}");
 }
 
 #[test]

@@ -46,6 +46,9 @@ pub struct Grade {
     /// Whether it may be another student's work. The notes say why.
     #[serde(rename = "flagged", skip_serializing_if = "std::ops::Not::not")]
     pub is_flagged: bool,
+    /// Its own file, and then the identical copies that count as one with it.
+    #[serde(skip)]
+    pub(super) sources: Vec<ReceiptFile>,
     #[serde(skip)]
     pub(super) place_in_roster: Option<usize>,
     /// The id under which the grade belongs in a gradebook. It is never one that was copied.
@@ -56,6 +59,13 @@ pub struct Grade {
     pub(super) solved: Vec<SolvedTask>,
     #[serde(skip)]
     pub(super) evidence: Evidence,
+}
+
+/// A file with a receipt. Several students' files may have the same name.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReceiptFile {
+    name: String,
+    digest: u64,
 }
 
 /// The grade of an item.
@@ -98,6 +108,22 @@ impl Grade {
         self.own_id.as_deref()
     }
 
+    /// Its own file, and then the identical copies that count as one with it.
+    #[must_use]
+    pub fn sources(&self) -> &[ReceiptFile] {
+        &self.sources
+    }
+
+    /// The names of those copies.
+    pub fn copies(&self) -> impl Iterator<Item = &str> {
+        self.sources.iter().skip(1).map(|source| source.name.as_str())
+    }
+
+    /// What identical receipts have in common.
+    pub(super) fn receipt(&self) -> (u64, &str) {
+        (self.sources[0].digest, &self.name)
+    }
+
     pub(super) fn new(
         course: &Course,
         keys: &[Vec<AnswerKey>],
@@ -108,7 +134,7 @@ impl Grade {
             name: receipt.name().to_owned(),
             file: file.to_owned(),
             score: 0,
-            max: course.points(),
+            max: course.points_with_withheld(),
             done: 0,
             failed: 0,
             unmatched: 0,
@@ -117,6 +143,7 @@ impl Grade {
             id: receipt.student.clone().filter(|_| course.has_problems()),
             student: None,
             is_flagged: false,
+            sources: vec![ReceiptFile { name: file.to_owned(), digest: receipt.digest() }],
             place_in_roster: None,
             own_id: None,
             solved: Vec::new(),

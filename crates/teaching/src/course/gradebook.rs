@@ -1,8 +1,10 @@
 //! The grades of all receipts of a course, what the receipts have in common, and their table.
 
 use super::answer_key::{AnswerKey, Budget};
-use super::students::{AccountNames, check_owners, is_companion_file, name_in_companion};
-use super::{Course, FileKind, Grade, Receipt, Roster, outline};
+use super::students::{
+    AccountNames, check_owners, flag_copies, is_companion_file, name_in_companion, without_repeats,
+};
+use super::{Course, FileKind, Grade, Receipt, ReceiptFile, Roster, outline};
 use faultline_code::watch_engine;
 use faultline_core::Error;
 use faultline_core::export_text::csv_cell;
@@ -54,6 +56,12 @@ enum Outcome {
 }
 
 impl GradedFile {
+    /// The receipt that was graded, if any.
+    #[must_use]
+    pub fn source(&self) -> Option<&ReceiptFile> {
+        if let Outcome::Graded(grade) = &self.outcome { grade.sources.first() } else { None }
+    }
+
     /// Why the JavaScript engine could not grade the file. It may succeed with more free memory.
     #[must_use]
     pub fn engine_failure(&self) -> Option<&str> {
@@ -156,10 +164,13 @@ impl Gradebook {
     }
 
     /// The quick half of [`Self::add`], for a file that this gradebook has [graded](Self::grade).
+    /// To add the same file again changes nothing.
     pub fn add_graded(&mut self, graded: GradedFile) {
         self.account_names.extend(graded.account_name);
         match (graded.outcome, self.check_limit()) {
             (Outcome::Skipped, _) => {}
+            (Outcome::Graded(new), _) if self.grades.iter().any(|it| it.sources == new.sources) => {
+            }
             (_, Err(reason)) | (Outcome::Refused(reason), _) => self.refuse(&graded.file, &reason),
             (Outcome::Graded(grade), _) => self.grades.push(*grade),
             (Outcome::EngineFailed(reason), _) => {
@@ -167,6 +178,11 @@ impl Gradebook {
                 self.engine_failure = Some(reason);
             }
         }
+    }
+
+    /// Takes out the receipts of a [row](Grade::sources).
+    pub fn remove(&mut self, sources: &[ReceiptFile]) {
+        self.grades.retain(|grade| !sources.contains(&grade.sources[0]));
     }
 
     fn check_limit(&self) -> Result<(), String> {
@@ -194,7 +210,10 @@ impl Gradebook {
 
     /// Adds a file that could not even be read.
     pub fn refuse(&mut self, file: &str, reason: &str) {
-        self.refused.push(RefusedFile { file: file.to_owned(), reason: reason.to_owned() });
+        let refused = RefusedFile { file: file.to_owned(), reason: reason.to_owned() };
+        if !self.refused.contains(&refused) {
+            self.refused.push(refused);
+        }
     }
 
     /// The files that were not graded, in the order in which they came.
@@ -203,15 +222,16 @@ impl Gradebook {
         &self.refused
     }
 
-    /// A grade for each receipt, in the order of the names. Their notes also say what receipts have
-    /// in common.
+    /// A grade for each receipt, in the order of the names. Identical receipts count once, unless
+    /// different students have handed them in. The notes also say what receipts have in common.
     #[must_use]
     pub fn grades(&self) -> Vec<Grade> {
-        let mut sorted = self.grades.clone();
+        let (roster, names) = (self.fitted_roster().ok().flatten(), &self.account_names);
+        let mut sorted = without_repeats(&self.grades, roster.as_ref(), names);
         if self.names_students() {
-            let roster = self.fitted_roster().ok().flatten();
-            check_owners(&mut sorted, roster.as_ref(), &self.account_names);
+            check_owners(&mut sorted, roster.as_ref(), names);
         }
+        flag_copies(&mut sorted, roster.as_ref(), names);
         sorted.sort_by_cached_key(|grade| {
             (grade.student.as_ref().unwrap_or(&grade.name).to_lowercase(), grade.file.clone())
         });
@@ -221,6 +241,8 @@ impl Gradebook {
         }
         let with_notes = |grade: &Grade| {
             let mut noted = grade.clone();
+            let copies = first_few(grade.copies());
+            noted.notes.extend(copies.map(|files| format!("The same receipt is in {files}.")));
             noted.notes.extend(Shared::all(grade).filter_map(|it| it.note(grade, &sharing[&it])));
             noted
         };

@@ -36,10 +36,12 @@ pub fn gradescope_ids(metadata: &[u8]) -> Result<Vec<StudentId>, Error> {
 
 impl Gradebook {
     /// Gradescope's results for the files of one submission. Problems earn points only if the
-    /// receipt was made for one of the submitter's `ids`. An engine failure gives no score.
+    /// receipt was made for one of the submitter's `ids`. An engine failure gives no score, and
+    /// neither does the students' copy of a course with hidden runs.
     #[must_use]
     pub fn to_gradescope(&self, ids: &[StudentId]) -> String {
-        if let Some(reason) = self.engine_failure() {
+        let lacking = self.course().check_hidden_runs().err().map(|error| error.to_string());
+        if let Some(reason) = self.engine_failure().or(lacking.as_deref()) {
             return json!({ "output": format!("Nothing was graded: {reason}.") }).to_string();
         }
         let mut grades = self.grades();

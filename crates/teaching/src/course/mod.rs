@@ -43,7 +43,7 @@ pub use assignment::{
 };
 pub use faultline_core::results::Solution;
 pub use file::{CourseFile, FileKind, ready_courses};
-pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, TASK_EVENTS_MAX};
+pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, ReceiptFile, TASK_EVENTS_MAX};
 pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
 pub use gradescope::gradescope_ids;
 pub use item::{Item, ItemKind};

@@ -3,7 +3,7 @@
 
 use super::envelope::{self, Contents, Opened};
 use super::record::Record;
-use super::{Course, Progress, StudentId, TITLE_CHARS_MAX};
+use super::{Course, Progress, StudentId, TITLE_CHARS_MAX, outline};
 use faultline_core::Error;
 use faultline_core::export_text::{file_name, plain_line, shortened};
 use faultline_core::internal::is_invisible;
@@ -80,6 +80,15 @@ impl Receipt {
         is_other.then(|| shortened(&self.release, RELEASE_CHARS_MAX))
     }
 
+    /// It is the same for every copy, be it a file, a mail or a page of HTML.
+    pub(super) fn digest(&self) -> u64 {
+        outline::of_text(&self.to_json())
+    }
+
+    fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a receipt can be written as JSON")
+    }
+
     /// The name that the student has typed.
     #[must_use]
     pub fn name(&self) -> &str {
@@ -101,7 +110,7 @@ impl Receipt {
     /// The receipt as a text to save or to paste. Its first lines are for people alone.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let json = serde_json::to_string(self).expect("a receipt can be written as JSON");
+        let json = self.to_json();
         // Neither a tag nor an envelope may seem to begin in them.
         let shown = |text: &str| text.replace('<', "‹").replace("BEGIN", "Begin");
         let (title, name) = (shown(&self.title), shown(&self.name));

@@ -12,7 +12,8 @@ const RECEIPTS: usize = 200;
 fn main() {
     let started = Instant::now();
     let mut book = Gradebook::new(ready_courses().remove(0)).expect("all protocols are there");
-    (0..RECEIPTS).for_each(|number| book.add(&format!("{number}.txt"), RECEIPT));
+    // Each file is another student's, as Canvas names it.
+    (0..RECEIPTS).for_each(|number| book.add(&format!("student_{number}_text.html"), RECEIPT));
     let rows = book.to_csv().lines().count() - 1;
     let ms = started.elapsed().as_millis();
     let tasks = book.grades()[0].items.iter().flat_map(|item| &item.tasks).flatten().count();

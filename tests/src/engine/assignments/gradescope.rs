@@ -1,7 +1,9 @@
 //! Gradescope's `results.json`.
 
 use super::{after_checking, example, graded, without_disk};
-use faultline_lab::course::{Course, Gradebook, Item, Mode, Progress, StudentId, gradescope_ids};
+use faultline_lab::course::{
+    Course, Gradebook, Item, Mode, Progress, Roster, StudentId, gradescope_ids,
+};
 use faultline_lab::problem::kinds;
 use serde_json::{Value, json};
 
@@ -31,6 +33,16 @@ fn each_run_is_a_test_and_only_the_teacher_learns_what_a_hidden_one_does() {
         expected
     );
     assert_eq!(results["score"], 6);
+}
+
+#[test]
+fn the_students_copy_gives_no_score_to_a_platform() {
+    let mut book = graded(&example().for_students(), &[&after_checking(&[&without_disk()])]);
+    let results = results(&book, &json!([]));
+    assert!(results["score"].is_null() && results["output"].to_string().contains("students' copy"));
+    book.set_roster(Roster::from_bytes(b"name,id\nAnn,701").ok());
+    let error = book.to_import().expect_err("it lacks the hidden runs");
+    assert!(error.to_string().contains("hidden runs worth 5 points"), "{error}");
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn grades_note_the_students_copy_and_a_copied_program() {
     let progress = after_checking(&[&solution()]);
     let book = graded(&example().for_students(), &[&progress, &progress]);
     let Grade { score, max, unmatched, notes, .. } = book.grades().remove(0);
-    assert_eq!((score, max, unmatched), (5, 5, 1));
+    assert_eq!((score, max, unmatched), (5, 10, 1));
     assert!(notes[0].contains("hidden runs") && notes[1].contains("Bob"), "{notes:?}");
 }
 

@@ -1,5 +1,7 @@
 //! Grading finds out whose id a receipt was made for, from a roster or from the names of files.
 
+mod copies;
+mod maximum;
 mod platforms;
 
 use super::homework::{homework, solved};
@@ -37,6 +39,7 @@ const MAILED: [&str; 3] = ["a.txt", "b.txt", "c.txt"];
 type Receipts<'a> = [(&'a str, &'a str); 3];
 const UNCHANGED_COPY: Receipts = [("Ann Østby", "701"), ("Bobby Lee", "702"), ("Ann Østby", "701")];
 const RENAMED_COPY: Receipts = [("Ann Østby", "701"), ("Bobby Lee", "702"), ("Eve Müller", "701")];
+const RESPELLED_COPY: Receipts = [("Ann Østby", "701"), ("Bobby Lee", "702"), ("Ann Ostby", "701")];
 const EVE_IS_CAUGHT: [(usize, bool); 3] = [(2, false), (2, false), (0, true)];
 
 fn graded(files: [&str; 3], receipts: Receipts) -> Gradebook {
@@ -95,8 +98,8 @@ fn the_names_of_files_catch_a_copy_without_a_roster() {
 #[test]
 fn equal_ids_are_flagged_and_keep_their_points_if_nothing_says_whose_they_are() {
     for (files, book) in [
-        (MAILED, graded(MAILED, UNCHANGED_COPY)),
-        (MAILED, with_roster(graded(MAILED, UNCHANGED_COPY), SPREADSHEET)),
+        (MAILED, graded(MAILED, RENAMED_COPY)),
+        (MAILED, with_roster(graded(MAILED, RESPELLED_COPY), SPREADSHEET)),
         (MAILED, with_roster(graded(MAILED, RENAMED_COPY), "701\n702\n703")),
         (MOODLE, graded(MOODLE, RENAMED_COPY)),
     ] {

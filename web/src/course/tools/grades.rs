@@ -8,8 +8,9 @@ use crate::course::files::{NamedFile, named};
 use crate::course::parts::{button, file_button, folder_button, item_title, save, typed};
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
+use crate::widgets::icons::{Icon, icon};
 use faultline_lab::course::{
-    Course, CourseFile, FileKind, Grade, Gradebook, ItemGrade, RefusedFile, Roster,
+    Course, CourseFile, FileKind, Grade, Gradebook, ItemGrade, ReceiptFile, RefusedFile, Roster,
     is_ignored_file, is_submitted_file,
 };
 use js_sys::Array;
@@ -28,7 +29,9 @@ struct Grading {
     book: Gradebook,
     waiting: VecDeque<NamedFile>,
     /// They are graded again if the teacher's file replaces the students' copy of the course.
-    graded: Vec<NamedFile>,
+    graded: Vec<(NamedFile, Option<ReceiptFile>)>,
+    /// How many receipts were pasted, which numbers the next one.
+    pasted: usize,
     /// The last file that was added by itself. One that comes with receipts may be a student's.
     added_alone: Option<NamedFile>,
 }
@@ -36,8 +39,9 @@ struct Grading {
 impl Grading {
     fn take(&mut self, file: &NamedFile, bytes: &[u8]) {
         if FileKind::of(bytes) != FileKind::Course {
-            self.book.add(&file.name, bytes);
-            return self.graded.push(file.clone());
+            let graded = self.book.grade(&file.name, bytes);
+            self.graded.push((file.clone(), graded.source().cloned()));
+            return self.book.add_graded(graded);
         }
         let course = CourseFile::from_bytes(bytes).and_then(|it| it.course()).ok();
         let (is_submitted, in_use) = (is_submitted_file(&file.name), self.book.course());
@@ -50,10 +54,15 @@ impl Grading {
             && let Some(book) = course.and_then(|it| teachers_copy::gradebook_of(it, &self.book))
         {
             self.book = book;
-            self.waiting.extend(self.graded.drain(..));
+            self.waiting.extend(self.graded.drain(..).map(|(file, _)| file));
         } else {
             self.book.refuse(&file.name, &words::plain("page-grades-other-course"));
         }
+    }
+
+    fn remove(&mut self, row: &[ReceiptFile]) {
+        self.book.remove(row);
+        self.graded.retain(|(_, source)| source.as_ref().is_none_or(|it| !row.contains(it)));
     }
 }
 
@@ -77,6 +86,7 @@ fn begin(open: &OpenCourse) -> Result<(), String> {
         book,
         waiting: VecDeque::new(),
         graded: Vec::new(),
+        pasted: 0,
         added_alone: None,
     }));
     Ok(())
@@ -132,6 +142,8 @@ pub(super) enum Msg {
     /// Reads a roster, or removes it.
     ChooseRoster(Option<NamedFile>),
     UseRoster(Result<Roster, String>),
+    /// Removes the row with these receipts.
+    Remove(Vec<ReceiptFile>),
     Save,
     SaveImport,
     Clear,
@@ -168,6 +180,7 @@ impl Component for Grades {
                 }
             }
             Msg::UseRoster(Err(reason)) => self.problem = Some(reason),
+            Msg::Remove(row) => _ = with_grading(|it| it.remove(&row)),
             Msg::Save => {
                 let csv = with_grading(|grading| grading.book.to_csv_file()).unwrap_or_default();
                 save(&file_name(open.title(), ".grades.csv"), &csv, send);
@@ -234,7 +247,7 @@ impl Component for Grades {
                 <>{ for view_roster(ctx, &grades) }</>
                 <p role="status">{ status }</p>
                 { view_refused(&refused) }
-                { view_table(course, &grades) }
+                { view_table(course, &grades, link) }
                 { report }
                 <p class="secondary-text">{ words::plain("page-grades-about") }</p>
             </div>
@@ -261,7 +274,10 @@ fn add_with_roster(ctx: &Context<Grades>, mut files: Vec<NamedFile>) {
 fn view_paste_field(link: &Scope<Grades>) -> Html {
     let oninput = link.batch_callback(|event: InputEvent| {
         let field = event.target().filter(|_| event.input_type() == "insertFromPaste")?;
-        let number = with_grading(|it| it.graded.len() + it.waiting.len() + 1)?;
+        let number = with_grading(|grading| {
+            grading.pasted += 1;
+            grading.pasted
+        })?;
         let name = words::say("page-grades-pasted", &[("number", number.into())]);
         let file = NamedFile::new(name, typed(&event).as_bytes())?;
         js_sys::Reflect::set(&field, &"value".into(), &"".into()).ok()?;
@@ -280,7 +296,7 @@ fn view_roster(ctx: &Context<Grades>, grades: &[Grade]) -> Option<Html> {
     let save = ctx.link().callback(|()| Msg::SaveImport);
     with_grading(|Grading { book, waiting, .. }| {
         let is_ready = waiting.is_empty() && !grades.is_empty() && book.roster().is_some();
-        roster::view(book.roster(), grades, is_ready.then(|| book.to_import()), &choose, save)
+        roster::view(book, grades, is_ready, &choose, save)
     })
 }
 
@@ -295,7 +311,7 @@ fn view_refused(refused: &[RefusedFile]) -> Html {
     }
 }
 
-fn view_table(course: &Course, grades: &[Grade]) -> Html {
+fn view_table(course: &Course, grades: &[Grade], link: &Scope<Grades>) -> Html {
     let of = |part: usize, all: usize| {
         words::say("page-course-position", &[("place", part.into()), ("count", all.into())])
     };
@@ -310,10 +326,18 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
         html! { <td class={classes!(is_good.then_some("done"))}>{ text }</td> }
     };
     let row = |grade: &Grade| {
+        let (student, sources) =
+            (grade.student.as_ref().unwrap_or(&grade.name), grade.sources().to_vec());
+        let parts = [("name", student.as_str().into()), ("file", grade.file.as_str().into())];
+        let label = words::say("page-grades-remove", &parts);
+        // The second click of a double click would hit the row that has moved up.
+        let onclick = link.batch_callback(move |event: MouseEvent| {
+            (event.detail() < 2).then(|| Msg::Remove(sources.clone()))
+        });
         html! {
             <tr class={classes!((grade.failed > 0 || grade.is_flagged).then_some("failed"))}>
                 <th scope="row">
-                    { grade.student.as_ref().unwrap_or(&grade.name) }
+                    { student }
                     if let Some(id) = grade.student_id() {
                         <small>
                             { words::say("page-id-in-table", &[("id", id.into())]) }
@@ -326,6 +350,12 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
                     { for grade.notes.iter().map(|note| html! { <p>{ note }</p> }) }
                 </td>
                 <>{ for grade.items.iter().map(cell) }</>
+                <td class="course-row-action">
+                    <button type="button" class="icon-button" title={label.clone()}
+                        aria-label={label} {onclick}>
+                        { icon(Icon::Close) }
+                    </button>
+                </td>
             </tr>
         }
     };
@@ -336,7 +366,10 @@ fn view_table(course: &Course, grades: &[Grade]) -> Html {
             aria-label={words::plain("page-grades")}>
             <table>
                 <thead>
-                    <tr>{ for titles.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
+                    <tr>
+                        { for titles.map(|it| html! { <th scope="col">{ it }</th> }) }
+                        <td />
+                    </tr>
                 </thead>
                 <tbody>{ for grades.iter().map(row) }</tbody>
             </table>

@@ -3,8 +3,7 @@
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button};
-use faultline_lab::Error;
-use faultline_lab::course::{Grade, ImportTable, RefusedFile, Roster, is_submitted_file};
+use faultline_lab::course::{Grade, Gradebook, RefusedFile, Roster, is_submitted_file};
 use yew::prelude::*;
 
 /// Whether a file that came with the receipts is meant as the roster.
@@ -22,15 +21,16 @@ pub(super) async fn read(file: NamedFile) -> Result<Roster, String> {
     })
 }
 
-/// The card. `choose` gets the file of a new roster, or `None` to remove it. `import` is there
-/// once all receipts are graded.
+/// The card. `choose` gets the file of a new roster, or `None` to remove it. It `is_ready` once all
+/// receipts are graded against a roster.
 pub(super) fn view(
-    roster: Option<&Roster>,
+    book: &Gradebook,
     grades: &[Grade],
-    import: Option<Result<ImportTable, Error>>,
+    is_ready: bool,
     choose: &Callback<Option<NamedFile>>,
     save: Callback<()>,
 ) -> Html {
+    let roster = book.roster();
     let about = match roster {
         Some(roster) => {
             words::say("page-roster-size", &[("count", roster.students().len().into())])
@@ -38,9 +38,13 @@ pub(super) fn view(
         None => words::plain("page-roster-about"),
     };
     let missing = roster.map(|roster| roster.without_receipt(grades)).unwrap_or_default();
-    let (left_out, mismatch) = match import {
+    let fits = is_ready && book.check_roster().is_ok();
+    let (left_out, refusal) = match is_ready.then(|| book.to_import()) {
         Some(Ok(import)) => (Some(import.left_out), None),
-        Some(Err(error)) => (None, Some(error.to_string())),
+        Some(Err(error)) => {
+            let id = if fits { "page-roster-no-import" } else { "page-roster-mismatch" };
+            (None, Some(words::say(id, &[("reason", error.to_string().into())])))
+        }
         None => (None, None),
     };
     let flagged = grades.iter().filter(|grade| grade.is_flagged).count();
@@ -48,17 +52,15 @@ pub(super) fn view(
     let content = html! {
         <>
             <p aria-live="polite">{ about }</p>
-            if let Some(reason) = mismatch {
-                <p class="warning" role="alert">
-                    { words::say("page-roster-mismatch", &[("reason", reason.into())]) }
-                </p>
+            if let Some(refusal) = refusal {
+                <p class="warning" role="alert">{ refusal }</p>
             }
             if flagged > 0 {
                 <p class="warning">
                     { words::say("page-roster-flagged", &[("count", flagged.into())]) }
                 </p>
             }
-            if !missing.is_empty() && left_out.is_some() {
+            if !missing.is_empty() && fits {
                 <details class="course-missing">
                     <summary>
                         { words::say("page-roster-missing", &[("count", missing.len().into())]) }

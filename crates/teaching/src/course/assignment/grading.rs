@@ -95,14 +95,15 @@ impl Grade {
         let program = record.program.as_ref().and_then(|it| self.check_program(assignment, it));
         let score = program.iter().flat_map(|it| &it.runs).map(|run| run.score).sum::<usize>();
         let passes = program.as_ref().map(|it| it.runs.iter().all(|run| run.finding.is_none()));
-        if program.is_some() && assignment.spec.withheld_points > 0 {
+        let withheld = assignment.spec.withheld_points;
+        if program.is_some() && withheld > 0 {
             self.unmatched += 1;
             self.note_on_item("the hidden runs are missing from this copy, and were not graded.");
         }
-        let is_done = passes == Some(true);
+        let is_done = passes == Some(true) && withheld == 0;
         self.score += score;
         self.done += usize::from(is_done);
-        let (key, max, tasks) = (assignment.key(), assignment.points(), vec![passes]);
+        let (key, max, tasks) = (assignment.key(), assignment.points() + withheld, vec![passes]);
         let graded = ItemGrade { key, score, max, is_done, tasks, program, ..ItemGrade::default() };
         self.items.push(graded);
     }

@@ -3,6 +3,7 @@
 use super::{Assignment, AssignmentCheck};
 use crate::course::record::StoredProgram;
 use crate::course::{Course, Item, ItemKind, ItemStanding, Progress};
+use faultline_core::Error;
 use std::sync::Arc;
 
 /// An assignment's [link](Item::link) is this and its JSON. It is stored, and is never an address.
@@ -60,6 +61,28 @@ impl Course {
     #[must_use]
     pub fn withheld_points(&self) -> usize {
         self.items.iter().filter_map(Item::assignment).map(|it| it.spec.withheld_points).sum()
+    }
+
+    /// The highest score of the teacher's course, even if this is the students' copy.
+    #[must_use]
+    pub fn points_with_withheld(&self) -> usize {
+        self.points() + self.withheld_points()
+    }
+
+    /// Checks that grading can play every run that earns points.
+    ///
+    /// # Errors
+    /// If this is the students' copy of a course with hidden runs.
+    pub fn check_hidden_runs(&self) -> Result<(), Error> {
+        let worth = match self.withheld_points() {
+            0 => return Ok(()),
+            1 => "1 point".to_owned(),
+            points => format!("{points} points"),
+        };
+        Err(Error::new(format!(
+            "this is the students' copy of the course, which lacks hidden runs worth {worth}; \
+             grade with the teacher's file"
+        )))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The scores in the roster's own columns, so that the platform that exported it can import them.
 
 use super::headings::Column;
+use super::maximum::Maximum;
 use super::platform::{BRIGHTSPACE_END, Platform};
 use super::roster_table::Table;
 use crate::course::{Course, Grade, Gradebook, RefusedFile};
@@ -19,42 +20,61 @@ pub struct ImportTable {
 }
 
 impl Gradebook {
-    /// The identifying columns of the roster, with each student's score.
+    /// The identifying columns of the roster, with each student's score. If the roster states a
+    /// maximum, the scores are scaled to it.
     ///
     /// # Errors
-    /// If there is no roster, or it does not [fit the receipts](Self::check_roster).
+    /// If the course [lacks its hidden runs](Course::check_hidden_runs), there is no roster, it
+    /// does not [fit the receipts](Self::check_roster), or its column does not take points.
     pub fn to_import(&self) -> Result<ImportTable, Error> {
+        let (course, points) = (self.course(), self.course().points());
+        course.check_hidden_runs()?;
         let roster = self.fitted_roster()?.ok_or_else(|| Error::new("there is no roster"))?;
-        let (table, course) = (&roster.table, self.course());
-        let (scores, left_out) = scores_by_student(&self.grades());
+        let (table, (scores, left_out)) = (&roster.table, scores_by_student(&self.grades()));
         let platform = Platform::of(table);
-        let (kept, existing) = (platform.identifying_columns(table), table.score_heading(course));
-        let line = |mut cells: Vec<String>, score: String, end: &str| {
-            cells.push(score);
+        let (kept, existing) = (platform.identifying_columns(table), table.score_column(course));
+        let maximum = |student: usize| table.maximum(&table.rows[student], existing, platform);
+        let line = |mut cells: Vec<String>, scores: Vec<String>, end: &str| {
+            cells.extend(scores);
             cells.extend((platform == Platform::Brightspace).then(|| end.to_owned()));
             cells.iter().map(|text| cell(text, platform)).collect::<Vec<_>>().join(",") + "\r\n"
         };
-        let heading = existing.cloned().unwrap_or_else(|| platform.new_heading(course));
+        // Moodle's export does not say whether the grade item still has its default of 100 points.
+        // Its import asks which column to use, so the teacher gets one for each.
+        let has_choice = platform == Platform::Other
+            && table.is_moodle_gradebook()
+            && maximum(0)?.is_none()
+            && points != 100;
+        let new = match existing {
+            _ if has_choice => {
+                [points, 100].map(|max| format!("{} (out of {max})", course.title())).into()
+            }
+            Some(column) => vec![table.heading(column)],
+            None => vec![platform.new_heading(course)],
+        };
         let headings = kept.iter().map(|index| table.heading(*index)).collect();
-        let mut csv = line(headings, heading, BRIGHTSPACE_END);
+        let mut csv = line(headings, new, BRIGHTSPACE_END);
         if platform == Platform::Canvas && existing.is_none() {
             let mut cells = vec!["Points Possible".to_owned()];
             cells.resize(kept.len(), String::new());
-            csv += &line(cells, course.points().to_string(), "#");
+            csv += &line(cells, vec![points.to_string()], "#");
         }
         for (student, score) in scores {
+            let scaled = maximum(student)?.map(|maximum| maximum.grade(score, points));
+            let mut grades = vec![scaled.unwrap_or_else(|| score.to_string())];
+            grades.extend(has_choice.then(|| Maximum::HUNDRED.grade(score, points)));
             let cells = kept.iter().map(|index| table.rows[student].cell(*index).to_owned());
-            csv += &line(cells.collect(), score.to_string(), "#");
+            csv += &line(cells.collect(), grades, "#");
         }
         Ok(ImportTable { csv, left_out })
     }
 }
 
 impl Table {
-    /// The heading of the column that the platform already has for this course.
-    fn score_heading(&self, course: &Course) -> Option<&String> {
+    /// The index of the column that the platform already has for this course.
+    fn score_column(&self, course: &Course) -> Option<usize> {
         if self.is_moodle_worksheet() {
-            return self.headings.get(self.indices(Column::Grade).next()?);
+            return self.indices(Column::Grade).next().filter(|index| *index < self.headings.len());
         }
         // Canvas adds “(77)”, Blackboard and Sakai add the points in brackets.
         let is_addition = |rest: &str| {
@@ -63,7 +83,7 @@ impl Table {
                 || rest.starts_with(" [")
                 || rest.starts_with(" Points Grade")
         };
-        self.headings.iter().find(|it| it.strip_prefix(course.title()).is_some_and(is_addition))
+        self.headings.iter().position(|it| it.strip_prefix(course.title()).is_some_and(is_addition))
     }
 }
 

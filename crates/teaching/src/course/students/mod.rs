@@ -1,10 +1,12 @@
 //! Who a receipt belongs to: student ids, the teacher's roster, and the names that learning
 //! platforms give to submitted files.
 
+mod copies;
 mod fitting;
 mod headings;
 mod id;
 mod import;
+mod maximum;
 mod name;
 mod ownership;
 mod platform;
@@ -12,6 +14,7 @@ mod roster;
 mod roster_table;
 mod submitter;
 
+pub(super) use copies::{flag_copies, without_repeats};
 pub(super) use id::accepted_ids;
 pub use id::{STUDENT_ID_CHARS_MAX, StudentId};
 pub use import::ImportTable;

@@ -11,13 +11,13 @@ use crate::course::{Grade, StudentId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a receipt and its file say about its owner.
-struct Claim {
+pub(super) struct Claim {
     /// The canonical id for which the receipt was made; empty if it has none.
     id: String,
     typed_name: Name,
-    account: Option<Submitter>,
+    pub(super) account: Option<Submitter>,
     /// The students of the roster who may have handed in the file.
-    senders: Students,
+    pub(super) senders: Students,
     /// Those who have the id.
     holders: Students,
 }
@@ -97,7 +97,7 @@ pub(in crate::course) fn check_owners(
 }
 
 impl Claim {
-    fn of(grade: &Grade, roster: Option<&Roster>, names: &AccountNames) -> Self {
+    pub(super) fn of(grade: &Grade, roster: Option<&Roster>, names: &AccountNames) -> Self {
         let id = grade.id.as_ref().map(StudentId::canonical).unwrap_or_default();
         let mut account = Submitter::of_file(&grade.file);
         if let Some(account) = &mut account
@@ -112,6 +112,16 @@ impl Claim {
         };
         let holders = roster.map(|roster| roster.with_id(&id)).unwrap_or_default();
         Self { id, typed_name: Name::new(&grade.name), account, senders, holders }
+    }
+
+    /// Whether the receipt has the id or the name of its sender, or the sender is unknown.
+    pub(super) fn is_from_author(&self, roster: Option<&Roster>) -> bool {
+        let named = roster.map(|roster| roster.with_name(&self.typed_name)).unwrap_or_default();
+        let is_listed = !self.senders.is_disjoint(&(&named | &self.holders));
+        let is_account = |account: &Submitter| {
+            account.ids.contains(&self.id) || self.typed_name.is_same(&Name::new(&account.name))
+        };
+        is_listed || self.account.as_ref().map_or(self.senders.is_empty(), is_account)
     }
 
     /// The student who gets the grade.

@@ -86,6 +86,6 @@ impl Platform {
     }
 }
 
-fn letters(heading: &str) -> String {
+pub(super) fn letters(heading: &str) -> String {
     Name::new(heading).letters()
 }

@@ -13,6 +13,8 @@ const TITLE_ROWS_MAX: usize = 20;
 const ROSTER_COLUMNS_MAX: usize = 40;
 /// How many headings are searched for the column that takes the scores.
 const ROSTER_HEADINGS_MAX: usize = 1_000;
+/// In how many rows below the headings Canvas describes the assignments.
+const DESCRIBING_ROWS_MAX: usize = 3;
 /// A value with fewer digits is more likely a mark or the number of a row than an id.
 const ID_DIGITS_MIN: usize = 3;
 /// How the table that grading writes begins.
@@ -24,6 +26,8 @@ pub(super) struct Table {
     pub(super) headings: Vec<String>,
     pub(super) columns: Vec<Column>,
     pub(super) rows: Vec<Row>,
+    /// The row in which Canvas has the maximum of each assignment, with all its columns.
+    pub(super) points_possible: Option<Row>,
 }
 
 /// A row that is not empty.
@@ -67,14 +71,19 @@ impl Table {
 
     fn below(found: &HeadingRow, text: &str, rows_max: usize) -> Self {
         let (first, columns) = (found.index + 1, columns_of(&found.row.cells));
-        let mut top = rows(text, found.delimiter, first, ROSTER_HEADINGS_MAX).into_iter();
+        let top = rows(text, found.delimiter, first + DESCRIBING_ROWS_MAX, ROSTER_HEADINGS_MAX);
+        let mut top = top.into_iter();
         let headings = top.find(|it| it.cells.starts_with(&found.row.cells));
         let headings = headings.unwrap_or_else(|| found.row.clone()).cells;
+        // Its name may be translated, but it is the only row with a name and nothing after it.
+        let points_possible = top.find(|row| {
+            !row.cell(0).is_empty() && row.cell(1).is_empty() && row.cell(2).is_empty()
+        });
         let mut rows =
             rows(text, found.delimiter, first + rows_max, ROSTER_COLUMNS_MAX).split_off(first);
         // Two exports that were pasted together repeat the headings.
         rows.retain(|row| columns_of(&row.cells) != columns);
-        Self { headings, columns, rows }
+        Self { headings, columns, rows, points_possible }
     }
 
     fn without_known_headings(text: &str, rows_max: usize) -> Self {
@@ -84,13 +93,13 @@ impl Table {
         let delimiter = delimiters(text).max_by_key(cell_count).unwrap_or(b',');
         let mut rows = rows(text, delimiter, TITLE_ROWS_MAX + 1 + rows_max, ROSTER_COLUMNS_MAX);
         if rows.iter().all(|row| matches!(&row.cells[..], [id] if !id.contains(' '))) {
-            return Self { headings: Vec::new(), columns: vec![Column::Id], rows };
+            return Self { columns: vec![Column::Id], rows, ..Self::default() };
         }
         let has_id = |row: &Row| row.cells.iter().any(|cell| looks_like_id(cell));
         let first = rows.iter().take(TITLE_ROWS_MAX + 2).position(has_id).unwrap_or(0);
         let headings = rows.drain(..first).next_back().map(|row| row.cells).unwrap_or_default();
         let width = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
-        Self { headings, columns: vec![Column::Other; width], rows }
+        Self { headings, columns: vec![Column::Other; width], rows, points_possible: None }
     }
 
     /// Recognises the columns whose values say more than their headings.
