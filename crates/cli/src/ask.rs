@@ -75,6 +75,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
         return ask_change::answer(&name, change.as_deref(), output, json, out);
     }
+    out.files.protect_argument(&name);
+    output.iter().try_for_each(|file| out.files.check(file))?;
     let question = find_question(&question)?;
     let situation = situation(&name, question, at, protocol.as_deref())?;
     if let Some(other) = protocol.filter(|it| it != situation.protocol()) {
@@ -90,7 +92,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if let Some(reason) = &objection {
         print_to_stderr(&format!("warning: This situation cannot occur. {reason}"));
     }
-    save_run(output, answer.run.as_ref())?;
+    save_run(output, answer.run.as_ref(), out)?;
     match json {
         true => {
             out.line(&to_json(&situation, question, &answer, objection.as_deref()).to_string())?
@@ -104,13 +106,15 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
 }
 
 /// Writes the file of `--output`.
-pub(crate) fn save_run(output: Option<String>, run: Option<&Scenario>) -> Result<(), CliError> {
+pub(crate) fn save_run(
+    output: Option<String>,
+    run: Option<&Scenario>,
+    out: &Out,
+) -> Result<(), CliError> {
     match (output, run) {
         (Some(file), Some(run)) => {
             file_ending::warn_unless(Format::Json, "run", &file);
-            std::fs::write(&file, run.to_json() + "\n").map_err(|error| {
-                CliError::bad_input(format!("{file}: cannot be written: {error}"))
-            })?;
+            out.files.write(&file, run.to_json() + "\n")?;
         }
         (Some(file), None) => {
             print_to_stderr(&format!("there is no run, so {file} is not written"))

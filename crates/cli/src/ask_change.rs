@@ -19,12 +19,12 @@ pub(crate) fn answer(
 ) -> Result<ExitStatus, CliError> {
     let protocol = with_protocol_id(protocol);
     if id.is_none() && changes::is_offered(&protocol) {
-        crate::ask::save_run(output, None)?;
+        crate::ask::save_run(output, None, out)?;
         return list(&changes::changes(&protocol), json, out).map(|()| ExitStatus::Success);
     }
     let change = changes::change(&protocol, id.unwrap_or_default())?;
     let finding = Inquiry::start(&change)?.finish();
-    crate::ask::save_run(output, finding.run.as_ref())?;
+    crate::ask::save_run(output, finding.run.as_ref(), out)?;
     match json {
         true => out.line(&finding_json(&change, &finding).to_string())?,
         false => print(&change, &finding, out)?,

@@ -75,17 +75,6 @@ pub(crate) fn check_solutions(course: &Course) -> Result<bool, CliError> {
     Ok(all_pass)
 }
 
-/// Says so if a course is about to be graded without its hidden runs.
-pub(crate) fn warn_of_students_copy(course: &Course) {
-    if course.withheld_points() > 0 {
-        print_to_stderr(&format!(
-            "warning: this is the students' copy of the course, which lacks hidden runs worth {}; \
-             grade with the teacher's file",
-            counted(course.withheld_points(), "point")
-        ));
-    }
-}
-
 fn play(assignment: &Assignment, program: &str) -> Result<AssignmentCheck, CliError> {
     let mut check = AssignmentCheck::begin(assignment, program)?;
     let count = check.runs().len();

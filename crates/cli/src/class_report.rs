@@ -1,6 +1,7 @@
 //! `faultline grade --report`: what the class got wrong, and files with the failing runs.
 
 use crate::course::counted;
+use crate::files::{Files, cannot_write};
 use crate::out::{CliError, Out, print_to_stderr};
 use faultline_lab::course::{Attempt, ClassReport, Gradebook, Mistake, ReportRow, StudentWork};
 use faultline_lab::export_text::{file_name, plain_line};
@@ -42,7 +43,7 @@ impl ReportOptions {
         out: &mut Out,
     ) -> Result<(), CliError> {
         if let Some(folder) = &self.runs {
-            write_runs(book, folder)?;
+            write_runs(book, folder, &out.files)?;
         }
         match (self.is_wanted, as_json) {
             (false, _) => Ok(()),
@@ -88,7 +89,7 @@ fn describe(Mistake { text, expected, .. }: &Mistake) -> String {
 }
 
 /// Writes a folder for each student who has wrong work, with a scenario for each mistake.
-fn write_runs(book: &Gradebook, folder: &Path) -> Result<(), CliError> {
+fn write_runs(book: &Gradebook, folder: &Path, files: &Files) -> Result<(), CliError> {
     let mut count = 0;
     for row in &book.report().rows {
         let name = file_name(&format!("item {} {}", row.item, part(row)), ".json");
@@ -99,7 +100,8 @@ fn write_runs(book: &Gradebook, folder: &Path) -> Result<(), CliError> {
                 folder.join(file_name(&format!("{} {}", attempt.grade + 1, attempt.name), ""));
             match attempt.work(&book.course().items()[row.item - 1]) {
                 Ok(work) => {
-                    write(&own, &name, &labelled(work, attempt))?;
+                    fs::create_dir_all(&own).map_err(|error| cannot_write(&own, &error))?;
+                    files.write(own.join(&name), labelled(work, attempt).to_json())?;
                     count += 1;
                 }
                 Err(why) => print_to_stderr(&format!("{}: item {}: {why}", attempt.file, row.item)),
@@ -112,13 +114,6 @@ fn write_runs(book: &Gradebook, folder: &Path) -> Result<(), CliError> {
         folder.display()
     ));
     Ok(())
-}
-
-fn write(folder: &Path, name: &str, run: &Scenario) -> Result<(), CliError> {
-    let file = folder.join(name);
-    fs::create_dir_all(folder).and_then(|()| fs::write(&file, run.to_json())).map_err(|error| {
-        CliError::bad_input(format!("{}: cannot be written: {error}", file.display()))
-    })
 }
 
 /// The run with the student's name, and for a problem with its question and both answers.

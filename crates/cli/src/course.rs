@@ -58,7 +58,11 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let course = find(&name.ok_or_else(|| CliError::missing("a course", "course"))?)?;
+    let name = name.ok_or_else(|| CliError::missing("a course", "course"))?;
+    out.files.protect_argument(&name);
+    page::protect(&mut out.files);
+    html.iter().chain(&scorm).try_for_each(|file| out.files.check(file))?;
+    let course = find(&name)?;
     check_concepts(&course)?;
     if !assignment::check_solutions(&course)? {
         return Ok(ExitStatus::Broken);
@@ -67,7 +71,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     as_link |= with_solutions && html.is_none() && scorm.is_none();
     if let Some(file) = &html {
         file_ending::warn_unless(Format::Html, "course", file);
-        write(file, page::single_file_with(&course.link(None), "", course.title())?.as_bytes())?;
+        let page = page::single_file_with(&course.link(None), "", course.title())?;
+        write(file, page.as_bytes(), out)?;
     }
     if let Some(file) = &scorm {
         file_ending::warn_unless(Format::Zip, "package", file);
@@ -77,7 +82,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
                  you collect receipts, put at most five tours into each package.",
             );
         }
-        write(file, &scorm_package(&course, &page::single_file("")?))?;
+        write(file, &scorm_package(&course, &page::single_file("")?), out)?;
     }
     if as_link {
         out.line(&format!("#{}", course.link(None)))?;
@@ -168,11 +173,14 @@ fn check_concepts(course: &Course) -> Result<(), CliError> {
     Ok(())
 }
 
-pub(crate) fn write(file: &str, bytes: &[u8]) -> Result<(), CliError> {
-    std::fs::write(file, bytes)
-        .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?;
-    print_to_stderr(&format!("{file}: {} kB", bytes.len().div_ceil(1_000)));
+fn write(file: &str, bytes: &[u8], out: &Out) -> Result<(), CliError> {
+    out.files.write(file, bytes)?;
+    print_size(file, bytes);
     Ok(())
+}
+
+pub(crate) fn print_size(file: &str, bytes: &[u8]) {
+    print_to_stderr(&format!("{file}: {} kB", bytes.len().div_ceil(1_000)));
 }
 
 fn list(course: &Course, out: &mut Out) -> Result<(), CliError> {

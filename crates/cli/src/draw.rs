@@ -120,6 +120,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             other => return Err(unexpected(other, HELP)),
         }
     }
+    options.name.iter().for_each(|name| out.files.protect_argument(name));
+    options.file.iter().try_for_each(|file| out.files.check(file))?;
     draw(options, style, out)
 }
 
@@ -148,6 +150,7 @@ fn draw(mut options: Options, style: Style, out: &mut Out) -> Result<ExitStatus,
             options.story.size,
             style.theme,
             &file,
+            out,
         );
     }
     if has_steps || options.view == View::Sequence {

@@ -9,7 +9,6 @@ use faultline_lab::film::{FILM_MS_MAX, Film, FilmPart, FilmProgress};
 use faultline_lab::picture::Point;
 use faultline_lab::{Scenario, Time};
 use faultline_render::Fonts;
-use std::fs;
 
 /// The size of a film in pixels, unless another is asked for.
 const FILM_SIZE: Point = Point::new(1_120.0, 630.0);
@@ -43,7 +42,7 @@ pub(crate) fn write_still(
             still.svg(style).into()
         }
     };
-    write(file, &bytes)
+    out.files.write(file, bytes).map(|()| ExitStatus::Success)
 }
 
 /// Writes the whole story or run as a GIF that repeats, or the part that begins `at` a moment.
@@ -53,6 +52,7 @@ pub(crate) fn write_film(
     size: Option<Point>,
     theme: Theme,
     file: &str,
+    out: &Out,
 ) -> Result<ExitStatus, CliError> {
     if at.is_some() {
         (scenario.open_us, scenario.moment, scenario.check) = (at, None, None);
@@ -83,7 +83,7 @@ pub(crate) fn write_film(
         ));
     }
     warn_of_missing(&fonts.missing());
-    write(file, &gif.finish().ok_or_else(failed)?)
+    out.files.write(file, gif.finish().ok_or_else(failed)?).map(|()| ExitStatus::Success)
 }
 
 fn warn_of_missing(characters: &str) {
@@ -93,10 +93,4 @@ fn warn_of_missing(characters: &str) {
              install a font for them, such as one of Noto, or write SVG instead: {characters}"
         ));
     }
-}
-
-fn write(file: &str, bytes: &[u8]) -> Result<ExitStatus, CliError> {
-    fs::write(file, bytes)
-        .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?;
-    Ok(ExitStatus::Success)
 }

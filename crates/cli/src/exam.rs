@@ -1,5 +1,6 @@
 //! `faultline exam`: writes exam sheets in several versions, and their key.
 
+use crate::files::Files;
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use crate::{course, scenario_source};
@@ -17,6 +18,7 @@ Writes exam sheets to FILE.html and their answer key to FILE.key.html; print bot
 Every version has its own variant of each problem. faultline problem lists the kinds, and a kind
 that is named twice gives two problems. COURSE is a file or a link; the exam takes its title and its
 kinds of problem, and draws new variants.
+An earlier exam of the same name is kept as FILE.former-1.html and FILE.key.former-1.html.
 
   --out FILE          where the sheets go; -o is short for it
   --versions N        how many versions, up to 100 (default 2)
@@ -37,7 +39,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("versions") => versions = number(parser, "--versions")?,
             Arg::Long("title") => title = Some(text(parser)?),
             Arg::Long("code") => code = Some(text(parser)?),
-            Arg::Value(name) => kinds.extend(kinds_in(&name.string()?, &mut title)?),
+            Arg::Value(name) => {
+                kinds.extend(kinds_in(&name.string()?, &mut title, &mut out.files)?);
+            }
             other => return Err(unexpected(other, HELP)),
         }
     }
@@ -52,18 +56,26 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let versions = usize::try_from(versions).unwrap_or(usize::MAX);
     let mut exam = Exam::new(&title.unwrap_or_default(), kinds, versions, &code)?;
     while exam.work()? {}
-    course::write(&file, exam.html(Paper::Sheets).as_bytes())?;
-    course::write(&format!("{stem}.key.{ending}"), exam.html(Paper::Key).as_bytes())?;
+    let (sheets, key) = (exam.html(Paper::Sheets), exam.html(Paper::Key));
+    let papers = [(&*file, &*sheets), (&format!("{stem}.key.{ending}"), &key)];
+    // The earlier sheets may have been printed, and their code is only on their key.
+    out.files.write_keeping_former(&papers)?;
+    papers.iter().for_each(|(file, html)| course::print_size(file, html.as_bytes()));
     out.line(&format!("{} with the code {code}", course::counted(versions, "version")))?;
     Ok(ExitStatus::Success)
 }
 
 /// The kinds that an argument names. A course also gives its title, unless there is one already.
-fn kinds_in(name: &str, title: &mut Option<String>) -> Result<Vec<&'static Kind>, CliError> {
+fn kinds_in(
+    name: &str,
+    title: &mut Option<String>,
+    files: &mut Files,
+) -> Result<Vec<&'static Kind>, CliError> {
     let kinds = Kind::list(name);
     if kinds.is_ok() || !(scenario_source::is_file(name) || link::is_in(name)) {
         return Ok(kinds?);
     }
+    files.protect_argument(name);
     let course = course::find(name)?;
     title.get_or_insert_with(|| course.title().to_owned());
     Ok(course.items().iter().filter_map(Item::problem_kind).collect())

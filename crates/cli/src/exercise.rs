@@ -52,10 +52,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let course = name.as_ref().filter(|name| Exercise::named(name).is_err());
-    if course.zip(run_file.as_ref()).is_some_and(|(name, out)| is_same_file(name, out)) {
-        return Err(CliError::bad_input("--out would overwrite the course; name another file"));
-    }
+    let course = name.iter().filter(|name| Exercise::named(name).is_err());
+    course.chain(&file).for_each(|input| out.files.protect_argument(input));
+    run_file.iter().try_for_each(|file| out.files.check(file))?;
     if [with_hint, only_code, file.is_some()].into_iter().filter(|it| *it).count() > 1 {
         return Err(CliError::bad_input("give only one of --hint, --code and a file"));
     }
@@ -112,11 +111,6 @@ fn check(
     out: &mut Out,
 ) -> Result<ExitStatus, CliError> {
     let program = scenario_source::read(file, PROGRAM_BYTES_MAX)?.replace("\r\n", "\n");
-    if run_file.is_some_and(|it| is_same_file(it, file)) {
-        return Err(CliError::bad_input(format!(
-            "{file}: --out would overwrite the program; name another file"
-        )));
-    }
     if let Some(remark) = faultline_lab::code::remark(&program) {
         crate::out::print_to_stderr(remark);
     }
@@ -127,16 +121,10 @@ fn check(
     let Some(scenario) = failed else { return Ok(ExitStatus::Success) };
     run_file.inspect(|file| file_ending::warn_unless(Format::Json, "run", file));
     match run_file.filter(|it| *it != "-") {
-        Some(name) => std::fs::write(name, scenario.to_json() + "\n")
-            .map_err(|error| CliError::bad_input(format!("{name}: cannot be written: {error}")))?,
+        Some(name) => out.files.write(name, scenario.to_json() + "\n")?,
         None => out.line(&format!("#{}", link::encode(&scenario)))?,
     }
     Ok(ExitStatus::Broken)
-}
-
-fn is_same_file(one: &str, other: &str) -> bool {
-    let path = |name: &str| std::fs::canonicalize(name).ok();
-    path(one).is_some_and(|it| Some(it) == path(other))
 }
 
 /// Prints how a program does, and returns the run that it fails.

@@ -4,19 +4,18 @@ use crate::class_report::ReportOptions;
 use crate::course::{self, COURSE_HELP, counted};
 use crate::file_ending::{self, Format};
 use crate::file_kind::Kind;
+use crate::grade_files::{Found, drop_teachers_files, files_in, read};
 use crate::gradescope::Gradescope;
 use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
+use crate::parallel;
 use crate::progress::{Count, Progress};
-use crate::{assignment, parallel};
-use faultline_lab::course::{FileKind, Gradebook, Receipt, RefusedFile, Roster, is_ignored_file};
+use faultline_lab::course::{FileKind, Gradebook, RefusedFile, Roster};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, Read};
 use std::ops::ControlFlow;
-use std::path::{Path, PathBuf, is_separator};
+use std::path::{Path, PathBuf};
 
 const HELP: &str = "\
 faultline grade COURSE FOLDER [options]
@@ -24,12 +23,14 @@ faultline grade COURSE FOLDER [options]
 Grades the receipts in a folder and its subfolders, and prints a row of CSV for each. Each story is
 played to find the right answers, and every solution is replayed under the rules of its task.
 A receipt may be anywhere in a text or HTML file. You can give several folders, or single files.
+Identical receipts give one row, unless different students have handed them in.
 
-  --out FILE, -o FILE write the table to a file, which Excel opens as it is
+  --out FILE, -o FILE write the table to a file, which Excel opens as it is. A former table that
+                      differs is kept under a name such as grades.former-1.csv
   --roster FILE       your list of students, as CSV from a spreadsheet or a platform; a receipt
                       that was made for another student's id earns nothing for its problems
   --for-import        write the roster's own columns with each student's score, for the gradebook
-                      of the platform that exported the roster
+                      of the platform that exported the roster; scores are scaled to its maximum
   --json              one JSON object in place of CSV, with each question and task
   --gradescope        Gradescope's results.json in place of CSV; the folder is one submission
   --metadata FILE     for --gradescope: submission_metadata.json, with the submitter's id and email
@@ -43,65 +44,91 @@ A receipt may be anywhere in a text or HTML file. You can give several folders, 
 Exit code: 0 every file is graded, and every solution holds; 1 a file could not be graded, a
 solution fails, a receipt is flagged, or work does not match the course as it is now: the rest is
 still graded; 2 bad input, no file to grade, most ids are not in the roster, or too little memory.
-With --gradescope it is 0 whenever the results were written.
+With --gradescope it is 0 whenever the results were written. --gradescope and --for-import refuse
+the students' copy of a course with hidden runs.
 ";
-
-/// How many files and folders are looked at.
-const FOLDER_ENTRIES_MAX: usize = 50_000;
 
 /// How many files are graded before their grades are added, and counted against the limit.
 const FILES_AT_ONCE: usize = 1_000;
 
-/// A file, and what the table calls it.
-struct Found {
-    name: String,
-    path: PathBuf,
+/// What the user has asked for.
+#[derive(Default)]
+struct Options {
+    course: Option<String>,
+    folders: Vec<PathBuf>,
+    file: Option<String>,
+    roster: Option<String>,
+    as_json: bool,
+    for_import: bool,
+    gradescope: Gradescope,
+    report: ReportOptions,
+    threads: Option<usize>,
 }
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
-    let (mut name, mut folders, mut file, mut as_json) = (None, Vec::new(), None, false);
-    let (mut thread_count, mut report) = (cores(), ReportOptions::default());
-    let (mut roster, mut gradescope, mut for_import) = (None, Gradescope::default(), false);
+    let mut options = Options::default();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => {
                 return out.help(&format!("{HELP}\n{COURSE_HELP}"));
             }
-            Arg::Long("out") | Arg::Short('o') => file = Some(text(parser)?),
-            Arg::Long("roster") => roster = Some(text(parser)?),
-            Arg::Long("for-import") => for_import = true,
-            Arg::Long("json") => as_json = true,
-            Arg::Long("gradescope") => gradescope.is_wanted = true,
-            Arg::Long("metadata") => gradescope.metadata = Some(text(parser)?),
-            Arg::Long("student") => gradescope.students.push(text(parser)?),
-            Arg::Long("report") => report.is_wanted = true,
-            Arg::Long("runs") => report.runs = Some(text(parser)?.into()),
-            Arg::Long("threads") => thread_count = threads(parser)?,
-            Arg::Value(value) if name.is_none() => name = Some(value.string()?),
-            Arg::Value(value) => folders.push(PathBuf::from(value)),
+            Arg::Long("out") | Arg::Short('o') => {
+                options.file = Some(text(parser)?).filter(|file| file != "-");
+            }
+            Arg::Long("roster") => options.roster = Some(text(parser)?),
+            Arg::Long("for-import") => options.for_import = true,
+            Arg::Long("json") => options.as_json = true,
+            Arg::Long("gradescope") => options.gradescope.is_wanted = true,
+            Arg::Long("metadata") => options.gradescope.metadata = Some(text(parser)?),
+            Arg::Long("student") => options.gradescope.students.push(text(parser)?),
+            Arg::Long("report") => options.report.is_wanted = true,
+            Arg::Long("runs") => options.report.runs = Some(text(parser)?.into()),
+            Arg::Long("threads") => options.threads = Some(threads(parser)?),
+            Arg::Value(value) if options.course.is_none() => options.course = Some(value.string()?),
+            Arg::Value(value) => options.folders.push(PathBuf::from(value)),
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let name = name.filter(|_| !folders.is_empty());
+    grade(options, out)
+}
+
+fn grade(options: Options, out: &mut Out) -> Result<ExitStatus, CliError> {
+    let Options { folders, file, roster, as_json, for_import, gradescope, report, .. } = options;
+    let name = options.course.filter(|_| !folders.is_empty());
     let name = name.ok_or_else(|| CliError::missing("a course and a folder", "grade"))?;
-    let file = file.filter(|file| file != "-");
-    file.as_deref().map(check_overwriting).transpose()?;
     if for_import && (roster.is_none() || as_json) {
         return Err(CliError::bad_input("--for-import needs --roster, and does not write JSON"));
     }
     report.check(gradescope.is_wanted)?;
     let course = course::find(&name)?;
     let submitter = gradescope.ids(&course, as_json || roster.is_some())?;
-    assignment::warn_of_students_copy(&course);
+    // A platform takes its scores as final, and shows the teacher no warning.
+    if for_import || gradescope.is_wanted {
+        course.check_hidden_runs()?;
+    } else if let Err(reason) = course.check_hidden_runs() {
+        print_to_stderr(&format!("warning: {reason}"));
+    }
+    let own = [Some(&*name), roster.as_deref(), gradescope.metadata.as_deref()];
+    let own: Vec<&str> = own.into_iter().flatten().collect();
+    let (mut found, unreadable) = files_in(&folders)?;
+    drop_teachers_files(&mut found, &own, file.as_deref());
+    own.iter().for_each(|input| out.files.protect_argument(input));
+    found.iter().for_each(|input| out.files.protect(&input.path));
+    if let Some(file) = &file {
+        out.files.check(file)?;
+        check_overwriting(file)?;
+    }
     let progress = Progress::new(|_| "finding the right answers".to_owned());
     let mut book = Gradebook::new(course)?;
     drop(progress);
-    book.set_roster(roster.as_deref().map(|it| read_roster(it, file.as_deref())).transpose()?);
-    let found = files_in(&folders, [Some(&name), file.as_ref(), roster.as_ref()], &mut book)?;
+    for (folder, error) in unreadable {
+        book.refuse(&folder, &format!("it cannot be read: {error}"));
+    }
+    book.set_roster(roster.as_deref().map(read_roster).transpose()?);
     if found.is_empty() && submitter.is_none() {
         return Err(CliError::bad_input(format!("{} has no file to grade", folders[0].display())));
     }
-    grade_all(&found, thread_count, &mut book)?;
+    grade_all(&found, options.threads.unwrap_or_else(cores), &mut book)?;
     book.check_roster()?;
     let import = for_import.then(|| book.to_import()).transpose()?;
     let text = match (&submitter, &import) {
@@ -112,7 +139,12 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         _ => book.to_csv(),
     };
     match &file {
-        Some(file) => write(file, &text, as_json || submitter.is_some())?,
+        Some(file) => {
+            let format = if as_json || submitter.is_some() { Format::Json } else { Format::Csv };
+            file_ending::warn_unless(format, "table", file);
+            // The teacher may have corrected the former table by hand.
+            out.files.write_keeping_former(&[(file, &text)])?;
+        }
         None if report.is_wanted => {}
         None => out.write(&text.replace("\r\n", "\n"))?,
     }
@@ -127,6 +159,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     Ok(summarise(&book, &import.map(|it| it.left_out).unwrap_or_default()))
 }
 
+/// Refuses to replace the work of a student or a teacher, even if this call does not read it.
 fn check_overwriting(file: &str) -> Result<(), CliError> {
     if read(Path::new(file)).is_ok_and(|bytes| FileKind::of(&bytes) != FileKind::Other) {
         let message =
@@ -136,12 +169,9 @@ fn check_overwriting(file: &str) -> Result<(), CliError> {
     Ok(())
 }
 
-fn read_roster(file: &str, table: Option<&str>) -> Result<Roster, CliError> {
+fn read_roster(file: &str) -> Result<Roster, CliError> {
     let refused = |reason: String| CliError::bad_input(format!("{file}: {reason}"));
     let bytes = read(Path::new(file)).map_err(|it| refused(format!("cannot be read: {it}")))?;
-    if table.is_some_and(|table| fs::canonicalize(table).ok() == fs::canonicalize(file).ok()) {
-        return Err(refused("the grades would overwrite the roster; name another file".to_owned()));
-    }
     Roster::from_bytes(&bytes).map_err(|error| refused(error.to_string()))
 }
 
@@ -198,79 +228,9 @@ fn grade_all(files: &[Found], mut threads: usize, book: &mut Gradebook) -> Resul
     Ok(())
 }
 
-/// The files in these folders, in the order of their names. Links to folders are not followed,
-/// and the teacher's `own_files` are left out.
-fn files_in(
-    folders: &[PathBuf],
-    own_files: [Option<&String>; 3],
-    book: &mut Gradebook,
-) -> Result<Vec<Found>, CliError> {
-    let (mut files, mut waiting, mut seen) = (Vec::new(), Vec::new(), 0);
-    for path in folders {
-        let about = fs::metadata(path).map_err(|error| {
-            CliError::bad_input(format!("{}: cannot be read: {error}", path.display()))
-        })?;
-        let (name, path) = (path.display().to_string(), path.clone());
-        match about.is_dir() {
-            true if folders.len() == 1 => waiting.push(Found { name: String::new(), path }),
-            true => {
-                let name = format!("{}/", name.trim_end_matches(is_separator));
-                waiting.push(Found { name, path });
-            }
-            false => files.push(Found { name, path }),
-        }
-    }
-    while let Some(folder) = waiting.pop() {
-        let entries = fs::read_dir(&folder.path).and_then(|entries| {
-            entries.take(FOLDER_ENTRIES_MAX + 1).collect::<io::Result<Vec<_>>>()
-        });
-        let entries = entries.unwrap_or_else(|error| {
-            book.refuse(&folder.path.display().to_string(), &format!("it cannot be read: {error}"));
-            Vec::new()
-        });
-        seen += entries.len();
-        if seen > FOLDER_ENTRIES_MAX {
-            let message = format!("there are more than {FOLDER_ENTRIES_MAX} files and folders");
-            return Err(CliError::bad_input(message));
-        }
-        for entry in entries {
-            let own_name = entry.file_name().to_string_lossy().into_owned();
-            let (name, path) = (format!("{}{own_name}", folder.name), entry.path());
-            if is_ignored_file(&own_name) {
-                continue;
-            } else if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-                waiting.push(Found { name: name + "/", path });
-            } else {
-                files.push(Found { name, path });
-            }
-        }
-    }
-    let own_files = own_files.map(|it| fs::canonicalize(it?).ok());
-    files.retain(|it| fs::canonicalize(&it.path).map_or(true, |it| !own_files.contains(&Some(it))));
-    files.sort_by(|one, other| one.name.cmp(&other.name));
-    Ok(files)
-}
-
-/// One byte more than a receipt may have, so that the gradebook refuses a longer file.
-fn read(path: &Path) -> io::Result<Vec<u8>> {
-    // To open a pipe would wait for ever.
-    if !fs::metadata(path)?.is_file() {
-        return Err(io::Error::other("it is not a regular file"));
-    }
-    let mut bytes = Vec::new();
-    File::open(path)?.take(Receipt::BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
-    Ok(bytes)
-}
-
-fn write(file: &str, table: &str, is_json: bool) -> Result<(), CliError> {
-    file_ending::warn_unless(if is_json { Format::Json } else { Format::Csv }, "table", file);
-    fs::write(file, table)
-        .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))
-}
-
 fn to_json(book: &Gradebook) -> String {
     let course = book.course();
-    let (id, title, max) = (course.id(), course.title(), course.points());
+    let (id, title, max) = (course.id(), course.title(), course.points_with_withheld());
     let (grades, refused) = (book.grades(), book.refused());
     json!({ "course": id, "title": title, "max": max, "grades": grades, "refused": refused })
         .to_string()
@@ -283,6 +243,14 @@ fn summarise(book: &Gradebook, left_out: &[RefusedFile]) -> ExitStatus {
     }
     for RefusedFile { file, reason, .. } in left_out {
         print_to_stderr(&format!("{file}: left out of the import: {reason}"));
+    }
+    for grade in &grades {
+        for copy in grade.copies() {
+            print_to_stderr(&format!(
+                "{copy}: counted once: it is the same receipt as {}",
+                grade.file
+            ));
+        }
     }
     let failing: Vec<_> = grades.iter().filter(|grade| grade.failed > 0).collect();
     for grade in &failing {

@@ -11,7 +11,6 @@ use faultline_traces::{
 };
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
-use std::fs;
 use std::path::Path;
 
 const HELP: &str = "\
@@ -60,6 +59,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a file", "import"))?;
+    out.files.protect_argument(&name);
     let name = match file_kind::run_in_folder(&name) {
         // The recording of a test has its verdict already, so other models need its history.
         Some(run) if check_options.consistency_models.is_empty() => run,
@@ -75,15 +75,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             out.line(&file_of(&imported)?)?;
             return Ok(ExitStatus::Success);
         }
-        Some(file)
-            if fs::canonicalize(file).is_ok_and(|it| fs::canonicalize(&name).ok() == Some(it)) =>
-        {
-            return Err(CliError::bad_input(format!(
-                "{file}: the recording would replace its trace"
-            )));
-        }
-        Some(file) => fs::write(file, file_of(&imported)?)
-            .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
+        Some(file) => out.files.write(file, file_of(&imported)?)?,
         None => {}
     }
     out.line(&summary)?;

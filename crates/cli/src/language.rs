@@ -1,7 +1,8 @@
 //! The option `--lang`, and a language that is added to a site.
 
+use crate::files::Files;
 use crate::out::CliError;
-use crate::po_files::{Translation, flaw, replace};
+use crate::po_files::{Translation, flaw};
 use faultline_lab::export_text::xml_text;
 use faultline_lab::words::{self, Language};
 use faultline_languages::{Pack, shipped, tag};
@@ -19,7 +20,10 @@ const LIST_START: &str = r#"<meta name="languages" content=""#;
 const NAME_ID: &str = "page-language-name";
 
 /// Takes `--lang` out of the arguments of a command, and switches to its language.
-pub(crate) fn take_option(mut arguments: Vec<OsString>) -> Result<Vec<OsString>, CliError> {
+pub(crate) fn take_option(
+    mut arguments: Vec<OsString>,
+    files: &mut Files,
+) -> Result<Vec<OsString>, CliError> {
     let is_option = |it: &OsString| it == "--lang" || it.to_string_lossy().starts_with("--lang=");
     let has_option =
         arguments.first().is_some_and(|it| WITH_LANGUAGE.iter().any(|known| it == known));
@@ -34,7 +38,11 @@ pub(crate) fn take_option(mut arguments: Vec<OsString>) -> Result<Vec<OsString>,
     };
     let name = value.to_string_lossy();
     let text = match shipped(&name) {
-        _ if Path::new(&value).is_dir() => Translation::read(value.as_ref())?.compile()?.leak(),
+        _ if Path::new(&value).is_dir() => {
+            let translation = Translation::read(value.as_ref())?;
+            translation.protect(files);
+            translation.compile()?.leak()
+        }
         Some(text) => text,
         None if tag::from_locale(&name).split('-').next() == Some("en") => return Ok(arguments),
         None => {
@@ -48,7 +56,13 @@ pub(crate) fn take_option(mut arguments: Vec<OsString>) -> Result<Vec<OsString>,
 }
 
 /// Adds a language to the folder of a site or to a single file, and says what was done.
-pub(crate) fn install(translation: &Translation, site: &Path) -> Result<String, CliError> {
+pub(crate) fn install(
+    translation: &Translation,
+    site: &Path,
+    files: &mut Files,
+) -> Result<String, CliError> {
+    translation.protect(files);
+    files.check(site)?;
     let (tag, pack) = (&translation.tag, translation.compile()?);
     // In JSON the sign occurs only within strings.
     let json = serde_json::Value::from(pack).to_string().replace('<', "\\u003c");
@@ -71,11 +85,11 @@ pub(crate) fn install(translation: &Translation, site: &Path) -> Result<String, 
     if site.is_dir() {
         let index = site.join("index.html");
         let page = listed(&index, &listing, Some)?;
-        replace(&site.join(&file), &json)?;
-        replace(&index, &page)?;
+        files.update(&site.join(&file), &json)?;
+        files.update(&index, &page)?;
     }
     if single_file.exists() || !site.is_dir() {
-        replace(&single_file, &listed(&single_file, &listing, inline)?)?;
+        files.update(&single_file, &listed(&single_file, &listing, inline)?)?;
     }
     Ok(format!("{} now offers {name}. The option lang={tag} opens it.", site.display()))
 }

@@ -23,7 +23,9 @@ mod explainer;
 mod figures;
 mod file_ending;
 mod file_kind;
+mod files;
 mod grade;
+mod grade_files;
 mod gradescope;
 mod import;
 mod language;
@@ -144,7 +146,7 @@ const COMMANDS: [&str; 23] = [
 pub fn main() -> ExitCode {
     faultline_lab::code::set_host(faultline_engine::host);
     let mut out = Out::new();
-    let ended = language::take_option(std::env::args_os().skip(1).collect())
+    let ended = language::take_option(std::env::args_os().skip(1).collect(), &mut out.files)
         .and_then(|arguments| {
             let command = || dispatch(&mut Parser::from_args(arguments), &mut out);
             faultline_lab::code::watch_engine(command).map_err(CliError::BadInput)?

@@ -2,12 +2,13 @@
 
 use crate::course::CourseOrScenario;
 use crate::file_ending::{self, Format};
+use crate::files::cannot_write;
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::shown::Shown;
 use crate::{page, scenario_source, serve};
 use faultline_lab::{Scenario, link, single_file};
-use faultline_site::Server;
+use faultline_site::{Port, Running, Server, Site};
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
 use std::io::Write;
@@ -18,16 +19,19 @@ faultline open SCENARIO [options]
 
 Shows a scenario, a course or a concept in the browser: serves the page on this machine, prints the
 address and opens it. The variable BROWSER may name the browser's program.
+If Faultline is running on the port already, it is used, because your drafts are stored for it.
 It also shows a trace that faultline import reads, a recording, or the folder of a test of
 Faultline or Maelstrom, such as store/latest.
 
   --out FILE, -o FILE instead of serving the page, write one HTML file that shows the same and
                       works offline; - is the standard output
   --options QUERY     URL options, such as 'embed=1&controls=play'
-  --port N            the port; without it the first free one from 8080, with 0 any free one
+  --port N            the port; without it the first from 8080 that no other program has, with 0
+                      any free one
   --no-browser        only print the address
 
-Exit code: 0 the file is written; 2 bad input, or the program was built without the page.
+Exit code: 0 the file is written, or a running Faultline shows it; 2 bad input, an earlier release
+has the port, or the program was built without the page.
 ";
 
 /// A page that sends a scenario to the single file in its frame.
@@ -61,24 +65,35 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             other => return Err(unexpected(other, HELP)),
         }
     }
-    let opening = Opening::of(&name.ok_or_else(|| CliError::missing("a scenario", "open"))?)?;
+    let name = name.ok_or_else(|| CliError::missing("a scenario", "open"))?;
+    out.files.protect_argument(&name);
+    page::protect(&mut out.files);
+    file.iter().try_for_each(|file| out.files.check(file))?;
+    let opening = Opening::of(&name)?;
     if let Some(file) = file {
-        write(&file, &opening.single_file(&options)?)?;
+        write(&file, &opening.single_file(&options)?, out)?;
         return Ok(ExitStatus::Success);
     }
     let mut site = page::site()?;
-    let server = serve::listen(Server::LOOPBACK, port)?;
-    let mut url = server.url();
-    if opening.fragment.len() <= link::LENGTH_WARNING && opening.recording.is_none() {
-        let options = single_file::with_language(&options);
-        let mark = if options.is_empty() { "" } else { "?" };
-        url.push_str(&format!("{mark}{options}#{}", opening.fragment));
-    } else {
-        // Every origin may read the site's files, so other sites must not guess this one's name.
-        let name = format!("{:016x}.html", RandomState::new().hash_one(0));
-        url.push_str(&name);
-        site.add(name, opening.single_file(&options)?.into_bytes());
-    }
+    let (server, url) = match serve::listen_or_find(Server::LOOPBACK, port)? {
+        Port::Opened(server) => {
+            let path = match opening.short_link(&options) {
+                Some(link) => link,
+                None => add_page(&mut site, opening.single_file(&options)?),
+            };
+            let url = server.url() + &path;
+            (server, url)
+        }
+        Port::Taken(running) if running.is_older => return Err(serve::in_the_way(&running)),
+        Port::Taken(running) => {
+            if let Some(link) = opening.short_link(&options) {
+                return open_at(&(running.url + &link), with_browser, out);
+            }
+            let server = serve::listen_anywhere()?;
+            let url = server.url() + &add_page(&mut site, opening.page_beside(&running, &options)?);
+            (server, url)
+        }
+    };
     serve::announce(&url, out)?;
     if with_browser {
         // A browser may not return before it is closed.
@@ -86,6 +101,25 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     server.serve(&site);
     Ok(ExitStatus::Success)
+}
+
+/// Shows an address of a Faultline that another process serves.
+fn open_at(url: &str, with_browser: bool, out: &mut Out) -> Result<ExitStatus, CliError> {
+    print_to_stderr("Faultline is running already, and shows it at this address:");
+    out.line(url)?;
+    out.flush()?;
+    if with_browser {
+        start_browser(url);
+    }
+    Ok(ExitStatus::Success)
+}
+
+/// Adds a page to the site, and returns its name.
+fn add_page(site: &mut Site, html: String) -> String {
+    // Every origin may read the site's files, so other sites must not guess this one's name.
+    let name = format!("{:016x}.html", RandomState::new().hash_one(0));
+    site.add(name.clone(), html.into_bytes());
+    name
 }
 
 impl Opening {
@@ -125,6 +159,35 @@ impl Opening {
         Ok(Self { fragment, title: scenario.title.clone(), too_long, recording: None })
     }
 
+    /// What follows the address of a site; `None` if no link can carry it.
+    fn link(&self, options: &str) -> Option<String> {
+        let options = single_file::with_language(options);
+        let mark = if options.is_empty() { "" } else { "?" };
+        let fits = self.too_long.is_none() && self.recording.is_none();
+        fits.then(|| format!("{mark}{options}#{}", self.fragment))
+    }
+
+    /// The link, if every system can pass it to a browser.
+    fn short_link(&self, options: &str) -> Option<String> {
+        self.link(options).filter(|_| self.fragment.len() <= link::LENGTH_WARNING)
+    }
+
+    /// The page that this process serves for what it cannot pass to a running Faultline directly.
+    fn page_beside(&self, running: &Running, options: &str) -> Result<String, CliError> {
+        if let Some(link) = self.link(options) {
+            let url = serde_json::json!(running.url.clone() + &link).to_string();
+            let url = url.replace('<', "\\u003c");
+            return Ok(format!("<!doctype html><script>location.replace({url})</script>"));
+        }
+        print_to_stderr(&format!(
+            "No link can carry this, so it gets a page of its own, which stores nothing. Your \
+             drafts and progress are at {}",
+            running.url
+        ));
+        // Work that was stored for this port would not be found again.
+        self.single_file([options, "storage=0"].join("&").trim_start_matches('&'))
+    }
+
     fn single_file(&self, options: &str) -> Result<String, CliError> {
         let Some(scenario) = &self.too_long else {
             let page = page::single_file_with(&self.fragment, options, &self.title)?;
@@ -159,16 +222,15 @@ fn read_options(text: &str) -> Result<String, CliError> {
     }
 }
 
-fn write(file: &str, html: &str) -> Result<(), CliError> {
+fn write(file: &str, html: &str, out: &Out) -> Result<(), CliError> {
     file_ending::warn_unless(Format::Html, "page", file);
+    if file != "-" {
+        return out.files.write(file, html);
+    }
     // Not through `Out`: the page's policy has the hashes of its scripts, so no byte may change.
-    let written = match file {
-        "-" => std::io::stdout().write_all(html.as_bytes()),
-        _ => std::fs::write(file, html),
-    };
-    written.map_err(|error| match error.kind() {
+    std::io::stdout().write_all(html.as_bytes()).map_err(|error| match error.kind() {
         std::io::ErrorKind::BrokenPipe => CliError::OutputClosed,
-        _ => CliError::bad_input(format!("{file}: cannot be written: {error}")),
+        _ => cannot_write(file.as_ref(), &error),
     })
 }
 

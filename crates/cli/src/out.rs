@@ -1,5 +1,6 @@
 //! How a command reports: text, an exit code, or the reason why it stopped early.
 
+use crate::files::Files;
 #[doc(hidden)]
 pub use crate::former_names::in_out::*;
 use faultline_lab::nearest_first;
@@ -73,16 +74,20 @@ pub(crate) fn unexpected(argument: Arg<'_>, help: &str) -> CliError {
     }
 }
 
-/// The standard output. No control character reaches it: see [`printable`].
-pub(crate) struct Out(BufWriter<Stdout>);
+/// Where the results of a command go.
+pub(crate) struct Out {
+    /// No control character reaches it: see [`printable`].
+    stdout: BufWriter<Stdout>,
+    pub(crate) files: Files,
+}
 
 impl Out {
     pub(crate) fn new() -> Self {
-        Self(BufWriter::with_capacity(1 << 16, io::stdout()))
+        Self { stdout: BufWriter::with_capacity(1 << 16, io::stdout()), files: Files::default() }
     }
 
     pub(crate) fn write(&mut self, text: &str) -> Result<(), CliError> {
-        self.0.write_all(printable(text).as_bytes()).map_err(|error| write_error(&error))
+        self.stdout.write_all(printable(text).as_bytes()).map_err(|error| write_error(&error))
     }
 
     pub(crate) fn line(&mut self, text: &str) -> Result<(), CliError> {
@@ -91,7 +96,7 @@ impl Out {
     }
 
     pub(crate) fn flush(&mut self) -> Result<(), CliError> {
-        self.0.flush().map_err(|error| write_error(&error))
+        self.stdout.flush().map_err(|error| write_error(&error))
     }
 
     /// Ends a command that has a result: it stands, though the reader has closed the output.

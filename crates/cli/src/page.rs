@@ -1,5 +1,6 @@
 //! The page, as far as this program has it: compiled in, or in the folder of `FAULTLINE_SITE`.
 
+use crate::files::Files;
 use crate::out::CliError;
 use faultline_lab::single_file::{Opens, fill};
 use faultline_site::{SITE_VARIABLE, Site};
@@ -22,8 +23,7 @@ this program was built without the page. To get it, do one of these:
 
 /// The files of the page.
 pub(crate) fn site() -> Result<Site, CliError> {
-    let folder = std::env::var_os(SITE_VARIABLE).filter(|folder| !folder.is_empty());
-    match folder.map(PathBuf::from) {
+    match folder() {
         Some(folder) if folder.join("index.html").is_file() => Ok(Site::in_folder(folder)),
         Some(folder) => Err(CliError::bad_input(format!(
             "{SITE_VARIABLE} names {}, which is not a folder with an index.html",
@@ -31,6 +31,18 @@ pub(crate) fn site() -> Result<Site, CliError> {
         ))),
         None if FILES.is_empty() => Err(CliError::bad_input(NO_PAGE)),
         None => Ok(Site::embedded(FILES)),
+    }
+}
+
+fn folder() -> Option<PathBuf> {
+    std::env::var_os(SITE_VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from)
+}
+
+/// Notes the files from which a single file is made as inputs. Others may be added to their folder.
+pub(crate) fn protect(files: &mut Files) {
+    if let Some(folder) = folder() {
+        files.protect(folder.join("index.html"));
+        files.protect(folder.join(SINGLE_FILE));
     }
 }
 

@@ -1,5 +1,6 @@
 //! The PO files of a translation on disk.
 
+use crate::files::Files;
 use crate::out::CliError;
 use faultline_languages::po::{self, Entry};
 use faultline_languages::progress::merge;
@@ -64,6 +65,11 @@ impl Translation {
         Ok(Self { tag, entries, headers })
     }
 
+    /// Notes its files as inputs, for a command that does not update them.
+    pub(crate) fn protect(&self, files: &mut Files) {
+        self.headers.keys().for_each(|file| files.protect(file));
+    }
+
     /// Refuses a translation whose language is not known.
     pub(crate) fn check_language(&self) -> Result<(), CliError> {
         if self.tag.is_empty() {
@@ -84,9 +90,14 @@ impl Translation {
     }
 
     /// Writes one of its files in UTF-8. The file keeps its header, which names its translators.
-    pub(crate) fn write(&self, file: &Path, entries: &[Entry]) -> Result<(), CliError> {
+    pub(crate) fn write(
+        &self,
+        file: &Path,
+        entries: &[Entry],
+        files: &Files,
+    ) -> Result<(), CliError> {
         let header = self.headers.get(file).cloned().unwrap_or_default();
-        replace(file, &po::write_with_header(&header, &self.tag, entries))
+        files.update(file, &po::write_with_header(&header, &self.tag, entries))
     }
 }
 
@@ -107,18 +118,12 @@ pub(crate) fn flaw(path: &Path, cause: impl std::fmt::Display) -> CliError {
     CliError::bad_input(format!("{}: {cause}", path.display()))
 }
 
-/// Replaces a file in one step, so that a full disk does not cost a translator's work.
-pub(crate) fn replace(file: &Path, text: &str) -> Result<(), CliError> {
-    let draft = file.with_added_extension("new");
-    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, file));
-    written.map_err(|error| flaw(file, format!("cannot be written: {error}")))
-}
-
 /// Writes a file for each part that has entries or had some, and counts them.
 pub(crate) fn write_folder(
     folder: &Path,
     known: &Translation,
     parts: &BTreeMap<String, Vec<Entry>>,
+    files: &Files,
 ) -> Result<usize, CliError> {
     let file_of = |name: &String| folder.join(format!("{name}.po"));
     let is_ours = |file: &&PathBuf| parts.keys().any(|name| file_of(name) == **file);
@@ -129,7 +134,7 @@ pub(crate) fn write_folder(
     let mut count = 0;
     for (name, entries) in parts {
         if !entries.is_empty() || file_of(name).exists() {
-            known.write(&file_of(name), entries)?;
+            known.write(&file_of(name), entries, files)?;
             count += 1;
         }
     }

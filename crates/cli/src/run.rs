@@ -11,7 +11,6 @@ use faultline_lab::{
     BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel, code, script,
 };
 use lexopt::{Arg, Parser, ValueExt};
-use std::fs;
 
 const HELP: &str = "\
 faultline run SCENARIO [options]
@@ -141,6 +140,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             "--history - needs --log none: both would go to the standard output",
         ));
     }
+    out.files.protect_argument(&name);
+    history.iter().try_for_each(|file| out.files.check(file))?;
     let mut scenario = scenario_source::scenario(&name)?;
     if seed.is_some() {
         scenario_source::not_a_script(&scenario, "--seed")?;
@@ -308,7 +309,6 @@ fn write_history(recording: &HeadlessRun, name: &str, out: &mut Out) -> Result<(
     file_ending::warn_unless(Format::JsonLines, "history", name);
     match name {
         "-" => out.write(&text),
-        _ => fs::write(name, text)
-            .map_err(|error| CliError::bad_input(format!("{name}: cannot be written: {error}"))),
+        _ => out.files.write(name, text),
     }
 }

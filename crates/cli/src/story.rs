@@ -44,6 +44,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::bad_input("the scenario is missing"))?;
+    out.files.protect_argument(&name);
+    handout.iter().try_for_each(|file| out.files.check(file))?;
     let mut scenario = scenario_source::scenario(&name)?;
     if retells || scenario.steps.is_empty() {
         scenario = retelling::retold_scenario(&scenario)?;
@@ -101,8 +103,7 @@ fn write_handout(
     }
     match file {
         "-" => out.write(&handout.html())?,
-        _ => std::fs::write(file, handout.html())
-            .map_err(|error| CliError::bad_input(format!("{file}: cannot be written: {error}")))?,
+        _ => out.files.write(file, handout.html())?,
     }
     Ok(ExitStatus::Success)
 }

@@ -129,6 +129,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if options.keys && (options.file.is_some() || options.csv) {
         return Err(CliError::bad_input("--keys writes no rows; leave out --out and --csv"));
     }
+    options.name.iter().for_each(|name| out.files.protect_argument(name));
+    options.file.iter().try_for_each(|file| out.files.check(file))?;
     let sweep = read_sweep(&options)?;
     let shard = options.shard.unwrap_or((1, 1));
     if options.keys {

@@ -58,7 +58,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         (["update", path], _) => update(Path::new(path), &options, out)?,
         (["status", path], _) => return status(Path::new(path), &options, out),
         (["install", folder, site], None) => {
-            out.line(&language::install(&Translation::read(folder.as_ref())?, site.as_ref())?)?;
+            let translation = Translation::read(folder.as_ref())?;
+            let done = language::install(&translation, site.as_ref(), &mut out.files)?;
+            out.line(&done)?;
         }
         (["apply", file], Some(name)) => {
             let entries = Translation::read(file.as_ref())?.entries;
@@ -113,13 +115,17 @@ fn update(path: &Path, options: &Options, out: &mut Out) -> Result<(), CliError>
     if options.story.is_none() && path.extension().is_some_and(|it| it == "po") {
         return Err(po_files::flaw(path, "a single file needs --story; otherwise name a folder"));
     }
+    if let Some(story) = &options.story {
+        out.files.protect_argument(story);
+        out.files.check(path)?;
+    }
     let known = Translation::read_or_begin(path, options.tag.as_deref())?;
     known.check_language()?;
     let (mut parts, gone) = merged(&known.entries, options)?;
     if options.story.is_some() {
         // The file is all that the author has, so it keeps what is no longer used.
         let entries: Vec<Entry> = parts.into_values().flatten().chain(gone).collect();
-        known.write(path, &entries)?;
+        known.write(path, &entries, &out.files)?;
         return out.line(&format!("{} has {} texts.", path.display(), entries.len()));
     }
     // A part gets empty entries only if it is asked for or has some already.
@@ -130,7 +136,7 @@ fn update(path: &Path, options: &Options, out: &mut Out) -> Result<(), CliError>
         entries.retain(|entry| is_wanted || is_begun(entry));
     }
     parts.insert("unused".to_owned(), gone);
-    let count = po_files::write_folder(path, &known, &parts)?;
+    let count = po_files::write_folder(path, &known, &parts, &out.files)?;
     out.line(&format!("{} has {count} PO files for {}.", path.display(), known.tag))
 }
 

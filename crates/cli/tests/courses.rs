@@ -122,12 +122,18 @@ fn a_folder_is_graded_as_a_platform_exports_it() {
 #[test]
 fn a_class_is_graded_on_all_cores_as_on_one_and_the_progress_is_shown() {
     let kinds = [stored("receipts/ann.txt"), stored("receipts/forged.txt"), "An essay".to_owned()];
-    let names: Vec<String> = (0..24).map(|number| format!("{number:02}.txt")).collect();
+    // Each file is another student's.
+    let name = |number| format!("{number:02}_1_assignsubmission_file_r.txt");
+    let names: Vec<String> = (0..24).map(name).collect();
     let texts = kinds.iter().map(String::as_str).cycle();
     let class = folder("class", &names.iter().map(String::as_str).zip(texts).collect::<Vec<_>>());
     let grade = ["grade", COURSE, class.to_str().expect("it is text"), "--json"];
     let (on_all, on_one) = (faultline(&grade), faultline(&[&grade[..], &["--threads=1"]].concat()));
-    assert!(on_all.stderr.starts_with("20 of 24 files\n02.txt: not graded"), "{}", on_all.stderr);
+    assert!(
+        on_all.stderr.starts_with("20 of 24 files\n02_1_assignsubmission_file_r.txt: not graded"),
+        "{}",
+        on_all.stderr
+    );
     assert!(on_all.stderr.contains("16 receipts graded, 8 with a solution that fails"));
     assert_eq!((on_all.stdout, on_all.stderr), (on_one.stdout, on_one.stderr));
 }
@@ -195,6 +201,9 @@ fn a_program_is_checked_against_an_exercise_and_the_run_that_it_fails_is_a_link(
     assert!(said.code == 2 && said.stderr.contains("there are echo, "), "{}", said.stderr);
 }
 
+#[cfg(unix)]
+const WORKSHEET: &str =
+    "Identifier,Full name,ID number,Grade,Maximum Grade\nParticipant 1,Ann,701,,100.00";
 const ASSIGNMENT: &str = include_str!("../../../examples/assignment.toml");
 
 #[test]
@@ -214,13 +223,14 @@ fn the_text_of_an_assignment_describes_no_hidden_run() {
 
 #[test]
 #[cfg(unix)]
-fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() {
+fn the_example_autograder_grades_a_stored_receipt_and_refuses_the_students_copy() {
     let receipt = stored("assignment-receipt.txt");
     let files = [
         ("source/course.toml", ASSIGNMENT),
         ("submission/receipt.txt", &receipt),
         ("submission_metadata.json", r#"{"users":[{"email":"ann@example.com"}]}"#),
         ("results/stdout", ""),
+        ("worksheet.csv", WORKSHEET),
     ];
     let root = folder("autograder", &files);
     std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_faultline"), root.join("source/faultline"))
@@ -233,7 +243,17 @@ fn the_example_autograder_grades_a_stored_receipt_and_the_students_copy_warns() 
     let link = faultline_with(&["course", "-", "--link"], ASSIGNMENT.as_bytes()).stdout;
     let said = faultline(&["grade", link.trim(), &root.join("submission").to_string_lossy()]);
     assert!(said.code == 1 && said.stderr.contains("students' copy"), "{}", said.stderr);
-    assert!(said.stdout.contains("\"Ann\",5,5,"), "{}", said.stdout);
+    assert!(said.stdout.contains("\"Ann\",5,10,"), "{}", said.stdout);
+    let [submission, roster] =
+        ["submission", "worksheet.csv"].map(|name| root.join(name).display().to_string());
+    for flags in [&["--gradescope"][..], &["--for-import", "--roster", &roster]] {
+        let said = faultline(&[&["grade", link.trim(), &submission], flags].concat());
+        assert_eq!((said.code, said.stdout.as_str()), (2, ""));
+        assert!(said.stderr.contains("students' copy"), "{}", said.stderr);
+    }
+    let import = ["grade", "-", &submission, "--for-import", "--roster", &roster];
+    let said = faultline_with(&import, ASSIGNMENT.as_bytes());
+    assert_eq!(said.stdout, "Identifier,Full name,ID number,Grade\nParticipant 1,Ann,701,60\n");
 }
 
 #[test]

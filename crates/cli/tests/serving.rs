@@ -4,9 +4,10 @@ use faultline_lab::{Scenario, link};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
+use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::thread;
 
 const SLOT: &str = "<script id=\"faultline-opens\" type=\"application/json\">";
 
@@ -40,13 +41,21 @@ struct Serving {
 
 impl Serving {
     fn start(command: &mut Command) -> Self {
-        let child = command.args(["--port", "0"]).spawn().expect("the program starts");
+        Self::start_at(command, "0")
+    }
+
+    fn start_at(command: &mut Command, port: &str) -> Self {
+        let child = command.args(["--port", port]).spawn().expect("the program starts");
         let mut serving = Self { child, host: String::new(), rest: String::new() };
         let stdout = serving.child.stdout.take().expect("it is piped");
         let url = BufReader::new(stdout).lines().next().expect("it prints").expect("it is text");
         let (host, rest) = url["http://".len()..].split_once('/').expect("it is an address");
         (serving.host, serving.rest) = (host.to_owned(), format!("/{rest}"));
         serving
+    }
+
+    fn port(&self) -> &str {
+        self.host.rsplit(':').next().expect("it has one")
     }
 
     fn get(&self, target: &str) -> String {
@@ -122,6 +131,70 @@ fn a_scenario_that_is_too_long_for_an_address_has_a_page_of_its_own() {
     let serving = Serving::start(&mut faultline(&folder, &["open", "story.json"]));
     assert!(serving.rest.len() < 30, "{}", serving.rest);
     assert_eq!(scenario_in(&serving.get(&serving.rest)), scenario);
+}
+
+/// The real `index.html`, as far as it tells a running Faultline from another program.
+fn page_of(release: &str) -> String {
+    include_str!("../../../index.html").replace("\"development\"", &format!("\"{release}\""))
+}
+
+#[test]
+fn open_uses_the_faultline_that_has_its_port_and_serve_names_it() {
+    let folder = folder("running");
+    let index = page_of(env!("CARGO_PKG_VERSION"));
+    fs::write(folder.join("site/index.html"), index).expect("the folder is writable");
+    let first = Serving::start(&mut faultline(&folder, &["serve"]));
+    let home = format!("http://{}/", first.host);
+    let open =
+        |name: &str| Serving::start_at(&mut faultline(&folder, &["open", name]), first.port());
+    let mut second = open("raft/figure-8-lost");
+    assert_eq!((&second.host, &*second.rest), (&first.host, "/#p=raft&scene=figure-8-lost"));
+    assert!(second.child.wait().expect("it ends by itself").success());
+
+    let scenario = write_story(&folder, 10);
+    let long = open("story.json");
+    let page = long.get(&long.rest);
+    let (_, target) = page.split_once(&format!("location.replace(\"{home}")).expect(&page);
+    assert_eq!(link::decode(target.split('"').next().expect("it ends")).ok(), Some(scenario));
+
+    fs::write(folder.join("trace.log"), "a {\"a\":1}\nstarts\n").expect("the folder is writable");
+    let mut trace = open("trace.log");
+    assert_eq!(json_after(SLOT, &trace.get(&trace.rest))["options"], "storage=0");
+    assert!(trace.says(&home));
+
+    let again = faultline(&folder, &["serve", "--port", first.port()]).output().expect("it starts");
+    assert_eq!(again.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&again.stderr).contains(&format!("running at {home}")));
+}
+
+/// The port of a server that answers one request with this page.
+fn answering(page: &str) -> String {
+    let answer = format!("HTTP/1.1 200 OK\r\n\r\n{page}");
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let port = listener.local_addr().expect("it is open").port();
+    thread::spawn(move || {
+        let (mut stream, _) = listener.accept().expect("the program asks");
+        BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
+        stream.write_all(answer.as_bytes()).expect("the program waits");
+    });
+    port.to_string()
+}
+
+#[test]
+fn open_uses_a_later_release_but_neither_an_earlier_one_nor_another_program() {
+    let folder = folder("others");
+    for (page, code, words) in [
+        (page_of("100.0.0"), 0, "running already"),
+        (page_of("0.7.10"), 2, "an earlier release"),
+        (page_of("100.0.0").replace("Faultline", "A shop"), 2, "is taken"),
+        ("<title>Faultline: my notes</title>".to_owned(), 2, "is taken"),
+    ] {
+        let arguments = ["open", "echo", "--no-browser", "--port", &answering(&page)];
+        let said = faultline(&folder, &arguments).output().expect("the program starts");
+        let stderr = String::from_utf8_lossy(&said.stderr);
+        assert!(said.status.code() == Some(code) && stderr.contains(words), "{words}: {stderr}");
+        assert_eq!(said.stdout.is_empty(), code != 0);
+    }
 }
 
 #[test]

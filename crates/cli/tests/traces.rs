@@ -53,7 +53,7 @@ fn what_cannot_be_imported_is_refused_with_its_cause() {
     }
     let copy = Path::new(env!("CARGO_TARGET_TMPDIR")).join("own-trace.log").display().to_string();
     fs::copy(LOG, &copy).expect("the folder is writable");
-    assert!(faultline(&["import", &copy, "-o", &copy]).stderr.contains("would replace its trace"));
+    assert!(faultline(&["import", &copy, "-o", &copy]).stderr.contains("would replace the input"));
 }
 
 #[test]

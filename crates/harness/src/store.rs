@@ -41,6 +41,15 @@ pub(crate) struct Folder {
 impl Folder {
     pub(crate) fn create(options: &Options) -> Result<Self, String> {
         let parent = options.store.join(options.workload.name());
+        // These names become links, and the user's program may have one of them.
+        let links =
+            [parent.join("latest"), options.store.join("latest"), options.store.join("current")];
+        if let Some(file) = links.iter().find(|link| link.is_file()) {
+            return Err(format!(
+                "{}: a link to the results would replace this file; name another folder with --store",
+                file.display()
+            ));
+        }
         fs::create_dir_all(&parent).map_err(|error| cannot_write(&parent, &error))?;
         loop {
             let path = parent.join(crate::clock::date());

@@ -7,7 +7,9 @@
 
 mod files;
 mod response;
+mod running;
 mod server;
 
 pub use files::{SITE_VARIABLE, Site};
-pub use server::Server;
+pub use running::Running;
+pub use server::{Port, Server};

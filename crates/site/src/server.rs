@@ -3,8 +3,8 @@
 //! A fixed number of threads answer one request on each connection, and further connections wait
 //! for their turn. A connection that was kept open would keep its thread from the other visitors.
 
-use crate::Site;
 use crate::response::Response;
+use crate::{Running, Site};
 use std::io::{self, ErrorKind, Read, Write};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream};
 use std::ops::Range;
@@ -33,6 +33,14 @@ pub struct Server {
     address: SocketAddr,
 }
 
+/// What [`Server::listen_or_find`] has found.
+pub enum Port {
+    /// It was free.
+    Opened(Server),
+    /// Another Faultline has it.
+    Taken(Running),
+}
+
 impl Server {
     /// The address that only this machine reaches.
     pub const LOOPBACK: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
@@ -51,15 +59,29 @@ impl Server {
         Ok(Self { address: listener.local_addr()?, listener })
     }
 
+    /// Opens a port as [`Self::listen`] does, but never passes over one that a Faultline has.
+    ///
+    /// # Errors
+    /// Why it cannot be opened, in a sentence for the user.
+    pub fn listen_or_find(host: IpAddr, port: Option<u16>) -> io::Result<Port> {
+        let claim = |port| claim(SocketAddr::new(host, port));
+        let claimed = match port {
+            Some(port) => claim(port),
+            None => bind_usual_port(claim),
+        };
+        claimed.map_err(|error| io::Error::other(explain(&error, host, port)))
+    }
+
+    /// Whether it has port 8080.
+    #[must_use]
+    pub fn has_first_port(&self) -> bool {
+        self.address.port() == USUAL_PORTS.start
+    }
+
     /// The address at which a browser on this machine finds the site, with a `/` at its end.
     #[must_use]
     pub fn url(&self) -> String {
-        let host = match self.address.ip() {
-            IpAddr::V4(Ipv4Addr::UNSPECIFIED) => Self::LOOPBACK,
-            IpAddr::V6(Ipv6Addr::UNSPECIFIED) => Ipv6Addr::LOCALHOST.into(),
-            host => host,
-        };
-        format!("http://{}/", SocketAddr::new(host, self.address.port()))
+        format!("http://{}/", reachable(self.address))
     }
 
     /// Answers requests until the process is ended.
@@ -84,6 +106,27 @@ impl Server {
             }
             work();
         });
+    }
+}
+
+/// The address at which this machine reaches a server that listens on this one.
+fn reachable(address: SocketAddr) -> SocketAddr {
+    let host = match address.ip() {
+        IpAddr::V4(Ipv4Addr::UNSPECIFIED) => Server::LOOPBACK,
+        IpAddr::V6(Ipv6Addr::UNSPECIFIED) => Ipv6Addr::LOCALHOST.into(),
+        host => host,
+    };
+    SocketAddr::new(host, address.port())
+}
+
+/// Opens a port, or finds the Faultline that has it. Any other program leaves the system's error.
+fn claim(address: SocketAddr) -> io::Result<Port> {
+    match TcpListener::bind(address) {
+        Ok(listener) => Ok(Port::Opened(Server { address: listener.local_addr()?, listener })),
+        Err(error) if error.kind() == ErrorKind::AddrInUse => {
+            Running::at(reachable(address)).map(Port::Taken).ok_or(error)
+        }
+        Err(error) => Err(error),
     }
 }
 
@@ -186,6 +229,21 @@ mod tests {
         let port = first.address.port();
         let error = Server::listen(Server::LOOPBACK, Some(port)).err().expect("it is taken");
         assert!(error.to_string().starts_with(&format!("port {port} is taken")), "{error}");
+    }
+
+    #[test]
+    fn the_search_passes_over_another_program_and_stops_at_a_faultline() {
+        const PAGE: [(&str, &[u8]); 1] =
+            [("index.html", br#"<meta name="version" content="100.0.0"><title>Faultline"#)];
+        let other = TcpListener::bind((Server::LOOPBACK, 0)).expect("a port is free");
+        let running = Server::listen(Server::LOOPBACK, Some(0)).expect("a port is free");
+        let (free, url) = (SocketAddr::new(Server::LOOPBACK, 0), running.url());
+        // These stand for 8080, 8081 and 8082.
+        let addresses = [other.local_addr().expect("it is open"), running.address, free];
+        thread::spawn(move || other.incoming().for_each(drop));
+        thread::spawn(move || running.serve_with_threads(&Site::embedded(&PAGE), 1));
+        let found = bind_usual_port(|port| claim(addresses[usize::from(port - 8080)]));
+        assert!(matches!(found, Ok(Port::Taken(it)) if it.url == url && !it.is_older));
     }
 
     #[test]

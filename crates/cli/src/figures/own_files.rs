@@ -3,11 +3,11 @@
 
 use super::block::hash;
 use super::pages::read;
+use crate::files::{cannot_write, replace_through};
 use crate::out::CliError;
 use crate::po_files::flaw;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
-use std::io::{self, Write};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 const LIST: &str = "written-files.txt";
@@ -93,19 +93,9 @@ impl OwnFolder {
 
     /// Writes a file of the site completely or not at all. It keeps its permissions.
     pub(super) fn replace(&self, path: &Path, bytes: &[u8]) -> Result<(), CliError> {
-        let unfinished = self.path.join(UNFINISHED);
-        let failed = |error: io::Error| flaw(path, format!("cannot be written: {error}"));
-        path.parent().map_or(Ok(()), fs::create_dir_all).map_err(failed)?;
-        let mut file = File::create_new(&unfinished).map_err(failed)?;
-        let written = file.write_all(bytes).and_then(|()| match fs::metadata(path) {
-            Ok(earlier) => file.set_permissions(earlier.permissions()),
-            Err(_) => Ok(()),
-        });
-        drop(file);
-        written.and_then(|()| fs::rename(&unfinished, path)).map_err(|error| {
-            let _ = fs::remove_file(&unfinished);
-            failed(error)
-        })
+        let created = path.parent().map_or(Ok(()), fs::create_dir_all);
+        created.map_err(|error| cannot_write(path, &error))?;
+        replace_through(&self.path.join(UNFINISHED), path, bytes)
     }
 
     fn write_list(&self, entries: &BTreeSet<Entry>) -> Result<(), CliError> {
