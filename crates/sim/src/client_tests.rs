@@ -2,9 +2,10 @@
 
 mod test_protocol;
 
+use crate::step::TO_ITSELF_MAX;
 use crate::{
-    AnswerFate, ClientEvent, ClientId, ClientRecord, ErasedValue, EventKind, Input, Party, Recipe,
-    Record, RequestFate, Run, ScheduledInput, SimConfig, Workload, World,
+    AnswerFate, ClientEvent, ClientId, ClientRecord, ErasedValue, EventKind, Input, Party,
+    Progress, Recipe, Record, RequestFate, Run, ScheduledInput, SimConfig, Workload, World,
 };
 use faultline_kernel::{NodeId, Outcome, Span, Time};
 use std::rc::Rc;
@@ -255,4 +256,20 @@ fn a_run_that_is_rewound_and_goes_on_otherwise_knows_the_clients_of_both_parts()
 fn a_reply_to_a_message_that_is_said_to_be_ignored_is_noticed() {
     let request = Request::WriteToNeighbour(test_protocol::SAID_TO_BE_IGNORED);
     play(None, vec![(1, ask_and_wait(N1, request))]);
+}
+
+#[test]
+fn a_node_that_keeps_answering_itself_stops_the_run() {
+    let count_down = |count| {
+        let later = ask_and_wait(N1, Request::Read);
+        play(None, vec![(1, ask_and_wait(N2, Request::CountDown(count))), (2, later)])
+    };
+    let run = count_down(TO_ITSELF_MAX);
+    assert_eq!((run.is_full(), requests(&run).len()), (false, 2));
+
+    let mut run = count_down(TO_ITSELF_MAX + 1);
+    assert_eq!((run.head().looping_node(), run.head().flights().count()), (Some(N2), 0));
+    assert_eq!((run.advance(ms(3_000), 1), requests(&run).len()), (Progress::Full, 1));
+    let before = run.log().step_begin(run.log().len() - 1);
+    assert!(!run.branch(before, Vec::new()).is_full(), "the request can be taken back");
 }

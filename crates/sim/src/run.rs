@@ -1,12 +1,14 @@
 //! A run: a recipe that is simulated, with its log and snapshots of earlier moments.
 
+use crate::clock::Clock;
 use crate::dyn_protocol::ErasedValue;
 use crate::erased_cx::Recorder;
 use crate::input::{Input, ScheduledInput};
+use crate::intervention::Intervention;
 use crate::log::Log;
 use crate::snapshots::Snapshots;
 use crate::world::World;
-use faultline_kernel::Time;
+use faultline_kernel::{NodeId, Time};
 use std::cell::RefCell;
 
 /// A simulation with its log. It holds the world at two moments: the newest one, and the one that
@@ -79,6 +81,23 @@ impl Run {
         self.head.state.inputs_done
     }
 
+    /// What the clock of a node shows when the intervention with this index acts, at `now`.
+    #[must_use]
+    pub fn clock_at_input(&self, index: usize, node: NodeId, now: Time) -> Time {
+        let mut clock = Clock::default();
+        for (_, rate_ppm) in self.head.state.setup.clock_rates.iter().filter(|it| it.0 == node) {
+            clock.set_rate(Time::ZERO, *rate_ppm);
+        }
+        for earlier in self.inputs.iter().take(index) {
+            if let Intervention::Clock { node: changed, rate_ppm } = earlier.input.decode()
+                && changed == node
+            {
+                clock.set_rate(earlier.at, rate_ppm);
+            }
+        }
+        clock.local(now)
+    }
+
     /// The world at the newest moment.
     #[must_use]
     pub fn head(&self) -> &World {
@@ -104,11 +123,13 @@ impl Run {
     }
 
     /// Whether the run has reached its maximum size: too many events, or too many messages and
-    /// timers in flight. A run whose [engine has failed](World::engine_failure) cannot grow either.
+    /// timers in flight. A run whose [engine has failed](World::engine_failure), or in which
+    /// [a node loops](World::looping_node), cannot grow either.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.head.events() >= Self::EVENTS_MAX
             || self.head.is_overloaded()
+            || self.head.looping_node().is_some()
             || self.head.engine_failure().is_some()
     }
 

@@ -13,7 +13,7 @@ use crate::world::{Environment, World};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time, Value, Violations};
 
 /// The maximum number of messages that a node may receive from itself after one event. A protocol
-/// needs a few of them. One in which a node answers each of them with another would never end.
+/// needs a few of them. If a node answers each of them with another, the run stops at this limit.
 pub(crate) const TO_ITSELF_MAX: u32 = 100_000;
 
 impl World {
@@ -179,13 +179,8 @@ impl World {
     ) {
         self.state.touched = Some(node);
         self.run_handler(node, cause, recorder, handler);
-        for received in 0.. {
+        for _ in 0..TO_ITSELF_MAX {
             let Some(slot) = self.state.sent_to_itself.pop_front() else { break };
-            assert!(
-                received < TO_ITSELF_MAX,
-                "{}: a node answers itself without end",
-                self.about().id
-            );
             if let Some((Flight { from, .. }, event)) = self.record_delivery(slot, false, recorder)
             {
                 self.run_handler(node, event, recorder, |protocol, effects| {
@@ -193,10 +188,24 @@ impl World {
                 });
             }
         }
+        if !self.state.sent_to_itself.is_empty() {
+            self.stop_endless_step(node);
+        }
         if std::mem::take(&mut self.state.is_halting) {
             self.crash(node, cause, recorder);
         }
         self.state.begin_write(node);
+    }
+
+    /// Ends the step of a node that is still answering itself, and with it the run. Its remaining
+    /// messages to itself are discarded, or the next node of this step would receive them.
+    #[cold]
+    fn stop_endless_step(&mut self, node: NodeId) {
+        for slot in std::mem::take(&mut self.state.sent_to_itself) {
+            self.state.flights.remove(slot);
+            self.protocol.forget_message(slot);
+        }
+        self.state.looping_node = Some(node);
     }
 
     fn run_handler(

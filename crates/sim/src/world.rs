@@ -59,6 +59,8 @@ pub(crate) struct Environment {
     pub(crate) flights: Flights,
     /// Messages of the running node to itself. It receives them before anything else happens.
     pub(crate) sent_to_itself: VecDeque<u32>,
+    /// See [`World::looping_node`].
+    pub(crate) looping_node: Option<NodeId>,
     pub(crate) pending: VecDeque<PendingRequest>,
     pub(crate) network: Network,
     /// `None` while no link has a capacity, and then a message costs one comparison.
@@ -132,6 +134,7 @@ impl World {
             runtimes: vec![NodeHardware::default(); members.len()],
             flights: Flights::default(),
             sent_to_itself: VecDeque::new(),
+            looping_node: None,
             pending: VecDeque::new(),
             network: Network::new(setup.network, &setup.overrides),
             limited_links: None,
@@ -358,6 +361,12 @@ impl World {
     #[must_use]
     pub fn touched(&self) -> Option<NodeId> {
         self.state.touched
+    }
+
+    /// The node that has answered its own messages without end, so that the run must stop.
+    #[must_use]
+    pub fn looping_node(&self) -> Option<NodeId> {
+        self.state.looping_node
     }
 
     /// Whether so many messages, timers or writes are waiting that the run must stop.

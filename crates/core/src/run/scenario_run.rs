@@ -166,7 +166,8 @@ impl ScenarioRun {
     pub(crate) fn act(&mut self, time: Time, input: &Input) -> Result<(), Error> {
         let input = self.protocol.decode_input(input, self.members())?;
         if self.run.is_full() {
-            return Err(Error::new(words::plain("lab-run-is-full")));
+            let reason = self.failure().unwrap_or_else(|| words::plain("lab-run-is-full"));
+            return Err(Error::new(reason));
         }
         self.run.intervene(time, input);
         Ok(())
@@ -297,9 +298,18 @@ impl ScenarioRun {
         if sites.len() < 2 { Vec::new() } else { sites }
     }
 
-    /// Why the run cannot grow: its engine has failed, or it has reached its maximum length.
+    /// Why the run cannot grow: it has failed, or it has reached its maximum length.
     pub(crate) fn why_full(&self) -> Error {
-        self.run.head().engine_failure().map_or_else(too_long, Error::new)
+        self.failure().map_or_else(too_long, Error::new)
+    }
+
+    /// What has stopped the run, other than its size: a node that loops, or its engine.
+    pub(crate) fn failure(&self) -> Option<String> {
+        let head = self.run.head();
+        match head.looping_node() {
+            Some(node) => Some(words::say("lab-node-loops", &[("node", self.names().node(node))])),
+            None => head.engine_failure().map(str::to_owned),
+        }
     }
 }
 

@@ -376,8 +376,8 @@ impl Session {
     }
 
     fn notify_full(&mut self) {
-        let failure = self.branch_run().play.run.head().engine_failure();
-        self.notice = Some(failure.map_or_else(|| words::plain("lab-run-is-full"), str::to_owned));
+        let failure = self.branch_run().play.failure();
+        self.notice = Some(failure.unwrap_or_else(|| words::plain("lab-run-is-full")));
     }
 
     /// Goes to a later time, and plays on if it was not played yet.

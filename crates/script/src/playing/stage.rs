@@ -231,6 +231,10 @@ impl<'a> Stage<'a> {
     pub(super) fn step(&mut self, until: Time) -> Result<bool, String> {
         let (before, inputs) = (self.run.log().len(), self.run.inputs_done());
         let progress = self.run.step(until);
+        if let Some(node) = self.world().looping_node() {
+            let node = self.cast.name(node);
+            return Err(format!("{node} keeps answering its own messages, so no time can pass"));
+        }
         let events = self.run.log().len() - before;
         self.spend(if progress == Progress::Full { usize::MAX / 2 } else { events as usize })?;
         if progress == Progress::Done {

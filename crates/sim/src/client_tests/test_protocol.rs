@@ -34,6 +34,8 @@ pub(super) enum Request {
     Redirect(NodeId),
     /// The node asks the next one to write this, as a client of its own.
     WriteToNeighbour(u32),
+    /// The node sends itself so many messages, each in answer to the one before.
+    CountDown(u32),
 }
 
 #[derive(Clone)]
@@ -47,6 +49,7 @@ pub(super) enum Answer {
 pub(super) enum Message {
     Write(u32),
     Written,
+    CountDown(u32),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -177,6 +180,8 @@ impl Protocol for TestProtocol {
                 cx.send(from, Message::Written);
             }
             Message::Written => cx.end_operation(Outcome::Done),
+            Message::CountDown(1) => {}
+            Message::CountDown(left) => cx.send(from, Message::CountDown(left - 1)),
         }
     }
 
@@ -198,6 +203,7 @@ impl Protocol for TestProtocol {
                 cx.set_timer(Timer, Span::millis(100));
             }
             Request::Redirect(other) => cx.answer(id, Answer::Elsewhere(other)),
+            Request::CountDown(count) => cx.send(cx.me(), Message::CountDown(count)),
             Request::WriteToNeighbour(number) => {
                 cx.begin_operation(write(number, None));
                 cx.send(NodeId((cx.me().0 + 1) % NODES), Message::Write(number));
