@@ -65,7 +65,7 @@ pub(crate) fn draw(
 ) -> Option<f32> {
     let (font, stage, bottom) = (font_for(line), into_margin(line), line.bottom - GAP_BELOW + 0.1);
     let statements = statements(run);
-    let is_news = statements.iter().any(|it| !run.was_shown(it.since));
+    let is_news = is_news(run, &statements);
     let plates = plates(&statements, font, stage);
     let mut free_from = Some(stage.left);
     if stands_alone(run) || has_line(run, is_news) {
@@ -73,9 +73,11 @@ pub(crate) fn draw(
             .into_iter()
             .partition(|it| it.rect.bottom <= bottom && it.rect.right <= stage.right);
         others.iter().for_each(|plate| plate.leave_out(canvas));
-        // What the reader knows, or sees at the controls, is a quiet line of text.
+        // What the reader knows, or sees at the controls, is a quiet line of text. So is the cause
+        // of a violation, beside the banner of that.
         let is_known = is_at_controls(run) || (run.direction.position.is_some() && !is_news);
-        draw_banner(canvas, &fitting, font, is_known && !run.points_at(Part::Premise));
+        let is_quiet = is_known || run.has_banner();
+        draw_banner(canvas, &fitting, font, is_quiet && !run.points_at(Part::Premise));
         free_from = free_from.filter(|_| fitting.is_empty());
     } else if let Some(whole) = plates.iter().map(|it| it.rect).reduce(Rect::joined)
         && run.direction.position.is_some()
@@ -90,15 +92,19 @@ pub(crate) fn draw(
 }
 
 /// When all else is there, draws a premise that is not in the top line where it covers nothing. A
-/// story has told it already, and a playground has the settings beside the picture.
+/// story may have told it already, and a playground has the settings beside the picture.
 pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
-    let is_told = run.direction.position.is_some()
-        && run.direction.has_premise
-        && !run.points_at(Part::Premise);
-    if is_told || canvas.has_mark(Subject::Premise) || run.direction.hidden.has("rules") {
+    if canvas.has_mark(Subject::Premise) || run.direction.hidden.has("rules") {
         return;
     }
     let (font, mut statements) = (font_for(stage), statements(run));
+    let is_told = run.direction.position.is_some()
+        && run.direction.has_premise
+        && !run.points_at(Part::Premise)
+        && !is_news(run, &statements);
+    if is_told {
+        return;
+    }
     if is_at_controls(run) {
         statements.retain(|it| matches!(it.kind, StatementKind::Fault));
     }
@@ -131,8 +137,13 @@ fn statements(run: &ShownRun<'_>) -> Vec<Statement> {
     statements
 }
 
+/// Whether one of the statements has not been in the picture of an earlier step.
+fn is_news(run: &ShownRun<'_>, statements: &[Statement]) -> bool {
+    statements.iter().any(|it| !run.was_shown(it.since))
+}
+
 /// The top line stresses one thing at a time. What a step points at comes first. Otherwise the
-/// premise gives way to a violation, and to the tally unless a story has yet to tell it, or nothing
+/// premise gives way to a violation and to the tally, unless a story has yet to tell it, or nothing
 /// else says why a property broke.
 fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
     let tally = run.illustration.tally.as_ref().map(|(phrase, _)| run.say(phrase));
@@ -141,9 +152,9 @@ fn has_line(run: &ShownRun<'_>, is_news: bool) -> bool {
         Some(_) => is_news,
         None => run.violation.is_some() && run.direction.remark.is_none(),
     };
-    let is_first = tally.is_none() || is_needed;
+    let is_free = tally.is_none() && !run.has_banner();
     !tally.as_deref().is_some_and(is_named)
-        && (run.points_at(Part::Premise) || (is_first && !run.has_banner()))
+        && (run.points_at(Part::Premise) || is_needed || is_free)
 }
 
 /// All statements share one frame.

@@ -81,6 +81,20 @@ pub fn lay_out(panels: &[(Picture, Caption)], columns: Option<usize>) -> Picture
     canvas.picture
 }
 
+/// A strip with these lines below it.
+#[must_use]
+pub fn with_footnotes(strip: Picture, footnotes: &[String]) -> Picture {
+    let (mut canvas, size) = (Canvas::default(), strip.size);
+    canvas.picture = strip;
+    let mut top = size.y - MARGIN;
+    for text in footnotes {
+        let footnote = Caption { letter: String::new(), text: text.clone() };
+        top = footnote.write(&mut canvas, Point::new(MARGIN, top + 10.0), size.x - 2.0 * MARGIN);
+    }
+    canvas.picture.size.y = (top + MARGIN).ceil();
+    canvas.picture
+}
+
 /// The fewest columns that need no more rows than the widest row would.
 fn even_columns(count: usize, width: f32) -> usize {
     let fits = |columns: &usize| float(*columns) * (width + GAP.x) - GAP.x <= ROW_WIDTH_MAX;

@@ -9,7 +9,7 @@ mod hiding;
 mod history;
 mod kit;
 mod message_words;
-mod premise;
+pub(crate) mod premise;
 mod causes;
 mod run_reader;
 pub(crate) mod sequence;

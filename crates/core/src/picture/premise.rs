@@ -1,5 +1,6 @@
 //! The premise of a run in words, read from its settings.
 
+use super::Direction;
 use crate::Scenario;
 use crate::catalogue::words::{self, MessageTable, TextArgument, span};
 use crate::run::input_sentences::{groups_text, percent, range};
@@ -31,6 +32,16 @@ pub(super) fn now(play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
     let mut of_network = network.statements(play, scenario);
     of_network.iter_mut().for_each(|statement| statement.since = since);
     [of_knobs(play, scenario), of_network].concat()
+}
+
+/// The broken and changed rules as sentences, for a picture that has no line for its premise.
+pub(crate) fn broken_rules(play: &ScenarioRun, direction: Direction<'_>) -> Vec<String> {
+    if direction.hidden().has("rules") {
+        return Vec::new();
+    }
+    let rules = of_knobs(play, direction.scenario).into_iter();
+    let rules = rules.filter(|it| matches!(it.kind, Kind::BrokenRule));
+    rules.map(|rule| [&rule.headings[0], " ", &rule.text].concat()).collect()
 }
 
 /// What holds at the start, and after each change of the network that the scenario has.

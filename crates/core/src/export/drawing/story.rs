@@ -7,7 +7,7 @@ use crate::base::markup;
 use crate::catalogue::words::{plain, translated};
 use crate::export::story_player::StoryPlayer;
 use crate::lower_views::{self, Table, TableCell};
-use crate::picture::{Picture, Point};
+use crate::picture::{Picture, Point, premise};
 use crate::run::node_table::NodeTable;
 use crate::{Error, Scenario, SceneNode, Session, Step};
 use faultline_kernel::Time;
@@ -71,6 +71,8 @@ struct StepTable {
     table: Table,
     content: NodeTable,
     nodes: Vec<SceneNode>,
+    /// The rules that the run breaks, unless the step hides them.
+    rules: Vec<String>,
 }
 
 impl StoryDrawing {
@@ -197,6 +199,7 @@ impl StoryDrawing {
                 table: lower_views::table(session, COLUMNS_MAX),
                 content: session.node_table(COLUMNS_MAX),
                 nodes: session.scene().nodes,
+                rules: premise::broken_rules(&session.branch_run().play, session.direction()),
             }),
             _ => {
                 let stage = self.panel(player);
@@ -260,10 +263,16 @@ impl StoryDrawing {
         if self.options.step.is_some() {
             captions[0].letter.clear();
         }
+        // A table has no line for the premise, so the rules stand below the whole strip.
+        let mut rules = self.tables.iter().map(|table| &table.rules);
+        let footnotes = rules.find(|rules| !rules.is_empty()).cloned().unwrap_or_default();
         let mut panels: Vec<_> = self.take_panels().into_iter().zip(captions).collect();
-        let captioned = strip::lay_out(&panels, self.options.columns);
+        let lay_out = |panels: &[(Picture, Caption)]| {
+            strip::with_footnotes(strip::lay_out(panels, self.options.columns), &footnotes)
+        };
+        let captioned = lay_out(&panels);
         panels.iter_mut().for_each(|(_, caption)| caption.text.clear());
-        self.still(strip::lay_out(&panels, self.options.columns), captioned)
+        self.still(lay_out(&panels), captioned)
     }
 
     fn still(&self, bare: Picture, captioned: Picture) -> Still {
@@ -284,7 +293,7 @@ fn lay_out_tables(tables: Vec<StepTable>, story: &Scenario) -> Vec<Picture> {
         shows_terms &= *has_terms && !texts.any(|text| text.len() > 1 && told.contains(&text));
         (has_logs, has_indices) = (true, has_indices || *first > 1);
     }
-    let lay_out = |StepTable { mut table, content, nodes }| {
+    let lay_out = |StepTable { mut table, content, nodes, .. }| {
         if !has_logs {
             return table.lay_out(&nodes, 0.0).into_picture();
         }

@@ -24,7 +24,7 @@ use crate::catalogue::words;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use faultline_kernel::illustration::{Figure, FigurePlace, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
-use faultline_picture::internal::{Drawn, Hidden, ShownRun, StatementKind};
+use faultline_picture::internal::{Drawn, Hidden, ShownRun};
 use faultline_picture::sequence::{EventKind, Lane, Sequence};
 use faultline_sim::{Input, Party};
 use past::Past;
@@ -141,10 +141,8 @@ fn read(
         let at = (*time, lane_data::AFTER_NODES + rank);
         sequence.event(at, None, EventKind::Step(letter.clone()));
     }
-    let rules = premise::now(reader.play, direction.scenario).into_iter();
-    let rules = rules.filter(|it| matches!(it.kind, StatementKind::BrokenRule));
-    if !matches!(keep, Keep::Latest(_)) && !direction.hidden().has("rules") {
-        sequence.footnotes.extend(rules.map(|rule| [&rule.headings[0], " ", &rule.text].concat()));
+    if !matches!(keep, Keep::Latest(_)) {
+        sequence.footnotes.extend(premise::broken_rules(reader.play, direction));
     }
     sequence.footnotes.extend(traffic.lacks_routine.then(|| say("why-no-routine", &[])));
     let cut_short = |end| say("why-cut-short", &[("seconds", words::seconds(end).into())]);
