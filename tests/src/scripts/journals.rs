@@ -71,3 +71,60 @@ fn a_leader_that_has_not_stepped_down_was_not_disrupted() {
     let text = run.narration().expect("it has a playground").text();
     assert!(text.contains("two leaders") && !text.contains("disrupted"), "{text}");
 }
+
+#[test]
+fn a_server_that_only_asked_for_pre_votes_has_no_election_to_give_up() {
+    let start = "raft P Q R;set pre_vote;P times out";
+    for (lines, cause) in [
+        ("crash P;Q times out;R times out", "It has learned from R that term 2 has begun."),
+        ("Q times out;P sends heartbeats", "P has won term 1"),
+    ] {
+        let told = journal(&format!("{start};{lines}"));
+        assert!(told.contains(&format!("Q stops trying to become leader. {cause}")), "{told}");
+        assert!(
+            !told.contains("Q starts an election") && !told.contains("its election."),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn a_clock_that_is_off_is_named_with_its_offset() {
+    assert_tells("raft A B C;B: clock 2s ahead;A times out", &["The clock of B is 2 s ahead"]);
+    assert_tells(
+        "leaderless A B C;C: clock 300ms behind;write x=1 at A",
+        &["The clock of C is 300 ms behind, and now runs at 100 %"],
+    );
+}
+
+#[test]
+fn a_later_change_that_loses_has_the_clocks_as_its_reason() {
+    let reason = "the clocks differ, so the earlier change at P outranks the later one at Q.";
+    for (clock, changes) in [
+        ("P: clock 1s ahead", "write a=old at P;write a=new at Q"),
+        ("Q: clock 1s behind", "write a=old at P;delete a at Q"),
+        ("P: clock 1s ahead", "delete a at P;write a=new at Q"),
+    ] {
+        assert_tells(&format!("antientropy P Q;{clock};{changes};P syncs with Q"), &[reason]);
+        let told = journal(&format!("antientropy P Q;{changes};P syncs with Q"));
+        assert!(told.contains("P takes") && !told.contains("clock"), "{told}");
+    }
+    let told = journal(
+        "antientropy P Q;Q: clock 1s ahead;write a=old at P;write a=new at Q;P syncs with Q",
+    );
+    assert!(told.contains("P takes a = new") && !told.contains("clocks differ"), "{told}");
+}
+
+/// A vote and a retry reset a timer too, so its time is shorter than the silence.
+#[test]
+fn the_time_of_a_timer_is_not_told_as_the_length_of_a_silence() {
+    let told = journal("raft A B C D E;crash D E;A times out;  Vote is lost;crash A;wait 400ms");
+    assert!(told.contains("Its election timeout has run out after"), "{told}");
+    assert!(!told.contains("heard from no leader"), "{told}");
+    for lines in [
+        "echo A B;crash B;send 7 at A;wait 1s",
+        "pbft A B C D Ann Bo;crash A B C D;write x=1 at Ann;wait 2s",
+    ] {
+        assert_tells(lines, &["since its last attempt"]);
+    }
+}

@@ -258,3 +258,84 @@ fn a_script_can_keep_only_some_lanes() {
     let lines = "raft Ann Bob Cy Di;show only the lanes of Ann Di;Ann times out";
     assert_file(lines, &["|Ann|", "|Di|", "|Vote for me, term 1?|"], &["|Bob|", "|Cy|"]);
 }
+
+#[test]
+fn a_decision_outside_the_pseudocode_has_its_words() {
+    let start = "raft P Q R;set check_quorum;P times out;begin";
+    let lines = format!("{start};cut Q to P;cut R to P;wait until P is not leader");
+    assert_file(&lines, &["|steps down: no majority replies|"], &[]);
+    assert_file("raft P Q R;set pre_vote;P times out;Q times out", &["|still has a leader|"], &[]);
+    let lines = "paxos proposers P Q, acceptors A B C;set leader_ms = 100;crash P;\
+                 propose blue at Q;wait 300ms";
+    assert_file(lines, &["|takes over from P|"], &[]);
+}
+
+#[test]
+fn the_last_message_that_a_node_missed_before_its_timeout_is_drawn() {
+    let start = "raft P Q R;set check_quorum;P times out;begin";
+    for lines in [
+        format!("{start};cut Q to P;cut R to P;wait until P is not leader"),
+        format!("{start};cut P to Q;wait until Q is candidate"),
+        "detector P Q;wait 200ms;begin;cut P to Q;wait 1s".to_owned(),
+    ] {
+        assert_file(&lines, &["heartbeat", "Routine messages"], &[]);
+    }
+}
+
+#[test]
+fn a_node_that_comes_back_as_a_new_one_says_so() {
+    let start = "swim P Q R;crash Q;P pings Q;P asks R to ping Q;P suspects Q;begin";
+    assert_file(
+        &format!("{start};restart Q"),
+        &["|asks to join as generation 2|", "|lists Q as alive in generation 2|"],
+        &[],
+    );
+    let lines = "chain servers A B C, master M;write x=1 at A;B loses its disk;restart B";
+    assert_file(lines, &["|finds its disk empty|"], &[]);
+    assert_file("crdt A B;wait 10ms;A loses its disk;restart A", &["takes a new name"], &[]);
+}
+
+#[test]
+fn a_proposer_that_has_answered_its_client_no_longer_wants_a_value() {
+    let lines = "paxos P Q R;cut off P;propose green at R";
+    let texts = file(lines, StoryViewKind::Graph);
+    assert!(texts.contains("learned") && !texts.contains("want"), "{texts}");
+    let start = "paxos proposers P, acceptors A B C;propose green at P";
+    for (fate, word, other) in [("", "wanted", "wants"), (";  Accept is lost", "wants", "wanted")] {
+        let texts = file(&[start, fate].concat(), StoryViewKind::Graph);
+        assert!(texts.contains(word) && !texts.contains(other), "{texts}");
+    }
+}
+
+#[test]
+fn a_story_that_begins_with_its_violation_states_the_broken_rule() {
+    for (lines, rule) in [
+        (
+            "paxos proposers P Q, acceptors A B C;set ignore_accepted;propose red at P;\
+             propose blue at Q;expect a violation",
+            "report",
+        ),
+        (
+            "raft A B C;set forget_vote;A times out;  RequestVote to C is lost;  \
+             AppendEntries is lost;crash B;restart B;C times out;expect a violation",
+            "vote",
+        ),
+    ] {
+        let is_stated = |text: &str| text.contains("roken") && text.contains(rule);
+        for size in [LAPTOP, PHONE] {
+            let picture = at_step(&script(lines), 0).picture(size);
+            let marks = |subject| picture.marks.iter().filter(move |mark| mark.subject == subject);
+            let premise = marks(Subject::Premise).flat_map(|mark| &mark.shapes);
+            let premise: String = premise
+                .filter_map(
+                    |it| if let Shape::Text(_, text, ..) = it { Some(&**text) } else { None },
+                )
+                .collect();
+            assert!(is_stated(&premise), "{lines}: {premise}");
+            assert!(marks(Subject::Violation).count() > 0, "{lines}");
+        }
+        assert!(is_stated(&file(lines, StoryViewKind::Log)), "{lines}");
+        let hidden = file(&lines.replacen(';', ";hide rules;", 1), StoryViewKind::Log);
+        assert!(!hidden.contains("roken"), "{hidden}");
+    }
+}

@@ -153,6 +153,7 @@ leaderless-picture-has-second-quorum = { $count } of { $whole }: a quorum
 paxos-picture-has-quorum = { $count } of { $whole } acceptors: a quorum
 paxos-picture-lacks-quorum = { $count } of { $whole } acceptors: no quorum
 paxos-picture-quorum-sizes = A ballot needs { $promises } of { $acceptors } promises, then { $votes } of { $acceptors } votes
+paxos-picture-wants = wants
 paxos-picture-votes-for = votes { $value }
 paxos-says-knows-already-short = already decided: { $value }
 paxos-says-accepts-short = votes for { $value }

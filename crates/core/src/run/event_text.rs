@@ -8,6 +8,7 @@ use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{NodeId, Note, ProtocolInfo, Value};
 use faultline_sim::internal::{Intervention, MessageAction, Reception};
 use faultline_sim::{AnswerFate, EventKind, LossReason, MessageId, Record, RequestFate};
+use std::cmp::Ordering;
 
 /// Turns the events of a run into text.
 pub(crate) struct EventFormatter<'a> {
@@ -273,9 +274,25 @@ impl EventFormatter<'_> {
         let input = self.play.run.inputs().get(record.other as usize).map(|it| it.input.decode());
         let named = match input {
             Some(Intervention::Message(message, action)) => self.message_input(&message, action),
+            Some(Intervention::Clock { node, rate_ppm }) if record.kind() == EventKind::Input => {
+                self.clock_input(record, node, rate_ppm)
+            }
             _ => None,
         };
         named.or_else(|| self.play.input_text(record.other)).unwrap_or_default()
+    }
+
+    /// A clock's new rate, with how far it is off by then. It is `None` if it shows the true time.
+    fn clock_input(&self, record: &Record, node: NodeId, rate_ppm: u32) -> Option<String> {
+        let now = record.time;
+        let shown = self.play.run.clock_at_input(record.other as usize, node, now);
+        let (id, offset) = match shown.cmp(&now) {
+            Ordering::Greater => ("input-clock-ahead", shown.since(now)),
+            Ordering::Less => ("input-clock-behind", now.since(shown)),
+            Ordering::Equal => return None,
+        };
+        let (node, rate) = (self.play.names().node(node), (rate_ppm / 10_000).into());
+        Some(say(id, &[("node", node), ("offset", span(offset).into()), ("rate", rate)]))
     }
 
     /// What is done to a message, with its kind. It is `None` if no such message was sent.

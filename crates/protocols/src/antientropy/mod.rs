@@ -57,7 +57,7 @@ pub use properties::CheckerState;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
 use faultline_kernel::inspection::WholeValue;
-use faultline_kernel::playground::{Playground, Situation};
+use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::{
     Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
 };
@@ -134,6 +134,10 @@ impl faultline_kernel::Protocol for AntiEntropy {
 
     fn playground(situation: &Situation<'_, Self>) -> Playground {
         playground::playground(situation)
+    }
+
+    fn outcomes(situation: &Situation<'_, Self>) -> Option<Vec<Sentence>> {
+        Some(presentation::outcomes::outcomes(situation))
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

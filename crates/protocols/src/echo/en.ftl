@@ -30,7 +30,7 @@ echo-field-promised = waits for, on disk
 echo-field-number = number
 
 echo-note-asks = { $node } sends the number { $number } to { $to } and waits for the reply.
-echo-note-asks-again = { $node } has had no reply for { $waited }, so it sends the number { $number } again.
+echo-note-asks-again = { $node } has had no reply in the { $waited } since it last sent the number { $number }, so it sends it again.
 echo-note-echoed = The number { $number } has come back to { $node }.
 
 echo-request-send = { $client } asks { $node } to send the number { $number }.

@@ -80,7 +80,7 @@ multipaxos-field-slot = slot
 multipaxos-field-command = command
 multipaxos-word-no-op = a no-op
 
-multipaxos-note-hears-nothing = { $node } has waited { $waited } without a heartbeat from a leader.
+multipaxos-note-hears-nothing = The election timeout of { $node } runs out after { $waited }, because no leader has reset it.
 multipaxos-note-insists = { $node } was preempted, and now tries again with a higher ballot.
 multipaxos-note-lacks-promises = { $node } has waited { $waited } and does not have enough promises for ballot { $ballot }.
 multipaxos-note-lacks-slots = { $node } is the leader with ballot { $ballot }, but for { $waited } it has been missing slots that another server knows to be chosen. It abandons this ballot.

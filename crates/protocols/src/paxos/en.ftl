@@ -241,7 +241,10 @@ paxos-picture-ballot = ballot { $ballot }
 paxos-picture-proposes = proposes { $value }
 paxos-picture-promises = promises
 paxos-picture-accepted = accepted
-paxos-picture-wants = wants
+paxos-picture-wants = { $answered ->
+        [0] wants
+       *[1] wanted
+    }
 paxos-picture-learned = learned
 paxos-picture-knows = learned: { $value }
 paxos-picture-reports = reports

@@ -72,7 +72,7 @@ queue-field-done = payments done since its start
 queue-field-payments = payments recorded
 
 queue-note-puts = { $node } sends payment { $payment } to { $broker }.
-queue-note-puts-again = { $node } has waited { $waited } for a confirmation of payment { $payment }, and sends it again.
+queue-note-puts-again = { $node } has had no confirmation in the { $waited } since it last sent payment { $payment }, and sends it again.
 queue-note-stores = { $node } puts payment { $payment } into the queue, { $ahead ->
     [0] which was empty
     [one] behind one other payment

@@ -162,7 +162,7 @@ raft-note-starts = { $node } reads term { $term } and its log from disk. { $last
     [0] The log is empty.
    *[other] The last entry has index { $last }.
     }
-raft-note-stands = { $node } has heard from no leader for { $waited }. It starts an election for term { $term } and votes for itself.
+raft-note-stands = The election timeout of { $node } runs out after { $waited }, because no leader has reset it. { $node } starts an election for term { $term } and votes for itself.
 raft-note-stands-again = { $node } has not won the election within { $waited }. It starts another one, for term { $term }, and votes for itself.
 raft-note-votes = { $node } votes for { $candidate } in term { $term }{ $newer ->
     [none] .
@@ -213,14 +213,14 @@ raft-note-asks-to-read = To read { $variable }, { $node } notes its commit index
 raft-note-waits-for-no-op = { $node } cannot know yet which entries are committed, because it has not committed an entry of its own term. So the read of { $variable } has to wait until one is committed, at index { $index }.
 raft-note-trusts-lease = { $node } may read { $variable } without asking the others. It holds a lease for another { $left }: until then no other server becomes leader, provided that no clock is too fast or too slow.
 raft-note-reads = { $node } reads { $found }, having applied the log up to index { $index }.
-raft-note-asks-first = { $node }’s election timeout runs out after { $waited } without a leader. Before it starts an election it asks the others whether they would vote for it, and stays in term { $term }.
+raft-note-asks-first = The election timeout of { $node } runs out after { $waited }. Before it starts an election, { $node } asks the others whether they would vote for it, and stays in term { $term }.
 raft-note-stands-encouraged = Enough servers would vote for { $node }. It starts an election for term { $term } and votes for itself.
 raft-note-stands-told = { $node } was told by its leader to take over. It starts an election for term { $term } at once and votes for itself.
 raft-note-would-vote = { $node } would vote for { $candidate }.
 raft-note-would-not-leader = { $node } would not vote for { $candidate }, because { $node } believes that there still is a leader.
 raft-note-would-not-log = { $node } would not vote for { $candidate }, because the log of { $node } is more up to date.
 raft-note-pays-no-heed = { $node } ignores the RequestVote of { $candidate } for term { $term }, because { $node } believes that there still is a leader.
-raft-note-loses-touch = { $node } steps down as leader of term { $term }: it has not heard from a majority for { $longest }.
+raft-note-loses-touch = { $node } steps down as leader of term { $term }: it has not heard from a majority for at least { $longest }.
 raft-note-takes-snapshot = { $node } takes a snapshot up to index { $index }, and deletes { $count ->
    [one] one entry
   *[other] { $count } entries
@@ -250,7 +250,7 @@ raft-note-catches-up = Before { $node } changes the configuration ({ $change }),
 raft-note-begins-round = Round { $round } took { $took }, which is not less than the shortest election timeout. { $node } starts another one, up to index { $index }.
 raft-note-has-caught-up = Round { $round } took { $took }, less than the shortest election timeout. So each new server has caught up.
 raft-note-is-too-slow = { $node } refuses to change the configuration ({ $change }): catching up is too slow. Round { $round } has taken { $took }.
-raft-note-is-silent = { $node } refuses to change the configuration ({ $change }): it has not heard from { $server } for { $longest }.
+raft-note-is-silent = { $node } refuses to change the configuration ({ $change }): it has not heard from { $server } for at least { $longest }.
 raft-note-waits-for-newcomers = { $node } refuses to change the configuration ({ $change }): the new servers of an earlier request are still catching up.
 raft-note-changes = { $node } appends a new configuration at index { $index }, and uses it from now on. Voting members: { $group }.{ $learners ->
     [none] {""}

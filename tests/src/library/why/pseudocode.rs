@@ -2,6 +2,7 @@
 
 use super::{Played, about, start, with_pseudocode};
 use crate::parallel::for_each_on_all_cores;
+use faultline_kernel::Importance;
 use faultline_lab::picture::Explanation;
 use faultline_lab::settings::Setting;
 use faultline_lab::{Session, library, protocols};
@@ -56,7 +57,10 @@ fn every_note_names_one_line_or_is_listed_as_an_extension() {
             }
             labelled.push(id);
         }
-        assert_eq!(BTreeSet::from_iter(labelled), BTreeSet::from_iter(of_lines));
+        // A sequence diagram would leave out a note that has no label.
+        let drawn = about.notes.iter().filter(|note| note.importance > Importance::Detail);
+        let needed = of_lines.into_iter().chain(drawn.map(|note| note.id));
+        assert_eq!(BTreeSet::from_iter(labelled), BTreeSet::from_iter(needed), "{}", about.id);
     }
 }
 

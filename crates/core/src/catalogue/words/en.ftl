@@ -41,6 +41,8 @@ input-restart = { $node } restarts.
 input-pause = { $node } pauses.
 input-resume = { $node } resumes.
 input-lose-disk = { $node } loses its disk.
+input-clock-ahead = The clock of { $node } is { $offset } ahead, and now runs at { $rate } % of its normal rate.
+input-clock-behind = The clock of { $node } is { $offset } behind, and now runs at { $rate } % of its normal rate.
 input-clock = The clock of { $node } runs at { $rate } % of its normal rate.
 input-fire = { $node }'s { $timer } timer is made to run out early.
 input-fire-work = { $node } gets to finish its work.
@@ -168,6 +170,7 @@ word-seconds = { $number } s
 lab-much-waits = Too many commands are already waiting.
 lab-no-story = Your own run
 lab-run-is-full = The run stops here: all branches together have 10 million events, or too many events are pending.
+lab-node-loops = The run stops here: { $node } keeps answering its own messages, so no time can pass.
 lab-check-differs = This scenario was saved by another release, or changed since, and its run is different here.
 lab-empty-name-part = “{ $name }” is not a valid name: a dot must have text on both sides.
 lab-nearest-size = The link cannot be opened as it is ({ $reason }). This is { $protocol } with { $knob } = { $value } instead.

@@ -105,7 +105,12 @@ impl Reading<'_> {
         let main =
             notes.iter().copied().min_by_key(|it| Reverse((importance(*it), past.accepts(*it))));
         let main = main.filter(|note| match importance(*note) {
-            _ if past.is(handler, EventKind::Boot) || is_told || (has_bar && !is_timer) => false,
+            _ if is_told => false,
+            // The sign of a restart does not say what the node decides then.
+            level if past.is(handler, EventKind::Boot) => {
+                !past.is_first_boot(handler) && level > Some(Importance::Plain)
+            }
+            _ if has_bar && !is_timer => false,
             Some(Importance::Detail) => false,
             Some(Importance::Plain) => {
                 past.accepts(*note) || is_timer || past.sends(handler).next().is_none()

@@ -152,6 +152,7 @@ impl Traffic {
         // The handlers that have set a timer whose end a node has noted.
         let timers = self.marked.union(&self.noted).filter(|it| past.is(**it, EventKind::Timer));
         let alarms: BTreeSet<u32> = timers.map(|timer| past.record(*timer).cause).collect();
+        let missed = self.missed_before_timeouts(past);
         // How many messages have left on each way at each time.
         let mut counts = BTreeMap::<_, u16>::new();
         let receipts = past.pseudocode.map_or(&[][..], |code| &code.sequence.receipts);
@@ -168,6 +169,7 @@ impl Traffic {
                 && ending.is_some_and(|event| past.is(event, EventKind::Lost));
             let has_effect = past.is_fired(handler)
                 || is_unanswered
+                || missed.contains(&index)
                 || self.marked.contains(&handler)
                 || ending.is_some_and(|event| self.marked.contains(&event));
             let before = self.arrivals.get(&handler).and_then(|it| self.messages[*it].followers);
@@ -200,6 +202,23 @@ impl Traffic {
             }
         }
         self.choose_handlers(past);
+    }
+
+    /// For each timeout that leads to a decision, the last message from each other node that was
+    /// lost on its way there while the timer ran, such as a heartbeat or its reply.
+    fn missed_before_timeouts(&self, past: &Past<'_>) -> BTreeSet<usize> {
+        let timeouts = self.marked.iter().filter(|it| past.is(**it, EventKind::Timer));
+        let timeouts: BTreeSet<_> = timeouts.map(|it| (past.record(*it).node, *it)).collect();
+        let mut last_losses = BTreeMap::new();
+        for (index, &Message { way: [from, to], ending, .. }) in self.messages.iter().enumerate() {
+            if let Some(loss) = ending.filter(|event| past.is(*event, EventKind::Lost))
+                && let Some(&(_, timeout)) = timeouts.range((to.0, loss)..(to.0, u32::MAX)).next()
+                && past.record(timeout).cause < loss
+            {
+                last_losses.insert((timeout, from), index);
+            }
+        }
+        last_losses.into_values().collect()
     }
 
     /// For each step that points at messages, the last one on each of their ways.

@@ -28,6 +28,8 @@ antientropy-says-came-back = The deleted key “{ $key }” is back. { $node } {
     } death certificate, so it mistook the old “{ $value }” from { $from } for an update that it had missed.
     .short = The deleted value is back
     .concept = tombstone
+antientropy-says-later-change-loses = { $node } replaces its version of { $key } with one that was made earlier. Timestamps come from clocks, and the clocks differ, so the earlier change at { $winner } outranks the later one at { $loser }.
+    .concept = clocks
 antientropy-says-no-winner = The nodes disagree about key “{ $key }”. They ignore timestamps, so nothing decides which version should win.
     .concept = eventual-consistency
 antientropy-says-away = { $nodes } cannot compare data with the rest. { $nodes ->

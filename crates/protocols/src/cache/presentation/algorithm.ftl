@@ -43,3 +43,4 @@ cache-did-writes-back = answers at once
     .here = the origin does not have the change to page { $page }
 cache-did-changes = changes page { $page }
     .here = version { $version }
+cache-did-lacks-lease = keeps no copy: its lease is void

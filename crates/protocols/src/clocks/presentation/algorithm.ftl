@@ -23,3 +23,4 @@ clocks-did-sets-clock = sets its clock
     .here = from { $before } to { $estimate }, after a round trip of { $round-trip }
 clocks-did-ignores-time = ignores a slow reply
     .here = the round trip took { $round-trip }
+clocks-did-refuses-post = refuses a post that is { $ahead } ahead

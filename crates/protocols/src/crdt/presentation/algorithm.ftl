@@ -37,3 +37,4 @@ crdt-did-comes-early = holds back { $change }
 crdt-did-applies-early = applies { $change } too early
 crdt-did-applies = applies { $change }
     .here = { $change }, from { $by }
+crdt-did-takes-new-name = takes a new name for its updates

@@ -41,7 +41,7 @@ echo-changed-loss = { $value ->
 
 echo-decision-asks = { $node } sends the number { $number } to { $to }. It starts a timer, and waits for the reply.
     .concept = message-passing
-echo-decision-asks-again = { $node } sends the number { $number } again. It has had no reply for { $waited }.
+echo-decision-asks-again = { $node } sends the number { $number } again. It has had no reply in the { $waited } since its last attempt.
     .concept = retry
 echo-decision-echoed = The number { $number } comes back to { $node }. Now { $node } knows that messages got through in both directions.
     .concept = message-passing

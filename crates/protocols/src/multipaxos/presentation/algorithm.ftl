@@ -46,7 +46,7 @@ multipaxos-line-recover = remember the ballot that I promised
 ## What a node did, as a label in the sequence diagram. `.here` has the values for its line.
 
 multipaxos-did-hears-nothing = times out
-    .here = { $waited } without a leader
+    .here = the timeout has run out after { $waited }
 multipaxos-did-lacks-promises = times out again
     .here = too few promised ballot { $ballot } within { $waited }
 multipaxos-did-lacks-slots = times out
@@ -107,3 +107,8 @@ multipaxos-did-has-promised = recovers its promise
     .here = ballot { $promised }
 multipaxos-did-forgets = forgets its promise
     .here = forgets ballot { $promised }
+multipaxos-did-collects = takes a snapshot up to { $slot }
+multipaxos-did-sends-snapshot = sends its snapshot to { $whom }
+multipaxos-did-installs = loads a snapshot up to { $slot }
+multipaxos-did-waits-for-lease = waits for a lease to end
+multipaxos-did-loses-lease = steps down: its lease is not renewed

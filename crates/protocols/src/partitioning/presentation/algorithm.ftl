@@ -48,3 +48,6 @@ partitioning-did-keeps-copies = keeps its copies
     .here = keeps them, although { $server } has confirmed
 partitioning-did-changed = switches lists
     .here = { $moved } of { $keys } keys moved
+partitioning-did-asks-for-lists = has lost the list of servers
+partitioning-did-learns-list = recovers the list of servers
+partitioning-did-holds-all = holds the request for { $key }

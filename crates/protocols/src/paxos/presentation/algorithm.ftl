@@ -113,3 +113,5 @@ paxos-did-forgets = forgets its promise
     .here = forgets ballot { $promised }
 paxos-did-has-accepted = restarts with { $value }
     .here = { $value }, from ballot { $accepted }
+paxos-did-defers = forwards { $value } to { $leader }
+paxos-did-takes-over = takes over from { $leader }

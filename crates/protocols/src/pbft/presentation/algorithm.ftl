@@ -84,3 +84,4 @@ pbft-did-lies-about-number = misleads the backups
 pbft-did-confirms = echoes { $whom }
     .here = { $command }, as number { $number }
 pbft-did-lies-to-client = lies to the client
+pbft-did-takes-state = adopts the state after request { $number }

@@ -105,7 +105,7 @@ pbft-changed-believe_first = { $value ->
 
 ## Decisions
 
-pbft-decision-asks-all = { $node } sends its request to all replicas. It has had no result for { $waited }. The replicas that receive the request can notice if the primary is not doing its job.
+pbft-decision-asks-all = { $node } sends its request to all replicas. It has had no result in the { $waited } since its last attempt. The replicas that receive the request can notice if the primary is not doing its job.
     .short = No result, so it asks everyone
     .concept = timeout
 pbft-decision-commits = { $node } commits { $command } as number { $number }. { $count } replicas, including { $node }, say that they have prepared it, and that is a quorum.

@@ -129,7 +129,7 @@ queue-changed-consumers = { $value ->
 
 ## Decisions
 
-queue-decision-puts-again = { $node } sends payment { $payment } to the broker again. It has waited { $waited } for a confirmation.
+queue-decision-puts-again = { $node } sends payment { $payment } to the broker again. It has had no confirmation in the { $waited } since its last attempt.
     .concept = retry
 queue-decision-refuses = { $node } refuses payment { $payment }. Its queue is full.
     .concept = message-queue

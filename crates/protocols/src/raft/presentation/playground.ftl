@@ -202,7 +202,7 @@ raft-journal-answer-done = { $node } tells the client that its request is done.
 
 ## Decisions
 
-raft-decision-stands = { $node } starts an election for term { $term }. It has heard from no leader for { $waited }.
+raft-decision-stands = { $node } starts an election for term { $term }. Its election timeout has run out after { $waited }, because no leader has reset it.
     .concept = leader-election
     .early = { $node } starts an election for term { $term }. Its election timeout has run out.
 raft-decision-stands-again = { $node } has not won, and tries again in term { $term }. It did not get a majority of the votes within { $waited }.
@@ -212,19 +212,19 @@ raft-decision-stands-encouraged = { $node } starts an election for term { $term 
     .concept = leader-election
 raft-decision-stands-told = { $node } starts an election for term { $term }. Its leader has told it to take over (TimeoutNow).
     .concept = leader-election
-raft-decision-asks-first = { $node } asks whether it could win an election (PreVote). It has heard from no leader for { $waited }, and stays in term { $term } meanwhile.
+raft-decision-asks-first = { $node } asks whether it could win an election (PreVote). Its election timeout has run out after { $waited }, but it stays in term { $term } meanwhile.
     .concept = leader-election
     .early = { $node } asks whether it could win an election (PreVote). Its election timeout has run out, but it stays in term { $term } meanwhile.
 raft-decision-leads = { $node } wins the election for term { $term }. It has the votes of { $votes } of { $servers } servers.
     .concept = leader-election
-raft-decision-yields = { $node } gives up its election. { $leader } has won term { $term }, so { $node } becomes a follower.
+raft-decision-yields = { $node } stops trying to become leader. { $leader } has won term { $term }, so { $node } becomes a follower.
     .concept = leader-election
-raft-decision-gives-up = { $node } gives up its election. It has learned from { $from } that term { $term } has begun.
+raft-decision-gives-up = { $node } stops trying to become leader. It has learned from { $from } that term { $term } has begun.
     .concept = term
 raft-decision-steps-down = { $node } steps down as leader. It has learned from { $from } that term { $term } has begun.
     .short = stepped down
     .concept = term
-raft-decision-loses-touch = { $node } steps down as leader. It has not heard from a majority for { $longest } (CheckQuorum).
+raft-decision-loses-touch = { $node } steps down as leader. It has not heard from a majority for at least { $longest } (CheckQuorum).
     .concept = quorum
 raft-decision-refuses-vote-given = { $node } refuses { $candidate }, because it has already voted. Its vote in term { $term } went to { $other }, and a server votes only once per term.
     .concept = leader-election

@@ -52,3 +52,4 @@ rumour-did-has-spread-enough = stops spreading
     .here = counter = { $count }
 rumour-did-finds-it = restarts with the rumour
 rumour-did-forgets = forgets the rumour
+rumour-did-resizes = now knows { $sites } nodes

@@ -45,3 +45,6 @@ supervision-did-one-for-all = restarts all children
 supervision-did-rest-for-one = restarts from { $actor } on
 supervision-did-starts = starts { $actor }
 supervision-did-begins = starts afresh
+supervision-did-cleans-up = cleans up
+supervision-did-kills = kills { $actor }
+supervision-did-is-killed = is killed

@@ -157,7 +157,9 @@ fn proposer_rows(ballots: &Ballots, id: NodeId, node: &Node) -> Vec<Row> {
             (chip.is_requested, chip.is_struck) = (true, adopted.is_some_and(|it| it != wish));
             chip
         });
-        rows.push(Row::memory("wants", Content::Slot(wish)).showing(&["wish"]));
+        // Once the value is known, the client has its answer and wants nothing any more.
+        let label = Phrase::new("wants").with("answered", u32::from(node.chosen.is_some()));
+        rows.push(Row::new(label, Content::Slot(wish)).showing(&["wish"]));
     }
     match proposer.phase {
         Phase::Preparing { .. } => {
