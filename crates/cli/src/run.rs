@@ -56,6 +56,8 @@ impl SwarmConversion {
         if let Some(time) = self.time {
             scenario_source::not_a_script(scenario, "--time")?;
             scenario.time = Some(time);
+            // No node can join a swarm, so hidden spares would only distort its counts.
+            scenario.config.remove("spares");
             scenario.remove_descriptions();
             (scenario.end, scenario.moment, scenario.check) = (None, None, None);
         }

@@ -64,7 +64,8 @@ fn a_swarm_with_more_slices_than_there_may_be_is_undecided() {
 
 #[test]
 fn a_sweep_measures_swarms_as_it_measures_other_runs() {
-    let metrics = ["--metrics", "residue,traffic,t_last,t_ave,messages,lost"];
+    let metrics =
+        ["--metrics", "residue,traffic,t_last,t_last_reached,t_ave_reached,messages,lost"];
     let knobs = ["--set", "nodes=1000", "--set", "jitter_ms=0", "--set", "k=1"];
     let told = "rumour/ten-thousand";
     let sweep = |seeds: &str, more: &[&str]| {
@@ -81,11 +82,12 @@ fn a_sweep_measures_swarms_as_it_measures_other_runs() {
     // Demers and others, table 1: k = 1.
     assert!((0.16..0.20).contains(&mean("residue")), "{}", mean("residue"));
     assert!((1.6..1.8).contains(&mean("traffic")), "{}", mean("traffic"));
-    assert!((15.8..17.8).contains(&mean("t_last")), "{}", mean("t_last"));
+    assert!((15.8..17.8).contains(&mean("t_last_reached")), "{}", mean("t_last_reached"));
     // 11.0 in the paper, and 9.85 in what `cargo xtask reproduce` plays for itself.
-    assert!((9.5..10.2).contains(&mean("t_ave")), "{}", mean("t_ave"));
+    assert!((9.5..10.2).contains(&mean("t_ave_reached")), "{}", mean("t_ave_reached"));
+    assert!(rows.iter().all(|row| row["t_last"].is_null()), "no run reaches all sites");
     let timed = sweep("1", &["--time", "timed"]);
-    assert!(timed[0]["t_last"].as_f64() > Some(8.0), "{timed:?}");
+    assert!(timed[0]["t_last_reached"].as_f64() > Some(8.0), "{timed:?}");
     let said = faultline(&["sweep", told, "--seeds", "1", "--metrics", "events"]);
     assert!(said.code == 2 && said.stderr.contains("a swarm of rumour has no metric “events”"));
     let said = faultline(&["sweep", told, "--seeds", "1", "--metrics", "lost", "--chaos"]);
@@ -124,4 +126,14 @@ fn a_run_that_was_too_long_is_undecided_though_its_row_is_there_already() {
     let rows = std::fs::read_to_string(&path).expect("it is there");
     std::fs::remove_file(&path).expect("it is there");
     assert_eq!((codes, rows.lines().count()), ([3, 3], 1));
+}
+
+#[test]
+fn hidden_spares_are_not_part_of_a_swarm() {
+    let file = br#"{"format": 1, "protocol": "rumour", "version": 1, "seed": 1,
+        "config": {"spares": 8, "keep_interest": 1},
+        "inputs": [{"at_us": 1000, "do": "request", "node": "n1"}]}"#;
+    let sweep = ["sweep", "-", "--seeds=1", "--until=4s", "--time=timed", "--metrics=residue"];
+    let said = common::faultline_with(&sweep, file);
+    assert!(said.stdout.contains(r#""residue":0}"#), "{}{}", said.stdout, said.stderr);
 }

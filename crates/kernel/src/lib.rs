@@ -67,7 +67,7 @@ pub use former_names::*;
 pub use id::{NodeId, RequestId};
 pub use knob::{Knob, LINEARIZABLE, ProtocolConfig, Unit};
 pub use knob_set::{Choice, KnobSet, knob_id, require};
-pub use metric::{Metric, MetricDefinition, Spread, SwarmMeasure, SwarmMetric};
+pub use metric::{Audience, Metric, MetricDefinition, Spread, SwarmMeasure, SwarmMetric};
 pub use node_spec::NodeSpec;
 pub use note::{NOTE_ARGS, Note};
 pub use operation::{EarlierOperation, OpKind, Operation, Outcome};

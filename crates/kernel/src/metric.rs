@@ -19,13 +19,14 @@ pub enum MetricDefinition {
     /// The time of the first of these notes, in milliseconds.
     TimeToFirst(&'static [u8]),
     /// The total time in which no running node has one of these roles, which mean that it leads,
-    /// and reaches a majority; in milliseconds.
-    TimeWithoutLeader(&'static [u8]),
+    /// and reaches a quorum ([`crate::Protocol::is_quorum`]); in milliseconds. After the first of
+    /// these notes no leader is needed any more.
+    TimeWithoutLeader(&'static [u8], &'static [u8]),
     /// The time from a note of the first kinds to the next one of the second kinds at the same
     /// node, or to the end of the run; in milliseconds, added up over all nodes.
     TimeBetween(&'static [u8], &'static [u8]),
-    /// The average time from a request until it is served, refused or given up, in milliseconds.
-    /// A request that is still open counts until the end of the run.
+    /// The average time from a request until it is served, in milliseconds. A request that failed
+    /// or is still open counts only if it has waited longer than that.
     ClientLatency,
     /// The share of the nodes that have this role at the end.
     RoleShare(u8),
@@ -38,11 +39,12 @@ pub enum MetricDefinition {
     MessagesPerPeriod(&'static str),
     /// The time from the first note of the first kind to the last one of the second kind, in
     /// periods.
-    TimeToLast(u8, u8, &'static str),
+    TimeToLast(u8, u8, &'static str, Audience),
     /// The average time from the first note of the first kind to those of the second kind, in
     /// periods.
-    MeanTime(u8, u8, &'static str),
+    MeanTime(u8, u8, &'static str, Audience),
     /// The average time from a crash to the first of these notes about the node, in periods.
+    /// It has no value while a node is down whose crash has not been noticed.
     DetectionTime(&'static [u8], &'static str),
     /// In which period after a crash one of these messages is first lost at the crashed node,
     /// counted from 1, on average over all crashes. The length of a period is the value of this
@@ -52,6 +54,16 @@ pub enum MetricDefinition {
     FalsePositives(&'static [u8]),
 }
 
+/// The nodes that a time of spreading is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Audience {
+    /// All running nodes. There is no time if one of them [lacks the
+    /// news](crate::Protocol::lacks_news) in the end.
+    All,
+    /// The nodes that the news has reached, however few they are.
+    Reached,
+}
+
 /// How to tell which nodes know the one piece of news that a protocol spreads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Spread {
@@ -59,6 +71,9 @@ pub struct Spread {
     pub uninformed_role: u8,
     /// The notes with which a node says that it has learned it, or found it on its disk.
     pub informed_notes: &'static [u8],
+    /// The note of a change of members. Its arguments say how many of the first nodes took part
+    /// before, and how many do after it.
+    pub resize_note: u8,
     /// The knob whose value is the length of a round, in milliseconds.
     pub round: &'static str,
 }
@@ -82,7 +97,7 @@ pub enum SwarmMeasure {
     MessagesPerNode(&'static [u8]),
     /// The time from the first node that took this role to the last one, in periods. The length of
     /// a period is the value of this knob.
-    TimeToLast(u8, &'static str),
+    TimeToLast(u8, &'static str, Audience),
     /// The average time from the first node that took this role to the others, in periods.
-    MeanTime(u8, &'static str),
+    MeanTime(u8, &'static str, Audience),
 }

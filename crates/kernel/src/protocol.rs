@@ -223,6 +223,22 @@ pub trait Protocol: Sized + 'static {
         Vec::new()
     }
 
+    /// Whether a leader can decide with the nodes that it `reaches`, which include itself. Only a
+    /// protocol that measures the time without a leader defines it.
+    fn is_quorum(
+        _config: &Self::Config,
+        _leader: &Self::Node,
+        _reaches: &dyn Fn(NodeId) -> bool,
+    ) -> bool {
+        false
+    }
+
+    /// Whether a running node has yet to get what the protocol spreads. A time of spreading to
+    /// [`crate::Audience::All`] then has no value.
+    fn lacks_news(_config: &Self::Config, _node: &Self::Node, _all: &[NodeStorage<Self>]) -> bool {
+        false
+    }
+
     /// What is going on at a moment, and what the reader can set, do and try there.
     fn playground(_situation: &Situation<'_, Self>) -> Playground {
         Playground::default()

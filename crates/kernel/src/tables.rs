@@ -29,8 +29,8 @@
 
 pub use crate::Importance::{Decision, Detail, Disturbance, Leadership, Plain};
 pub use crate::{
-    Importance, Metric, MetricDefinition, NoteKind, PropertyKind, ProtocolInfo, RequestKind,
-    RoleKind, RoleShape, knob_id, table,
+    Audience, Importance, Metric, MetricDefinition, NoteKind, PropertyKind, ProtocolInfo,
+    RequestKind, RoleKind, RoleShape, knob_id, table,
 };
 
 /// Declares a module with one table: `ROWS`, and for each row a constant with its number. A table

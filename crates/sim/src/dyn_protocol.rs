@@ -86,6 +86,10 @@ pub(crate) trait DynProtocol: Any {
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration;
     /// The nodes that are not part of the system now.
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId>;
+    /// Whether a running leader can decide with the nodes that it reaches.
+    fn is_quorum(&self, leader: NodeId, reaches: &dyn Fn(NodeId) -> bool) -> bool;
+    /// Whether a node runs, and has yet to get what the protocol spreads.
+    fn lacks_news(&self, node: NodeId) -> bool;
     /// The values of a field, if its view does not have them whole.
     fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>>;
     /// The roles that it has beside the one in its view.

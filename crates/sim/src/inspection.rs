@@ -1,7 +1,7 @@
-//! Reads the state of a node for the conditions of scripts.
+//! Reads the state of a node for the conditions of scripts, and for metrics.
 
-use crate::World;
 use crate::disk_queue::writes_at_front;
+use crate::{Condition, World};
 use faultline_kernel::NodeId;
 use faultline_kernel::inspection::{LogEntry, WholeValue};
 use std::ops::Range;
@@ -26,6 +26,21 @@ impl World {
     #[must_use]
     pub fn hidden_roles(&self, node: NodeId) -> Vec<u8> {
         self.protocol.hidden_roles(&self.members()[node.index()])
+    }
+
+    /// Whether a leader runs, and can exchange messages with a quorum of running nodes.
+    #[must_use]
+    pub fn reaches_quorum(&self, leader: NodeId) -> bool {
+        let (network, is_up) = (self.network(), |node| self.condition(node) == Condition::Up);
+        let is_linked = |node| !network.is_cut(leader, node) && !network.is_cut(node, leader);
+        let reaches = |node| is_up(node) && (node == leader || is_linked(node));
+        is_up(leader) && self.protocol.is_quorum(leader, &reaches)
+    }
+
+    /// Whether a node is not down, and has yet to get what the protocol spreads.
+    #[must_use]
+    pub fn lacks_news(&self, node: NodeId) -> bool {
+        self.protocol.lacks_news(node)
     }
 
     /// Whether a message or an answer of a node waits for its disk.

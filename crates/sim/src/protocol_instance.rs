@@ -375,6 +375,16 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
         P::absent_nodes(&self.illustrated(around, &[]))
     }
 
+    fn is_quorum(&self, leader: NodeId, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        let memory = self.storages[leader.index()].node.as_ref();
+        memory.is_some_and(|leader| P::is_quorum(&*self.config, leader, reaches))
+    }
+
+    fn lacks_news(&self, node: NodeId) -> bool {
+        let memory = self.storages[node.index()].node.as_ref();
+        memory.is_some_and(|node| P::lacks_news(&*self.config, node, &self.storages))
+    }
+
     fn whole_field(&self, member: &NodeSpec, id: &str) -> Option<Vec<WholeValue>> {
         P::whole_field(&*self.config, &self.storages[member.id.index()], member, id)
     }

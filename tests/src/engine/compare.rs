@@ -350,7 +350,9 @@ fn a_fault_that_finds_no_leader_in_time_is_reported() {
     act(&mut session, Input::Crash { node });
     let remarks = |question| {
         let rows = compared(&session, question, 3).chart().rows;
-        Vec::from_iter(rows.iter().map(|row| row.remarks.contains("In 3 runs, a fault did not")))
+        let misses = |row: &ChartRow| row.remarks.contains("In 3 runs, a fault did not");
+        assert!(rows.iter().all(|row| row.mean.is_none() == misses(row)), "{rows:?}");
+        Vec::from_iter(rows.iter().map(misses))
     };
     assert_eq!(remarks("compare.network-loss.messages.1500.100.only"), [true, false]);
     // The first election ends after the crash was due, so the crash waits until after the end.

@@ -40,3 +40,5 @@ mod seek_in_long_runs;
 mod step_by_step;
 #[cfg(not(feature = "selection"))]
 mod unequal_balances;
+#[cfg(not(feature = "selection"))]
+mod unfinished_runs;

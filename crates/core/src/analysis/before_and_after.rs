@@ -199,7 +199,7 @@ impl Differences {
         // The properties themselves are named.
         telling.retain(|metric| metric.id != "broken");
         if let Some(answered) = common("answered") {
-            // Without any answer, a wait is only the rest of the span.
+            // Without any answer there is no wait, and the number of answers says why.
             let has_none = both(&answered).contains(&Some(0.0));
             telling.retain(|metric| !(has_none && is_wait(protocol, metric.id)));
             if !is_slight(both(&answered)) && !telling.contains(&answered) {

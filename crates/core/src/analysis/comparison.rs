@@ -1,6 +1,6 @@
 //! Two runs side by side: when they part, and what each of them cost.
 
-use crate::analysis::metrics::service;
+use crate::analysis::metrics::{service, wait_percentile};
 use crate::session::Session;
 use crate::{Moment, Scenario};
 use faultline_kernel::{NodeId, Span, StripCell, Time};
@@ -20,7 +20,7 @@ pub struct Cost {
     pub answered: u32,
     /// Properties that were violated.
     pub violations: u32,
-    /// Half of all requests waited no longer.
+    /// The median wait for service.
     pub median_wait: Option<Span>,
     /// The longest time in which a client waited, and none was answered as it wanted.
     pub longest_outage: Option<Span>,
@@ -59,8 +59,7 @@ impl Session {
                 _ => {}
             }
         }
-        // While all requests still wait, their waits say nothing.
-        cost.median_wait = service.longest_wait_of(500).filter(|_| !service.ended.is_empty());
+        cost.median_wait = wait_percentile(&service.waits, 500);
         cost
     }
 

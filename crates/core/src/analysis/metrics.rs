@@ -23,13 +23,14 @@ pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time,
 use crate::base::spread_metrics::SpreadMetric;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
+use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::Scenario;
 use crate::{Error, HeadlessRun};
-use faultline_kernel::{MetricDefinition, NodeId, Span, Time, Value};
+use faultline_kernel::{Audience, MetricDefinition, NodeId, Span, Time, Value};
 use faultline_sim::{EventKind, Log, Progress, Record};
 use leaderless_time::LeaderlessTime;
-use service::Service;
-pub(crate) use service::service;
+use service::{Fate, Service, is_attempt, mean_wait};
+pub(crate) use service::{service, wait_percentile};
 use std::collections::BTreeMap;
 pub(crate) use telling::say;
 
@@ -42,12 +43,7 @@ const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [
     ("events", "count", "events in the log", CommonMetric::Events),
     ("messages", "count", "messages sent", CommonMetric::Kind(EventKind::Send)),
     ("lost", "count", "messages lost", CommonMetric::Kind(EventKind::Lost)),
-    (
-        "requests",
-        "count",
-        "requests of clients, each time they ask a node",
-        CommonMetric::Kind(EventKind::Request),
-    ),
+    ("requests", "count", "requests of clients, each time they ask a node", CommonMetric::Attempts),
     ("answered", "count", "requests answered with what the client wanted", CommonMetric::Answered),
     (
         "given_up",
@@ -58,13 +54,13 @@ const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [
     (
         "median_latency_ms",
         "ms",
-        "half of all requests waited no longer until they were served or failed",
+        "median wait of a request until it is served",
         CommonMetric::Latency(500),
     ),
     (
         "p99_latency_ms",
         "ms",
-        "99 % of all requests waited no longer until they were served or failed",
+        "99th percentile of the waits of requests until they are served",
         CommonMetric::Latency(990),
     ),
     (
@@ -80,14 +76,15 @@ const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [
 enum CommonMetric {
     Events,
     Kind(EventKind),
+    Attempts,
     Answered,
-    /// The time after which so many of a thousand requests had been answered.
+    /// The time after which so many of a thousand requests had been served.
     Latency(usize),
     LongestWithoutAnswer,
 }
 
-/// Plays a scenario up to `until` and counts; a number is `None` if what it counts from never
-/// happened.
+/// Plays a scenario up to `until` and counts; a number is `None` if the event from or until which
+/// it counts never happened.
 ///
 /// # Errors
 /// What is wrong with the scenario, a metric that its protocol does not have, or that the run is as
@@ -125,31 +122,38 @@ enum Measure {
     Notes(u8),
 }
 
+impl Measure {
+    /// How a protocol's metric with this id is measured.
+    fn find(protocol: &ProtocolEntry, id: &str) -> Option<Self> {
+        let common = COMMON_METRICS.iter().find(|(known, ..)| *known == id);
+        let own = protocol.metrics.iter().find(|metric| metric.id == id);
+        let note = (0..=u8::MAX).zip(protocol.about.notes).find(|(_, note)| note.id == id);
+        common
+            .map(|found| Self::Common(found.3))
+            .or(own.map(|metric| Self::OfProtocol(metric.measure)))
+            .or(protocol.spread.and(SpreadMetric::find(id)).map(Self::Spread))
+            .or(note.map(|(kind, _)| Self::Notes(kind)))
+    }
+}
+
 impl MeasuredRun {
     /// The run before its first event. Errors are those of [`measure`].
     pub(crate) fn begin(scenario: &Scenario, until: Time, ids: &[String]) -> Result<Self, Error> {
         let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
         let mut wanted = Vec::new();
         for id in ids {
-            let own = protocol.metrics.iter().find(|metric| metric.id == id);
-            let common = COMMON_METRICS.iter().find(|(known, ..)| known == id);
-            let own = own.map(|metric| Measure::OfProtocol(metric.measure));
-            let own = own.or(protocol.spread.and(SpreadMetric::find(id)).map(Measure::Spread));
-            let mut notes = (0..=u8::MAX).zip(protocol.about.notes);
-            let own = own.or(notes.find(|(_, note)| note.id == id).map(|it| Measure::Notes(it.0)));
-            let measure =
-                common.map(|found| Measure::Common(found.3)).or(own).ok_or_else(|| {
-                    let known = metrics(protocol.about.id);
-                    let known: Vec<&str> = known.iter().map(|metric| metric.id).collect();
-                    let (protocol, known) = (protocol.about.id, nearest_first(id, &known));
-                    Error::new(format!("{protocol} has no metric “{id}”; it has {known}"))
-                })?;
+            let measure = Measure::find(protocol, id).ok_or_else(|| {
+                let known = metrics(protocol.about.id);
+                let known: Vec<&str> = known.iter().map(|metric| metric.id).collect();
+                let (protocol, known) = (protocol.about.id, nearest_first(id, &known));
+                Error::new(format!("{protocol} has no metric “{id}”; it has {known}"))
+            })?;
             wanted.push((id.clone(), measure));
         }
         let recording = HeadlessRun::begin(scenario, ids.iter().any(|id| id == "broken"))?;
         let leaderless_time = wanted.iter().find_map(|(_, measure)| match measure {
-            Measure::OfProtocol(MetricDefinition::TimeWithoutLeader(roles)) => {
-                Some(LeaderlessTime::begin(&recording, roles))
+            Measure::OfProtocol(MetricDefinition::TimeWithoutLeader(roles, last_notes)) => {
+                Some(LeaderlessTime::begin(recording.members().len(), roles, last_notes))
             }
             _ => None,
         });
@@ -215,9 +219,14 @@ impl MetricEvaluator<'_> {
             CommonMetric::Kind(kind) => {
                 Some(count(log.iter_from(0).filter(|record| record.kind() == kind)))
             }
-            CommonMetric::Answered => Some(real(self.service.served.len() as u64)),
+            CommonMetric::Attempts => {
+                Some(count(log.iter_from(0).filter(|record| is_attempt(log, record))))
+            }
+            CommonMetric::Answered => {
+                Some(count(self.service.waits.iter().filter(|wait| wait.fate == Fate::Served)))
+            }
             CommonMetric::Latency(permille) => {
-                self.service.longest_wait_of(permille).map(|wait| millis(wait.0))
+                wait_percentile(&self.service.waits, permille).map(|wait| millis(wait.0))
             }
             CommonMetric::LongestWithoutAnswer => {
                 self.service.longest_outage.map(|outage| millis(outage.0))
@@ -234,13 +243,11 @@ impl MetricEvaluator<'_> {
             MetricDefinition::TimeToFirst(subkind) => {
                 notes(subkind).next().map(|note| millis(note.time.0))
             }
-            MetricDefinition::TimeWithoutLeader(_) => Some(millis(self.without.0)),
+            MetricDefinition::TimeWithoutLeader(..) => Some(millis(self.without.0)),
             MetricDefinition::TimeBetween(begins, ends) => {
                 Some(millis(note_intervals::time_between(log, begins, ends, self.until).0))
             }
-            MetricDefinition::ClientLatency => {
-                mean(self.service.waits().map(|wait| millis(wait.0)))
-            }
+            MetricDefinition::ClientLatency => mean_wait(&self.service.waits),
             MetricDefinition::RoleShare(role) => {
                 let node_views = self.recording.node_views();
                 let absent = self.recording.play.absent_nodes();
@@ -265,21 +272,25 @@ impl MetricEvaluator<'_> {
                 let sent = records(log).filter(|(_, record)| record.kind() == EventKind::Send);
                 Some(count(sent) / self.nodes() / (real(self.until.0) / self.period(knob)?))
             }
-            MetricDefinition::TimeToLast(from, to, knob) => {
+            MetricDefinition::TimeToLast(.., Audience::All)
+            | MetricDefinition::MeanTime(.., Audience::All)
+                if !self.has_reached_all() =>
+            {
+                None
+            }
+            MetricDefinition::TimeToLast(from, to, knob, _) => {
                 let last = self.spans(from, to, knob).last()?;
                 Some(last / self.period(knob)?)
             }
-            MetricDefinition::MeanTime(from, to, knob) => {
+            MetricDefinition::MeanTime(from, to, knob, _) => {
                 Some(mean(self.spans(from, to, knob))? / self.period(knob)?)
             }
             MetricDefinition::DetectionTime(subkind, knob) => {
-                Some(mean(self.detections(subkind))? / self.period(knob)?)
+                Some(mean(self.detections(subkind)?.into_iter())? / self.period(knob)?)
             }
             MetricDefinition::PeriodOfFirstLoss(subkind, knob) => {
-                let period = self.period(knob)?;
-                let periods =
-                    self.first_losses(subkind).map(|after| (after / period).floor() + 1.0);
-                mean(periods)
+                let (period, losses) = (self.period(knob)?, self.first_losses(subkind)?);
+                mean(losses.into_iter().map(|after| (after / period).floor() + 1.0))
             }
             MetricDefinition::FalsePositives(subkind) => Some(self.false_alarms(subkind)),
         }

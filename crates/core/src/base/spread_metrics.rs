@@ -8,10 +8,12 @@ use faultline_kernel::Time;
 #[derive(Clone, Copy)]
 pub(crate) struct Reach {
     pub(crate) time: Time,
-    /// How many nodes are up.
-    pub(crate) up: u32,
-    /// How many of them know the news.
-    pub(crate) informed: u32,
+    /// How many nodes are members.
+    pub(crate) nodes: usize,
+    /// How many of them are up.
+    pub(crate) up: usize,
+    /// How many of those know the news.
+    pub(crate) informed: usize,
     /// How many messages have been sent since the run began.
     pub(crate) messages: u64,
 }
@@ -49,15 +51,15 @@ impl SpreadMetric {
         })
     }
 
-    /// Its value for a run of so many nodes; `None` if the share was never reached.
-    pub(crate) fn value(self, history: &[Reach], nodes: f64, round_us: f64) -> Option<f64> {
+    /// Its value for a run; `None` if the share was never reached.
+    pub(crate) fn value(self, history: &[Reach], round_us: f64) -> Option<f64> {
         let (Self::Rounds(percent) | Self::MessagesPerNode(percent)) = self;
         let mut known = history.iter().filter(|reach| reach.informed > 0);
         let first = known.clone().next()?;
-        let last = known.find(|it| u64::from(it.informed) * 100 >= u64::from(it.up) * percent)?;
+        let last = known.find(|it| it.informed as u64 * 100 >= it.up as u64 * percent)?;
         Some(match self {
             Self::Rounds(_) => last.time.since(first.time).0 as f64 / round_us,
-            Self::MessagesPerNode(_) => (last.messages - first.messages) as f64 / nodes,
+            Self::MessagesPerNode(_) => (last.messages - first.messages) as f64 / last.nodes as f64,
         })
     }
 }

@@ -7,7 +7,7 @@ use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
 use crate::run::scenario_run::too_long;
 use crate::{Error, Scenario};
-use faultline_kernel::{Spread, SwarmMeasure, Time};
+use faultline_kernel::{Audience, Spread, SwarmMeasure, Time};
 use faultline_sim::swarm::SliceCounts;
 use std::collections::BTreeMap;
 
@@ -29,6 +29,10 @@ pub(crate) fn metrics(protocol: &str) -> Vec<MetricDescription> {
     };
     let about = protocol.about;
     let role = |which: u8| about.roles[usize::from(which)].id;
+    let condition = |audience| match audience {
+        Audience::All => ", if all running nodes are reached",
+        Audience::Reached => "",
+    };
     let in_words = |measure| match measure {
         SwarmMeasure::RoleShare(which) => {
             ("share", format!("nodes that are up and {} at the end", role(which)))
@@ -38,14 +42,15 @@ pub(crate) fn metrics(protocol: &str) -> Vec<MetricDescription> {
             let ids = ids.collect::<Vec<_>>().join(", ");
             ("count", format!("messages per node: {ids}"))
         }
-        SwarmMeasure::TimeToLast(which, knob) => {
+        SwarmMeasure::TimeToLast(which, knob, audience) => {
             let role = role(which);
-            ("periods", format!("from the first node that becomes {role} to the last, in {knob}"))
+            let text = format!("from the first node that becomes {role} to the last");
+            ("periods", format!("{text}, in {knob}{}", condition(audience)))
         }
-        SwarmMeasure::MeanTime(which, knob) => {
+        SwarmMeasure::MeanTime(which, knob, audience) => {
             let role = role(which);
             let text = format!("from the first node that becomes {role} to the mean of the others");
-            ("periods", format!("{text}, in {knob}"))
+            ("periods", format!("{text}, in {knob}{}", condition(audience)))
         }
     };
     let everywhere =
@@ -118,7 +123,7 @@ fn metric_value(
     }
     let nodes = to_f64(run.count().into());
     if let (Some(spread), Some(metric)) = (run.protocol.spread, SpreadMetric::find(id)) {
-        return metric.value(&history(run, spread), nodes, knob_us(run, scenario, spread.round)?);
+        return metric.value(&history(run, spread), knob_us(run, scenario, spread.round)?);
     }
     let own = SwarmEntry::find(run.protocol.about.id)?.metrics;
     match own.iter().find(|metric| metric.id == id)?.measure {
@@ -131,13 +136,18 @@ fn metric_value(
             let sum = which.iter().map(|kind| sends_by_kind[usize::from(*kind)]).sum();
             Some(to_f64(sum) / nodes)
         }
-        SwarmMeasure::TimeToLast(role, knob) => {
+        SwarmMeasure::TimeToLast(.., Audience::All) | SwarmMeasure::MeanTime(.., Audience::All)
+            if !has_reached_all(run, slices.last()?) =>
+        {
+            None
+        }
+        SwarmMeasure::TimeToLast(role, knob, _) => {
             let roles_entered = |slice: &SliceCounts| slice.roles_entered[usize::from(role)] > 0;
             let [first, last] =
                 [slices.iter().position(roles_entered)?, slices.iter().rposition(roles_entered)?];
             Some(to_f64((last - first) as u64) * period(run, scenario, knob)?)
         }
-        SwarmMeasure::MeanTime(role, knob) => {
+        SwarmMeasure::MeanTime(role, knob, _) => {
             let roles_entered =
                 |slice: &SliceCounts| u64::from(slice.roles_entered[usize::from(role)]);
             let first = slices.iter().position(|slice| roles_entered(slice) > 0)?;
@@ -152,6 +162,12 @@ fn metric_value(
     }
 }
 
+/// Whether some nodes run at the end of a slice, and all of those have the news.
+fn has_reached_all(run: &SwarmRun, slice: &SliceCounts) -> bool {
+    let all_know = |spread: &Spread| slice.roles[usize::from(spread.uninformed_role)] == 0;
+    run.down(slice) < run.count() && run.protocol.spread.is_some_and(all_know)
+}
+
 /// How far the news had spread at the end of each slice.
 fn history(run: &SwarmRun, spread: &Spread) -> Vec<Reach> {
     let mut messages = 0;
@@ -159,7 +175,8 @@ fn history(run: &SwarmRun, spread: &Spread) -> Vec<Reach> {
         messages += u64::from(slice.sends);
         let up = run.count() - run.down(slice);
         let informed = up - slice.roles[usize::from(spread.uninformed_role)];
-        Reach { time: run.time_of(index), up, informed, messages }
+        let [nodes, up, informed] = [run.count(), up, informed].map(|count| count as usize);
+        Reach { time: run.time_of(index), nodes, up, informed, messages }
     };
     (0..).zip(run.slices()).map(reach).collect()
 }

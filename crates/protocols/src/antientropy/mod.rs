@@ -140,6 +140,10 @@ impl faultline_kernel::Protocol for AntiEntropy {
         Some(presentation::outcomes::outcomes(situation))
     }
 
+    fn lacks_news(_: &Config, node: &Node, all: &[NodeStorage<Self>]) -> bool {
+        updates::lacks_latest_value(node, all)
+    }
+
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
     }

@@ -52,6 +52,6 @@ const ROUND: &str = knob_id::<super::Config>("round_ms");
 pub(super) const METRICS: &[Metric] = &[
     // The two kinds of `items`.
     metric("traffic", MetricDefinition::MessagesPerNode(&[4, 5])),
-    metric("t_last", MetricDefinition::TimeToLast(note::WRITES, note::TAKES, ROUND)),
-    metric("t_ave", MetricDefinition::MeanTime(note::WRITES, note::TAKES, ROUND)),
+    metric("t_last", MetricDefinition::TimeToLast(note::WRITES, note::TAKES, ROUND, Audience::All)),
+    metric("t_ave", MetricDefinition::MeanTime(note::WRITES, note::TAKES, ROUND, Audience::All)),
 ];

@@ -5,7 +5,7 @@ use super::node_state::{ClientAnswer, Disk, DiskWrite, Node};
 use super::protocol_info::note;
 use super::{AntiEntropy, death_certificates};
 use crate::shared::consensus::ballot::Decree;
-use faultline_kernel::{Cx, NodeId, Note, RequestId, Time};
+use faultline_kernel::{Cx, NodeId, NodeStorage, Note, RequestId, Time};
 
 /// Starts a site with the database on its disk; when the run begins, with the versions that the
 /// knobs ask for. A site that has lost its disk later starts with nothing.
@@ -74,6 +74,18 @@ fn next_timestamp(node: &Node, key: Key, cx: &impl Cx<AntiEntropy>) -> Timestamp
 /// The timestamp of the version that the site has for a key.
 pub(super) fn timestamp(node: &Node, key: Key) -> Timestamp {
     node.items.get(&key).map_or(Timestamp::NONE, |item| item.timestamp)
+}
+
+/// Whether the latest version of some key is a value that the site does not have. That version may
+/// be only on the disk of a site that is down.
+pub(super) fn lacks_latest_value(node: &Node, all: &[NodeStorage<AntiEntropy>]) -> bool {
+    let stores = || all.iter().map(|it| it.node.as_ref().map_or(&it.disk.items, |it| &it.items));
+    let is_latest = |key: &Key, item: &Item| {
+        stores().filter_map(|store| store.get(key)).all(|other| other.timestamp <= item.timestamp)
+    };
+    stores().flatten().any(|(key, item)| {
+        !item.is_certificate() && timestamp(node, *key) < item.timestamp && is_latest(key, item)
+    })
 }
 
 /// Whether one version replaces another: the one with the later timestamp, unless that rule is

@@ -42,7 +42,9 @@ pub use properties::CheckerState;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{Illustrated, Illustration, Phrase};
 use faultline_kernel::playground::{Playground, Situation};
-use faultline_kernel::{Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId};
+use faultline_kernel::{
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId,
+};
 use presentation::{picture, playground, show};
 
 /// The protocol.
@@ -102,6 +104,10 @@ impl faultline_kernel::Protocol for BitTorrent {
 
     fn playground(situation: &Situation<'_, Self>) -> Playground {
         playground::playground(situation)
+    }
+
+    fn lacks_news(config: &Config, node: &Node, _: &[NodeStorage<Self>]) -> bool {
+        !node.is_complete(config)
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {

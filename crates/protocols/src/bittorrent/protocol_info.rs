@@ -56,7 +56,10 @@ const PIECE: &str = knob_id::<super::Config>("piece_ms");
 
 /// What is measured in a run. The time is in multiples of what one piece takes.
 pub(super) const METRICS: &[Metric] = &[
-    metric("all_have_it", TimeToLast(note::PUBLISHES, note::HAS_FILE, PIECE)),
+    metric("all_have_it", TimeToLast(note::PUBLISHES, note::HAS_FILE, PIECE, Audience::All)),
     metric("sent_by_seed", NoteCount(&[note::SEED_SENDS])),
-    metric("last_download_ms", TimeToLast(note::PUBLISHES, note::HAS_FILE, IN_MILLIS)),
+    metric(
+        "last_download_ms",
+        TimeToLast(note::PUBLISHES, note::HAS_FILE, IN_MILLIS, Audience::All),
+    ),
 ];

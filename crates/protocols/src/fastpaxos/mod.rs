@@ -133,6 +133,10 @@ impl faultline_kernel::Protocol for FastPaxos {
         playground::playground(situation)
     }
 
+    fn is_quorum(config: &Config, _: &Node, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        config.classic_quorum.is_within_reach(config.roles.acceptors(), reaches)
+    }
+
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member)
     }

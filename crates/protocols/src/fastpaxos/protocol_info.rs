@@ -79,6 +79,9 @@ table! { property: PropertyKind {
     SETTLED_IN_TIME = property("settled-in-time", "Fast Paxos §3.3, progress"),
 } }
 
+/// The notes with which a node learns the chosen value.
+const DECISIONS: &[u8] = &[note::LEARNS_FAST, note::LEARNS];
+
 pub(super) const METRICS: &[Metric] = &[
     metric(
         "time_to_leader_ms",
@@ -92,9 +95,9 @@ pub(super) const METRICS: &[Metric] = &[
     ),
     metric(
         "time_without_leader_ms",
-        MetricDefinition::TimeWithoutLeader(&[role::FAST, role::CLASSIC]),
+        MetricDefinition::TimeWithoutLeader(&[role::FAST, role::CLASSIC], DECISIONS),
     ),
-    metric("time_to_commit_ms", MetricDefinition::TimeToFirst(&[note::LEARNS_FAST, note::LEARNS])),
+    metric("time_to_commit_ms", MetricDefinition::TimeToFirst(DECISIONS)),
     metric("collisions", MetricDefinition::NoteCount(&[note::RECOVERS])),
     metric("ballots", MetricDefinition::NoteCount(&[note::PREPARES_FAST, note::PREPARES])),
 ];

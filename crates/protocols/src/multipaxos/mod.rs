@@ -153,6 +153,10 @@ impl faultline_kernel::Protocol for MultiPaxos {
         playground::playground(situation)
     }
 
+    fn is_quorum(config: &Config, _: &Node, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        config.phase2_quorum.is_within_reach(0..config.servers, reaches)
+    }
+
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk)
     }

@@ -109,7 +109,7 @@ table! { property: PropertyKind {
 
 pub(super) const METRICS: &[Metric] = &[
     metric("time_to_leader_ms", MetricDefinition::TimeToFirst(&[note::LEADS])),
-    metric("time_without_leader_ms", MetricDefinition::TimeWithoutLeader(&[role::LEADER])),
+    metric("time_without_leader_ms", MetricDefinition::TimeWithoutLeader(&[role::LEADER], &[])),
     metric("time_to_commit_ms", MetricDefinition::ClientLatency),
     metric("ballots", MetricDefinition::NoteCount(&[note::PREPARES])),
 ];

@@ -186,6 +186,10 @@ impl faultline_kernel::Protocol for Paxos {
         presentation::reasons::reasons(delivery)
     }
 
+    fn is_quorum(config: &Config, _: &Node, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        config.phase2_quorum.is_within_reach(config.roles.acceptors(), reaches)
+    }
+
     fn node_view(_: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(node, disk, member)
     }

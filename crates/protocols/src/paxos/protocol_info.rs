@@ -104,7 +104,10 @@ pub(super) const METRICS: &[Metric] = &[
         "time_to_leader_ms",
         MetricDefinition::TimeToFirst(&[note::PROPOSES, note::ADOPTS, note::IGNORES]),
     ),
-    metric("time_without_leader_ms", MetricDefinition::TimeWithoutLeader(&[role::PROPOSING])),
+    metric(
+        "time_without_leader_ms",
+        MetricDefinition::TimeWithoutLeader(&[role::PROPOSING], &[note::LEARNS]),
+    ),
     metric("time_to_commit_ms", MetricDefinition::TimeToFirst(&[note::LEARNS])),
     metric("ballots", MetricDefinition::NoteCount(&[note::PREPARES])),
 ];

@@ -292,6 +292,12 @@ impl faultline_kernel::Protocol for Raft {
         Some(presentation::message_rows::message_rows(config, message))
     }
 
+    fn is_quorum(_: &Config, leader: &Node, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        let configuration = leader.configuration();
+        configuration
+            .is_quorum(configuration.all_voters().iter().filter(|it| reaches(*it)).collect())
+    }
+
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, member: &NodeSpec) -> NodeView {
         show::node_view(config, node, disk, member.id)
     }

@@ -138,7 +138,7 @@ table! { property: PropertyKind {
 /// What is measured in a run.
 pub(super) const METRICS: &[Metric] = &[
     metric("time_to_leader_ms", MetricDefinition::TimeToFirst(&[note::BECOMES_LEADER])),
-    metric("time_without_leader_ms", MetricDefinition::TimeWithoutLeader(&[role::LEADER])),
+    metric("time_without_leader_ms", MetricDefinition::TimeWithoutLeader(&[role::LEADER], &[])),
     metric("time_to_commit_ms", MetricDefinition::ClientLatency),
     metric(
         "ballots",

@@ -65,7 +65,8 @@ use faultline_kernel::illustration::{Illustrated, Illustration};
 use faultline_kernel::playground::{Playground, Sentence, Situation};
 use faultline_kernel::reasons::{Delivery, Reasons};
 use faultline_kernel::{
-    Choice, Cx, Metric, NodeId, NodeSpec, NodeView, ProtocolInfo, RequestId, Spread, SwarmMetric,
+    Choice, Cx, Metric, NodeId, NodeSpec, NodeStorage, NodeView, ProtocolInfo, RequestId, Spread,
+    SwarmMetric,
 };
 use presentation::{picture, playground, show};
 
@@ -158,6 +159,10 @@ impl faultline_kernel::Protocol for Rumour {
 
     fn reasons(delivery: &Delivery<'_, Self>) -> Option<Reasons> {
         Some(presentation::reasons::reasons(delivery))
+    }
+
+    fn lacks_news(_: &Config, node: &Node, _: &[NodeStorage<Self>]) -> bool {
+        node.state() == State::Susceptible
     }
 
     fn node_view(config: &Config, node: Option<&Node>, disk: &Disk, _: &NodeSpec) -> NodeView {

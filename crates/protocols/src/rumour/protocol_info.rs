@@ -1,5 +1,6 @@
 //! The tables of the protocol: every id names a text in `en.ftl`.
 
+use MetricDefinition::{MeanTime, TimeToLast};
 use faultline_kernel::tables::*;
 use faultline_kernel::{Spread, SwarmMeasure, SwarmMetric};
 
@@ -56,21 +57,27 @@ const ROUND: &str = knob_id::<super::Config>("round_ms");
 pub(super) const METRICS: &[Metric] = &[
     metric("residue", MetricDefinition::RoleShare(0)),
     metric("traffic", MetricDefinition::MessagesPerNode(WITH_RUMOUR)),
-    metric("t_last", MetricDefinition::TimeToLast(note::BEGINS, note::LEARNS, ROUND)),
-    metric("t_ave", MetricDefinition::MeanTime(note::BEGINS, note::LEARNS, ROUND)),
+    metric("t_last", TimeToLast(note::BEGINS, note::LEARNS, ROUND, Audience::All)),
+    metric("t_ave", MeanTime(note::BEGINS, note::LEARNS, ROUND, Audience::All)),
+    // The paper's t_last and t_ave, which leave out the residue.
+    metric("t_last_reached", TimeToLast(note::BEGINS, note::LEARNS, ROUND, Audience::Reached)),
+    metric("t_ave_reached", MeanTime(note::BEGINS, note::LEARNS, ROUND, Audience::Reached)),
 ];
 
 /// The same for a swarm. A site becomes infective when it hears the rumour, and only then.
 pub(super) const SWARM_METRICS: &[SwarmMetric] = &[
     of_swarm("residue", SwarmMeasure::RoleShare(0)),
     of_swarm("traffic", SwarmMeasure::MessagesPerNode(WITH_RUMOUR)),
-    of_swarm("t_last", SwarmMeasure::TimeToLast(1, ROUND)),
-    of_swarm("t_ave", SwarmMeasure::MeanTime(1, ROUND)),
+    of_swarm("t_last", SwarmMeasure::TimeToLast(1, ROUND, Audience::All)),
+    of_swarm("t_ave", SwarmMeasure::MeanTime(1, ROUND, Audience::All)),
+    of_swarm("t_last_reached", SwarmMeasure::TimeToLast(1, ROUND, Audience::Reached)),
+    of_swarm("t_ave_reached", SwarmMeasure::MeanTime(1, ROUND, Audience::Reached)),
 ];
 
 pub(super) const SPREAD: Spread = Spread {
     uninformed_role: 0,
     informed_notes: &[note::BEGINS, note::LEARNS, note::FINDS_IT_ON_DISK],
+    resize_note: note::RESIZES,
     round: ROUND,
 };
 

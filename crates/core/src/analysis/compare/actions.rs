@@ -1,5 +1,5 @@
 //! What was done in one run, done again under another seed and other settings. *Compare* and
-//! `faultline sweep --follow-leader` both get their runs from here.
+//! `faultline sweep` both get their runs from here.
 
 use super::texts::say;
 use super::variables::{Variable, variables};
@@ -51,6 +51,15 @@ impl Actions {
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
+    }
+
+    /// Whether a fault hits the leader, and so goes to another node in some runs. A script names its
+    /// own victims.
+    #[must_use]
+    pub fn hits_leader(&self) -> bool {
+        let count = self.scenario.inputs.len();
+        let first = if self.scenario.script().is_some() { count - self.added } else { 0 };
+        (first..count).any(|index| self.victim(index).is_some())
     }
 
     /// Sets knobs in a copy of [`Self::scenario`] as *Compare* does: the data centres and the other

@@ -44,7 +44,8 @@ pub struct ChartRow {
     pub is_current: bool,
     /// From left to right.
     pub dots: Vec<Dot>,
-    /// The position and the text of their mean.
+    /// The position and the text of their mean. There is none if another row has fewer runs without
+    /// a result.
     pub mean: Option<(u16, String)>,
     /// How many runs break which property; empty if none does.
     pub violations: String,
@@ -195,7 +196,9 @@ impl Comparison {
             tag: tag.map(|id| say(id, &[])).unwrap_or_default(),
             is_current,
             dots,
-            mean: series.sample().map(|it| (axis.position(it.mean), self.metric.format(it.mean))),
+            mean: self
+                .ranked(series)
+                .map(|it| (axis.position(it.mean), self.metric.format(it.mean))),
             violations: violations.unwrap_or_default(),
             remarks: self.remarks(series),
         }
@@ -210,7 +213,9 @@ impl Comparison {
         let mut remarks = Vec::new();
         let never = series.outcomes.iter().filter(|it| matches!(it.value, Ok(None))).count();
         if never > 0 {
-            remarks.push(say("compare-unfinished", &[("count", never.into()), self.span()]));
+            let has_mean = self.ranked(series).is_some();
+            let id = if has_mean { "compare-unfinished" } else { "compare-no-mean" };
+            remarks.push(say(id, &[("count", never.into()), self.span()]));
         }
         let mut errors = series.outcomes.iter().filter_map(|it| it.value.as_ref().err());
         if let Some(first) = errors.next() {

@@ -31,6 +31,10 @@ compare-unfinished = { $count ->
     [one] One run has no result after { $span }, and is not in the mean.
    *[other] { $count } runs have no result after { $span }, and are not in the mean.
 }
+compare-no-mean = { $count ->
+    [one] One run has no result after { $span }, so there is no mean.
+   *[other] { $count } runs have no result after { $span }, so there is no mean.
+}
 compare-unplayed = { $count ->
     [one] One run could not be finished: { $reason }.
    *[other] { $count } runs could not be finished: { $reason }.
@@ -57,6 +61,10 @@ compare-follows-leader = This hit the leader, so it hits whichever node leads in
 compare-spares-leader = In each run, the leader is on the same side of this partition as in yours: { $actions }.
 compare-other-role = This does not follow the leader, so in other runs it may hit a node with another role: { $actions }.
 compare-nothing = No run has a result. Try another metric or another time, or first do something in the run.
+compare-without-result = Some runs have no result: { $shares }.
+compare-share = { $count } of { $runs } with “{ $value }”
+compare-most-results = { $values } gives a result most often, and its mean is { $mean }.
+compare-ranked = { $values } give a result most often, so only their means are compared.
 compare-only = Only { $values } gives a result.
 compare-equal = The mean is the same for all: { $mean }. Another metric, or a request or a fault in your run, may show a difference.
 compare-all-noise = The differences are within the noise: chance alone could explain them.
@@ -65,7 +73,7 @@ compare-highest = Highest with { $values }: { $mean }.
 compare-noise = The difference between { $values } is within the noise.
 compare-clear = Compared seed by seed, that difference is more than chance.
 compare-few = Some means come from too few runs to be reliable.
-compare-flawed = The means do not show that some runs violate a property or have no result.
+compare-flawed = The means do not show that some runs violate a property.
 compare-protocol = Protocol
 compare-timeouts = Its times are { $settings }.
 compare-curves = Nodes that know the rumour, as a mean of all runs

@@ -24,7 +24,8 @@ pub(super) enum Work {
     Survey(Box<HeadlessRun>),
     Nothing,
     Moving(Box<LeaderMove>),
-    Measuring(Box<MeasuredRun>),
+    /// A run, and whether one of its faults does not happen as planned.
+    Measuring(Box<MeasuredRun>, bool),
 }
 
 /// What came of a run.
@@ -88,19 +89,19 @@ impl Comparison {
                     return Ok(Work::Moving(moving));
                 }
                 let (row, _) = self.current();
-                self.series[row].missed_faults += usize::from(moving.misses_fault(self.until));
+                let misses_fault = moving.misses_fault(self.until);
+                self.series[row].missed_faults += usize::from(misses_fault);
                 let wanted = [self.metric.id, BROKEN].map(str::to_owned);
-                Work::Measuring(Box::new(MeasuredRun::begin(
-                    &moving.scenario,
-                    self.until,
-                    &wanted,
-                )?))
+                let run = MeasuredRun::begin(&moving.scenario, self.until, &wanted)?;
+                Work::Measuring(Box::new(run), misses_fault)
             }
-            Work::Measuring(mut run) => {
+            Work::Measuring(mut run, misses_fault) => {
                 let value = match run.advance(events) {
+                    // It was spared what the other runs had to cope with.
+                    Ok(true) if misses_fault => Ok(None),
                     Ok(true) => Ok(run.values_as_drawn().get(self.metric.id).copied().flatten()),
                     Ok(false) if is_too_long => Err(too_long()),
-                    Ok(false) => return Ok(Work::Measuring(run)),
+                    Ok(false) => return Ok(Work::Measuring(run, misses_fault)),
                     Err(reason) => Err(reason),
                 };
                 let (row, curve) = (self.current().0, run.informed_by_round());

@@ -14,10 +14,15 @@ pub(super) fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
 /// Names in quotation marks, as in: “a”, “b” and “c”.
 pub(super) fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> TextArgument {
     let quoted = |name: &str| say("compare-quoted", &[("name", name.into())]);
-    let mut names = names.into_iter().map(quoted).peekable();
-    let mut text = names.next().unwrap_or_default();
-    while let Some(next) = names.next() {
-        let id = if names.peek().is_some() { "compare-comma" } else { "compare-and" };
+    joined(names.into_iter().map(quoted))
+}
+
+/// Phrases with commas and a last “and” between them.
+pub(super) fn joined(phrases: impl IntoIterator<Item = String>) -> TextArgument {
+    let mut phrases = phrases.into_iter().peekable();
+    let mut text = phrases.next().unwrap_or_default();
+    while let Some(next) = phrases.next() {
+        let id = if phrases.peek().is_some() { "compare-comma" } else { "compare-and" };
         text = say(id, &[("first", text.into()), ("next", next.into())]);
     }
     text.into()

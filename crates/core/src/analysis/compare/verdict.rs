@@ -1,6 +1,6 @@
 //! What a comparison shows: its lowest and highest mean, and which differences may be chance.
 
-use super::texts::{list, say};
+use super::texts::{joined, list, say};
 use super::{Comparison, Series};
 use crate::base::sort::sort_by_rank;
 
@@ -31,8 +31,13 @@ impl Series {
         Some(Sample { series: self, count, mean })
     }
 
+    /// How many of its runs have no result, also because they were too long to be played.
+    fn unfinished(&self) -> usize {
+        if self.scenario.is_ok() { self.outcomes.len() - self.numbers().count() } else { 0 }
+    }
+
     fn is_flawless(&self) -> bool {
-        self.outcomes.iter().all(|it| matches!(it.value, Ok(Some(_))) && it.violation.is_none())
+        self.outcomes.iter().all(|it| it.violation.is_none())
     }
 }
 
@@ -81,11 +86,30 @@ fn groups_with<'a>(index: usize, samples: &[Sample<'a>]) -> Vec<Vec<Sample<'a>>>
 }
 
 impl Comparison {
+    /// The sample of a value, unless another value has fewer runs without a result. The runs that
+    /// finish are the quick ones, so a mean that leaves more of them out would win by failing.
+    pub(super) fn ranked<'a>(&self, series: &'a Series) -> Option<Sample<'a>> {
+        let with_results = self.series.iter().filter(|other| other.numbers().next().is_some());
+        let fewest = with_results.map(Series::unfinished).min()?;
+        if series.unfinished() > fewest { None } else { series.sample() }
+    }
+
+    /// Counts the runs without a result for each value that has any.
+    fn unfinished_runs(&self) -> Option<String> {
+        let share = |series: &Series| {
+            let counts = [("count", series.unfinished()), ("runs", series.outcomes.len())];
+            let [count, runs] = counts.map(|(name, count)| (name, count.into()));
+            say("compare-share", &[count, runs, ("value", series.label.as_str().into())])
+        };
+        let shares = Vec::from_iter(self.series.iter().filter(|it| it.unfinished() > 0).map(share));
+        (!shares.is_empty()).then(|| say("compare-without-result", &[("shares", joined(shares))]))
+    }
+
     /// What the runs so far show, in a few sentences.
     #[must_use]
     pub fn verdict(&self) -> String {
         // Metrics are not negative, so their bits have their order.
-        let mut samples: Vec<_> = self.series.iter().filter_map(Series::sample).collect();
+        let mut samples: Vec<_> = self.series.iter().filter_map(|it| self.ranked(it)).collect();
         sort_by_rank(&mut samples, |sample| sample.mean.to_bits());
         let (Some(low), Some(high)) = (samples.first(), samples.last()) else {
             return say("compare-nothing", &[]);
@@ -93,9 +117,15 @@ impl Comparison {
         let names = |group: &[Sample<'_>]| list(group.iter().map(|it| &*it.series.label));
         let mean = |sample: &Sample<'_>| ("mean", self.metric.format(sample.mean).into());
         let is_noise = |one: &Sample<'_>| samples.iter().all(|it| it.resembles(one, samples.len()));
-        let mut sentences = Vec::new();
-        if samples.len() == 1 {
+        let mut sentences = Vec::from_iter(self.unfinished_runs());
+        let with_results = self.series.iter().filter_map(Series::sample).count();
+        if (2..with_results).contains(&samples.len()) {
+            sentences.push(say("compare-ranked", &[("values", names(&samples))]));
+        }
+        if with_results == 1 {
             sentences.push(say("compare-only", &[("values", names(&samples))]));
+        } else if samples.len() == 1 {
+            sentences.push(say("compare-most-results", &[("values", names(&samples)), mean(low)]));
         } else if low.mean >= high.mean {
             sentences.push(say("compare-equal", &[mean(low)]));
         } else if samples.iter().all(is_noise) {
@@ -121,7 +151,7 @@ impl Comparison {
         if samples.iter().any(|sample| sample.count < RUNS_MIN) {
             sentences.push(say("compare-few", &[]));
         }
-        if self.series.iter().any(|it| it.scenario.is_ok() && !it.is_flawless()) {
+        if self.series.iter().any(|it| !it.is_flawless()) {
             sentences.push(say("compare-flawed", &[]));
         }
         sentences.join(" ")

@@ -2,37 +2,36 @@
 
 use crate::HeadlessRun;
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::{Condition, Progress, World};
+use faultline_sim::{EventKind, Progress, Record, World};
 
-/// The nodes whose votes decide, where a protocol keeps them apart from others.
-const VOTER_CLASS: &str = "acceptor";
-
-/// Plays a run, and adds up how long no node had one of some roles and reached a majority. A leader
+/// Plays a run, and adds up how long no node had one of some roles and reached a quorum. A leader
 /// that is cut off does not know that it leads nothing; clients do.
 pub(super) struct LeaderlessTime {
     /// The roles of nodes that lead.
     roles: &'static [u8],
-    voters: Vec<NodeId>,
+    /// The notes after which no leader is needed.
+    last_notes: &'static [u8],
     /// For each node, whether it has one of the roles.
     has_role: Vec<bool>,
     /// Whether there is a leader since the last event.
     has_leader: bool,
+    needs_leader: bool,
     /// The time of the last event.
     since: Time,
     pub(super) total: Span,
 }
 
 impl LeaderlessTime {
-    pub(super) fn begin(recording: &HeadlessRun, roles: &'static [u8]) -> Self {
-        let all = recording.members();
-        let those = all.iter().filter(|member| member.class == VOTER_CLASS);
-        let mut voters: Vec<NodeId> = those.map(|member| member.id).collect();
-        if voters.is_empty() {
-            voters = all.iter().map(|member| member.id).collect();
+    pub(super) fn begin(nodes: usize, roles: &'static [u8], last_notes: &'static [u8]) -> Self {
+        Self {
+            roles,
+            last_notes,
+            has_role: vec![false; nodes],
+            has_leader: false,
+            needs_leader: true,
+            since: Time::ZERO,
+            total: Span::ZERO,
         }
-        let has_role = vec![false; all.len()];
-        // Before the first event there is no leader.
-        Self { roles, voters, has_role, has_leader: false, since: Time::ZERO, total: Span::ZERO }
     }
 
     /// Plays on for at most so many events.
@@ -43,15 +42,22 @@ impl LeaderlessTime {
         events: u32,
     ) -> Progress {
         for _ in 0..events {
+            let seen = recording.log().len();
             let progress = recording.play.run.advance(until, 1);
             let world = recording.play.run.head();
             let now = if progress == Progress::Done { until } else { world.now() };
-            if !self.has_leader {
+            if self.needs_leader && !self.has_leader {
                 self.total = self.total + now.since(self.since);
             }
             self.since = now;
             if progress != Progress::More {
                 return progress;
+            }
+            let is_last = |record: &Record| {
+                record.kind() == EventKind::Note && self.last_notes.contains(&record.subkind())
+            };
+            if recording.log().iter_from(seen).any(is_last) {
+                self.needs_leader = false;
             }
             self.look(world);
         }
@@ -67,18 +73,6 @@ impl LeaderlessTime {
             None => nodes.zip(&mut self.has_role).for_each(|(node, has)| *has = has_role(node)),
         }
         let mut leaders = (0..).map(NodeId).zip(&self.has_role).filter(|(_, has)| **has);
-        self.has_leader = leaders.any(|(node, _)| reaches_majority(world, node, &self.voters));
+        self.has_leader = leaders.any(|(node, _)| world.reaches_quorum(node));
     }
-}
-
-/// Whether a node runs and can exchange messages with more than half of the voters, of which it may
-/// be one.
-fn reaches_majority(world: &World, node: NodeId, voters: &[NodeId]) -> bool {
-    let is_up = |node| world.condition(node) == Condition::Up;
-    let network = world.network();
-    let reaches = |voter: &&NodeId| {
-        let open = !network.is_cut(node, **voter) && !network.is_cut(**voter, node);
-        is_up(**voter) && (**voter == node || open)
-    };
-    is_up(node) && voters.iter().filter(reaches).count() * 2 > voters.len()
 }

@@ -51,16 +51,16 @@ fn describe(protocol: &str, metric: &Metric) -> MetricDescription {
         MetricDefinition::TimeToFirst(subkind) => {
             ("ms", format!("time of the first note of: {}", notes(subkind)))
         }
-        MetricDefinition::TimeWithoutLeader(subkind) => {
+        MetricDefinition::TimeWithoutLeader(subkind, _) => {
             let roles: Vec<&str> = subkind.iter().map(|subkind| role(*subkind)).collect();
             let roles = roles.join(" or ");
-            ("ms", format!("time in which no node is {roles} and reaches a majority"))
+            ("ms", format!("time in which no node is {roles} and reaches a quorum"))
         }
         MetricDefinition::TimeBetween(begins, ends) => {
             ("ms", format!("time of all nodes from {} to {}", notes(begins), notes(ends)))
         }
         MetricDefinition::ClientLatency => {
-            ("ms", "mean time from a request until it is served, refused or given up".into())
+            ("ms", "mean wait of a request until it is served".into())
         }
         MetricDefinition::RoleShare(subkind) => {
             ("share", format!("nodes that are {} in the end", role(subkind)))
@@ -74,11 +74,11 @@ fn describe(protocol: &str, metric: &Metric) -> MetricDescription {
         MetricDefinition::MessagesPerPeriod(knob) => {
             ("count", format!("messages for each node and {knob}"))
         }
-        MetricDefinition::TimeToLast(from, to, knob) => {
+        MetricDefinition::TimeToLast(from, to, knob, _) => {
             let [from, to] = [note(&from), note(&to)];
             ("periods", format!("from the first {from} to the last {to}, in {knob}"))
         }
-        MetricDefinition::MeanTime(from, to, knob) => {
+        MetricDefinition::MeanTime(from, to, knob, _) => {
             let [from, to] = [note(&from), note(&to)];
             ("periods", format!("from the first {from} to {to}, on average, in {knob}"))
         }

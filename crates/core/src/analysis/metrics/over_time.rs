@@ -1,10 +1,11 @@
 //! How a metric changes while a run goes on: its value in each of many equal intervals.
 
-use super::service::{percentile, service};
-use super::{COMMON_METRICS, CommonMetric, MetricDescription, metrics, real};
+use super::service::{Fate, Wait, is_attempt, mean_wait, service, wait_percentile};
+use super::{COMMON_METRICS, CommonMetric, MetricDescription, mean, metrics, millis, real};
 use crate::session::Session;
 use faultline_kernel::{MetricDefinition, Span, Time, Value};
 use faultline_sim::{EventKind, Log, Record};
+use std::ops::Range;
 
 /// How many intervals there are at most.
 const INTERVALS_MAX: u64 = 120;
@@ -18,14 +19,13 @@ pub struct MetricOverTime {
     pub values: Vec<Option<f64>>,
 }
 
-/// How what happens in an interval becomes one number.
-#[derive(Clone, Copy)]
-enum Summary {
-    Count,
-    Mean,
-    /// So many thousandths of the values are no greater. Times are given in milliseconds.
-    LatencyPercentile(usize),
-    MeanLatency,
+/// What is measured, in the order of time. Each kind says how an interval becomes one number.
+enum Samples {
+    Count(Vec<Time>),
+    Mean(Vec<(Time, u64)>),
+    /// So many thousandths of the waits are no longer.
+    LatencyPercentile(Vec<Wait>, usize),
+    MeanLatency(Vec<Wait>),
 }
 
 impl Session {
@@ -41,73 +41,72 @@ impl Session {
     /// not have it, or if it only has a value for a whole run.
     #[must_use]
     pub fn metric_over_time(&self, id: &str) -> Option<MetricOverTime> {
-        let (summary, samples) = self.samples(id)?;
+        let samples = self.samples(id)?;
         let interval = interval(self.end().time);
-        let count = self.end().time.0 / interval.0 + 1;
-        let mut samples = samples.into_iter().peekable();
-        let values = (1..=count).map(|place| {
-            let end = Time(place * interval.0);
-            let here = std::iter::from_fn(|| samples.next_if(|(time, _)| *time < end));
-            summary.of(here.map(|(_, value)| value).collect())
-        });
+        let start = |index: u64| Time(index * interval.0);
+        let indexes = 0..=self.end().time.0 / interval.0;
+        let values = indexes.map(|index| samples.value(start(index)..start(index + 1)));
         Some(MetricOverTime { interval, values: values.collect() })
     }
 
-    /// What is measured, in the order of time, and what becomes of it.
-    fn samples(&self, id: &str) -> Option<(Summary, Vec<(Time, u64)>)> {
+    fn samples(&self, id: &str) -> Option<Samples> {
         let log = self.branch_run().play.run.log();
-        let about = self.about();
-        let end = self.end().time;
-        let served = || service(log, log.len(), about, end);
-        // Requests that still wait are left out: nobody knows when they will end.
-        let waits = || served().ended.into_iter().map(|(time, wait)| (time, wait.0)).collect();
+        let waits = || {
+            let mut waits = service(log, log.len(), self.about(), self.end().time).waits;
+            // Requests that still wait are left out: nobody knows when they will end.
+            waits.retain(|wait| wait.fate != Fate::Open);
+            waits
+        };
         let own = || self.protocol_entry().metrics.iter().find(|metric| metric.id == id);
         Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
-            Some(CommonMetric::Events) => (Summary::Count, events(log, |_| true)),
+            Some(CommonMetric::Events) => events(log, |_| true),
             Some(CommonMetric::Kind(EventKind::Broken)) => return None,
-            Some(CommonMetric::Kind(kind)) => {
-                (Summary::Count, events(log, |record| record.kind() == kind))
-            }
+            Some(CommonMetric::Kind(kind)) => events(log, |record| record.kind() == kind),
+            Some(CommonMetric::Attempts) => events(log, |record| is_attempt(log, record)),
             Some(CommonMetric::Answered) => {
-                (Summary::Count, served().served.into_iter().map(|time| (time, 1)).collect())
+                let served = waits().into_iter().filter(|wait| wait.fate == Fate::Served);
+                Samples::Count(served.map(|wait| wait.end).collect())
             }
-            Some(CommonMetric::Latency(permille)) => {
-                (Summary::LatencyPercentile(permille), waits())
-            }
+            Some(CommonMetric::Latency(permille)) => Samples::LatencyPercentile(waits(), permille),
             Some(CommonMetric::LongestWithoutAnswer) => return None,
             None => match own()?.measure {
-                MetricDefinition::NoteCount(kinds) => {
-                    (Summary::Count, events(log, |record| is_note(record, kinds)))
-                }
+                MetricDefinition::NoteCount(kinds) => events(log, |record| is_note(record, kinds)),
                 MetricDefinition::MeanArgument(kind, place) => {
                     let notes = log.iter_from(0).filter(|record| is_note(record, &[kind]));
                     let argument = |record: &Record| match log.note(record)?.args[place] {
                         Value::Number(number) => Some((record.time, number)),
                         _ => None,
                     };
-                    (Summary::Mean, notes.filter_map(argument).collect())
+                    Samples::Mean(notes.filter_map(argument).collect())
                 }
-                MetricDefinition::ClientLatency => (Summary::MeanLatency, waits()),
+                MetricDefinition::ClientLatency => Samples::MeanLatency(waits()),
                 _ => return None,
             },
         })
     }
 }
 
-impl Summary {
-    fn of(self, values: Vec<u64>) -> Option<f64> {
-        let mean = |values: &[u64]| {
-            (!values.is_empty()).then(|| real(values.iter().sum()) / real(values.len() as u64))
-        };
+impl Samples {
+    /// The value in an interval. Times are given in milliseconds.
+    fn value(&self, interval: Range<Time>) -> Option<f64> {
         match self {
-            Self::Count => Some(real(values.len() as u64)),
-            Self::Mean => mean(&values),
-            Self::MeanLatency => mean(&values).map(|micros| micros / 1e3),
-            Self::LatencyPercentile(permille) => {
-                percentile(values, permille).map(|micros| real(micros) / 1e3)
+            Self::Count(times) => Some(real(within(times, interval, |time| *time).len() as u64)),
+            Self::Mean(numbers) => {
+                mean(within(numbers, interval, |it| it.0).iter().map(|(_, number)| real(*number)))
+            }
+            Self::MeanLatency(waits) => mean_wait(within(waits, interval, |wait| wait.end)),
+            Self::LatencyPercentile(waits, permille) => {
+                let here = within(waits, interval, |wait| wait.end);
+                wait_percentile(here, *permille).map(|wait| millis(wait.0))
             }
         }
     }
+}
+
+/// The samples of an interval, out of a list that is sorted by time.
+fn within<T>(samples: &[T], interval: Range<Time>, time: impl Fn(&T) -> Time) -> &[T] {
+    let before = |limit: Time| samples.partition_point(|sample| time(sample) < limit);
+    &samples[before(interval.start)..before(interval.end)]
 }
 
 /// The shortest round interval of which so few are needed.
@@ -123,8 +122,8 @@ fn interval(end: Time) -> Span {
 }
 
 /// The times of the events that count.
-fn events(log: &Log, counts: impl Fn(&Record) -> bool) -> Vec<(Time, u64)> {
-    log.iter_from(0).filter(|record| counts(record)).map(|record| (record.time, 1)).collect()
+fn events(log: &Log, counts: impl Fn(&Record) -> bool) -> Samples {
+    Samples::Count(log.iter_from(0).filter(|it| counts(it)).map(|record| record.time).collect())
 }
 
 fn is_note(record: &Record, kinds: &[u8]) -> bool {

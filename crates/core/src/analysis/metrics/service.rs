@@ -2,9 +2,10 @@
 //!
 //! A wait lasts from the first try of a request until its client is served, is refused, finds the
 //! node down or gives up. A redirect or a timeout after which the client asks again does not end
-//! it. So a cluster that refuses everything has short waits: its failure shows in the number of
-//! requests that were served, and in the longest outage.
+//! it. A request that was not served would have needed more than its wait, so it can lengthen a
+//! mean or a percentile, but never shorten it.
 
+use super::real;
 use faultline_kernel::{ProtocolInfo, Span, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Log, Record, RequestFate};
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,34 +13,68 @@ use std::collections::{BTreeMap, BTreeSet};
 /// What the clients of a run were served.
 #[derive(Debug, Default)]
 pub(crate) struct Service {
-    /// When the requests were answered that got what the client wanted.
-    pub(super) served: Vec<Time>,
-    /// When each request ended and how long it had waited, in the order of the ends.
-    pub(crate) ended: Vec<(Time, Span)>,
-    /// How long the other requests have waited so far.
-    open: Vec<Span>,
+    /// The waits of all requests, in the order of their ends.
+    pub(crate) waits: Vec<Wait>,
     /// The longest time in which no request was served, from a request to the end of the same or a
-    /// later one; `None` if nothing was asked.
+    /// later one; `None` if nothing was asked, or if every request failed.
     pub(crate) longest_outage: Option<Span>,
 }
 
-impl Service {
-    /// How long each request has waited.
-    pub(super) fn waits(&self) -> impl Iterator<Item = Span> {
-        self.ended.iter().map(|(_, wait)| *wait).chain(self.open.iter().copied())
-    }
-
-    /// The longest time that the quickest `permille` thousandths of all requests waited.
-    pub(crate) fn longest_wait_of(&self, permille: usize) -> Option<Span> {
-        percentile(self.waits().collect(), permille)
-    }
+/// How long a request has waited.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Wait {
+    /// When it ended; for an open request, the end of the run.
+    pub(super) end: Time,
+    length: Span,
+    pub(super) fate: Fate,
 }
 
-/// The greatest of the smallest `permille` thousandths.
-pub(super) fn percentile<T: Ord + Copy>(mut values: Vec<T>, permille: usize) -> Option<T> {
-    values.sort_unstable();
-    let rank = (values.len() * permille).div_ceil(1_000).max(1);
-    values.get(rank - 1).copied()
+/// What has become of a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Fate {
+    /// The client got what it wanted.
+    Served,
+    /// It was refused, found the node down or was given up.
+    Failed,
+    Open,
+}
+
+/// The mean of some waits in milliseconds: see [`counted`].
+pub(super) fn mean_wait(waits: &[Wait]) -> Option<f64> {
+    let mean = |lengths: &[u64]| real(lengths.iter().sum()) / real(lengths.len() as u64);
+    Some(mean(&counted(waits, mean)?) / 1e3)
+}
+
+/// The longest of the quickest `permille` thousandths of some waits: see [`counted`].
+pub(crate) fn wait_percentile(waits: &[Wait], permille: usize) -> Option<Span> {
+    let percentile = |lengths: &[u64]| {
+        let mut sorted = lengths.to_vec();
+        sorted.sort_unstable();
+        sorted[(sorted.len() * permille).div_ceil(1_000).max(1) - 1]
+    };
+    Some(Span(percentile(&counted(waits, |served| real(percentile(served)))?)))
+}
+
+/// The microseconds of the waits that count: those of served requests, and those of the others that
+/// are longer than the `summary` of the served ones. It is `None` if no request was served, or if
+/// more of them failed, because a system that fails quickly is not fast.
+fn counted(waits: &[Wait], summary: impl Fn(&[u64]) -> f64) -> Option<Vec<u64>> {
+    let with_fate = |fate| waits.iter().filter(move |it| it.fate == fate).map(|it| it.length.0);
+    let mut lengths: Vec<u64> = with_fate(Fate::Served).collect();
+    if lengths.is_empty() || with_fate(Fate::Failed).count() > lengths.len() {
+        return None;
+    }
+    let of_served = summary(&lengths);
+    let unserved = with_fate(Fate::Failed).chain(with_fate(Fate::Open));
+    lengths.extend(unserved.filter(|length| real(*length) > of_served));
+    Some(lengths)
+}
+
+/// Whether a client asks a node in this event. When a paused node gets to a request, the log has
+/// that request a second time.
+pub(super) fn is_attempt(log: &Log, record: &Record) -> bool {
+    let is_request = |record: &Record| record.kind() == EventKind::Request;
+    is_request(record) && !record.caused_by().and_then(|it| log.get(it)).is_some_and(is_request)
 }
 
 /// The requests of a run up to some event.
@@ -116,20 +151,27 @@ impl RequestTracker {
         let Some(first_made) = first_made.filter(|_| done) else {
             return self.fail(first_made, now);
         };
-        self.service.served.push(now);
-        self.service.ended.push((now, now.since(first_made)));
+        self.add_wait(first_made, now, Fate::Served);
         self.add_outage(self.waiting_since, now);
-        self.unserved_since = (!self.open.is_empty()).then_some(now);
+        self.unserved_since = (!self.is_idle()).then_some(now);
         self.waiting_since = self.unserved_since;
     }
 
     /// The request that was first made at this time ends without being served, if it was open.
     fn fail(&mut self, first_made: Option<Time>, now: Time) {
         let Some(first_made) = first_made else { return };
-        self.service.ended.push((now, now.since(first_made)));
+        self.add_wait(first_made, now, Fate::Failed);
         self.add_outage(self.unserved_since, now);
-        let is_idle = self.open.is_empty() && self.repeated.is_empty();
-        self.waiting_since = if is_idle { None } else { self.unserved_since };
+        self.waiting_since = if self.is_idle() { None } else { self.unserved_since };
+    }
+
+    /// Whether no client waits.
+    fn is_idle(&self) -> bool {
+        self.open.is_empty() && self.repeated.is_empty()
+    }
+
+    fn add_wait(&mut self, first_made: Time, end: Time, fate: Fate) {
+        self.service.waits.push(Wait { end, length: end.since(first_made), fate });
     }
 
     fn add_outage(&mut self, since: Option<Time>, now: Time) {
@@ -138,10 +180,13 @@ impl RequestTracker {
     }
 
     fn end(mut self, until: Time) -> Service {
-        if !self.open.is_empty() {
+        for first_made in std::mem::take(&mut self.open).into_values() {
+            self.add_wait(first_made, until, Fate::Open);
             self.add_outage(self.unserved_since, until);
         }
-        self.service.open = self.open.values().map(|time| until.since(*time)).collect();
+        if self.service.waits.iter().all(|wait| wait.fate == Fate::Failed) {
+            self.service.longest_outage = None;
+        }
         self.service
     }
 }
@@ -150,12 +195,33 @@ impl RequestTracker {
 mod tests {
     use super::*;
 
+    fn waits(fate: Fate, lengths_ms: &[u64]) -> Vec<Wait> {
+        let wait = |length: &u64| Wait { end: Time::ZERO, length: Span::millis(*length), fate };
+        lengths_ms.iter().map(wait).collect()
+    }
+
     #[test]
     fn a_percentile_is_the_longest_wait_of_the_quickest() {
-        let ended = [50, 10, 40, 20, 30].map(|wait| (Time::ZERO, Span::millis(wait))).to_vec();
-        let service = Service { ended, ..Service::default() };
-        let found = [1, 500, 800, 990].map(|permille| service.longest_wait_of(permille));
+        let served = waits(Fate::Served, &[50, 10, 40, 20, 30]);
+        let found = [1, 500, 800, 990].map(|permille| wait_percentile(&served, permille));
         assert_eq!(found, [10, 30, 40, 50].map(|wait| Some(Span::millis(wait))));
-        assert_eq!(Service::default().longest_wait_of(500), None);
+        assert_eq!(wait_percentile(&[], 500), None);
+    }
+
+    #[test]
+    fn a_request_that_was_not_served_can_only_lengthen_the_waits() {
+        for fate in [Fate::Failed, Fate::Open] {
+            let with = |others| [waits(Fate::Served, &[10, 30]), waits(fate, others)].concat();
+            assert_eq!(mean_wait(&with(&[0, 5])), Some(20.0));
+            assert_eq!(mean_wait(&with(&[0, 80])), Some(40.0));
+            assert_eq!(wait_percentile(&with(&[0, 0]), 500), Some(Span::millis(10)));
+            assert_eq!(wait_percentile(&with(&[0, 80]), 990), Some(Span::millis(80)));
+        }
+    }
+
+    #[test]
+    fn there_is_no_wait_if_most_requests_fail_or_none_is_served() {
+        let mostly_failed = [waits(Fate::Served, &[10]), waits(Fate::Failed, &[0, 0])].concat();
+        assert_eq!([mean_wait(&mostly_failed), mean_wait(&waits(Fate::Open, &[1]))], [None; 2]);
     }
 }

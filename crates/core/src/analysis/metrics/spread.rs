@@ -2,9 +2,9 @@
 
 use super::{Measure, MeasuredRun, MetricEvaluator, count};
 use crate::base::spread_metrics::{Reach, SpreadMetric};
-use faultline_kernel::{MetricDefinition, NodeId, Spread, Time};
+use faultline_kernel::{MetricDefinition, NodeId, Spread, Time, Value};
 use faultline_sim::internal::Intervention;
-use faultline_sim::{EventKind, Record, is_in_crash_share};
+use faultline_sim::{Condition, EventKind, Record};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -20,7 +20,8 @@ impl MeasuredRun {
     pub(crate) fn values_as_drawn(&self) -> BTreeMap<String, Option<f64>> {
         let mut values = self.values();
         for (id, measure) in &self.wanted {
-            if let Measure::OfProtocol(MetricDefinition::TimeToLast(from, to, knob)) = *measure
+            if let Measure::OfProtocol(MetricDefinition::TimeToLast(from, to, knob, _)) = *measure
+                && values[id].is_some()
                 && self.recording.play.protocol.spread.is_some()
             {
                 values.insert(id.clone(), self.rounds_played(from, to, knob));
@@ -34,7 +35,7 @@ impl MeasuredRun {
     pub(crate) fn informed_by_round(&self) -> Vec<f64> {
         let play = &self.recording.play;
         let spreading = play.protocol.metrics.iter().find_map(|metric| match metric.measure {
-            MetricDefinition::TimeToLast(from, to, knob) => Some((from, to, knob)),
+            MetricDefinition::TimeToLast(from, to, knob, _) => Some((from, to, knob)),
             _ => None,
         });
         let Some((from, to, knob)) = spreading.filter(|_| play.protocol.spread.is_some()) else {
@@ -74,7 +75,16 @@ impl MetricEvaluator<'_> {
         let spread = self.recording.play.protocol.spread?;
         let (mut history, clock) = (self.history(spread), self.round_clock(spread.round));
         history.iter_mut().for_each(|reach| reach.time = clock(reach.time));
-        metric.value(&history, self.nodes(), self.period(spread.round)?)
+        metric.value(&history, self.period(spread.round)?)
+    }
+
+    /// Whether some members run in the end, and all of those have the news.
+    pub(super) fn has_reached_all(&self) -> bool {
+        let (world, absent) = (self.recording.play.run.head(), self.recording.play.absent_nodes());
+        let members = world.members().iter().map(|member| member.id);
+        let runs = |node: &NodeId| world.condition(*node) != Condition::Down;
+        let running = Vec::from_iter(members.filter(|node| runs(node) && !absent.contains(node)));
+        !running.is_empty() && !running.iter().any(|node| world.lacks_news(*node))
     }
 
     /// Converts times for a metric whose unit is this knob. A script plays its rounds without
@@ -95,65 +105,54 @@ impl MetricEvaluator<'_> {
 
     /// The reach after each instant at which it changed.
     fn history(&self, spread: &Spread) -> Vec<Reach> {
-        let absent = self.recording.play.absent_nodes();
+        let log = self.recording.log();
         let mut states = vec![State::Down; self.recording.members().len()];
-        let mut reach = Reach { time: Time::ZERO, up: 0, informed: 0, messages: 0 };
-        let mut history: Vec<Reach> = Vec::new();
-        for record in self.recording.log().iter_from(0) {
-            reach.messages += u64::from(record.kind() == EventKind::Send);
-            let Some((nodes, state)) = self.change(record, spread) else { continue };
-            for node in nodes.iter().filter(|node| !absent.contains(node)) {
-                let before = std::mem::replace(&mut states[node.index()], state);
-                reach.up += u32::from(state != State::Down);
-                reach.up -= u32::from(before != State::Down);
-                reach.informed += u32::from(state == State::Informed);
-                reach.informed -= u32::from(before == State::Informed);
+        let first_change = log.iter_from(0).find_map(|record| self.resizing(record, spread));
+        let at_end = states.len() - self.recording.play.absent_nodes().len();
+        let mut members = first_change.map_or(at_end, |[before, _]| before);
+        let (mut history, mut messages) = (Vec::<Reach>::new(), 0);
+        for record in log.iter_from(0) {
+            messages += u64::from(record.kind() == EventKind::Send);
+            let before = members;
+            members = self.resizing(record, spread).map_or(before, |[_, after]| after);
+            let (nodes, state) = self.change(record, spread);
+            let mut is_changed = members != before;
+            for node in nodes {
+                let old = std::mem::replace(&mut states[node.index()], state);
+                is_changed |= old != state && node.index() < members;
             }
-            reach.time = record.time;
-            history.pop_if(|last| last.time == reach.time);
-            history.push(reach);
+            if is_changed {
+                let count = |state| states[..members].iter().filter(|it| **it == state).count();
+                let [nodes, up, informed] =
+                    [members, members - count(State::Down), count(State::Informed)];
+                history.pop_if(|last| last.time == record.time);
+                history.push(Reach { time: record.time, nodes, up, informed, messages });
+            }
         }
         history
     }
 
-    /// The nodes whose state an event changes, and their new state.
-    fn change(&self, record: &Record, spread: &Spread) -> Option<(Vec<NodeId>, State)> {
-        match record.kind() {
-            EventKind::Boot => Some((vec![record.node_id()?], State::Uninformed)),
-            EventKind::Note if spread.informed_notes.contains(&record.subkind()) => {
-                Some((vec![record.node_id()?], State::Informed))
+    /// How many nodes are members before an event and after it, if it changes that.
+    fn resizing(&self, record: &Record, spread: &Spread) -> Option<[usize; 2]> {
+        if (record.kind(), record.subkind()) != (EventKind::Note, spread.resize_note) {
+            return None;
+        }
+        match self.recording.log().note(record)?.args {
+            [Value::Number(before), Value::Number(after), ..] => {
+                Some([before as usize, after as usize])
             }
-            EventKind::Input => match self.recording.play.input(record.other)?.decode() {
-                Intervention::Crash { node } => Some((vec![node], State::Down)),
-                Intervention::CrashSome { ppm } => {
-                    let nodes = (0..).map(NodeId).take(self.recording.members().len());
-                    let seed = self.scenario.seed;
-                    let hit = nodes.filter(|node| is_in_crash_share(seed, record.time, *node, ppm));
-                    Some((hit.collect(), State::Down))
-                }
-                Intervention::Restart { .. }
-                | Intervention::Pause { .. }
-                | Intervention::Resume { .. }
-                | Intervention::LoseDisk { .. }
-                | Intervention::Damage { .. }
-                | Intervention::Clock { .. }
-                | Intervention::Fire { .. }
-                | Intervention::Request { .. }
-                | Intervention::Members { .. }
-                | Intervention::Cut { .. }
-                | Intervention::Heal
-                | Intervention::CutLink { .. }
-                | Intervention::HealLink { .. }
-                | Intervention::Setting(_)
-                | Intervention::Bandwidth { .. }
-                | Intervention::Message(..)
-                | Intervention::Hold { .. }
-                | Intervention::Timers { .. }
-                | Intervention::Yield { .. }
-                | Intervention::Choice { .. }
-                | Intervention::StepByStep => None,
-            },
             _ => None,
+        }
+    }
+
+    /// The nodes whose state an event changes, and their new state.
+    fn change(&self, record: &Record, spread: &Spread) -> (Vec<NodeId>, State) {
+        match record.kind() {
+            EventKind::Boot => (Vec::from_iter(record.node_id()), State::Uninformed),
+            EventKind::Note if spread.informed_notes.contains(&record.subkind()) => {
+                (Vec::from_iter(record.node_id()), State::Informed)
+            }
+            _ => (self.crashed_by(record), State::Down),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Sets of acceptors, and how many of them are a quorum.
 
+use core::ops::Range;
 use faultline_kernel::NodeId;
 
 /// The smallest number that is more than half of `count`.
@@ -33,6 +34,11 @@ impl Quorum {
 
     pub(crate) fn is_reached_by(self, acceptors: Acceptors) -> bool {
         acceptors.count() >= self.enough
+    }
+
+    /// Whether a node reaches enough of the acceptors with these numbers.
+    pub(crate) fn is_within_reach(self, all: Range<u32>, reaches: &dyn Fn(NodeId) -> bool) -> bool {
+        all.filter(|acceptor| reaches(NodeId(*acceptor))).count() >= self.enough as usize
     }
 }
 

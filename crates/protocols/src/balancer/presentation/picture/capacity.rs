@@ -51,13 +51,18 @@ fn answered_waits(requests: &[PastRequest]) -> Vec<Span> {
     requests.iter().filter_map(|request| Some(answered(request)?.since(request.asked))).collect()
 }
 
-/// How long each request has waited so far.
-pub(super) fn waits_so_far(requests: &[PastRequest], now: Time) -> Vec<Span> {
-    let wait = |request: &PastRequest| end_of_wait(request).unwrap_or(now).since(request.asked);
-    requests.iter().map(wait).collect()
+/// The mean wait as the metric has it: an unanswered request counts only if it has waited longer
+/// than the answered ones did on average.
+pub(super) fn mean_wait(requests: &[PastRequest], now: Time) -> Option<Span> {
+    let mut waits = answered_waits(requests);
+    let of_answered = mean(&waits)?;
+    let unanswered = requests.iter().filter(|request| answered(request).is_none());
+    let so_far = unanswered.map(|request| end_of_wait(request).unwrap_or(now).since(request.asked));
+    waits.extend(so_far.filter(|wait| *wait > of_answered));
+    mean(&waits)
 }
 
-pub(super) fn mean(waits: &[Span]) -> Option<Span> {
+fn mean(waits: &[Span]) -> Option<Span> {
     waits.iter().map(|wait| wait.0).sum::<u64>().checked_div(waits.len() as u64).map(Span)
 }
 

@@ -1,6 +1,6 @@
 //! The graph: the queue of each server, and what the balancer believes about it.
 
-use super::capacity::{mean, requests, waits_so_far};
+use super::capacity::{mean_wait, requests};
 use super::{Moment, OVERLOADED_MIN, REQUEST, balancer, known, queue_len, servers, worker};
 use crate::balancer::Policy;
 use crate::balancer::config::BALANCER;
@@ -87,7 +87,7 @@ fn servers_in_use(moment: &Moment<'_>) -> Option<Row> {
 }
 
 fn average_wait(moment: &Moment<'_>) -> Option<Row> {
-    let mean = mean(&waits_so_far(&requests(moment), moment.now))?;
+    let mean = mean_wait(&requests(moment), moment.now)?;
     let nearest_millis = millis(mean + Span(500));
     let wait = Phrase::new("millis").with("count", nearest_millis);
     Some(Row::memory("answers-in", Content::plain(wait)))
