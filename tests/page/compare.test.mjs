@@ -59,9 +59,10 @@ test("it gives the numbers of a sweep, and a dot opens the run with its number",
   await page.getByText("it hits whichever node leads").waitFor();
   const link = await (await openShare(page)).getByRole("textbox").inputValue();
   await user.closeDialog();
-  const counts = sweep(link, "--seeds=1..100", "--set=pre_vote=1", "--follow-leader");
+  const counts = sweep(link, "--seeds=1..100", "--set=pre_vote=1");
   assert.equal(Number(shown[1]), Math.round(counts.reduce((sum, count) => sum + count) / 100));
-  assert.notDeepEqual(sweep(link, "--seeds=1..8", "--set=pre_vote=1"), counts.slice(0, 8));
+  const atSameNode = sweep(link, "--seeds=1..8", "--set=pre_vote=1", "--no-follow-leader");
+  assert.notDeepEqual(atSameNode, counts.slice(0, 8));
 
   const dots = page.locator(".compare").getByRole("slider", { name: "on" });
   await dots.press("End");

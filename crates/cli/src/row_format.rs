@@ -3,6 +3,7 @@
 use faultline_lab::export_text::csv_cell;
 use serde::Deserialize;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// The beginning of every row in JSON.
 const JSON_ROW_PREFIX: &str = "{\"key\":\"";
@@ -26,12 +27,17 @@ pub(crate) struct Column {
 #[derive(Deserialize)]
 pub(crate) struct ExistingRow {
     pub(crate) key: String,
+    pub(crate) seed: Option<u64>,
+    /// The values of its knobs.
+    #[serde(default)]
+    pub(crate) set: BTreeMap<String, u64>,
     pub(crate) undecided: Option<String>,
 }
 
 impl RowFormat {
-    /// A table with a column for each of these knobs and metrics.
-    pub(crate) fn csv(knobs: &[&str], metrics: &[String]) -> Self {
+    /// A table with a column for each of these knobs and metrics. Only a fault that follows the
+    /// leader can be missed.
+    pub(crate) fn csv(knobs: &[&str], metrics: &[String], follows_leader: bool) -> Self {
         let column = |name: &str, parent: &str| Column {
             name: name.to_owned(),
             pointer: format!("{parent}/{name}"),
@@ -47,6 +53,7 @@ impl RowFormat {
                 columns.push(column(metric, "/metrics"));
             }
         }
+        columns.extend(follows_leader.then(|| column("missed_fault", "")));
         columns.push(column("undecided", ""));
         Self::Csv(columns)
     }
@@ -80,7 +87,18 @@ impl RowFormat {
         }
         let [key, undecided] = [0, cells.len() - 1].map(|place| cells[place].trim_matches('"'));
         let undecided = (!undecided.is_empty()).then(|| undecided.to_owned());
-        Ok(ExistingRow { key: key.to_owned(), undecided })
+        let numbers = columns.iter().zip(&cells).filter_map(|(column, cell)| {
+            Some((column.pointer.as_str(), cell.trim_matches('"').parse::<u64>().ok()?))
+        });
+        let seed = numbers.clone().find(|(pointer, _)| *pointer == "/seed").map(|(_, seed)| seed);
+        let knob =
+            |(pointer, value): (&str, u64)| Some((pointer.strip_prefix("/set/")?.into(), value));
+        Ok(ExistingRow {
+            key: key.to_owned(),
+            seed,
+            set: numbers.filter_map(knob).collect(),
+            undecided,
+        })
     }
 
     /// Whether a row can begin with this text.

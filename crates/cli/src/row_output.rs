@@ -1,7 +1,7 @@
 //! Writes the rows of a sweep to the standard output, or to a file that a later call can continue.
 
 use crate::out::{CliError, Out};
-use crate::row_format::RowFormat;
+use crate::row_format::{ExistingRow, RowFormat};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs::{self, File, OpenOptions};
@@ -28,7 +28,7 @@ enum Destination<'o> {
 /// What stays of a file that is continued.
 #[derive(Default)]
 struct Kept {
-    rows: ExistingRowKeys,
+    rows: Vec<ExistingRow>,
     /// The length of the file without a line that was cut.
     bytes: usize,
     lacks_line_end: bool,
@@ -48,9 +48,7 @@ impl<'o> RowOutput<'o> {
         };
         let bad_file = |what: String| CliError::bad_input(format!("{name}: {what}"));
         let (file, kept) = if resume && fs::exists(name).unwrap_or(false) {
-            let bytes = fs::read(name);
-            let bytes = bytes.map_err(|error| bad_file(format!("cannot be read: {error}")))?;
-            let kept = read_rows(&bytes, &format).map_err(bad_file)?;
+            let kept = read_file(name, &format)?;
             (continue_file(name, &kept), kept)
         } else {
             (OpenOptions::new().write(true).create_new(true).open(name), Kept::default())
@@ -63,7 +61,8 @@ impl<'o> RowOutput<'o> {
         })?;
         let file = BufWriter::new(file);
         let destination = Destination::File { name: name.to_owned(), file };
-        let rows = Self { destination, format, existing: kept.rows };
+        let existing = kept.rows.into_iter().map(|row| (row.key, row.undecided.is_some()));
+        let rows = Self { destination, format, existing: existing.collect() };
         if kept.bytes == 0 { rows.with_header() } else { Ok(rows) }
     }
 
@@ -103,6 +102,21 @@ impl<'o> RowOutput<'o> {
     }
 }
 
+/// The rows of a file that is to be continued; none if it does not exist yet.
+pub(crate) fn existing_rows(name: &str, format: &RowFormat) -> Result<Vec<ExistingRow>, CliError> {
+    if fs::exists(name).unwrap_or(false) {
+        Ok(read_file(name, format)?.rows)
+    } else {
+        Ok(Vec::new())
+    }
+}
+
+fn read_file(name: &str, format: &RowFormat) -> Result<Kept, CliError> {
+    let bytes = fs::read(name).map_err(|error| format!("cannot be read: {error}"));
+    let kept = bytes.and_then(|bytes| read_rows(&bytes, format));
+    kept.map_err(|what| CliError::bad_input(format!("{name}: {what}")))
+}
+
 /// Removes the line that was cut, and opens the file for appending. That takes two handles: on
 /// Windows, one that appends is not allowed to shorten its file.
 fn continue_file(name: &str, kept: &Kept) -> io::Result<File> {
@@ -138,11 +152,11 @@ fn read_rows(bytes: &[u8], format: &RowFormat) -> Result<Kept, String> {
     let mut kept = Kept { bytes: whole, ..Kept::default() };
     for (number, line) in lines {
         let row = format.read(line).map_err(|why| format!("line {number} is not a row: {why}"))?;
-        kept.rows.insert(row.key, row.undecided.is_some());
+        kept.rows.push(row);
     }
     // Only JSON shows whether a line is complete: a table may have been cut in its last cell.
     if let (RowFormat::Json, Ok(row)) = (format, format.read(last_line)) {
-        kept.rows.insert(row.key, row.undecided.is_some());
+        kept.rows.push(row);
         (kept.bytes, kept.lacks_line_end) = (bytes.len(), true);
     } else if !format.is_beginning_of_row(last_line.trim()) {
         return Err("its last line is neither a row nor the beginning of one".into());

@@ -1,5 +1,7 @@
 //! `faultline sweep`.
 
+mod same_sweep;
+
 use crate::file_ending::{self, Format};
 use crate::network_option;
 use crate::option_values::{cores, metrics, seeds, shard, text, threads, time, values_of};
@@ -35,19 +37,23 @@ from or until which it is measured never happened.
   --set knob=1,2,3    the values of a knob; may be repeated: every combination is run
   --network SETTINGS  change the network; may be repeated
   --chaos             random faults instead of the scenario's own inputs
-  --follow-leader     a fault that hits the scenario's leader hits the leader of each run, as in the
-                      page's Compare; inputs at nodes that a run does not have are left out.
-                      A row has missed_fault if a fault came after its end or found no leader
+  --no-follow-leader  keep each fault at its node. Otherwise a fault that hits the scenario's leader
+                      hits the leader of each run, as in the page's Compare, and a row has
+                      missed_fault if a fault came after its end or found no leader
+  --follow-leader     adapt the inputs to --set as Compare does, even if no fault hits the leader:
+                      inputs at nodes that a run does not have are left out
   --time cycles|timed play each run as a swarm: up to a million nodes, with counts instead of events
                       and with metrics of their own
   --slice 100ms       with --time: the length of a cycle or slice
   --until 10s         stop at this time instead of the scenario's end
   --shard i/n         split the work into n parts and do only part i, counted from 1
   --csv               a table instead of JSON, with the columns key, protocol, seed, each knob of
-                      --set, each metric (empty for null) and undecided; each shard has the header
+                      --set, each metric (empty for null), missed_fault if faults follow the
+                      leader, and undecided; each shard has the header
   --out FILE          write the rows to a file instead of the standard output
-  --resume            continue a file: skip the runs that it already contains
-  --keys              play nothing, and print the key of each run, in the order of the rows
+  --resume            continue a file of the same sweep: skip the runs that it already contains
+  --keys              play nothing, and print the key of each run, in the order of the rows;
+                      with --resume, first check that the file can be continued
   --threads N         use at most this many cores
 
 The key of a row is a hash of scenario, knobs, seed, metrics and version: rows with the same key are
@@ -86,7 +92,8 @@ struct Options {
     knobs: Vec<String>,
     network: ScenarioChanges,
     chaos: bool,
-    follow_leader: bool,
+    /// Without it, faults follow the leader if one of them hits it.
+    follow_leader: Option<bool>,
     swarm: SwarmConversion,
     until: Option<Time>,
     shard: Option<(usize, usize)>,
@@ -109,7 +116,8 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("set") => options.knobs.push(text(parser)?),
             Arg::Long("network") => options.network.add_network(parser)?,
             Arg::Long("chaos") => options.chaos = true,
-            Arg::Long("follow-leader") => options.follow_leader = true,
+            Arg::Long("follow-leader") => options.follow_leader = Some(true),
+            Arg::Long("no-follow-leader") => options.follow_leader = Some(false),
             Arg::Long("time") => options.swarm.time = Some(read_time(&text(parser)?)?),
             Arg::Long("slice") => options.swarm.slice = Some(time(parser, "--slice")?),
             Arg::Long("until") => options.until = Some(time(parser, "--until")?),
@@ -126,20 +134,16 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     if options.resume && options.file.is_none() {
         return Err(CliError::bad_input("--resume needs --out FILE"));
     }
-    if options.keys && (options.file.is_some() || options.csv) {
+    if options.keys && !options.resume && (options.file.is_some() || options.csv) {
         return Err(CliError::bad_input("--keys writes no rows; leave out --out and --csv"));
     }
     options.name.iter().for_each(|name| out.files.protect_argument(name));
     options.file.iter().try_for_each(|file| out.files.check(file))?;
-    let sweep = read_sweep(&options)?;
+    carry_out(&read_sweep(&options)?, &options, out)
+}
+
+fn carry_out(sweep: &Sweep, options: &Options, out: &mut Out) -> Result<ExitStatus, CliError> {
     let shard = options.shard.unwrap_or((1, 1));
-    if options.keys {
-        for (setting, seed) in sweep.part(shard) {
-            let run = sweep.plan(&sweep.settings[setting], seed)?;
-            out.line(&run_key(&run.scenario, run.until, &sweep.metrics))?;
-        }
-        return Ok(ExitStatus::Success);
-    }
     match options.file.as_deref() {
         Some(file) if options.csv => file_ending::warn_unless(Format::Csv, "table", file),
         Some(file) if file_ending::of(file) == "csv" => {
@@ -149,7 +153,21 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         None => {}
     }
     let knobs: Vec<&str> = sweep.settings[0].iter().map(|(knob, _)| &**knob).collect();
-    let format = if options.csv { RowFormat::csv(&knobs, &sweep.metrics) } else { RowFormat::Json };
+    let format = if options.csv {
+        RowFormat::csv(&knobs, &sweep.metrics, sweep.actions.is_some())
+    } else {
+        RowFormat::Json
+    };
+    if let Some(file) = options.file.as_deref().filter(|_| options.resume) {
+        sweep.check_file(file, &format)?;
+    }
+    if options.keys {
+        for (setting, seed) in sweep.part(shard) {
+            let run = sweep.plan(&sweep.settings[setting], seed)?;
+            out.line(&run_key(&run.scenario, run.until, &sweep.metrics))?;
+        }
+        return Ok(ExitStatus::Success);
+    }
     let mut rows = RowOutput::open(options.file.as_deref(), options.resume, format, out)?;
     let existing = rows.take_existing();
     if !existing.is_empty() {
@@ -186,7 +204,12 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
     if !scenario.library_id.is_empty() {
         scenario.remove_usual_focus();
     }
-    let actions = options.follow_leader.then(|| own_actions(&mut scenario, options)).transpose()?;
+    let actions = followed_actions(&scenario, options)?;
+    if let Some(actions) = &actions {
+        // This is the branch that has the faults.
+        scenario =
+            Scenario { until_us: Some(scenario.default_end()), ..actions.scenario().clone() };
+    }
     options.network.apply_to(&mut scenario)?;
     options.swarm.apply_to(&mut scenario)?;
     if options.chaos && scenario.is_swarm() {
@@ -237,14 +260,18 @@ fn read_sweep(options: &Options) -> Result<Sweep, CliError> {
     Ok(sweep)
 }
 
-/// Finds the faults at the leader, and reduces the scenario to the branch that has them.
-fn own_actions(scenario: &mut Scenario, options: &Options) -> Result<Actions, CliError> {
-    if options.chaos || options.swarm.time.is_some() || scenario.is_swarm() {
-        return Err(CliError::bad_input("--follow-leader does not work with --chaos or a swarm"));
+/// The actions of the scenario, if they are to follow the leader of each run.
+fn followed_actions(scenario: &Scenario, options: &Options) -> Result<Option<Actions>, CliError> {
+    let has_own_faults = !options.chaos && options.swarm.time.is_none() && !scenario.is_swarm();
+    match (options.follow_leader, has_own_faults) {
+        (Some(true), true) => Ok(Some(Actions::of(scenario.clone())?)),
+        (Some(true), false) => {
+            Err(CliError::bad_input("--follow-leader does not work with --chaos or a swarm"))
+        }
+        // A scenario that is valid only with --set has no run of its own, and so no leader.
+        (None, true) => Ok(Actions::of(scenario.clone()).ok().filter(Actions::hits_leader)),
+        (None, false) | (Some(false), _) => Ok(None),
     }
-    let actions = Actions::of(scenario.clone())?;
-    *scenario = Scenario { until_us: Some(scenario.default_end()), ..actions.scenario().clone() };
-    Ok(actions)
 }
 
 /// A run: the number of its combination of knobs, and its seed.

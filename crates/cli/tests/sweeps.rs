@@ -121,7 +121,7 @@ fn a_sweep_continues_a_file_that_was_saved_on_windows() {
 }
 
 #[test]
-fn a_last_row_of_another_sweep_stays_though_it_has_no_line_end() {
+fn a_last_row_of_another_seed_stays_though_it_has_no_line_end() {
     let path = std::env::temp_dir().join(format!("faultline-other-{}.ndjson", std::process::id()));
     let sweep = |seed, more: &[&str]| {
         faultline(&[&["sweep", "echo", "--metrics=events", "--seeds", seed], more].concat()).stdout
@@ -131,6 +131,78 @@ fn a_last_row_of_another_sweep_stays_though_it_has_no_line_end() {
     sweep("2", &["--out", path.to_str().expect("it is text"), "--resume"]);
     assert_eq!(std::fs::read_to_string(&path).expect("it is there"), first + &second);
     std::fs::remove_file(&path).expect("it is there");
+}
+
+#[test]
+fn a_sweep_refuses_the_file_of_another_sweep() {
+    let path = std::env::temp_dir().join(format!("faultline-mixed-{}.txt", std::process::id()));
+    let resume = ["--metrics=messages", "--out", path.to_str().expect("it is text"), "--resume"];
+    for format in [&[][..], &["--csv"]] {
+        let sweep = |words: &str| {
+            let words = Vec::from_iter(words.split(' '));
+            let said = faultline(&[&["sweep"], &words[..], &resume, format].concat());
+            (said, std::fs::read_to_string(&path).expect("it is there"))
+        };
+        let (_, first) = sweep("raft --seeds=1..2 --set=servers=3 --until=1s");
+        for other in [
+            "raft --seeds=1..2 --set=servers=3 --until=5s",
+            "raft --seeds=3..4 --set=servers=3 --until=1s --network=loss=10%",
+            "raft --seeds=1..2 --set=servers=3 --until=1s --chaos",
+            "multipaxos --seeds=1..2 --set=servers=3 --until=1s",
+        ] {
+            let (said, found) = sweep(other);
+            assert!(said.code == 2 && said.stderr.contains("another sweep"), "{}", said.stderr);
+            assert_eq!(found, first, "{other}");
+        }
+        assert_eq!(sweep("raft --seeds=1..2 --until=1s").0.code, 2);
+        let (said, found) = sweep("raft --seeds=2..3 --set=servers=5 --until=1s");
+        assert!(said.code == 0 && found.starts_with(&first), "{}", said.stderr);
+        assert_eq!(found.lines().count(), first.lines().count() + 2);
+        std::fs::remove_file(&path).expect("it is there");
+    }
+}
+
+#[test]
+fn only_the_rows_of_a_corrected_metric_get_new_keys() {
+    // These are the keys of release 0.8.0.
+    for (protocol, metrics, released, stays) in [
+        ("raft", "messages,ballots,time_to_leader_ms", "34b29e0977c444f0", true),
+        ("rumour", "residue", "241324bfc0276a86", true),
+        ("raft", "messages,median_latency_ms", "ccc1a7bdea668b76", false),
+        ("raft", "time_without_leader_ms", "839167436c509523", false),
+        ("rumour", "t_last", "491218b3e898f84c", false),
+        ("swim", "detection_ms", "ab742bcb6035bfa7", false),
+    ] {
+        let said = faultline(&["sweep", protocol, "--seeds=1", "--keys", "--metrics", metrics]);
+        assert_eq!((said.code, said.stdout.trim() == released), (0, stays), "{metrics}");
+    }
+}
+
+#[test]
+fn a_fault_at_the_leader_hits_the_leader_of_each_run_unless_it_is_told_to_stay() {
+    let crash = r#""do": "crash", "node": "LEADER""#;
+    let cut = r#""do": "cut", "groups": [["LEADER"]]"#;
+    for (protocol, version, fault) in
+        [("raft", 3, crash), ("raft", 3, cut), ("multipaxos", 3, crash)]
+    {
+        let start = format!("#p={protocol}&scene=none&seed=1");
+        let log = faultline(&["run", &start, "--until=900ms", "--log=ndjson"]).stdout;
+        let mut events = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+        let victory = events.rfind(|event| event["fields"]["note"] == "leads").expect("one leads");
+        let fault = fault.replace("LEADER", victory["node"].as_str().expect("it has a name"));
+        let file = format!(
+            r#"{{"format": 1, "protocol": "{protocol}", "version": {version}, "seed": 1,
+            "inputs": [{{"at_us": 900000, {fault}}}]}}"#
+        );
+        let with_second_election = |more: &[&str]| {
+            let sweep = ["sweep", "-", "--seeds=1..12", "--until=2s", "--metrics=ballots"];
+            let said = common::faultline_with(&[&sweep, more].concat(), file.as_bytes());
+            assert_eq!(said.code, 0, "{}", said.stderr);
+            said.stdout.lines().filter(|row| !row.contains(r#""ballots":1}"#)).count()
+        };
+        assert_eq!(with_second_election(&[]), 12, "{file}");
+        assert!(fault.contains("cut") || with_second_election(&["--no-follow-leader"]) < 12);
+    }
 }
 
 /// One row of a sweep over one seed.
@@ -266,4 +338,10 @@ fn a_fault_that_finds_no_leader_or_comes_after_the_end_is_reported() {
         assert!(rows == 3 && warning.contains("in 3 of the runs, a fault"), "{option}: {warning}");
     }
     assert_eq!(sweep("--until=2s"), (0, String::new()));
+    let table = ["sweep", "raft/leader-cut-off", "--seeds=1", "--metrics=lost", "--until=1ms"];
+    let table = faultline(&[&table[..], &["--csv"]].concat()).stdout;
+    assert!(
+        table.contains("lost,missed_fault,undecided") && table.ends_with(",true,\n"),
+        "{table}"
+    );
 }

@@ -83,9 +83,12 @@ def check(
     call = Call.of("check", scenario, options)
     identity = (call.release, call.options, call.name if call.contents is None else call.contents)
     key = hashlib.sha256(repr(identity).encode()).hexdigest()[:32]
+    stored = _results_file.resume(out)
+    if not all("first_seed" in record for record in stored):
+        raise FaultlineError(f"{out}: it has lines that are not from a search; use another file")
     records = [
         record
-        for record in _results_file.resume(out)
+        for record in stored
         if record["key"] == key and record["first_seed"] in wanted and record["last_seed"] in wanted
     ]
     size = math.ceil(len(wanted) / part_count(len(wanted), client))

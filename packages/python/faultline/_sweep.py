@@ -1,5 +1,7 @@
 """`faultline sweep`, in shards."""
 
+import os
+import warnings
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
@@ -32,6 +34,7 @@ def sweep(
     knobs: Mapping[str, KnobValue | Iterable[KnobValue]] | None = None,
     network: str | Sequence[str] | None = None,
     chaos: bool = False,
+    follow_leader: bool | None = None,
     until: str | None = None,
     time: Literal["cycles", "timed"] | None = None,
     slice: str | None = None,
@@ -44,20 +47,26 @@ def sweep(
     The rows have the same order wherever they were computed; `pandas.DataFrame` takes them.
     With `client` the runs are spread over a Dask cluster. With `out` the rows are also saved in
     that file as they come, and those that it has already are not computed again.
+    A fault at the scenario's leader hits the leader of each run, unless `follow_leader` is `False`.
     The other options are the flags of `faultline sweep`.
 
-    Raises `FaultlineError` for bad input, before the first run.
+    Raises `FaultlineError` for bad input or a file of another sweep, before the first run.
     """
     names = metrics.replace(",", " ").split() if isinstance(metrics, str) else list(metrics)
     options = flags(metrics=",".join(names), set=knob_settings(knobs), network=network)
     options += flags(chaos=chaos, until=until, time=time, slice=slice)
+    if follow_leader is not None:
+        options.append("--follow-leader" if follow_leader else "--no-follow-leader")
     call = Call.of("sweep", scenario, [seeds_flag(seed_range(seeds)), *options])
     keys = call.run("--keys", warn=True).decode().split()
     known = {record["key"]: record for record in _results_file.resume(out)}
+    if out is not None and not set(keys).issuperset(known):
+        # The program knows whether these rows only have other seeds or other values of the knobs.
+        call.run("--keys", f"--out={os.fspath(out)}", "--resume")
     missing = set(keys).difference(known)
     count = part_count(len(keys), client)
     shards = [
-        (f"{index + 1}/{count}", [key for key in keys[index::count] if key in known])
+        (f"{index + 1}/{count}", [known[key] for key in keys[index::count] if key in known])
         for index in range(count)
         if not missing.isdisjoint(keys[index::count])
     ]
@@ -81,6 +90,9 @@ def sweep(
     )
     if missing:
         raise FaultlineError("the workers have computed other runs: they have another program")
+    if missed := sum("missed_fault" in known[key] for key in keys):
+        message = f"in {missed} of the runs, a fault came after the end or found no leader"
+        warnings.warn(message, stacklevel=2)
     return [_flat(known[key], names) for key in keys]
 
 
@@ -94,12 +106,12 @@ def read_rows(*files: FileName) -> list[Row]:
     return [_flat(record, names) for record in records]
 
 
-def _run_shard(call: Call, more: list[str], shard: tuple[str, list[str]]) -> list[Record]:
-    """The rows of a shard, without those whose keys are given."""
+def _run_shard(call: Call, more: list[str], shard: tuple[str, list[Record]]) -> list[Record]:
+    """The rows of a shard, without those that are given."""
     name, known = shard
     with TemporaryDirectory(prefix="faultline-") as folder:
         file = Path(folder, "rows.jsonl")
-        _results_file.append(file, ({"key": key} for key in known))
+        _results_file.append(file, known)
         call.run(*more, f"--shard={name}", f"--out={file}", "--resume")
         return _results_file.read(file)[len(known) :]
 
@@ -109,5 +121,7 @@ def _flat(record: Record, metrics: list[str]) -> Row:
     for knob, value in record.get("set", {}).items():
         row[f"set.{knob}" if knob in metrics else knob] = value
     row.update((name, record.get("metrics", {}).get(name)) for name in metrics)
+    if "missed_fault" in record:
+        row["missed_fault"] = True
     row["undecided"] = record.get("undecided")
     return row

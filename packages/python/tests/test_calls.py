@@ -86,10 +86,26 @@ class Sweeps(InFolder):
         by_knob = sorted(sweep(), key=lambda row: row["k"])
         self.assertEqual(faultline.read_rows(self.file, self.file), by_knob)
 
-    def test_the_rows_of_another_sweep_stay_in_the_file_and_out_of_the_result(self):
+    def test_the_file_of_another_sweep_is_refused(self):
         sweep(out=self.file, network="loss=50%")
+        before = self.file.read_bytes()
+        self.assertRaisesRegex(FaultlineError, "another sweep", sweep, out=self.file)
+        with self.assertRaisesRegex(FaultlineError, "not from a search"):
+            faultline.check("rumour", seeds=1, out=self.file, progress=False)
+        self.assertEqual(self.file.read_bytes(), before)
+
+    def test_the_rows_of_other_seeds_stay_in_the_file_and_out_of_the_result(self):
+        sweep(out=self.file, seeds=41)
         self.assertEqual(sweep(out=self.file), sweep())
-        self.assertEqual(len(faultline.read_rows(self.file)), 160)
+        self.assertEqual(len(faultline.read_rows(self.file)), 82)
+
+    def test_a_crash_of_the_leader_hits_the_leader_of_each_run(self):
+        crash = {"at_us": 900_000, "do": "crash", "node": "n2"}
+        scenario = {"format": 1, "protocol": "raft", "version": 3, "seed": 1, "inputs": [crash]}
+        options = {"seeds": "1..12", "knobs": None, "metrics": "ballots", "until": "2s"}
+        for follow_leader, fewest in [(None, 2), (False, 1)]:
+            rows = sweep(scenario, follow_leader=follow_leader, **options)
+            self.assertEqual(min(row["ballots"] for row in rows), fewest)
 
     def test_a_file_with_something_else_is_left_alone(self):
         for text in (b"my notes", b"key,seed\n", b'{"a":1}\n', "{}".encode("utf-16")):
