@@ -11,6 +11,7 @@ mod onion;
 mod paxos_family;
 mod raft_linearizability;
 mod raft_liveness;
+mod second_metrics;
 mod stale_reads;
 mod telephone;
 mod video;
