@@ -63,12 +63,12 @@ impl<'a> RunAt<'a> {
         around.down = nodes().filter(|node| world.condition(*node) == Condition::Down).collect();
         around.paused =
             nodes().filter(|node| world.condition(*node) == Condition::Paused).collect();
+        around.writing = nodes().filter(|node| world.writing(*node)).collect();
         around.cuts = Some(&is_cut);
         around.loses_messages = world.network().loses_messages();
         around.holds_messages = world.network().holding();
         around.is_settled = faults.last().is_none_or(|(fault, ..)| {
-            world.flights().all(|flight| flight.sent_by > *fault)
-                && !nodes().any(|node| world.writing(node))
+            world.flights().all(|flight| flight.sent_by > *fault) && around.writing.is_empty()
         });
         around.faults = faults.iter().map(|(_, time, fault)| (*time, *fault)).collect();
         around.last_request = past.requests().pop().filter(|_| !self.has_last_request_failed());

@@ -9,8 +9,8 @@ use crate::catalogue::decision_notes::News;
 use faultline_kernel::illustration::Argument;
 use faultline_kernel::playground::{Sentence, Tone};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::EventKind;
 use faultline_sim::internal::{Intervention, MessageAction};
+use faultline_sim::{EventKind, Record};
 
 /// How many decisions of one kind are listed between two actions. The last one counts the rest.
 const SIMILAR_MAX: usize = 3;
@@ -54,6 +54,13 @@ impl Decision {
         (self.event, self.topic)
     }
 
+    fn is_same_as(&self, other: &Self) -> bool {
+        match (&self.subject, &other.subject) {
+            (Subject::Outcome(one), Subject::Outcome(other)) if one == other => true,
+            _ => self.key() == other.key(),
+        }
+    }
+
     pub(super) fn is_action(&self) -> bool {
         matches!(self.subject, Subject::Action(..))
     }
@@ -87,12 +94,12 @@ impl RunAt<'_> {
             Decision::new(action.event, action.icon, "", Subject::Action(action.clone().into(), 1))
         }));
         new.sort_by_key(|decision| decision.event);
-        let facts = outcomes.into_iter().filter_map(|it| self.place_outcome(it, &mut new, actions));
+        let facts = outcomes.into_iter().filter_map(|it| self.place_outcome(it, &mut new));
         let facts: Vec<Decision> = facts.filter(|fact| fact.event >= first).collect();
         new.extend(facts);
         new.sort_by_key(|decision| decision.event);
         // A fact that has waited for the disk may be known already.
-        new.retain(|it| it.is_action() || list.iter().all(|old| old.key() != it.key()));
+        new.retain(|it| it.is_action() || !list.iter().any(|old| old.is_same_as(it)));
         for decision in new {
             match list.last_mut().filter(|last| self.is_repeated(last, &decision)) {
                 Some(last) => last.repeats += 1,
@@ -186,30 +193,35 @@ impl RunAt<'_> {
 
     /// An outcome about the node of one of these `decisions` gives that its words. Any other is a
     /// fact of its own, which counts from the moment that shows its event.
-    fn place_outcome(
-        self,
-        outcome: Sentence,
-        decisions: &mut [Decision],
-        actions: &[Action],
-    ) -> Option<Decision> {
-        let event = *self.reported_events(&outcome).first()?;
+    fn place_outcome(self, outcome: Sentence, decisions: &mut [Decision]) -> Option<Decision> {
+        let event = self.event_of_outcome(&outcome)?;
         let record = self.play.run.log().get(event)?;
         let subject = ("node", Argument::Value(record.node_id().into()));
-        let is_decision =
-            record.kind() == EventKind::Answer || self.play.decision_notes.mark(record).is_some();
-        if is_decision && outcome.phrase.args.contains(&subject) {
+        if self.is_decision(record) && outcome.phrase.args.contains(&subject) {
             let index = decisions.binary_search_by_key(&event, |decision| decision.event).ok()?;
             if !decisions[index].is_action() {
                 decisions[index].subject = Subject::Outcome(outcome.into());
             }
             return None;
         }
-        let event = if is_decision { event } else { self.event_that_shows(event, actions)? };
         let icon = match outcome.tone {
             Tone::Normal => JournalIcon::Success,
             _ => JournalIcon::Setback,
         };
         Some(Decision::new(event, icon, outcome.phrase.id?, Subject::Outcome(outcome.into())))
+    }
+
+    fn is_decision(self, record: &Record) -> bool {
+        record.kind() == EventKind::Answer || self.play.decision_notes.mark(record).is_some()
+    }
+
+    /// The event from which an outcome counts; `None` while it waits for a message.
+    pub(super) fn event_of_outcome(self, outcome: &Sentence) -> Option<u32> {
+        let event = *self.reported_events(outcome).first()?;
+        let is_decision = self.is_decision(self.play.run.log().get(event)?);
+        // An action may come while the disk writes, but the fact still has to wait for the disk.
+        let event = if is_decision { event } else { self.event_that_shows(event, &[])? };
+        outcome.awaited.iter().try_fold(event, |event, journey| Some(event.max(journey.end?.1)))
     }
 
     /// What a node has decided is on its disk only once it tells another node.

@@ -90,6 +90,8 @@ pub struct Journal {
     log: (u32, u64),
     /// The events that sent delayed messages, whose arrivals get lines.
     delayed: Vec<u32>,
+    /// Whether an outcome gets its line when a message arrives or is lost.
+    awaits_message: bool,
 }
 
 impl Session {
@@ -140,6 +142,7 @@ impl Journal {
         let first = if is_same_run { known } else { 0 };
         // Most frames bring only messages and timers, which change no line.
         let is_routine = |record: &Record| match record.kind() {
+            EventKind::Deliver | EventKind::Lost if self.awaits_message => false,
             EventKind::Deliver => !self.delayed.contains(&record.cause),
             EventKind::Send | EventKind::Timer => true,
             kind => kind == EventKind::Lost && !record.is_overflow(),
@@ -154,6 +157,8 @@ impl Journal {
         let actions = run.actions(INPUTS_READ_MAX);
         self.delayed = run.delayed_sendings(&actions);
         let mut outcomes = run.outcomes().unwrap_or_default();
+        let mut awaited = outcomes.iter().flat_map(|outcome| &outcome.awaited);
+        self.awaits_message = awaited.any(|journey| journey.end.is_none());
         if readers.is_some() {
             outcomes.iter_mut().for_each(|outcome| outcome.phrase = impersonal(&outcome.phrase));
         }

@@ -135,6 +135,14 @@ impl HeadlessRun {
         self.run_at().with_common_sentences()
     }
 
+    /// The protocol's own lines for the journal, each with the event from which it counts.
+    #[must_use]
+    pub fn outcomes(&self) -> Vec<(u32, Sentence)> {
+        let run = self.run_at();
+        let placed = |outcome| Some((run.event_of_outcome(&outcome)?, outcome));
+        run.outcomes().into_iter().flatten().filter_map(placed).collect()
+    }
+
     /// The simulator's own state, for tests.
     #[doc(hidden)]
     #[must_use]

@@ -2,7 +2,9 @@
 
 use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_kernel::illustration::{Arrival, Past, PastNote, PastRequest, Round, ViewSubject};
+use faultline_kernel::illustration::{
+    Arrival, Journey, Past, PastNote, PastRequest, Round, ViewSubject,
+};
 use faultline_kernel::{MessageView, NodeId, Span, Time, Value};
 use faultline_sim::internal::Reception;
 use faultline_sim::{AnswerFate, EventKind, Input, Record, RequestFate};
@@ -10,6 +12,8 @@ use faultline_sim::{AnswerFate, EventKind, Input, Record, RequestFate};
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
 const LATEST_MAX: usize = 4_096;
 const ARRIVALS_MAX: usize = 512;
+/// For how many events a message is followed.
+const JOURNEY_EVENTS_MAX: usize = 65_536;
 
 /// The events of a run before a moment.
 pub(crate) struct PastOfRun<'a> {
@@ -79,10 +83,10 @@ impl PastOfRun<'_> {
         latest.filter_map(|event| Some((*event, self.play.run.log().get(*event)?))).collect()
     }
 
-    fn notes_if(&self, kinds: &[u8], is_wanted: &dyn Fn(&Record) -> bool) -> Vec<PastNote> {
+    fn as_notes(&self, events: Vec<(u32, &Record)>) -> Vec<PastNote> {
         let log = self.play.run.log();
-        let wanted = self.latest(EventKind::Note, kinds).into_iter().filter(|it| is_wanted(it.1));
-        wanted.filter_map(|(_, it)| Some((it.time, it.node_id()?, *log.note(it)?))).collect()
+        let note = |(_, it): (u32, &Record)| Some((it.time, it.node_id()?, *log.note(it)?));
+        events.into_iter().filter_map(note).collect()
     }
 }
 
@@ -92,13 +96,16 @@ impl Past for PastOfRun<'_> {
     }
 
     fn notes(&self, kinds: &[u8]) -> Vec<PastNote> {
-        self.notes_if(kinds, &|_| true)
+        self.as_notes(self.latest(EventKind::Note, kinds))
     }
 
     fn notes_made_known(&self, kinds: &[u8]) -> Vec<PastNote> {
         // A handler's notes and messages have the same cause, however long the messages wait.
         let index = self.play.log_index();
-        self.notes_if(kinds, &|note| index.first_send_caused_by(note.cause) < self.events)
+        let mut notes = self.latest(EventKind::Note, kinds);
+        notes.retain(|(_, note)| index.first_send_caused_by(note.cause) < self.events);
+        notes.sort_by_key(|(_, note)| index.first_send_caused_by(note.cause));
+        self.as_notes(notes)
     }
 
     fn note_before_crash(
@@ -215,6 +222,33 @@ impl Past for PastOfRun<'_> {
             arrivals.insert(arrivals.partition_point(|it| rank(it) <= rank(&new)), new);
         }
         arrivals
+    }
+
+    fn journeys_at(&self, time: Time) -> Vec<Journey> {
+        let log = self.play.run.log();
+        // A message that has waited for the disk keeps its handler as its cause.
+        let was_sent = |sending: u32| {
+            let handler = log.get(sending).and_then(|record| log.get(record.cause));
+            handler.is_some_and(|handler| handler.time <= time)
+        };
+        let ended = |(event, record): (u32, &Record)| {
+            let to = match record.kind() {
+                EventKind::Deliver => NodeId(record.node),
+                EventKind::Lost => NodeId(record.other),
+                _ => return None,
+            };
+            let journey = Journey { to, kind: record.subkind(), end: Some((record.time, event)) };
+            was_sent(record.cause).then_some(journey)
+        };
+        let first = time.0.checked_sub(1).map_or(0, |before| log.count_until(Time(before)));
+        let later = (first..self.events).zip(log.iter_from(first)).take(JOURNEY_EVENTS_MAX);
+        let mut journeys: Vec<Journey> = later.filter_map(ended).collect();
+        self.play.run.with_world_at(self.events, u32::MAX, |world| {
+            for flight in world.flights().filter(|flight| was_sent(flight.sent_by)) {
+                journeys.push(Journey { to: flight.name.to, kind: flight.kind, end: None });
+            }
+        });
+        journeys
     }
 
     fn carried(&self, node: NodeId, time: Time) -> MessageView {

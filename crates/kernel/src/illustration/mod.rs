@@ -22,9 +22,9 @@ pub use graph::{Graph, SideCount};
 pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
-#[doc(hidden)]
-pub use moment::Round;
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
+#[doc(hidden)]
+pub use moment::{Journey, Round};
 pub use noted::Noted;
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
 pub use token::{Comparison, Token, TokenReader};

@@ -99,7 +99,8 @@ pub trait Past {
     fn notes(&self, kinds: &[u8]) -> Vec<PastNote>;
 
     /// Those of them whose handler has also sent a message that has left. So what it wrote before
-    /// has reached the disk, and no crash has undone it.
+    /// has reached the disk, and no crash has undone it. They are in the order of these messages,
+    /// so a note from a slow disk is added at the end too.
     fn notes_made_known(&self, kinds: &[u8]) -> Vec<PastNote>;
 
     /// When which node crashed.
@@ -110,6 +111,12 @@ pub trait Past {
 
     /// The messages that a node has handled, also those from itself.
     fn arrivals(&self, node: NodeId) -> Vec<Arrival>;
+
+    /// The messages that were on their way at this time, or that had been sent and were still
+    /// waiting for a disk. One that has not left its node even now is missing.
+    fn journeys_at(&self, _time: Time) -> Vec<Journey> {
+        Vec::new()
+    }
 
     /// The fields of the last message that a node handled at this time; none if they are not known.
     /// They are found by a replay, so a picture asks for few.
@@ -163,6 +170,17 @@ pub struct Round {
     pub start: Time,
     /// Whether a script or the reader has fired that timer.
     pub is_forced: bool,
+}
+
+/// A message that was on its way at some time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Journey {
+    /// Its receiver.
+    pub to: NodeId,
+    /// Its kind: an index into [`crate::ProtocolInfo::messages`].
+    pub kind: u8,
+    /// The time and the number of the event in which it has arrived or was lost, if it has.
+    pub end: Option<(Time, u32)>,
 }
 
 /// A message that has arrived.

@@ -1,7 +1,7 @@
 //! A sentence about a moment of a run.
 
 use super::Claim;
-use crate::illustration::{Noted, Phrase};
+use crate::illustration::{Journey, Noted, Phrase};
 use crate::{NodeId, Value};
 use alloc::vec::Vec;
 
@@ -32,14 +32,16 @@ pub struct Sentence {
     pub points_at: Vec<NodeId>,
     /// All that it asserts. *Why?* begins at the first note or violation among these.
     pub claims: Vec<Claim>,
+    /// An outcome becomes a line of the journal only once these messages have arrived or are lost.
+    pub awaited: Vec<Journey>,
 }
 
 impl Sentence {
     /// A sentence in the tone [`Tone::Normal`].
     #[must_use]
     pub fn normal(id: &'static str) -> Self {
-        let phrase = Phrase::new(id);
-        Self { phrase, tone: Tone::Normal, points_at: Vec::new(), claims: Vec::new() }
+        let (points_at, claims, awaited) = Default::default();
+        Self { phrase: Phrase::new(id), tone: Tone::Normal, points_at, claims, awaited }
     }
 
     /// A sentence in the tone [`Tone::Trouble`].

@@ -21,6 +21,8 @@ pub struct Circumstances<'a> {
     pub down: Vec<NodeId>,
     /// The nodes that are paused.
     pub paused: Vec<NodeId>,
+    /// The nodes whose disks are writing. What they have sent since then has yet to leave.
+    pub writing: Vec<NodeId>,
     /// Whether the link from one node to another is cut: see [`Self::is_cut`].
     pub cuts: Option<&'a dyn Fn(NodeId, NodeId) -> bool>,
     /// Whether no single link is cut, so that only a partition can separate nodes.
@@ -117,6 +119,15 @@ impl Circumstances<'_> {
     #[must_use]
     pub fn last_fault_at(&self) -> Time {
         self.faults.last().map_or(Time::ZERO, |(time, _)| *time)
+    }
+
+    /// When a node first lost its disk or was damaged. From then on, what other nodes know of its
+    /// state may be wrong.
+    #[must_use]
+    pub fn first_loss_of_state(&self) -> Option<Time> {
+        let mut faults = self.faults.iter();
+        let loss = faults.find(|(_, fault)| matches!(fault, Fault::LostDisk(_) | Fault::Damage(_)));
+        loss.map(|(time, _)| *time)
     }
 
     /// The violation of this property, if there was one.
