@@ -245,12 +245,12 @@ mod tests {
              In this run a rule is broken on purpose: leaders answer reads without \
              checking that they still lead.",
             "c1 asks n1 to read x.",
-            "n4 sees that a majority has stored the log up to index 4. So n4 commits \
-             one entry.",
+            "n4 counts copies of its log up to index 4 on a majority of the servers. \
+             So n4 commits one entry.",
             "n4 becomes the leader of term 2 with 3 of 5 votes.",
             "The network splits: n1 and n2 on one side, n3, n4 and n5 on the other.",
-            "n1 sees that a majority has stored the log up to index 2. So n1 commits \
-             one entry.",
+            "n1 counts copies of its log up to index 2 on a majority of the servers. \
+             So n1 commits one entry.",
             "n1 becomes the leader of term 1 with 3 of 5 votes.",
         ];
         assert_eq!(why("stale-leader-answers", first_violation), expected);
@@ -271,7 +271,7 @@ mod tests {
              term 3, while the last entry of n4 is from term 1.",
             "The network splits: n1 on one side, all other nodes on the other.",
             "n1 crashes.",
-            "n1 commits the log up to index 2, because a majority has stored it. But the entry \
+            "n1 commits the log up to index 2, because it counts enough copies. But the entry \
              at that index is from term 2, and n1 leads term 4. Raft forbids this: such an entry \
              can still be replaced.",
             "n1 becomes the leader of term 4 with 3 of 5 votes.",

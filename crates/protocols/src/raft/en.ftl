@@ -193,15 +193,15 @@ raft-note-overwrites = { $node } deletes { $count ->
 raft-note-refuses-gap = { $node } refuses AppendEntries from { $leader }: new entries would come after index { $index }, where { $node } has no entry.
 raft-note-refuses-conflict = { $node } refuses AppendEntries from { $leader }: at index { $index } { $node } has an entry from term { $term }, but { $leader } has one from term { $other }.
 raft-note-backs-up = { $node } will try an earlier position in the log of { $follower }: the next index for that follower is now { $next }.
-raft-note-commits = { $node } sees that { $majorities ->
-    [one] a majority has
-   *[other] majorities of the old and the new configuration have
-    } stored the log up to index { $index }. So { $node } commits { $count ->
+raft-note-commits = { $node } counts copies of its log up to index { $index } on { $majorities ->
+    [one] a majority of the servers
+   *[other] majorities of the old and the new configuration
+    }. So { $node } commits { $count ->
     [one] one entry
    *[other] { $count } entries
     }.
-raft-note-holds-back = { $node } does not commit index { $index } yet, although a majority has stored it: the entry is from term { $old }, and a leader counts copies only for entries of its own term, which is { $term }.
-raft-note-commits-old-term = { $node } commits the log up to index { $index }, because a majority has stored it. But the entry at that index is from term { $old }, and { $node } leads term { $term }. Raft forbids this: such an entry can still be replaced.
+raft-note-holds-back = { $node } does not commit index { $index } yet, although it knows of enough copies: the entry is from term { $old }, and a leader counts copies only for entries of its own term, which is { $term }.
+raft-note-commits-old-term = { $node } commits the log up to index { $index }, because it counts enough copies. But the entry at that index is from term { $old }, and { $node } leads term { $term }. Raft forbids this: such an entry can still be replaced.
 raft-note-learns-commit = { $node } learns that all entries up to index { $index } are committed.
 raft-note-refers = { $node } is not the leader. It tells the client to ask { $leader }.
 raft-note-knows-no-leader = { $node } is not the leader, and does not know which server is.

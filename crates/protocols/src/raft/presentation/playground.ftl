@@ -4,6 +4,11 @@
 
 raft-says-no-leader = There is no leader. A server becomes the leader once a majority has voted for it.
     .concept = leader-election
+raft-says-no-leader-without-all = There is no leader. With this changed rule, a candidate needs the votes of all servers.
+    .concept = leader-election
+raft-says-vote-is-split = The vote is split, so term { $term } has no leader. { $candidates } have shared the votes, and none of them has the { $needed } that it takes to win.
+    .short = split vote
+    .concept = leader-election
 raft-says-leader-is-down = { $node }, the leader of term { $term }, is down. The others will only notice when an election timeout runs out.
     .short = no more heartbeats
     .concept = heartbeat
@@ -21,7 +26,7 @@ raft-says-disrupts-on-return = { $node } came back and made the leader { $old } 
     .concept = leader-election
 raft-says-no-majority = No leader can be elected. That takes { $needed } of { $servers } votes, but no server reaches more than { $reached }, counting itself.
     .concept = quorum
-raft-says-leads = { $node } is the leader of term { $term }. Every write goes through it, and its heartbeats keep the others from starting an election.
+raft-says-leads = { $node } is the leader of term { $term }. Every write goes through it, and it sends heartbeats to keep the others from starting an election.
     .concept = raft
 raft-says-leads-alone = { $node } leads alone. It is a majority by itself, but nobody can take over if it crashes.
     .concept = fault-tolerance
@@ -32,6 +37,8 @@ raft-says-heartbeats-are-rare = { $node } may be replaced although it is healthy
     .concept = heartbeat
 raft-says-leader-with-majority = { $node } can still commit writes. It has lost contact with { $missing }, but { $reached } of { $servers } servers are a majority.
     .concept = quorum
+raft-says-leader-out-of-contact = { $node } has lost contact with { $missing }. It reaches { $reached } of the { $servers } servers, and a majority is { $needed }.
+    .concept = quorum
 raft-says-leader-in-minority = { $node } cannot commit anything new. It still thinks it is the leader, but it reaches only { $reached } of the { $servers } { $list ->
         [old] old members
         [new] new members
@@ -41,10 +48,10 @@ raft-says-leader-in-minority = { $node } cannot commit anything new. It still th
 raft-says-leader-is-paused = The leader { $node } is paused. It sends no heartbeats, so to the others it looks as if it had crashed.
     .short = no more heartbeats
     .concept = partial-failure
-raft-says-leader-is-outdated = { $node } still thinks it leads term { $term }. It has not heard that { $others } { $others ->
+raft-says-leader-is-outdated = { $node } still thinks it leads term { $term }. But { $others } { $others ->
         [one] is
        *[other] are
-    } in a later term.
+    } already in a later term.
     .short = its term is over
     .concept = term
 raft-says-two-leaders = There are two leaders, { $node } and { $new }. { $node } can commit nothing new, because { $others } now { $others ->
@@ -93,6 +100,14 @@ raft-says-write-is-committed = { $node } commits { $yours ->
        *[other] writes { $writes }
     }. A majority has stored the log up to index { $index }.
     .short = stored by a majority
+    .concept = commit
+raft-says-write-is-counted = { $node } commits { $yours ->
+        [1] your
+       *[0] the
+    } { $writes ->
+        [one] write { $writes }
+       *[other] writes { $writes }
+    }. It counts enough copies up to index { $index }, but it cannot see what is really on the other disks.
     .concept = commit
 raft-says-write-is-deleted = { $node } deletes { $yours ->
         [1] your
@@ -238,13 +253,13 @@ raft-decision-would-not-log = { $node } would not vote for { $candidate }. Its o
     .concept = leader-election
 raft-decision-pays-no-heed = { $node } ignores the election of { $candidate }. It believes that there still is a leader.
     .concept = leader-election
-raft-decision-commits = { $node } commits its log up to index { $index }. A majority has stored it that far.
+raft-decision-commits = { $node } commits its log up to index { $index }. It counts copies up to there on a majority of the servers.
     .concept = commit
 raft-decision-commits-alone = { $node } commits index { $index } on its own.
     .concept = commit
 raft-decision-commits-old-term = { $node } commits index { $index }, from the older term { $old }.
     .concept = commit
-raft-decision-holds-back = { $node } does not commit index { $index } yet. A majority has stored it, but it is from term { $old }, and a leader counts copies only for entries of its own term.
+raft-decision-holds-back = { $node } does not commit index { $index } yet. It knows of enough copies, but the entry is from term { $old }, and a leader counts copies only for entries of its own term.
     .concept = commit
 raft-decision-overwrites = { $node } deletes its log from index { $first } on. A follower makes its log match what the leader { $leader } sends.
     .concept = replicated-log

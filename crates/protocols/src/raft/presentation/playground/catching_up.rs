@@ -6,6 +6,10 @@ use alloc::vec::Vec;
 use faultline_kernel::illustration::Noted;
 use faultline_kernel::playground::{Fault, Sentence};
 
+/// The notes that tell who leads, and how much is committed.
+const OF_LEADERS: &[u8] =
+    &[note::BECOMES_LEADER, note::COMMITS, note::COMMITS_ALONE, note::COMMITS_OLD_TERM];
+
 /// A line of the journal for each server that has caught up after a repair.
 pub(super) fn outcomes(now: &Now<'_>) -> impl Iterator<Item = Sentence> {
     completions(now).into_iter().map(sentence)
@@ -29,8 +33,7 @@ fn completions(now: &Now<'_>) -> Vec<Noted> {
     if repairs.peek().is_none() {
         return Vec::new();
     }
-    let kinds =
-        [note::BECOMES_LEADER, note::COMMITS, note::STORES_ENTRIES, note::INSTALLS_SNAPSHOT];
+    let kinds = [OF_LEADERS, &[note::STORES_ENTRIES, note::INSTALLS_SNAPSHOT]].concat();
     let (mut leader, mut committed) = (None, 0);
     // Each repair so far, with the index that was committed before it.
     let mut repaired = Vec::new();
@@ -47,7 +50,7 @@ fn completions(now: &Now<'_>) -> Vec<Noted> {
         let own = repaired.iter().rfind(|(only, _)| only.is_none_or(|only| only == noted.node));
         let due = own.map_or(0, |(_, due)| *due);
         let last = noted.number("last").or(noted.number("index")).unwrap_or(0);
-        if [note::BECOMES_LEADER, note::COMMITS].contains(&noted.kind) {
+        if OF_LEADERS.contains(&noted.kind) {
             (leader, committed) = (Some(noted.node), committed.max(last));
         } else if last >= due
             && noted.node_id("leader") == leader

@@ -1,20 +1,12 @@
 //! Sentences about a server that disrupts a healthy leader (diss. §9.6).
 
-use super::leadership::Reach;
+use super::leadership::{Reach, STARTS};
 use super::{Now, Server, servers};
 use crate::raft::protocol_info::{note, role};
 use crate::shared::presentation::sentences::{has_healed, those};
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Noted;
 use faultline_kernel::playground::{Claim, Fault, Sentence};
-
-/// The notes with which a server becomes a candidate.
-const STARTS: &[u8] = &[
-    note::STARTS_ELECTION,
-    note::STARTS_ANOTHER_ELECTION,
-    note::WINS_PRE_VOTE,
-    note::OBEYS_TIMEOUT_NOW,
-];
 
 /// One sentence covers all the elections that follow from a fault, so it stays until the next one.
 pub(super) fn sentence(now: &Now<'_>, leaders: &[Server<'_>]) -> Option<Sentence> {
@@ -25,6 +17,10 @@ pub(super) fn sentence(now: &Now<'_>, leaders: &[Server<'_>]) -> Option<Sentence
     let sentence = over_cut_link(now, won).or_else(|| on_return(now, won, &reach))?;
     let (newest, node) = servers(now).into_iter().max_by_key(|(_, node)| node.current_term)?;
     let leader = leaders.first().filter(|it| it.1.current_term == node.current_term).map(|it| it.0);
+    let last_term = now.last_note(&[note::BECOMES_LEADER])?.number("term");
+    if leader.is_none() && last_term == Some(node.current_term.into()) {
+        return None;
+    }
     let sentence = sentence.with("old", won.node).with("term", node.current_term);
     let sentence = sentence.with("leader", leader).claim(Claim::Running(won.node));
     let sentence = sentence.claim_each(leader.as_slice(), &|id| Claim::Role(id, role::LEADER));
@@ -55,9 +51,14 @@ fn on_return(now: &Now<'_>, won: Noted, reach: &Reach) -> Option<Sentence> {
     let end = step_downs.find(|it| it.node == won.node && it.time > won.time)?;
     let mut votes = now.notes(&[STARTS, &[note::GRANTS_VOTE]].concat());
     votes.retain(|it| it.time < healed && it.number("term") > won.number("term"));
-    let again = *votes.iter().rfind(|it| it.kind == note::STARTS_ANOTHER_ELECTION)?;
+    votes.iter().find(|it| it.kind == note::STARTS_ANOTHER_ELECTION)?;
+    // The server to blame is one whose election had the term that the leader has learned of.
+    let starts = now.notes(STARTS);
+    let was_away = |id| votes.iter().any(|vote| vote.node == id && vote.kind != note::GRANTS_VOTE);
+    let mut causes = starts.iter().filter(|it| it.value("term") == end.value("term"));
+    let cause = *causes.rfind(|start| was_away(start.node))?;
     let loyal = those(&reach.voters, &|id| votes.iter().all(|vote| vote.node != id));
-    let sentence = Sentence::trouble("disrupts-on-return").about(again.node);
+    let sentence = Sentence::trouble("disrupts-on-return").about(cause.node);
     (end.time >= healed && loyal.len() >= reach.needed as usize)
-        .then(|| sentence.claim(Claim::Noted(end)).claim(Claim::Noted(again)))
+        .then(|| sentence.claim(Claim::Noted(end)).claim(Claim::Noted(cause)))
 }

@@ -1,9 +1,10 @@
 //! Sentences about requests that wait, and about logs that lag behind.
 
 use super::leadership::Reach;
-use super::{Now, Server, servers};
+use super::{Now, Server, prospects, servers};
 use crate::raft::clients::client_api::request;
 use crate::raft::protocol_info::{note, role};
+use crate::raft::{EntryId, Node};
 use crate::shared::presentation::sentences::forgotten_client;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Noted, PastRequest};
@@ -48,8 +49,8 @@ fn waiting_request(now: &Now<'_>, asked: PastRequest) -> Option<Sentence> {
     let (leader, reach) = (node.leader_state()?, Reach::of(now, server));
     let is_serving = !leader.waiting_clients.is_empty() || leader.reads.waiting_count() > 0;
     let sentence = match asked.kind {
-        request::WRITE => waiting_write(now, server, &reach, appended(now, asked)?)?,
-        request::READ if is_serving && !reach.is_majority() => Sentence::trouble("read-waits"),
+        request::WRITE => waiting_write(now, server, appended(now, asked)?)?,
+        request::READ if is_serving && !reach.is_majority() => waiting_read(now, server, asked)?,
         _ => return None,
     };
     let [key, value, _] = asked.args;
@@ -69,35 +70,52 @@ fn open_index((id, node): Server<'_>, appended: Noted) -> Option<u64> {
     appended.number("index").filter(|index| is_own && open.contains(index))
 }
 
-/// The leader counts its own copy, and those that followers have confirmed.
-fn waiting_write(
-    now: &Now<'_>,
-    server @ (id, node): Server<'_>,
-    reach: &Reach,
-    appended: Noted,
-) -> Option<Sentence> {
-    let (index, peers) = (open_index(server, appended)?, &node.leader_state()?.peers);
-    let has_copy = |voter: &&NodeId| **voter == id || peers[voter.index()].match_index >= index;
-    let may_confirm = |voter: &&NodeId| has_copy(voter) || now.around.connected(id, **voter);
-    let is_stuck = reach.voters.iter().filter(may_confirm).count() < reach.needed as usize;
+fn waiting_write(now: &Now<'_>, server @ (id, _): Server<'_>, appended: Noted) -> Option<Sentence> {
+    let index = open_index(server, appended)?;
+    let is_stuck = prospects::cannot_commit(now, server, index, &|it| now.around.connected(id, it));
     let sentence = Sentence::trouble("write-waits").claim(Claim::Noted(appended));
     is_stuck.then(|| sentence.claim(Claim::Entry(id, index)))
 }
 
+/// The answer to a read that has been served only waits for the disk.
+fn waiting_read(
+    now: &Now<'_>,
+    server @ (id, _): Server<'_>,
+    asked: PastRequest,
+) -> Option<Sentence> {
+    let reads = now.notes(&[note::READS]);
+    let may_be_served = reads.iter().any(|read| read.node == id && read.time >= asked.asked);
+    (!may_be_served && prospects::needs_majority(now, server))
+        .then(|| Sentence::trouble("read-waits"))
+}
+
 /// About a member of the leader's configuration that lacks committed entries.
 pub(super) fn falling_behind(now: &Now<'_>, (leader, memory): Server<'_>) -> Option<Sentence> {
-    let length_of = |(id, _): &Server<'_>| now.storages[id.index()].disk.log.last_index();
-    let behind @ (id, _) = servers(now).into_iter().find(|server @ (id, _)| {
-        memory.configuration().members().contains(*id)
-            && !now.around.connected(leader, *id)
-            && length_of(server) < memory.commit_index
-    })?;
-    let sentence = Sentence::trouble("falls-behind")
-        .about(id)
-        .with("leader", leader)
-        .with("count", memory.commit_index - length_of(&behind))
-        .claim(Claim::Disconnected(leader, id));
-    (id != leader).then_some(sentence)
+    let is_away = |id: NodeId| {
+        id != leader
+            && memory.configuration().members().contains(id)
+            && !now.around.connected(leader, id)
+    };
+    let mut away = servers(now).into_iter().filter(|(id, _)| is_away(*id));
+    let (id, count) = away.find_map(|(id, node)| Some((id, lacking_entries(node, memory)?)))?;
+    let sentence = Sentence::trouble("falls-behind").about(id).with("leader", leader);
+    Some(sentence.with("count", count).claim(Claim::Disconnected(leader, id)))
+}
+
+/// How many of a leader's committed entries a follower lacks, if it lacks any. An entry of another
+/// term is no copy, and one that the leader has deleted for a snapshot cannot be compared.
+fn lacking_entries(follower: &Node, leader: &Node) -> Option<u64> {
+    let is_copy = |index: &u64| {
+        leader
+            .log
+            .term_at(*index)
+            .is_none_or(|term| follower.log.has(EntryId { index: *index, term }))
+    };
+    let shared = (0..=follower.log.last_index().min(leader.commit_index)).rfind(is_copy)?;
+    let is_certain = shared >= leader.log.before().index
+        || shared <= follower.commit_index
+        || follower.log.term_at(shared) == Some(leader.log.before().term);
+    Some(leader.commit_index - shared).filter(|count| is_certain && *count > 0)
 }
 
 /// About a follower that keeps getting a new snapshot before it has all of the last one.

@@ -5,6 +5,8 @@ mod disruption;
 mod leadership;
 mod logs;
 mod outcomes;
+mod prospects;
+mod split_vote;
 
 pub(crate) use outcomes::outcomes;
 

@@ -1,7 +1,7 @@
 //! The decisions whose notes say too little: which write is committed or deleted, which server has
-//! caught up, and which votes twice.
+//! caught up, which votes twice, and which vote is split.
 
-use super::{Now, catching_up};
+use super::{Now, catching_up, split_vote};
 use crate::raft::presentation::deleted::{Deleted, deleted_entries};
 use crate::raft::protocol_info::note;
 use alloc::string::ToString;
@@ -22,7 +22,8 @@ pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
     let (deleted, notes) = (deleted_entries(now), now.notes(&[note::REPLACES_ENTRIES]));
     let at_once = deleted.chunk_by(|one, next| (one.node, one.time) == (next.node, next.time));
     let deletions = at_once.filter_map(|entries| deletion(now, entries, &notes));
-    commits.chain(deletions).chain(catching_up::outcomes(now)).chain(second_votes(now)).collect()
+    let votes = second_votes(now).into_iter().chain(split_vote::outcomes(now));
+    commits.chain(deletions).chain(catching_up::outcomes(now)).chain(votes).collect()
 }
 
 /// The votes of servers that had already given theirs to another candidate of the same term.
@@ -50,8 +51,22 @@ fn commit(now: &Now<'_>, commit: Noted, earlier: &[Noted]) -> Option<Sentence> {
     let own = own.take_while(|noted| noted.kind != note::BECOMES_LEADER);
     let mut writes: Vec<Noted> = own.filter(is_covered).copied().collect();
     writes.reverse();
-    let sentence = Sentence::normal("write-is-committed").reporting(commit);
+    let id = if counts_disks(now, commit.time) { "write-is-committed" } else { "write-is-counted" };
+    let sentence = Sentence::normal(id).reporting(commit);
     with_writes(now, sentence.claim(Claim::Entry(commit.node, last)), writes)
+}
+
+/// Whether each copy that a leader counts at this time is on the disk of one of its voters.
+fn counts_disks(now: &Now<'_>, time: Time) -> bool {
+    let (sabotage, changes) = (now.config.sabotage, now.config.changes);
+    let miscounts = sabotage.count_removed || changes.match_own_log || changes.use_old_replies;
+    let lacks_copies = sabotage.answer_before_saving
+        || sabotage.skip_consistency
+        || sabotage.truncate_always
+        || changes.snapshot_clears_log;
+    let was_safe = now.around.violations.iter().all(|violation| violation.time >= time);
+    let has_lost_state = now.around.first_loss_of_state().is_some_and(|loss| loss <= time);
+    was_safe && !(miscounts || lacks_copies || has_lost_state)
 }
 
 /// The writes among the entries that a server has deleted at once, if none was committed.
