@@ -7,3 +7,4 @@ pub(super) mod playground;
 pub(super) mod reasons;
 pub(super) mod show;
 mod violations;
+mod votes;

@@ -1,16 +1,17 @@
 //! What the notes of a ballot do not say: whose report a proposer follows, which vote replaces
 //! another, and when a value is chosen.
 
+use super::votes::{History, vote_in};
 use crate::paxos::Paxos;
 use crate::paxos::protocol_info::note;
 use alloc::vec::Vec;
+use faultline_kernel::Value;
 use faultline_kernel::illustration::Noted;
 use faultline_kernel::playground::{Claim, Sentence, Situation};
-use faultline_kernel::{NodeId, Value};
 
 type Now<'a> = Situation<'a, Paxos>;
 
-/// How many votes before one are searched for those that it replaces or completes.
+/// How many votes before one are searched for the one that it replaces.
 const SEARCHED_MAX: usize = 64;
 
 pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
@@ -66,33 +67,23 @@ fn adoption(now: &Now<'_>, adopts: Noted, reports: &[Noted]) -> Option<Sentence>
     })
 }
 
-/// The acceptors that have cast the same vote as this note has, by their numbers.
-pub(super) fn voters(now: &Now<'_>, votes: &[Noted], vote: &Noted) -> Vec<NodeId> {
-    let is_same = |other: &&Noted| {
-        ["ballot", "value"].iter().all(|name| other.value(name) == vote.value(name))
-    };
-    let same: Vec<NodeId> = votes.iter().filter(is_same).map(|other| other.node).collect();
-    now.node_ids().into_iter().filter(|node| same.contains(node)).collect()
-}
-
-/// For each value, the vote that first completed a quorum.
+/// For each value, the vote that first completed a quorum on the disks.
 fn choices(now: &Now<'_>) -> Vec<Sentence> {
-    let votes = now.notes_made_known(&[note::ACCEPTS]);
-    let (mut chosen, mut sentences) = (Vec::new(), Vec::new());
-    for (index, vote) in votes.iter().enumerate() {
-        let value = vote.value("value");
-        if chosen.contains(&value) {
-            continue;
-        }
-        let voters = voters(now, &votes[index.saturating_sub(SEARCHED_MAX)..=index], vote);
-        if voters.len() >= now.config.phase2_quorum.enough as usize {
-            chosen.push(value);
+    let (mut history, mut sentences) = (History::at_start(now), Vec::new());
+    for noted in now.notes_made_known(&[note::ACCEPTS]) {
+        let Some(vote) = vote_in(&noted, "ballot") else { continue };
+        let was_chosen = history.is_chosen(vote.value);
+        history.add(noted.node, vote);
+        if !was_chosen && history.is_chosen(vote.value) {
+            let voters = history.voters(vote);
             let sentence = Sentence::normal("quorum-accepted")
-                .with("value", value)
+                .with("value", vote.value)
                 .with_nodes("nodes", &voters)
                 .pointing_at(&voters)
-                .claim(Claim::Noted(*vote))
-                .claim_each(&voters, &|node| Claim::Field(node, "accepted-value", value));
+                .claim(Claim::Noted(noted))
+                .claim_each(&voters, &|node| {
+                    Claim::Field(node, "accepted-value", vote.value.into())
+                });
             sentences.push(sentence);
         }
     }

@@ -7,7 +7,7 @@ paxos-says-nothing-proposed = Nothing has been proposed yet. Propose a value, an
 paxos-says-adopts = { $node } gives up { $wish } and proposes { $value }. { $acceptor } reported that it has accepted { $value }, so { $value } may already be chosen.
     .short = has to propose { $value }
     .concept = paxos
-paxos-says-duel = The proposers keep interrupting each other, which is called a livelock. Each new ballot makes the acceptors refuse the one before it, so both stay busy and neither finishes.
+paxos-says-duel = The proposers keep interrupting each other, which is called a livelock. Each new ballot has made the acceptors refuse the one before it, so neither has finished yet.
     .concept = flp
 paxos-says-defers = { $node } leaves the proposing to { $leader }. It regards { $leader } as the leader, so it starts no rival ballot.
     .concept = leader-election
@@ -39,9 +39,11 @@ paxos-says-reports-are-ignored = A second value could be chosen. Proposers now i
 
 ## Faults
 
-paxos-says-blocked = { $node } cannot reach enough acceptors. It reaches { $count } of the { $all }, and each new ballot needs a quorum of { $enough }, so it has to wait.
+paxos-says-blocked = { $node } cannot reach enough acceptors. It reaches { $count } of the { $all }, and each new ballot needs a quorum of { $enough }.
     .concept = quorum
 paxos-says-enough-left = { $node } can still finish a ballot. It has lost contact with { $away }, but { $count } of the { $all } acceptors are enough.
+    .concept = quorum
+paxos-says-out-of-contact = { $node } has lost contact with { $away }. It reaches { $count } of the { $all } acceptors, and a ballot needs { $enough }.
     .concept = quorum
 paxos-says-stays-chosen = The value { $value } stays chosen. Enough acceptors have accepted it, so it does no harm that { $node } has lost contact with { $away }.
     .concept = consensus
