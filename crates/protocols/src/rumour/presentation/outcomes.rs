@@ -1,76 +1,138 @@
-//! The facts that no node knows: that all have heard the rumour, and that the last one has stopped.
+//! The facts that no node knows: that all have heard the rumour, and that it has stopped spreading.
 
-use crate::rumour::Rumour;
+use super::playground::knows;
 use crate::rumour::protocol_info::note;
+use crate::rumour::{Message, Rumour};
+use alloc::collections::BTreeSet;
 use alloc::vec;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::Noted;
+use faultline_kernel::illustration::{Journey, Noted};
 use faultline_kernel::playground::{Claim, Fault, Sentence, Situation};
+use faultline_kernel::{NodeId, Time};
 
 type Now<'a> = Situation<'a, Rumour>;
 
-const TOLD: &[u8] = &[
-    note::BEGINS,
-    note::LEARNS,
-    note::FINDS_IT_ON_DISK,
-    note::RESIZES,
-    note::LOSES_INTEREST,
-    note::LOSES_INTEREST_BY_COIN,
-    note::ROUNDS_ARE_OVER,
-];
+/// The notes with which a site begins to spread the rumour, stops, or finds it on its disk.
+const HEARS: &[u8] = &[note::BEGINS, note::LEARNS];
+const STOPS: &[u8] = &[note::LOSES_INTEREST, note::LOSES_INTEREST_BY_COIN, note::ROUNDS_ARE_OVER];
+const STARTS: &[u8] = &[note::FINDS_IT_ON_DISK, note::IGNORES_DISK];
 
 /// What the notes and the faults so far say of a node.
 #[derive(Clone, Copy, Default)]
 struct Site {
-    has_heard: bool,
+    /// While it is down, its disk decides.
+    knows: bool,
     spreads: bool,
     is_down: bool,
+    stopped_at: Option<Time>,
 }
 
 pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
-    let (notes, mut faults) = (now.notes(TOLD), now.around.faults.iter().peekable());
+    let (notes, mut faults) = (changes(now), &now.around.faults[..]);
     let (mut sites, mut facts) = (vec![Site::default(); now.members.len()], Vec::new());
     let first_size = notes.iter().find_map(|noted| size(noted, "before"));
     let mut count = first_size.unwrap_or(sites.len() - super::spare::absent_nodes(now).len());
-    for noted in notes {
-        while let Some((_, fault)) = faults.next_if(|(time, _)| *time < noted.time) {
+    for (index, &noted) in notes.iter().enumerate() {
+        // A site reads its disk at the instant of its restart.
+        let is_before =
+            |time: Time| time < noted.time || (time == noted.time && STARTS.contains(&noted.kind));
+        while let [(time, fault), later @ ..] = faults
+            && is_before(*time)
+        {
             if let Fault::Crash(node) = *fault {
-                (sites[node.index()].is_down, sites[node.index()].spreads) = (true, false);
+                let knows = has_saved(now, node, &notes[index..], later)
+                    .unwrap_or(sites[node.index()].knows);
+                sites[node.index()] = Site { knows, is_down: true, ..Site::default() };
+            } else if let Fault::LostDisk(node) = *fault {
+                sites[node.index()].knows = false;
             } else if let Fault::Restart(node) = *fault {
-                sites[node.index()] = Site::default();
+                sites[node.index()].is_down = false;
             }
+            faults = later;
         }
         if noted.kind == note::RESIZES {
             count = size(&noted, "sites").unwrap_or(count);
             continue;
         }
-        let spreads = matches!(noted.kind, note::BEGINS | note::LEARNS);
-        sites[noted.node.index()] = Site { has_heard: true, spreads, is_down: false };
-        facts.extend(fact(noted, &sites[..count.min(sites.len())]));
+        let (spreads, stops) = (HEARS.contains(&noted.kind), STOPS.contains(&noted.kind));
+        let (knows, stopped_at) = (noted.kind != note::IGNORES_DISK, stops.then_some(noted.time));
+        sites[noted.node.index()] = Site { knows, spreads, is_down: false, stopped_at };
+        let listed = &sites[..count.min(sites.len())];
+        if spreads && listed.iter().all(|site| site.knows || site.is_down) {
+            facts.push(fact("all-have-heard", noted, listed));
+        } else if stops && !listed.iter().any(|site| site.spreads) {
+            facts.extend(end(now, noted, &notes[index + 1..], listed));
+        }
     }
     facts
+}
+
+/// The notes that change the state of a site, or the list of sites.
+fn changes(now: &Now<'_>) -> Vec<Noted> {
+    let mut notes = now.notes(&[HEARS, STOPS, STARTS, &[note::RESIZES]].concat());
+    // A useful contact at the same instant makes a site go on.
+    let resets = now.notes(&[note::RESETS_COUNTER]).into_iter();
+    let resets: BTreeSet<_> = resets.map(|noted| (noted.time, noted.node)).collect();
+    notes.retain(|it| !(STOPS.contains(&it.kind) && resets.contains(&(it.time, it.node))));
+    notes
 }
 
 fn size(noted: &Noted, name: &str) -> Option<usize> {
     noted.number(name)?.try_into().ok()
 }
 
-/// What this note has completed.
-fn fact(noted: Noted, sites: &[Site]) -> Option<Sentence> {
-    let (id, is_complete) = match noted.kind {
-        note::FINDS_IT_ON_DISK => return None,
-        note::BEGINS | note::LEARNS => {
-            ("all-have-heard", sites.iter().all(|site| site.has_heard || site.is_down))
-        }
-        _ => ("last-stopped", !sites.iter().any(|site| site.spreads)),
+/// Whether a site had the rumour on its disk when it crashed. Only the notes and the faults that
+/// follow show that, and a lost disk hides it.
+fn has_saved(
+    now: &Now<'_>,
+    site: NodeId,
+    notes: &[Noted],
+    faults: &[(Time, Fault)],
+) -> Option<bool> {
+    let next = notes.iter().find(|noted| noted.node == site && noted.kind != note::RESIZES);
+    let mut until_restart = faults.iter().take_while(|(_, fault)| *fault != Fault::Restart(site));
+    let keeps_disk = until_restart.all(|(_, fault)| *fault != Fault::LostDisk(site));
+    keeps_disk.then(|| next.map_or(knows(now, site), |noted| STARTS.contains(&noted.kind)))
+}
+
+/// The last site that was spreading the rumour has stopped. That is the end once no message can
+/// take the rumour any further.
+fn end(now: &Now<'_>, stop: Noted, later: &[Noted], sites: &[Site]) -> Option<Sentence> {
+    let next = later.iter().find(|noted| HEARS.contains(&noted.kind));
+    let is_saving = || now.around.writing.iter().any(|site| knows(now, *site));
+    if next.map_or_else(is_saving, |noted| noted.kind == note::LEARNS) {
+        return None;
+    }
+    let may_spread_it = |journey: &Journey| {
+        let Some(site) = sites.get(journey.to.index()) else { return false };
+        let is = |kinds: [Message; 2]| kinds.map(|kind| kind as u8).contains(&journey.kind);
+        (is([Message::Push, Message::PullReply]) && !site.knows)
+            || (is([Message::Pull, Message::WasNew]) && site.stopped_at == Some(stop.time))
     };
-    is_complete.then(|| {
-        Sentence::normal(id)
-            .pointing_at(&[noted.node])
-            .with("last", noted.node)
-            .with_count("heard", sites.iter().filter(|site| site.has_heard).count())
-            .with_count("missing", sites.iter().filter(|site| !site.has_heard).count())
-            .with_count("sites", sites.len())
-            .claim(Claim::Noted(noted))
-    })
+    let mut sentence = fact("last-stopped", stop, sites);
+    sentence.awaited = now.past.journeys_at(stop.time);
+    sentence.awaited.retain(may_spread_it);
+    // Until the last of these messages has arrived, a client may start the rumour again, and a
+    // fault or a change of the list may change the count.
+    let Some(last) = sentence.awaited.iter().filter_map(|journey| Some(journey.end?.0)).max()
+    else {
+        return (next.is_none() || sentence.awaited.is_empty()).then_some(sentence);
+    };
+    let is_meanwhile = |&(time, fault): &(Time, Fault)| {
+        (stop.time..=last).contains(&time) && matches!(fault, Fault::Crash(_) | Fault::LostDisk(_))
+    };
+    let is_unchanged = later.first().is_none_or(|noted| noted.time > last)
+        && !now.around.faults.iter().any(is_meanwhile);
+    is_unchanged.then_some(sentence)
+}
+
+fn fact(id: &'static str, noted: Noted, sites: &[Site]) -> Sentence {
+    let heard = sites.iter().filter(|site| site.knows).count();
+    Sentence::normal(id)
+        .pointing_at(&[noted.node])
+        .with("last", noted.node)
+        .with_count("heard", heard)
+        .with_count("missing", sites.len() - heard)
+        .with_count("sites", sites.len())
+        .claim(Claim::Noted(noted))
 }

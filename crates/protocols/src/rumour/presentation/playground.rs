@@ -2,7 +2,7 @@
 
 use super::controls::{buttons, controls, origin};
 use crate::rumour::protocol_info::{note, property};
-use crate::rumour::{Message, Rumour, State};
+use crate::rumour::{Message, Rumour, SameInstantEvent, State};
 use crate::shared::presentation::sentences::{
     Cause, Outage, Reason, calm, has_healed, naming, network_trouble, sides, those, violations,
     with_knob,
@@ -42,7 +42,8 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
         });
     }
     sentences.extend(progress(now, &epidemic));
-    sentences.extend(network_trouble(now.around, &epidemic.sites));
+    let trouble = network_trouble(now.around, &epidemic.sites).into_iter();
+    sentences.extend(trouble.filter(|sentence| has_detour(now, &epidemic, sentence)));
     sentences.push(stopping_rule(now));
     let is_over = epidemic.has_begun() && (epidemic.unaware.is_empty() || !epidemic.is_alive);
     Playground::new(sentences, controls(now), buttons(now, is_over), &goals(now, &epidemic))
@@ -61,8 +62,13 @@ impl Epidemic {
         let spreaders = those(&sites, &|site| now.memory(site).is_some_and(|it| it.is_infective()));
         let is_alive = !spreaders.is_empty()
             || rumour_in_flight(now).is_some()
-            || now.nodes().any(|(site, _, disk)| knows(now, site.id) && !disk.knows);
+            || now.around.writing.iter().any(|site| knows(now, *site))
+            || may_go_on(now);
         Self { sites, unaware, spreaders, is_alive }
+    }
+
+    fn is_spreading(&self, now: &Now<'_>) -> bool {
+        self.spreaders.iter().any(|site| now.around.is_running(*site))
     }
 
     fn has_begun(&self) -> bool {
@@ -79,7 +85,26 @@ fn rumour_in_flight(now: &Now<'_>) -> Option<Claim> {
     })
 }
 
-fn knows(now: &Now<'_>, site: NodeId) -> bool {
+/// Whether a site has lost interest at this very instant, and a message may still make it send.
+fn may_go_on(now: &Now<'_>) -> bool {
+    let has_just_stopped = |site: NodeId| {
+        let event = now.memory(site).map(|node| node.event_at(now.clocks[site.index()]));
+        event == Some(SameInstantEvent::Unnecessary)
+    };
+    let mut flights = now.in_flight.iter();
+    flights
+        .any(|&(_, to, it)| matches!(it, Message::Pull | Message::WasNew) && has_just_stopped(to))
+}
+
+/// Whether the rumour can get around the link that a sentence calls cut, if it does that.
+fn has_detour(now: &Now<'_>, epidemic: &Epidemic, sentence: &Sentence) -> bool {
+    let [Claim::Cut(from, to)] = sentence.claims[..] else { return true };
+    epidemic.sites.iter().any(|&via| {
+        now.around.is_running(via) && !now.around.is_cut(from, via) && !now.around.is_cut(via, to)
+    })
+}
+
+pub(super) fn knows(now: &Now<'_>, site: NodeId) -> bool {
     let on_disk = now.storages[site.index()].disk.knows;
     now.memory(site).map_or(on_disk, |node| node.state() != State::Susceptible)
 }
@@ -99,21 +124,22 @@ fn harmless(now: &Now<'_>, outage: &Outage) -> Sentence {
 
 fn crashes(now: &Now<'_>, epidemic: &Epidemic, down: &Outage) -> Vec<Sentence> {
     if epidemic.unaware.is_empty() {
-        return vec![harmless(now, down)];
+        // A site that ignores its disk comes back without the rumour.
+        return Vec::from_iter((!now.config.sabotage.forget).then(|| harmless(now, down)));
     }
     let carrier = rumour_in_flight(now).filter(|_| epidemic.spreaders.is_empty());
     let of_informed = match carrier {
-        Some(_) => "down-in-flight",
-        None if epidemic.spreaders.is_empty() => "down-silent",
-        None => "down-replaced",
+        Some(_) => Some("down-in-flight"),
+        None if !epidemic.is_alive => Some("down-silent"),
+        None => epidemic.is_spreading(now).then_some("down-replaced"),
     };
-    let sentence = |(id, is_informed)| {
+    let sentence = |(id, is_informed): (Option<&'static str>, bool)| {
         let part = down.only(&|site| knows(now, site) == is_informed)?;
-        let mut sentence = part.sentence(id).claim_each(&part.nodes, &|site| state_of(now, site));
+        let mut sentence = part.sentence(id?).claim_each(&part.nodes, &|site| state_of(now, site));
         sentence.claims.extend(carrier.clone());
         Some(sentence.claim(Claim::RoleCount(INFECTIVE, epidemic.spreaders.len())))
     };
-    [("down-unaware", false), (of_informed, true)].into_iter().filter_map(sentence).collect()
+    [(Some("down-unaware"), false), (of_informed, true)].into_iter().filter_map(sentence).collect()
 }
 
 fn partition(now: &Now<'_>, epidemic: &Epidemic, cut_off: &Outage) -> Vec<Sentence> {
@@ -149,14 +175,13 @@ fn partition(now: &Now<'_>, epidemic: &Epidemic, cut_off: &Outage) -> Vec<Senten
 fn progress(now: &Now<'_>, epidemic: &Epidemic) -> Option<Sentence> {
     let Epidemic { sites, unaware, spreaders, is_alive } = epidemic;
     let state = |site| state_of(now, site);
-    let is_spreading = spreaders.iter().any(|site| now.around.is_running(*site));
     let sentence = if !epidemic.has_begun() {
         Sentence::normal("untold")
     } else if unaware.is_empty() {
         Sentence::normal(if spreaders.is_empty() { "over" } else { "all-know" })
     } else if !is_alive && !unaware.iter().any(|site| now.around.paused.contains(site)) {
         naming(Sentence::trouble("died-out"), unaware, &state)
-    } else if !is_spreading {
+    } else if !epidemic.is_spreading(now) {
         return None;
     } else {
         let id = match (now.config.push, now.config.pull) {
