@@ -1,5 +1,6 @@
 //! The playground: what is going on, and what the reader can set, do and try.
 
+use crate::fastpaxos::config::Sabotage;
 use crate::fastpaxos::node_state::{Phase, Role};
 use crate::fastpaxos::protocol_info::{note, property, role};
 use crate::fastpaxos::{FastPaxos, Request};
@@ -82,10 +83,15 @@ fn contact(now: &Now<'_>, reach: &Reach) -> Option<Sentence> {
     (!reach.away.is_empty()).then(|| reach.tell(sentence))
 }
 
-/// That nothing is left to decide.
+/// That nothing is left to decide, which holds only while every later round repeats the value.
 fn choice(now: &Now<'_>) -> Option<Sentence> {
     let learned = *now.notes(&[note::LEARNS_FAST, note::LEARNS]).first()?;
-    now.around.violations.is_empty().then(|| Sentence::normal("chosen").reporting(learned))
+    let (fast, classic) = (now.config.fast_quorum, now.config.classic_quorum);
+    let is_final = now.around.violations.is_empty()
+        && now.around.first_loss_of_state().is_none()
+        && now.config.sabotage == Sabotage::default()
+        && 2 * fast.enough + classic.enough > 2 * fast.of;
+    is_final.then(|| Sentence::normal("chosen").reporting(learned))
 }
 
 /// That a running coordinator has opened a fast round, and no proposer has sent a value yet.

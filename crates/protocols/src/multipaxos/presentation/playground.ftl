@@ -23,6 +23,12 @@ multipaxos-says-leads = { $node } is the leader, with ballot { $ballot }. It col
     .concept = multi-paxos
 multipaxos-says-enough-left = The leader { $node } still reaches enough servers. It has lost contact with { $away }, but reaches { $count } of the { $all }, counting itself, and a command needs only { $enough }.
     .concept = quorum
+multipaxos-says-leader-is-outbid = { $node } still thinks that it is the leader. It has ballot { $ballot }, but { $others } { $others ->
+        [one] has
+       *[other] have
+    } promised a higher ballot and will refuse its commands.
+    .short = has been outbid
+    .concept = ballot
 multipaxos-says-leader-cut-off = { $node } cannot get new commands chosen. It still thinks that it is the leader, but it reaches only { $count } of the { $all } servers, counting itself, and a command needs { $enough }.
     .concept = quorum
 multipaxos-says-leader-paused = The leader { $node } is paused. It sends no heartbeats, and the others cannot tell this from a crash, so they try to replace it when their timeouts run out.

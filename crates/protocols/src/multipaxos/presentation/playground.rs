@@ -4,7 +4,7 @@ use crate::multipaxos::MultiPaxos;
 use crate::multipaxos::node_state::{Leader, Role};
 use crate::multipaxos::protocol_info::{note, property, role};
 use crate::shared::kv::kv_playground::{read_button, write_button};
-use crate::shared::presentation::sentences::{Reach, first_violation, forgotten_client};
+use crate::shared::presentation::sentences::{Reach, first_violation, forgotten_client, those};
 use alloc::vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::playground::{Claim, Control, Playground, Sentence, Situation, Tone};
@@ -77,8 +77,13 @@ fn forgotten(now: &Now<'_>) -> Option<Sentence> {
 fn leadership(now: &Now<'_>, id: NodeId, leader: &Leader) -> Sentence {
     let (reach, enough) =
         (Reach::of(now.around, id, &now.node_ids()), now.config.phase2_quorum.enough);
+    let promise_of = |server| now.memory(server).map(|node| node.promised);
+    let outbid = those(&reach.reached, &|server| promise_of(server) > Some(leader.ballot));
     let sentence = if !now.around.is_running(id) {
         Sentence::trouble("leader-paused").claim(Claim::Paused(id))
+    } else if reach.has(enough) && !outbid.is_empty() {
+        let sentence = Sentence::trouble("leader-is-outbid").with_nodes("others", &outbid);
+        sentence.claim_each(&outbid, &|other| Claim::Connected(id, other))
     } else if reach.away.is_empty() {
         Sentence::normal("leads")
     } else if reach.has(enough) {
@@ -93,13 +98,34 @@ fn no_leader(now: &Now<'_>, servers: &[NodeId]) -> Option<Sentence> {
     let (best, _) = Reach::best_and_worst(now.around, servers, servers)?;
     let enough = now.config.phase1_quorum.enough;
     let sentence = match now.last_note(&[note::LEADS]) {
-        _ if !best.has(enough) => best.tell(Sentence::trouble("no-quorum")).with("enough", enough),
+        _ if !best.has(enough) && !servers.iter().any(|id| may_be_elected(now, *id)) => {
+            best.tell(Sentence::trouble("no-quorum")).with("enough", enough)
+        }
         Some(last) if now.around.down.contains(&last.node) => {
             Sentence::trouble("leader-down").reporting(last).claim(Claim::Down(last.node))
         }
         _ => Sentence::normal("no-leader"),
     };
     Some(sentence.claim(Claim::RoleCount(&[role::LEADER], 0)))
+}
+
+/// Whether a running candidate can get enough promises, with those from before the last fault.
+fn may_be_elected(now: &Now<'_>, id: NodeId) -> bool {
+    let Some(Role::Candidate(candidate)) = now.memory(id).map(|node| &node.role) else {
+        return false;
+    };
+    let may_promise = |server: NodeId| {
+        now.around.connected(id, server)
+            || candidate.promised.contains(server)
+            || (!now.around.is_cut(server, id) && is_sending(now, server, id))
+    };
+    now.around.is_running(id)
+        && those(&now.node_ids(), &may_promise).len() >= now.config.phase1_quorum.enough as usize
+}
+
+/// Whether a message from one server to another is on its way, or may be waiting for the disk.
+fn is_sending(now: &Now<'_>, from: NodeId, to: NodeId) -> bool {
+    now.around.writing.contains(&from) || now.in_flight.iter().any(|it| (it.0, it.1) == (from, to))
 }
 
 fn hopeless_candidacy(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
@@ -110,7 +136,7 @@ fn hopeless_candidacy(now: &Now<'_>, id: NodeId) -> Option<Sentence> {
     let (reach, enough) =
         (Reach::of(now.around, id, &now.node_ids()), now.config.phase1_quorum.enough);
     let sentence = reach.tell(Sentence::trouble("prepares-in-vain")).with("enough", enough);
-    (!reach.has(enough)).then(|| sentence.claim(Claim::Role(id, role::CANDIDATE)))
+    (!may_be_elected(now, id)).then(|| sentence.claim(Claim::Role(id, role::CANDIDATE)))
 }
 
 /// After a fault, the servers that do not know all chosen commands.

@@ -22,7 +22,7 @@ pub(crate) fn playground(now: &Now<'_>) -> Playground {
     let begun = now.notes(&[note::BEGINS_VIEW]).into_iter().max_by_key(|it| it.number("view"));
     let view = begun.and_then(|noted| noted.number("view")).unwrap_or(0);
     let primary = config.primary(view);
-    let mut contact = contact(now, &replicas, primary);
+    let mut contact = contact(now, &replicas, view);
     let sentences = [
         violation(now),
         contact.take_if(|sentence| sentence.tone == Tone::Trouble),
@@ -100,16 +100,19 @@ fn suspicion(now: &Now<'_>, id: NodeId, view: u64) -> Option<Sentence> {
     Some(sentence.claim(Claim::Role(id, role::CHANGING)).claim(Claim::Badge(id, replica.view)))
 }
 
-fn contact(now: &Now<'_>, replicas: &[NodeId], primary: NodeId) -> Option<Sentence> {
+fn contact(now: &Now<'_>, replicas: &[NodeId], view: u64) -> Option<Sentence> {
     let (config, (best, _)) = (now.config, Reach::best_and_worst(now.around, replicas, replicas)?);
     if best.reached.len() < config.quorum() {
         return Some(best.tell(Sentence::trouble("no-quorum")));
     }
-    let reach = Reach::of(now.around, primary, replicas);
+    let reach = Reach::of(now.around, config.primary(view), replicas);
     let correct = reach.reached.iter().filter(|id| !config.is_traitor(**id)).count();
+    // A replica that wants a later view no longer votes for the requests of this primary.
+    let is_in_view = |id: &&NodeId| correct_replica(now, **id).is_some_and(|it| it.view <= view);
     let sentence = match reach.reached.len() >= config.quorum() {
         _ if reach.away.is_empty() => return None,
         true if correct < config.quorum() => Sentence::trouble("needs-traitor"),
+        true if reach.reached.iter().filter(is_in_view).count() < config.quorum() => return None,
         true => Sentence::normal("enough-left").pointing_at(&reach.away),
         false if config.sabotage.keep_primary => Sentence::trouble("primary-stays"),
         false => Sentence::trouble("primary-away"),
