@@ -17,6 +17,8 @@ mod guidance;
 mod hostile_runs;
 #[cfg(not(feature = "selection"))]
 mod journal;
+#[cfg(not(feature = "selection"))]
+mod meanings;
 mod node_knobs;
 mod omissions;
 mod other_actions;
@@ -38,6 +40,8 @@ mod settings;
 pub(super) mod still_nodes;
 mod telling_metrics;
 mod texts;
+#[cfg(not(feature = "selection"))]
+mod true_words;
 mod truth;
 
 use crate::parallel::for_each_on_all_cores;
