@@ -10,6 +10,7 @@ pub(crate) const COLUMNS_MAX: usize = 120;
 /// How many characters the name of a process may have, and a title, label or note.
 pub(crate) const NAME_CHARS_MAX: usize = 24;
 pub(crate) const LABEL_CHARS_MAX: usize = 80;
+pub(crate) const NOTE_CHARS_MAX: usize = 240;
 
 /// The words that begin a line which is not about a process.
 pub(crate) const KEYWORDS: [&str; 6] = ["title", "show", "select", "cut", "ask", "note"];

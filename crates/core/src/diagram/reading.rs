@@ -4,7 +4,7 @@ use super::{Ask, Clock, Diagram, Event, Message, sequence};
 use crate::Error;
 use crate::base::diagram_text::{
     BYTES_MAX, COLUMNS_MAX, CUTS_MAX, EVENTS_MAX, LABEL_CHARS_MAX, MESSAGES_MAX, NAME_CHARS_MAX,
-    PROCESSES_MAX, is_comment, is_event_name, keyword, split_at_arrows, version_in,
+    NOTE_CHARS_MAX, PROCESSES_MAX, is_comment, is_event_name, keyword, split_at_arrows, version_in,
 };
 use crate::base::error::quoted;
 use crate::base::export_text::shortened;
@@ -155,7 +155,7 @@ impl Diagram {
         let parts =
             [self.events[event].note.as_str(), text].into_iter().filter(|part| !part.is_empty());
         let joined = parts.collect::<Vec<_>>().join("; ");
-        self.events[event].note = self.fitted(line, &joined, LABEL_CHARS_MAX);
+        self.events[event].note = self.fitted(line, &joined, NOTE_CHARS_MAX);
     }
 
     /// A text, shortened with a remark if it is too long.
@@ -209,7 +209,7 @@ impl Diagram {
             }
             _ => {
                 let index = self.named(subject)?;
-                self.add_note(number, index, &label(rest, LABEL_CHARS_MAX)?);
+                self.add_note(number, index, &label(rest, NOTE_CHARS_MAX)?);
             }
         }
         Ok(())

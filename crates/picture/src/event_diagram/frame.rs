@@ -1,6 +1,6 @@
 //! Where the lines and columns of a diagram are, and how large its timestamps can be.
 
-use super::labels::{MESSAGE_WIDTH, widest};
+use super::labels::{MESSAGE_WIDTH, note_lines, widest};
 use super::{Event, EventDiagram};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -14,6 +14,8 @@ pub(super) const CELL_MIN: f32 = 10.0;
 /// The space for the arrowhead at the end of a line.
 const TAIL: f32 = 14.0;
 const NOTE_WIDTH: f32 = 110.0;
+/// A note that would have more lines gets wider ones.
+const NOTE_LINES_MAX: usize = 6;
 
 /// The grid of a diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -39,7 +41,8 @@ impl EventDiagram {
         let has_notes = self.events.iter().any(|event| !event.note.is_empty());
         let names = self.events.iter().map(|event| Font::TITLE.width(&event.name));
         let wrapped = |font: Font, text: &str, width| widest(font, &font.wrap(text, width));
-        let notes = self.events.iter().map(|event| wrapped(Font::SMALL, &event.note, NOTE_WIDTH));
+        let notes = self.events.iter().map(|it| note_lines(&it.note, NOTE_WIDTH, NOTE_LINES_MAX));
+        let notes = notes.map(|lines| widest(Font::SMALL, &lines) + 2.0);
         // The label of a message may reach into the next column.
         let labels = self.messages.iter().map(|message| &message.label);
         let labels = labels.map(|label| 0.75 * wrapped(Font::NAME, label, MESSAGE_WIDTH));

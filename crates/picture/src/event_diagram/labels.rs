@@ -131,10 +131,23 @@ pub(super) fn of_events(canvas: &mut Canvas, diagram: &EventDiagram, frame: &Fra
     }
 }
 
+/// The lines of a note in this width, or in a larger one if they would be too many.
+pub(super) fn note_lines(text: &str, width: f32, lines_max: usize) -> Vec<String> {
+    let widths = (0..60_u8).map(|more| width + 10.0 * f32::from(more));
+    let mut wrapped = widths.map(|width| Font::SMALL.wrap(text, width));
+    wrapped.find(|lines| lines.len() <= lines_max).unwrap_or_else(|| vec![text.to_owned()])
+}
+
 /// A note lies beyond the name or the timestamp, on a background that keeps arrows out of it.
 fn note(canvas: &mut Canvas, frame: &Frame, event: &Event) {
     let (font, step) = (Font::SMALL, Font::SMALL.line_height());
-    let lines = font.wrap(&event.note, (frame.pitch.x - 6.0).min(130.0));
+    // It is as wide as its column allows before it gets more than a few lines.
+    let lines_max = ((frame.pitch.y - 70.0) / step) as usize;
+    let width = (frame.pitch.x - 6.0).min(130.0);
+    let choices =
+        (3..lines_max).chain([lines_max]).map(|most| note_lines(&event.note, width, most));
+    let mut fitting = choices.filter(|lines| widest(font, lines) <= frame.pitch.x);
+    let lines = fitting.next().unwrap_or_else(|| vec![event.note.clone()]);
     let size = Point::new(widest(font, &lines), float(lines.len()) * step);
     if size.x > frame.pitch.x || size.y > frame.pitch.y - 70.0 {
         canvas.picture.left_out.push(event.note.clone());

@@ -134,6 +134,34 @@ fn a_heading_is_drawn_and_changes_no_timestamp() {
 }
 
 #[test]
+fn a_note_across_participants_is_drawn_whole_at_those_that_it_names() {
+    let long = "The leader now applies the entry to its state machine, and then answers the client \
+                that waits";
+    let crowded = format!("L->>F: a\nF->>L: b\nNote over L,F: Quorum\nNote over L: {long}");
+    for (text, notes) in [
+        (mermaid(&crowded), format!("L [Quorum] | L [{long}]")),
+        (mermaid("A->>B: a\nNote over A,B: n\nC->>B: b"), "A [n] | B [n]".into()),
+        (plantuml("A->B: a\nC->B: b\nnote over B, C: n\nA->C: c"), "C [n] | B [n]".into()),
+        (mermaid("Note over B,C: n\nA->>B: a\nB->>C: b"), "B [n] | C [n]".into()),
+        (mermaid("A->>B: a\nNote over B,C: n"), "B [n] | C [n]".into()),
+        (
+            plantuml(&format!("A->B: a\nnote right: {long}\nnote right: n")),
+            format!("B [{long}; n]"),
+        ),
+    ] {
+        let diagram = of_file(&text).expect(&text);
+        let summary = summary(&diagram);
+        let mut drawn = Vec::from_iter(summary.split(" | ").filter(|part| part.contains('[')));
+        let mut wanted = Vec::from_iter(notes.split(" | "));
+        drawn.sort_unstable();
+        wanted.sort_unstable();
+        assert_eq!(drawn, wanted, "{text}");
+        assert!(diagram.figure().lay_out(diagram.slide_size()).0.left_out.is_empty(), "{text}");
+        assert_eq!(Diagram::read(&diagram.text()).unwrap().events, diagram.events);
+    }
+}
+
+#[test]
 fn another_kind_of_diagram_is_named() {
     for (lines, kind) in [
         ("state Roles {\n  Follower --> Candidate : timeout\n}", "state diagram"),

@@ -1,9 +1,11 @@
 //! Makes the events and messages of one run from the statements of a sequence diagram.
 
+use super::headings::{self, Heading};
 use super::markup::plain_text;
 use super::{Arrow, Block, Delivery, Line, Participant, Statement, unknown};
 use crate::base::diagram_text::{
-    EVENTS_MAX, LABEL_CHARS_MAX, NAME_CHARS_MAX, PROCESSES_MAX, event_name, is_comment, keyword,
+    EVENTS_MAX, LABEL_CHARS_MAX, NAME_CHARS_MAX, NOTE_CHARS_MAX, PROCESSES_MAX, event_name,
+    is_comment, keyword,
 };
 use crate::base::export_text::shortened;
 use crate::catalogue::words::{plain, say};
@@ -24,8 +26,8 @@ pub(super) struct Builder<'a> {
     /// The names of the events of the previous message.
     last_message: Vec<String>,
     row: Row,
-    /// Each heading with its line, and how many events there were before it.
-    headings: Vec<(Line<'a>, String, usize)>,
+    /// Each heading with its line and its participants, and how many events there were before it.
+    headings: Vec<(Line<'a>, Vec<Participant<'a>>, String, usize)>,
     is_full: bool,
 }
 
@@ -70,9 +72,9 @@ impl<'a> Builder<'a> {
             }
             Statement::End => self.blocks.pop().map(|_| None).ok_or_else(|| unknown(line))?,
             _ if is_skipped => None,
-            Statement::Heading(text) => {
+            Statement::Heading(named, text) => {
                 let (text, count) = (plain_text(&text), self.diagram.events.len());
-                self.headings.extend((!text.is_empty()).then_some((line, text, count)));
+                self.headings.extend((!text.is_empty()).then_some((line, named, text, count)));
                 None
             }
             other => self.draw(other).map_err(at(Some(number)))?,
@@ -105,22 +107,16 @@ impl<'a> Builder<'a> {
         Ok(diagram)
     }
 
-    /// A heading is no event, so it changes no timestamp. The only one, above all events, is the
-    /// title. Any other becomes a note at the event that follows it, or else at the last one.
+    /// A participant that only a note names has a line too, after all others.
     fn draw_headings(&mut self) {
-        let diagram = &mut self.diagram;
-        let is_title = matches!(self.headings[..], [(_, _, 0)]) && diagram.title.is_empty();
-        for ((number, written), text, count) in &self.headings {
-            match diagram.events.len().checked_sub(1) {
-                _ if is_title => diagram.title = diagram.fitted(*number, text, LABEL_CHARS_MAX),
-                Some(last) => {
-                    let event = diagram.index(&event_name(last.min(*count)));
-                    diagram.add_note(*number, event, text);
-                    diagram.remark(*number, "diagram-remark-heading", written);
-                }
-                None => diagram.remark(*number, "diagram-remark-left-out", written),
-            }
+        let mut headings = Vec::new();
+        for (line, named, text, events_before) in std::mem::take(&mut self.headings) {
+            let mut processes: Vec<usize> =
+                named.into_iter().filter_map(|it| self.process(it).ok()).collect();
+            processes.dedup();
+            headings.push(Heading { line, processes, text, events_before });
         }
+        headings::draw(&mut self.diagram, &headings, self.participants.len());
     }
 
     /// Returns the id of the remark on the statement, if it needs one.
@@ -217,7 +213,7 @@ impl<'a> Builder<'a> {
 
     fn local_event(&mut self, process: usize, note: &str) {
         if self.has_space(1) {
-            let note = self.label(note);
+            let note = self.diagram.fitted(self.line, &plain_text(note), NOTE_CHARS_MAX);
             self.event_in_row(process, note);
         }
     }

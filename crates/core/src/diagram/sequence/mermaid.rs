@@ -121,7 +121,8 @@ fn note(text: &str) -> Option<Statement<'_>> {
     };
     let first = Participant::new(ids.split(',').next().filter(|id| !id.is_empty())?);
     if ids.split(',').any(|id| id.trim() != first.id) {
-        return Some(Statement::Heading(without_wrap(text).into()));
+        let named = ids.split(',').map(Participant::new).filter(|it| !it.id.is_empty()).collect();
+        return Some(Statement::Heading(named, without_wrap(text).into()));
     }
     Some(Statement::Note(first, without_wrap(text).into()))
 }

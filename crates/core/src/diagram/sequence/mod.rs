@@ -5,6 +5,7 @@
 //! error, because it could be a message on which timestamps depend.
 
 mod builder;
+mod headings;
 mod markup;
 mod mermaid;
 mod other_kinds;
@@ -38,8 +39,8 @@ enum Statement<'a> {
         is_left: bool,
         text: String,
     },
-    /// A text across several participants, such as the name of a phase.
-    Heading(String),
+    /// A text across several participants, such as the name of a phase. Without any it is across all.
+    Heading(Vec<Participant<'a>>, String),
     /// The rest of this line takes place at the same time as the previous line.
     Parallel,
     Open(Block),

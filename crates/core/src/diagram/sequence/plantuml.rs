@@ -124,7 +124,7 @@ impl<'a> Reader<'a, '_> {
             "title" => Statement::Title(rest.trim_start_matches(':').into()),
             word if is_among(word, NOTES) => match self.note(rest)? {
                 // A reference stands for messages that are not written here.
-                Statement::Heading(_) if word == "ref" => Statement::LeftOut,
+                Statement::Heading(..) if word == "ref" => Statement::LeftOut,
                 note => note,
             },
             word if is_among(word, GROUPS) => {
@@ -182,9 +182,9 @@ impl<'a> Reader<'a, '_> {
                 (goes_on.then(|| ["end", word].concat()), Statement::LeftOut)
             }
             word if is_among(word, STYLES) || text.starts_with("||") => (None, Statement::Style),
-            "newpage" => (None, Statement::Heading(rest.into())),
+            "newpage" => (None, Statement::Heading(Vec::new(), rest.into())),
             _ if ["==", "...", "…"].iter().any(|start| text.starts_with(start)) => {
-                (None, Statement::Heading(text.trim_matches(['.', '…', '=']).into()))
+                (None, Statement::Heading(Vec::new(), text.trim_matches(['.', '…', '=']).into()))
             }
             _ if text.trim_matches(['.', '=']).is_empty() => (None, Statement::Style),
             _ if text.starts_with('!') || text.starts_with("<->") => (None, Statement::LeftOut),
@@ -229,7 +229,8 @@ impl<'a> Reader<'a, '_> {
             None => self.text_until(&["endnote", "endhnote", "endrnote", "endref"]),
         };
         Some(match owner {
-            _ if side == "across" || rest.starts_with(',') => Statement::Heading(text),
+            _ if side == "across" => Statement::Heading(Vec::new(), text),
+            _ if rest.starts_with(',') => Statement::Heading(participants(place), text),
             Some(owner) => Statement::Note(owner, text),
             None => Statement::NoteAtMessage { is_left: side == "left", text },
         })
@@ -323,6 +324,14 @@ fn participant(text: &str) -> Option<(Participant<'_>, &str)> {
     let is_name_last = alias.starts_with('"') && !text.starts_with('"');
     let (id, name) = if is_name_last { (first, second) } else { (second, first) };
     Some((Participant { id, name: Some(name) }, rest))
+}
+
+/// The participants of a list such as `A, B`.
+fn participants(text: &str) -> Vec<Participant<'_>> {
+    let all = std::iter::successors(participant(text), |(_, rest)| {
+        participant(rest.strip_prefix(',')?.trim_start())
+    });
+    all.map(|(participant, _)| participant).collect()
 }
 
 fn name(text: &str) -> Option<(&str, &str)> {
