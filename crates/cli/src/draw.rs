@@ -61,7 +61,8 @@ space-time diagram, or with a sequence diagram of Mermaid or PlantUML, needs no 
   -o FILE             the file to write: .svg, .png, .pdf, or .gif for the story in motion; - is SVG
                       on the standard output
 
-Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before the moment of --at.
+Exit code: 0 success, 1 it is drawn, but an expectation of its script did not come true, 2 bad
+input, 3 the run reaches its maximum length before the moment of --at.
 ";
 
 /// What the user has asked for.
@@ -122,11 +123,17 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     }
     options.name.iter().for_each(|name| out.files.protect_argument(name));
     options.file.iter().try_for_each(|file| out.files.check(file))?;
-    draw(options, style, out)
+    let subject = subject(&options)?;
+    let status = scenario_source::script_status(&subject.0);
+    Ok(draw(subject, options, style, out)?.or(status))
 }
 
-fn draw(mut options: Options, style: Style, out: &mut Out) -> Result<ExitStatus, CliError> {
-    let (mut scenario, own_moment) = subject(&options)?;
+fn draw(
+    (mut scenario, own_moment): (Scenario, Option<Time>),
+    mut options: Options,
+    style: Style,
+    out: &mut Out,
+) -> Result<ExitStatus, CliError> {
     let is_film = options.file.as_deref().is_some_and(|file| file_ending::of(file) == "gif");
     let has_moment = options.at.is_some() || options.story.step.is_some();
     options.all_steps |= options.retells && !is_film && !has_moment;

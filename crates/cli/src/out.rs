@@ -23,6 +23,13 @@ pub enum ExitStatus {
     Undecided = 3,
 }
 
+impl ExitStatus {
+    /// This status, or the other one if this is a success.
+    pub(crate) fn or(self, other: Self) -> Self {
+        if self == Self::Success { other } else { self }
+    }
+}
+
 impl From<ExitStatus> for ExitCode {
     fn from(exit: ExitStatus) -> Self {
         Self::from(exit as u8)

@@ -3,7 +3,7 @@
 use crate::file_kind::{self, Kind};
 use crate::network_option::NetworkOption;
 use crate::option_values::{set, text};
-use crate::out::{CliError, print_to_stderr, shorten_lines};
+use crate::out::{CliError, ExitStatus, print_to_stderr, shorten_lines};
 use faultline_lab::ask::{StartWarning, start_warning};
 use faultline_lab::diagram::{self, Diagram};
 use faultline_lab::{Error, HeadlessRun, Scenario, ScenarioFile, link, script};
@@ -115,6 +115,14 @@ pub(crate) fn not_a_script(scenario: &Scenario, option: &str) -> Result<(), CliE
 pub(crate) fn played_script(scenario: &Scenario) -> Option<script::Played> {
     let played = script::play(scenario.script()?);
     (played.scenario.as_ref()?.inputs == scenario.inputs).then_some(played)
+}
+
+/// If an expectation of its script fails, a scenario shows another run than its author meant.
+pub(crate) fn script_status(scenario: &Scenario) -> ExitStatus {
+    match played_script(scenario) {
+        Some(played) if !played.is_met() => ExitStatus::Broken,
+        _ => ExitStatus::Success,
+    }
 }
 
 /// Finds a scenario, with all its branches.

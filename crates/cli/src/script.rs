@@ -15,7 +15,7 @@ A saved run is written as far as it was played, and a link with a time up to tha
 script lacks of a story is printed to the standard error. Swarms, traces, programs and very long
 runs cannot be scripts.
 
-Exit code: 0 success, 2 bad input.
+Exit code: 0 success, 1 an expectation of the given script did not come true, 2 bad input.
 ";
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -36,6 +36,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let has_time = link::is_in(&name) && scenario.open_us.is_some();
     let is_saved = has_time || scenario.end.or(scenario.moment).is_some();
     let end = scenario.default_end();
+    let status = scenario_source::script_status(&scenario);
     let mut session = Session::open(scenario)?;
     while session.work(u32::MAX) {}
     if !is_saved {
@@ -45,5 +46,5 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let written = writing::write_down(&session)?;
     written.lacks.iter().for_each(|lack| print_to_stderr(&format!("warning: {lack}")));
     out.write(&written.text)?;
-    Ok(ExitStatus::Success)
+    out.end(status)
 }

@@ -24,7 +24,8 @@ A run without a story gets up to about twelve steps from its journal.
                       Letter; - is the standard output
   --answers           end the handout with a page of answers and hints
 
-Exit code: 0 success, 2 bad input, 3 the run reaches its maximum length before the story ends.
+Exit code: 0 success, 1 an expectation of a script did not come true, 2 bad input, 3 the run reaches
+its maximum length before the story ends.
 ";
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -47,6 +48,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     out.files.protect_argument(&name);
     handout.iter().try_for_each(|file| out.files.check(file))?;
     let mut scenario = scenario_source::scenario(&name)?;
+    let status = scenario_source::script_status(&scenario);
     if retells || scenario.steps.is_empty() {
         scenario = retelling::retold_scenario(&scenario)?;
     }
@@ -55,7 +57,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         Some(_) if events => {
             return Err(CliError::bad_input("--events cannot be combined with --handout"));
         }
-        Some(file) => return write_handout(&scenario, &file, answers, out),
+        Some(file) => return Ok(write_handout(&scenario, &file, answers, out)?.or(status)),
         None if answers => return Err(CliError::bad_input("--answers needs --handout")),
         None => {}
     }
@@ -68,7 +70,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     picture_warnings::of_view(&scenario)?;
     picture_warnings::of_targets(&scenario, |_| true, STAGE_SIZE)?;
     write_steps(&scenario, &recording, events, out)?;
-    Ok(ExitStatus::Success)
+    out.end(status)
 }
 
 /// Plays a story to its end; `None` if the run reaches its maximum length before.
